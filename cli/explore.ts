@@ -19,6 +19,7 @@ import {
   buildTarget,
   type ExploreRequest,
 } from './explore/request.ts';
+import { exploreLiveness } from './explore/liveness.ts';
 import { sampleSeeds } from './explore/seeds.ts';
 import { reportSearch, type ExploreContext } from './explore/states.ts';
 import { LESSONS_CHANGED, SHARD_OPTIONS, writeShard, parseSharding } from './shard-file.ts';
@@ -39,6 +40,8 @@ export function explore(
   const { id, variant, options } = request.value;
   const subject = buildTarget(request.value, scenarios);
   const context = { asked: request.value, subject, isJson, terminal };
+  if (read.value.switches.has('liveness')) return exploreLiveness(read.value, context);
+  if (read.value.values.has('states')) return inputError('--states needs --liveness.');
   if (read.value.values.has('seeds')) return exploreSeeds(read.value, context);
   if (!subject.isMinimalModel && options.depth === undefined) {
     const advice = 'Use --depth for a bounded search, or --seeds for sampling.';

@@ -133,6 +133,7 @@ lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memo
                   [--timeouts [part/timer=]n]...
                   [--no-symmetry] [--size n] [--depth n [--shard 3/8 [--out file]] | --seeds n]
                   [--swarm [--searches n] [--steps n] [--seed n] [--cores n] [--shard 3/8]]
+                  [--liveness [--states n]]
     Model-checks a variant's minimal model. For each claim, reports that it holds in every reachable
     state, or prints a minimal counterexample. "lightcone explore models" lists standalone models,
     which are small protocols without a lesson.
@@ -151,7 +152,10 @@ lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memo
                    --cores, --shard and --out work as in check.
     --searches     The number of searches in a swarm (default 64).
     --steps        The number of steps in each search (default 5000).
-    --seed         Selects a different set of searches (default 1).`,
+    --seed         Selects a different set of searches (default 1).
+    --liveness     Searches for livelocks instead: fair cycles on which an eventually claim stays
+                   unmet. Prints each as a lasso. Timers have no budgets, so the search stops after
+                   --states states (default 100000).`,
   merge: `
 lightcone merge [--json] files…
     Combines the shards of one command, and prints the result that a single machine would. Files

@@ -30,7 +30,8 @@ export function selectVerdict(run: OpenRun, requested: string | null): DisplayVe
     run.spec.code !== undefined
       ? listUserStakes(run)
       : variants.map((one) => findMainClaim(lesson, one));
-  const [verdict = verdicts[0]] = [requested, findFailedClaim(run), ...stakes].flatMap((name) =>
+  const failed = findFailedClaim(run) ?? verdicts.find(({ lasso }) => lasso)?.claim;
+  const [verdict = verdicts[0]] = [requested, failed, ...stakes].flatMap((name) =>
     verdicts.filter(({ claim }) => claim === name),
   );
   assert(verdict !== undefined, 'a variant must have at least one claim');

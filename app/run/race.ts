@@ -57,10 +57,12 @@ function findRaceClaims({ claims }: Lesson, { expect }: Variant): readonly Claim
   return safety.length > 0 ? safety : seedDependent;
 }
 
-/** Returns the most severe of the lesson's claims that the run violates, or null. */
+/** Returns the most severe of the lesson's claims that the run violates, unless by a lasso. */
 export function findFailedClaim({ lesson, verdicts }: OpenRun): string | null {
   const listed = lesson.claims.map(({ name }) => name);
-  const failed = verdicts.find(({ claim, tone }) => tone === 'violated' && listed.includes(claim));
+  const failed = verdicts.find(
+    ({ claim, tone, lasso }) => tone === 'violated' && listed.includes(claim) && !lasso,
+  );
   return failed?.claim ?? null;
 }
 
@@ -72,8 +74,8 @@ export function findUnexpectedViolations({
   variant,
   verdicts,
 }: Pick<CheckedRun, 'variant' | 'verdicts'>): readonly Verdict[] {
-  return verdicts.filter(({ claim, outcome }) => {
-    return outcome === 'violated' && variant.expect[claim]?.is === 'holds';
+  return verdicts.filter(({ claim, outcome, lasso }) => {
+    return outcome === 'violated' && !lasso && variant.expect[claim]?.is === 'holds';
   });
 }
 

@@ -22,7 +22,7 @@ export interface DisplayVerdict extends Verdict {
   readonly tone: Tone;
   /** In a recording, the event that fails. For an operation, its `begin`. */
   readonly culprit?: number;
-  /** A recording's own headline for the verdict. It is shown as it was written. */
+  /** A recording's or a lasso's own headline for the verdict. It is shown as it was written. */
   readonly title?: string;
   /** The claim is not a safety property of this variant. */
   readonly isObservation?: boolean;
@@ -68,6 +68,7 @@ export function annotateVerdicts(
           ? 'absent'
           : getTone(verdict, lesson, variant, isLiteral),
       ...(isLiteral && { isLiteral }),
+      ...(verdict.lasso && { title: verdict.lasso.title }),
       isObservation: isObservationIn(lesson, variant, verdict.claim),
       happened: guide.happened?.[verdict.claim],
       didNotHappen: guide.didNotHappen?.[verdict.claim],
@@ -122,11 +123,12 @@ const OUTCOMES = {
 } as const;
 
 function getTone(
-  { claim, kind, outcome, premises }: Verdict,
+  { claim, kind, outcome, premises, lasso }: Verdict,
   lesson: Pick<Lesson, 'claims'>,
   variant: Pick<Variant, 'expect'>,
   isLiteral = false,
 ): Tone {
+  if (lasso) return outcome;
   const conflict = lesson.claims.find(({ name }) => name === claim)?.conflict;
   const shown = conflict?.when === outcome && premises > 0 ? conflict.is : null;
   if (shown === 'noticed' || shown === 'refused') return shown;

@@ -161,7 +161,7 @@ function useScene(
   ]);
 }
 
-function describeDiagram({ trace, isFixed }: TimelineProps): string {
+function describeDiagram({ trace, isFixed, verdicts }: TimelineProps): string {
   const { nodes, ends } = trace;
   // A log's edges belong to its entries.
   const isLog = getContent(trace.data) === 'log';
@@ -171,6 +171,8 @@ function describeDiagram({ trace, isFixed }: TimelineProps): string {
   const names = nodes.map(({ name }) => name).join(', ');
   const duration = formatTraceDuration(trace, ends);
   const summary = `${length} events${duration === null ? '' : ` in ${duration}`}`;
+  const lasso = verdicts.find((verdict) => verdict.lasso)?.lasso;
+  const loop = lasso ? ` ${lasso.title}: ${lasso.label}.` : '';
   const alternative = isFixed ? '' : ' The event table lists them.';
-  return `Space-time diagram of ${names}: ${summary}.${alternative}`;
+  return `Space-time diagram of ${names}: ${summary}.${alternative}${loop}`;
 }

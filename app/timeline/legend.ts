@@ -14,6 +14,7 @@ export interface LegendItem extends LegendEntry<Scene> {
  * Kinds not listed here follow in the order of `MARKS`.
  */
 export const LEGEND_ORDER: readonly string[] = [
+  'lasso',
   'races',
   'selection',
   'past',

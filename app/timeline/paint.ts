@@ -8,6 +8,7 @@ import { MARKS, type Scene } from './scene.ts';
 /** Paint order, from bottom to top. */
 export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) => void)[] = [
   MARKS.cones.paint,
+  MARKS.lasso.paint,
   MARKS.ticks.paint,
   MARKS.lanes.paint,
   MARKS.previousRun.paint,
@@ -68,6 +69,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.notes.paint,
   MARKS.captions.paint,
   MARKS.steps.paint,
+  MARKS.lasso.paintWords,
   MARKS.culprit.paint,
 ];
 

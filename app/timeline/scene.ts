@@ -26,6 +26,7 @@ import { held } from './marks/stored-values.ts';
 import { holdings } from './marks/locks.ts';
 import { inbox } from './marks/inbox.ts';
 import { lanes } from './marks/lanes.ts';
+import { lasso } from './marks/axis/lasso.ts';
 import { leases } from './marks/strips/leases.ts';
 import { layOutMinimap } from './marks/overview/minimap.ts';
 import { order } from './marks/order.ts';
@@ -51,6 +52,7 @@ import { works } from './marks/busy.ts';
 export const MARKS = {
   breaks,
   culprit,
+  lasso,
   races,
   steps,
   dots,

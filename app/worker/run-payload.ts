@@ -76,7 +76,7 @@ export function buildRunPayload(
     ...(result.historyModel && { historyModel: result.historyModel }),
     trace,
     beats:
-      stepsAsBeats(trace, spec) ??
+      stepsAsBeats(trace, spec, verdicts) ??
       witnessAsBeats(trace, scenario, result) ??
       locateBeats(story, watch, verdicts),
     ...(scenario.findSourceLines && { lines: scenario.findSourceLines(spec) }),
@@ -129,11 +129,22 @@ function findQuestion(
  * Returns the steps as story beats if the run is defined by steps, and otherwise null. The lesson's
  * own story applies only to the lesson's script.
  */
-function stepsAsBeats(trace: TraceData, spec: RunSpec): LocatedBeat[] | null {
+function stepsAsBeats(
+  trace: TraceData,
+  spec: RunSpec,
+  verdicts: readonly Verdict[],
+): LocatedBeat[] | null {
   const steps = findSteps(spec)?.steps;
   if (!steps) return null;
   const described = describeSteps(openTrace(trace), steps.length);
-  return described.map(({ sentence, event }) => ({ text: `${sentence}.`, event }));
+  const lasso = verdicts.find((verdict) => verdict.lasso)?.lasso;
+  const first = lasso ? described.findIndex(({ event }) => event >= lasso.from) : -1;
+  return described.map(({ sentence, event }, index) => {
+    const before = index === first ? 'The loop of the livelock begins. ' : '';
+    const isLast = first >= 0 && index === described.length - 1;
+    const after = isLast ? ` The loop returns to step ${first + 1}.` : '';
+    return { text: `${before}${sentence}.${after}`, event };
+  });
 }
 
 /** Tells a protocol's or a model's story from its first violation. Returns null for a lesson. */

@@ -3,6 +3,7 @@
  * fields.
  */
 import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
+import type { LivenessReport } from '../../sim-core/explore/liveness/report.ts';
 import type { MinimizeReport } from '../../sim-core/explore/minimize.ts';
 import type {
   CoverageReport,
@@ -39,6 +40,11 @@ export interface Searches {
     readonly request: { readonly options: SearchOptions; readonly until?: number };
     readonly found: ModelCheckProgress;
   };
+  /** The liveness search of the variant. */
+  readonly liveness: {
+    readonly request: object;
+    readonly found: { readonly report: LivenessReport; readonly lassos: readonly LassoRun[] };
+  };
   /** State coverage of the variant's runs with seeds 1 to `seeds`. */
   readonly coverage: {
     readonly request: { readonly seeds: number };
@@ -69,6 +75,12 @@ export interface CounterexampleRun {
   readonly until: number;
   /** Source of a test file that reproduces the run. */
   readonly test: string;
+}
+
+/** The run of a lasso on which a claim stays unmet. */
+export interface LassoRun {
+  readonly claim: string;
+  readonly run: RunPayload;
 }
 
 export interface ModelSummary {

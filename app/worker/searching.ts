@@ -23,6 +23,7 @@ import { findSteps, withSteps } from '../../sim-core/run/steps.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 import { inChunks, STATES_PER_BATCH } from './chunks.ts';
+import { findLivelocks } from './liveness.ts';
 import { DEFAULT_SEARCH_BYTES } from './search-messages.ts';
 import type {
   ModelSummary,
@@ -64,6 +65,8 @@ function startSearch(
       return listModels(scenario, search);
     case 'states':
       return checkModel(scenario, search);
+    case 'liveness':
+      return findLivelocks(scenario, search);
     case 'coverage':
       return streamCoverage(scenario, search);
     default:

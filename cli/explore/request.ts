@@ -33,8 +33,8 @@ export interface SearchTarget extends Configuration {
 const FAULTS = ['crashes', 'losses', 'duplicates', 'partitions'] as const;
 
 export const OPTIONS = {
-  switches: ['json', 'no-symmetry'],
-  values: ['variant', 'size', 'depth', 'memory', 'seeds', ...FAULTS],
+  switches: ['json', 'no-symmetry', 'liveness'],
+  values: ['variant', 'size', 'depth', 'memory', 'seeds', 'states', ...FAULTS],
   lists: ['claim', 'timeouts'],
 } as const satisfies OptionSpec;
 
@@ -44,6 +44,7 @@ const RANGES: Readonly<Record<string, readonly [number, number]>> = {
   depth: [0, 10_000],
   memory: [1, 4000],
   seeds: [1, 1_000_000],
+  states: [1, 10_000_000],
 };
 const BUDGET_RANGE = [0, 100] as const;
 
@@ -68,7 +69,8 @@ export function parseExploreRequest(
   const claims = [...new Set(lists.get('claim') ?? [])];
   const known = (values.has('seeds') ? scenario.lesson : config).claims;
   const unknownClaim = claims.find((claim) => !known.some(({ name }) => name === claim));
-  if (unknownClaim !== undefined) {
+  // The liveness search has claims of its own, and checks the names itself.
+  if (unknownClaim !== undefined && !switches.has('liveness')) {
     const names = known.map(({ name }) => name);
     const reasons = whyNotModelChecked(scenario, variant.value);
     const problem = Object.hasOwn(reasons, unknownClaim)

@@ -246,6 +246,7 @@ function describeSearch(
       isSymmetric &&
         findSymmetricGroups(context.subject.config, budgets).map(formatList).join('; '),
     ],
+    ['liveness', hasOpenLivenessClaim(found, context) && 'add --liveness to search for livelocks'],
     ['asymmetric', found.asymmetry ?? false],
     ['script', script.length > 0 && 'scripted faults may occur at any time after their trigger'],
     [
@@ -254,6 +255,15 @@ function describeSearch(
     ],
   ];
   return facts.flatMap(([name, words]) => (words === false ? [] : [[name, words] as const]));
+}
+
+function hasOpenLivenessClaim({ findings }: SearchOutcome, { subject }: ExploreContext): boolean {
+  const isOpen = (name: string): boolean =>
+    findings.some(({ claim, outcome }) => claim === name && outcome === 'not judged');
+  const { isMinimalModel, config } = subject;
+  return (
+    isMinimalModel && config.claims.some(({ name, kind }) => kind === 'eventually' && isOpen(name))
+  );
 }
 
 function describeStates(

@@ -43,7 +43,7 @@ const SWARM_OPTIONS = {
 };
 
 /** Options of `explore` that select another kind of search. */
-const OTHER_OPTIONS = ['seeds', 'liveness'];
+const OTHER_OPTIONS = ['seeds', 'liveness', 'states'];
 const MAX_SEARCHES = 100_000_000;
 const MAX_STEPS = 10_000_000;
 

@@ -2,7 +2,12 @@
  * Leader election in the Raft implementation that the lessons use. Only votes are modelled, and
  * each server times out at most once.
  */
-import { twoLeadersInATerm } from '../../sim-core/protocols/raft/claims/election-claims.ts';
+import { ok } from '../../sim-core/base/result.ts';
+import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
+import {
+  oneLeader,
+  twoLeadersInATerm,
+} from '../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import { serverNames, DEFAULT_TIMES } from '../raft/cluster.ts';
 import { MODEL_DEFAULTS, type Model } from './model.ts';
@@ -26,7 +31,7 @@ export const election: Model = {
     const servers = serverNames(size);
     const persistsVotes = variant !== 'forgets-its-vote';
     const options = { ...DEFAULT_TIMES, servers, machine: register(), appendsNoOp: false };
-    return {
+    const model: MinimalModel = {
       ...MODEL_DEFAULTS,
       nodes: servers.map((name) => raftServer(name, { ...options, persistsVotes })),
       claims: [twoLeadersInATerm()],
@@ -34,5 +39,7 @@ export const election: Model = {
       budgets: { timeouts: { 'raft/electionTimeout': 1 }, crashes: persistsVotes ? 0 : 1 },
       symmetric: [servers],
     };
+    // A leader need not be elected within one timeout per server, so only this search asks for it.
+    return { ...model, forLiveness: () => ok({ ...model, claims: [oneLeader()] }) };
   },
 };

@@ -107,6 +107,18 @@ export interface Judgement {
 export interface Verdict extends Judgement {
   readonly claim: string;
   readonly kind: ClaimKind;
+  /** Present if the run ends in a verified loop on which the claim stays unmet. */
+  readonly lasso?: Lasso;
+}
+
+/** The loop of a livelock. It lasts until the end of the run. */
+export interface Lasso {
+  /** Index of the loop's first event. */
+  readonly from: number;
+  /** "Livelock" or "Improbable livelock". */
+  readonly title: string;
+  /** "steps 7 to 18 repeat forever" */
+  readonly label: string;
 }
 
 /** False if the claim holds only because its premise was never met. */

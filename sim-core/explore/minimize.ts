@@ -4,7 +4,7 @@
  * its budgets, or gives up.
  */
 import { count, formatNumber } from '../base/format.ts';
-import { ok, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/result.ts';
 import { describeBudgets } from '../lesson/budgets.ts';
 import { buildCluster, run } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
@@ -59,6 +59,8 @@ export function startMinimizing(
   spec: RunSpec,
   options: MinimizeOptions = {},
 ): Result<MinimizeTask> {
+  if (findSteps(spec)?.loop !== undefined)
+    return err('A lasso cannot be shrunk, because removing a step would break its loop.');
   const started = startShrinking(scenario, spec, options);
   return started.ok ? ok(new Minimizer(scenario, started.value, options)) : started;
 }

@@ -93,7 +93,11 @@ function withDecisionsMade(world: World, { choices: _, crashAt: __, ...step }: S
   return { ...step, ...readDecisions(world) };
 }
 
-function takeStep(world: World, step: Extract<Step, { take: string }>): TakenStep | 'time' | null {
+/** Returns null if the step matches nothing, and 'time' if it is due after the time limit. */
+export function takeStep(
+  world: World,
+  step: Extract<Step, { take: string }>,
+): TakenStep | 'time' | null {
   const entry = world.spec.fuzzySteps
     ? findClosest(world, step.take)
     : findByName(world, step.take);

@@ -48,6 +48,8 @@ export interface Steps {
   readonly smallest?: true;
   /** The run continues in time order after the last step. By default it stops there. */
   readonly goesOn?: true;
+  /** The steps from this index on are said to repeat forever. `run/lasso/` verifies that. */
+  readonly loop?: number;
 }
 
 export type Intervention =

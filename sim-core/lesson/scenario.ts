@@ -1,6 +1,7 @@
 /** Scenario: a lesson together with the state machines that are needed to run it. */
 import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
+import { ok, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
 import type { Claim } from '../checkers/claim.ts';
 import type { Measure } from '../checkers/measure.ts';
@@ -104,6 +105,13 @@ export interface MinimalModel extends Cluster {
   readonly stateConstraint?: (event: TraceEvent) => boolean;
   /** Present if the model was derived from a user's protocol. */
   readonly derived?: DerivedModel;
+  /** Builds the model for the liveness search, if that needs other parameters or claims. */
+  readonly forLiveness?: () => Result<MinimalModel>;
+}
+
+/** Returns the model that the liveness search examines, and that its lassos run in. */
+export function getLivenessModel(model: MinimalModel): Result<MinimalModel> {
+  return model.forLiveness?.() ?? ok(model);
 }
 
 /** Former names of a minimal model's fields, which outside families may still use. */

@@ -6,7 +6,7 @@ import { ok, err, type Result } from '../base/result.ts';
 import { checkInterventions, checkScript } from '../lesson/check-script.ts';
 import { findLesson, resolveSpec } from '../lesson/resolve.ts';
 import { buildCluster, getParameters } from './run.ts';
-import type { Cluster, Scenario } from '../lesson/scenario.ts';
+import { getLivenessModel, type Cluster, type Scenario } from '../lesson/scenario.ts';
 import type { PartialSpec } from '../spec/schema.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { findStaleEdits, type SkippedEdit } from './stale-edits.ts';
@@ -29,9 +29,13 @@ export function prepareRun(
   const spec = resolveSpec(requested, scenario.value.lesson);
   if (!spec.ok) return spec;
   const { scenario: id, variant } = spec.value;
-  if (findSteps(spec.value)?.smallest && !scenario.value.smallest?.(variant)) {
+  const steps = findSteps(spec.value);
+  if (steps?.smallest) {
+    const model = scenario.value.smallest?.(variant);
     const none = `the variant “${variant}” of ${id} has none`;
-    return err(`These steps require a minimal model, but ${none}.`);
+    if (!model) return err(`These steps require a minimal model, but ${none}.`);
+    const livenessModel = steps.loop === undefined ? null : getLivenessModel(model);
+    if (livenessModel && !livenessModel.ok) return livenessModel;
   }
   const error = scenario.value.findError?.(variant, getParameters(scenario.value, spec.value));
   if (error) return err(error);

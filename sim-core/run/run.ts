@@ -27,7 +27,9 @@ import type { NodeInfo, TraceData } from '../trace/columns.ts';
 import { recordFingerprint } from '../trace/fingerprint.ts';
 import { nodeInfo, recordTrace } from '../trace/record.ts';
 import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
+import { getLivenessModel } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
+import { addLassoVerdicts } from './lasso/judge-lasso.ts';
 import { findSteps, withSteps } from './steps.ts';
 
 export interface RunOptions {
@@ -100,10 +102,14 @@ type ClusterSpec = Pick<RunSpec, 'variant' | 'parameters'> &
  * Builds the cluster for the spec's variant, or the minimal model if the spec's steps require it.
  */
 export function buildCluster(scenario: Scenario, spec: ClusterSpec): Cluster {
-  if (findSteps(spec)?.smallest) {
+  const steps = findSteps(spec);
+  if (steps?.smallest) {
     const minimalModel = scenario.smallest?.(spec.variant, getParameters(scenario, spec)) ?? null;
     assert(minimalModel !== null, 'the variant has the minimal model that the steps require');
-    return minimalModel;
+    if (steps.loop === undefined) return minimalModel;
+    const livenessModel = getLivenessModel(minimalModel);
+    assert(livenessModel.ok, 'the variant has the model that the lasso requires');
+    return livenessModel.value;
   }
   return scenario.build(spec.variant, getParameters(scenario, spec), getTexts(scenario, spec));
 }
@@ -171,10 +177,13 @@ export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions 
     cut,
     lastEventAt: outcome.lastEventAt,
   });
-  const verdicts =
+  const confirmed =
     ended === 'steps' && !options.skipFingerprint
       ? confirmViolations(initial, cluster, spec, outcome)
       : initial;
+  const verdicts = options.skipFingerprint
+    ? confirmed
+    : addLassoVerdicts(confirmed, cluster, spec, outcome);
   return {
     spec,
     fingerprint: fingerprint?.digest() ?? '',

@@ -11,7 +11,7 @@ import type { RunSpec } from '../spec/spec.ts';
 export function withSteps(
   spec: RunSpec,
   steps: readonly Step[],
-  options: Pick<Steps, 'smallest' | 'goesOn'> = {},
+  options: Pick<Steps, 'smallest' | 'goesOn' | 'loop'> = {},
 ): RunSpec {
   const stepsWithoutStarts = steps.filter((step) => !isPlainStart(step));
   return {

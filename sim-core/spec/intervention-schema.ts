@@ -32,7 +32,7 @@ const MAX_COPIES = 1000;
 const MAX_INTERVENTIONS = 100;
 /** Maximum total length of all interventions, in characters of canonical JSON. */
 export const MAX_INTERVENTIONS_LENGTH = 65_536;
-const MAX_STEPS = 1000;
+export const MAX_STEPS = 1000;
 /** Maximum length of a step's `take`, which can hold a node, a part, a timer and its key. */
 const MAX_STEP_LENGTH = 300;
 const MAX_TIMES = 1000;
@@ -244,7 +244,15 @@ const intervention = z.discriminatedUnion(
       steps: listOf('The steps', step, MAX_STEPS),
       smallest: optionalTrue('smallest'),
       goesOn: optionalTrue('goesOn'),
-    }),
+      loop: z.exactOptional(integer('The “loop” of the steps', 0, MAX_STEPS)),
+    }).check(
+      z.refine(
+        ({ loop, steps, goesOn }) => loop === undefined || (loop < steps.length && !goesOn),
+        {
+          error: '“loop” should be the index of a step, and cannot be combined with “goesOn”.',
+        },
+      ),
+    ),
   ],
   { error: unknownKind('An intervention', 'do', INTERVENTION_KINDS) },
 );

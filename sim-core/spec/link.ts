@@ -41,7 +41,7 @@ export interface Link {
 /** Texts by field name. A name is a section, a dot and the section's own name: `check.crashes`. */
 export type ExploreFields = { readonly [name: string]: string };
 
-const EXPLORE_SECTIONS = ['shortest', 'races', 'seeds', 'coverage', 'check'] as const;
+const EXPLORE_SECTIONS = ['shortest', 'races', 'seeds', 'coverage', 'check', 'liveness'] as const;
 
 export type ExploreSection = (typeof EXPLORE_SECTIONS)[number];
 

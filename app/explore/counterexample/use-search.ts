@@ -103,8 +103,16 @@ export function forgetSearch<Kind extends keyof Searches>(search: SearchRequest<
   results.set(toKey(search), undefined);
 }
 
-/** The searches that start by themselves. If the user leaves one unfinished, Back repeats it. */
-const AUTOMATIC: readonly (keyof Searches)[] = ['shortest', 'failure', 'configurations'];
+/**
+ * The searches that start by themselves, or that have no partial result. If the user leaves one
+ * unfinished, Back repeats it.
+ */
+const AUTOMATIC: readonly (keyof Searches)[] = [
+  'shortest',
+  'failure',
+  'configurations',
+  'liveness',
+];
 
 /** Any other search that the user left unfinished counts as stopped, if it has results. */
 function restoreState<Kind extends keyof Searches>(

@@ -21,6 +21,7 @@ import { Seeds } from '../seeds/Seeds.tsx';
 import { Shortest } from '../counterexample/Counterexample.tsx';
 import { ModelChecking } from '../states/ModelChecking.tsx';
 import { Coverage } from '../states/Coverage.tsx';
+import { Liveness } from '../liveness/Liveness.tsx';
 import { VariantSelect } from '../VariantSelect.tsx';
 import { useScrollToSearch } from './use-scroll-to-search.ts';
 import { groupVerdicts } from './verdict-groups.ts';
@@ -54,24 +55,33 @@ function getRunNumber(run: OpenRun): number {
  * (`task-queue.ts`) in this order, from the minimal counterexample to model checking.
  */
 function Findings(target: ExploreTarget) {
+  // Shrinking a lasso or reordering its steps would only break its loop.
+  const isLasso = findSteps(target.run.spec)?.loop !== undefined;
   return (
     <div className={styles['findings']}>
-      <Section name="The shortest run">
-        <Shortest {...target} />
-      </Section>
-      <div className={styles['rates']} data-observation={target.verdict.isObservation}>
-        <Section name="Other orders">
-          <Orders {...target} />
-        </Section>
-        <Section name="Other seeds">
-          <Seeds {...target} />
-        </Section>
-      </div>
+      {!isLasso && (
+        <>
+          <Section name="The shortest run">
+            <Shortest {...target} />
+          </Section>
+          <div className={styles['rates']} data-observation={target.verdict.isObservation}>
+            <Section name="Other orders">
+              <Orders {...target} />
+            </Section>
+            <Section name="Other seeds">
+              <Seeds {...target} />
+            </Section>
+          </div>
+        </>
+      )}
       <Section name="Coverage">
         <Coverage {...target} />
       </Section>
       <Section name="Model checking">
         <ModelChecking {...target} />
+      </Section>
+      <Section name="Livelocks">
+        <Liveness run={target.run} />
       </Section>
     </div>
   );

@@ -11,9 +11,10 @@ const USER_INPUT = ['wheel', 'keydown', 'pointerdown', 'focusin'] as const;
  */
 export function useScrollToSearch(run: OpenRun): void {
   useEffect(() => {
-    const section = document.querySelector('section[aria-label="All states"]');
-    const hasSearch = 'check.run' in current.getState().exploreFields;
-    if (!hasSearch || !section?.parentElement) return;
+    const fields = current.getState().exploreFields;
+    const name = 'liveness.run' in fields ? 'Livelocks' : 'check.run' in fields && 'All states';
+    const section = name && document.querySelector(`section[aria-label="${name}"]`);
+    if (!section || !section.parentElement) return;
     const observer = new ResizeObserver(() => section.scrollIntoView());
     observer.observe(section.parentElement);
     const listening = new AbortController();

@@ -1,6 +1,6 @@
 /** Validation of a protocol's lesson and runs. They have none of a lesson's links or questions. */
 import { canonical, type LooseJson } from '../../../sim-core/base/json.ts';
-import type { ClaimInfo, HistoryModel, Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { ClaimInfo, HistoryModel, Lasso, Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { Evidence, EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import type { PlacedOperation, StuckOperation } from '../../../sim-core/checkers/evidence.ts';
 import type {
@@ -170,6 +170,7 @@ function verdictOf(event: Reader<number>): Reader<Verdict> {
     sentence: text,
     witness: listOf(event),
     premises: count,
+    lasso: optional(object<Lasso>({ from: event, title: text, label: text })),
     evidence: optional(
       object<Evidence>({ kind: oneOf('orders'), key: text, orders: listOf(order) }),
     ),

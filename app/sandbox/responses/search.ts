@@ -1,4 +1,5 @@
 /** Validation of the results of shrinking and model checking. */
+import type { LivenessFinding, LivenessReport } from '../../../sim-core/explore/liveness/report.ts';
 import type { MinimizeReport } from '../../../sim-core/explore/minimize.ts';
 import type {
   CoverageReport,
@@ -9,7 +10,7 @@ import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
 import { parseInterventions } from '../../../sim-core/spec/schema.ts';
 import type { RunSpec, Steps } from '../../../sim-core/spec/spec.ts';
 import type { CounterexampleRun, ModelSummary } from '../../worker/search-messages.ts';
-import type { SearchRequest, SearchUpdate } from '../../worker/search-messages.ts';
+import type { LassoRun, SearchRequest, SearchUpdate } from '../../worker/search-messages.ts';
 import {
   count,
   counts,
@@ -67,6 +68,36 @@ const searchReport = object<SearchReport>({
   hasReadings: flag,
   hasPrompt: flag,
   findings: listOf(finding, MAX_ITEMS),
+});
+
+const livelock = {
+  claim: word,
+  isExact: flag,
+  counters: texts,
+  rounds: count,
+  escapes: optional(object({ met: count, of: count })),
+  steps,
+  loop: count,
+};
+
+const livenessReport = object<LivenessReport>({
+  reach: oneOf('under way', 'all', 'livelock', 'states', 'memory'),
+  budgets,
+  seed: count,
+  states: count,
+  maxStates: count,
+  depth: count,
+  bytes: number,
+  hasReadings: flag,
+  findings: listOf(
+    union<LivenessFinding, 'outcome'>('outcome', {
+      livelock,
+      improbable: livelock,
+      'no fair cycle': { claim: word, endsUnmet: flag },
+      'not judged': { claim: word, why: text },
+    }),
+    MAX_ITEMS,
+  ),
 });
 
 const coverageReport = object<CoverageReport>({
@@ -145,6 +176,10 @@ export function updateOf({ for: kind, spec }: SearchRequest): Reader<SearchUpdat
       expanded: optional(count),
       milliseconds: optional(number),
       violations: optional(listOf(counterexample, MAX_ITEMS)),
+    }),
+    liveness: object<SearchUpdate<'liveness'>>({
+      report: optional(livenessReport),
+      lassos: optional(listOf(object<LassoRun>({ claim: word, run: runOf(spec) }), MAX_ITEMS)),
     }),
     coverage: object<SearchUpdate<'coverage'>>({ report: optional(coverageReport) }),
   };

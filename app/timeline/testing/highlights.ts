@@ -30,6 +30,7 @@ export const highlightFixtures: readonly Fixture[] = [
   { name: 'witness', trace: chat(), shown: withWitness('violated') },
   { name: 'refused', trace: chat(), shown: withWitness('refused') },
   { name: 'other-verdicts', trace: chat(), shown: { verdicts: otherVerdicts() } },
+  { name: 'lasso', trace: chat(), shown: { verdicts: [livelock()] } },
   { name: 'order-of-calls', trace: called(), shown: { order: orderIn(called()) } },
   { name: 'as-it-was-before', trace: shorter(), shown: { previousRun: previousRun() } },
   { name: 'what-decided-it', trace: chat(), shown: { decided: { event: 3, words: 'A, by 8 ms' } } },
@@ -41,6 +42,11 @@ export const highlightFixtures: readonly Fixture[] = [
 /** A request goes from A to S1 to S2, which replies to A. S2 also has unrelated timer events. */
 function chat(): Trace {
   return buildTrace(['A', 'S1', 'S2'], CHAT);
+}
+
+function livelock(): DisplayState['verdicts'][number] {
+  const lasso = { from: 3, title: 'Livelock', label: 'steps 3 to 6 repeat forever' };
+  return { ...violationAt(9), kind: 'eventually', title: lasso.title, lasso };
 }
 
 /** Three concurrent messages reach S1. */

@@ -39,8 +39,10 @@ export const lesson = defineLesson(declared, {
       accepted. In phase 2, the proposer must propose the reported value with the highest ballot,
       because that value may already be chosen.`,
     prose`A value is *chosen* when a majority accepts it in one ballot. Acceptors can hold different
-      values without harm. Model checking covers agreement with one ballot per proposer, and only
-      seeds check that a value is chosen in time.`,
+      values without harm. Model checking covers agreement with one ballot per proposer.`,
+    prose`The liveness search on the Explore page finds the duel as a *livelock*: a loop that
+      delivers every message and repeats with higher ballots. With random backoff, that loop needs
+      an unlucky delay in every round. With one distinguished proposer, no such loop exists.`,
   ],
   advice: 'Keep safety independent of timing, and use timing or randomness only for progress.',
   challenge: prose`Edit the fixed protocol so that a proposer adopts the lowest reported ballot
@@ -75,6 +77,11 @@ export const lesson = defineLesson(declared, {
       'fixed',
       'one value is chosen',
       'A rejected proposer waits 30 to 90 ms before it retries.',
+    ],
+    'distinguished-proposer': [
+      'fixed',
+      'one value is chosen',
+      'Only P1 proposes. A real system must elect that proposer, which needs timeouts.',
     ],
   },
   story: [

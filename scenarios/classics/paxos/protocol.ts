@@ -16,8 +16,9 @@ export default protocol<Messages>('Paxos', (sim) => {
   const ownValue = sim.variant('proposes its own value', { breaks: { agreement: 0.45 } });
   const breaksPromise = sim.variant('breaks its promise', { breaks: { agreement: 0.45 } });
   const duels = sim.variant('retries at once', { breaks: { [CHOSEN]: 0.48 } });
+  const hasLeader = sim.variant('distinguished proposer');
   sim.defaultVariant('random backoff');
-  const lastBallot = sim.parameter('ballots', 100, { min: 2, max: 100, explore: 2 });
+  const lastBallot = sim.parameter('ballots', 100, { min: 2, max: 100, explore: 2, liveness: 1e6 });
   // The learner does not affect which value is chosen, so the model checker leaves it out.
   const learners = sim.parameter('learners', 1, { min: 0, max: 1, explore: 0 });
   sim.duration(sim.parameter('deadline', 170, { min: 150, max: 1000, unit: 'ms' }));
@@ -33,6 +34,7 @@ export default protocol<Messages>('Paxos', (sim) => {
 
   proposers.repeat(
     (me) => {
+      if (hasLeader) me.waitUntil(() => me.index === 0); // Only P1 proposes.
       // P1 uses the odd ballots, and P2 the even ones.
       const ballot = me.state.ballot === 0 ? me.index + 1 : me.state.ballot + proposers.count;
       if (me.state.ballot === 0) me.sleep([0, 50]);

@@ -1,6 +1,7 @@
 /**
  * Election scenario. Servers without clients, to show how long it takes to elect a leader, if ever.
  */
+import { ok } from '../../../sim-core/base/result.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { electionSafety, safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
 import {
@@ -67,11 +68,10 @@ function buildMinimalModel(variant: string): MinimalModel | null {
   const cluster = build(variant, {});
   const names = cluster.nodes.map(({ name }) => name);
   const limits = { stands: { S1: 1, S2: 1 }, symmetric: [names.slice(0, 2), names.slice(2)] };
-  if (names.length === 3) return smallCluster(cluster, { ...limits, but: ['split-vote'] });
-  return {
-    ...smallCluster(cluster, { ...limits, disabled: ['>:AppendEntries'] }),
-    claims: [electionSafety()],
-  };
+  const votesOnly = smallCluster(cluster, { ...limits, disabled: ['>:AppendEntries'] });
+  const forLiveness = () => ok({ ...votesOnly, claims: [oneLeader()] });
+  if (names.length > 3) return { ...votesOnly, claims: [electionSafety()], forLiveness };
+  return { ...smallCluster(cluster, { ...limits, but: ['split-vote'] }), forLiveness };
 }
 
 function whyNoSmallest(variant: string): string {

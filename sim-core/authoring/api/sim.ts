@@ -114,6 +114,8 @@ interface ParameterOptions {
   readonly max: number;
   /** The value for model checking. Defaults to the parameter's default value. */
   readonly explore?: number;
+  /** The value for the liveness search. It may exceed `max`. Defaults to `explore`. */
+  readonly liveness?: number;
   readonly unit?: 'ms';
 }
 

@@ -25,8 +25,8 @@ export interface Program {
 export interface Setup {
   /** A variant's id, or null for the default variant. */
   readonly variant: string | null;
-  /** Values by parameter id, or `explore` for the values of model checking. */
-  readonly parameters: { readonly [id: string]: number } | 'explore';
+  /** Values by parameter id, or the values for model checking or for the liveness search. */
+  readonly parameters: { readonly [id: string]: number } | 'explore' | 'liveness';
   /** The message types of each role whose code is in another file. `*` matches all types. */
   readonly foreignRoles?: readonly (readonly [role: string, types: readonly string[]])[];
 }

@@ -63,15 +63,18 @@ export function toParameter(
   givenDefault: unknown,
   given: unknown,
 ): ParameterDeclaration {
-  const options = toOptions(given, 'sim.parameter', ['min', 'max', 'explore', 'unit']);
+  const options = toOptions(given, 'sim.parameter', ['min', 'max', 'explore', 'liveness', 'unit']);
   const min = toInteger(options['min'], '“min”', -Infinity);
   const max = toInteger(options['max'], '“max”', min);
   const defaultValue = toInteger(givenDefault, 'The default value', min, max);
   const explore = toInteger(options['explore'] ?? defaultValue, '“explore”', min, max);
+  // A limit that only ends a run may be lifted beyond its maximum.
+  const liveness = toInteger(options['liveness'] ?? explore, '“liveness”', min);
   const { unit = '' } = options;
   if (unit !== '' && unit !== 'ms')
     throw new UsageError(`“unit” should be 'ms', not ${show(unit)}.`);
-  const chosen = parameters === 'explore' ? explore : parameters[named.id];
+  const chosen =
+    typeof parameters === 'string' ? { explore, liveness }[parameters] : parameters[named.id];
   return {
     ...named,
     defaultValue,

@@ -14,6 +14,8 @@ import { findWarnings } from './warnings.ts';
 
 const ONLY_IN_MODEL = 'This happens when the parameters have their “explore” values.';
 
+const ONLY_FOR_LIVENESS = 'This happens when the parameters have their “liveness” values.';
+
 const MAX_VARIANTS = 32;
 
 /** The cache of builds is emptied at this size. It holds two builds of each variant. */
@@ -57,7 +59,14 @@ function assemble(program: Program, code: string | null): Scenario {
   const withTracer = (tracer: LineTracer | null): Scenario => ({
     lesson,
     build: (variant, parameters) => createCluster(unwrap(find(variant, parameters)), tracer),
-    smallest: (variant) => createModel(unwrap(find(variant, 'explore')), tracer),
+    smallest: (variant) => ({
+      ...createModel(unwrap(find(variant, 'explore')), tracer),
+      forLiveness() {
+        const build = find(variant, 'liveness');
+        if (!build.ok) return err(`${build.error} ${ONLY_FOR_LIVENESS}`);
+        return ok(createModel(withoutTiming(build.value), tracer));
+      },
+    }),
   });
   return {
     ...withTracer(null),
@@ -70,6 +79,14 @@ function assemble(program: Program, code: string | null): Scenario {
     findSourceLines: (spec) =>
       findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
   };
+}
+
+/** The liveness search asks whether a claim is ever met, so it also takes those with a deadline. */
+function withoutTiming(build: Build): Build {
+  const claims = build.declaration.claims.map((claim) =>
+    claim.kind === 'atEnd' ? { ...claim, isTimed: false } : claim,
+  );
+  return { ...build, declaration: { ...build.declaration, claims } };
 }
 
 function unwrap(build: Result<Build>): Build {

@@ -13,7 +13,8 @@ export const CUT_OFF =
   'The run may never make it true.';
 
 export const CYCLE =
-  'The claim is false on a cycle of states, so a run may never settle with it true.';
+  'The claim is false on a cycle of states, so a run may never settle with it true. ' +
+  'The liveness search decides whether such a cycle is fair.';
 
 const UNTIMED_ONLY =
   'The search ignores time and found a violation, but the same steps do not violate the claim ' +

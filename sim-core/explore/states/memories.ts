@@ -149,6 +149,13 @@ export class Memories {
     return this.observed.eventKinds.includes(kind);
   }
 
+  /** Returns those of a step's events that one claim observes. */
+  listEvents(eventsValue: number, index: number): readonly TraceEvent[] {
+    return eventsValue === NO_EVENTS
+      ? []
+      : (this.eventLists.get(eventsValue).each[index]?.events ?? []);
+  }
+
   after(memory: number, eventsValue: number): number {
     if (eventsValue === NO_EVENTS) return memory;
     const known = this.successors.get(memory, eventsValue);

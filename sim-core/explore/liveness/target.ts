@@ -1,0 +1,44 @@
+/** The model and the claims of a liveness search, for the terminal and the page alike. */
+import { quoted } from '../../base/quoted.ts';
+import { suggest } from '../../base/nearest.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import { isObservation } from '../../lesson/observation.ts';
+import { getLivenessModel, type MinimalModel, type Scenario } from '../../lesson/scenario.ts';
+import { withSteps } from '../../run/steps.ts';
+import type { LassoSteps } from '../../run/lasso/judge-lasso.ts';
+import type { RunSpec } from '../../spec/spec.ts';
+import { getConfiguration } from '../states/configuration.ts';
+
+export interface LivenessTarget {
+  readonly model: MinimalModel;
+  readonly claims: readonly string[];
+}
+
+/** @param requested defaults to the *eventually* claims that are not observations */
+export function findLivenessTarget(
+  scenario: Scenario,
+  spec: Pick<RunSpec, 'variant' | 'parameters'>,
+  requested?: readonly string[],
+): Result<LivenessTarget> {
+  const { config, isMinimalModel } = getConfiguration(scenario, spec);
+  if (!isMinimalModel) return err('This variant has no minimal model to search for livelocks.');
+  const built = getLivenessModel(config);
+  if (!built.ok) return built;
+  const model = built.value;
+  const known = model.claims.filter(({ kind }) => kind === 'eventually').map(({ name }) => name);
+  const wrong = requested?.find((claim) => !known.includes(claim));
+  if (wrong !== undefined) {
+    const problem = `This model has no eventually claim ${quoted(wrong)}.`;
+    return err(`${problem} ${suggest(wrong, known)}`.trimEnd());
+  }
+  const claims =
+    requested ?? known.filter((claim) => !isObservation(scenario.lesson, spec.variant, claim));
+  if (claims.length > 0) return ok({ model, claims });
+  const advice = model.derived ? ' Add one with sim.atEnd.' : '';
+  return err(`This model has no eventually claim that a livelock could violate.${advice}`);
+}
+
+/** Returns the spec of a lasso's run. Its seed must be that of the search. */
+export function toLassoSpec(spec: RunSpec, { steps, loop }: LassoSteps): RunSpec {
+  return withSteps({ ...spec, interventions: [] }, steps, { smallest: true, loop });
+}
