@@ -1,7 +1,9 @@
 /** The commands treat a standalone model like a lesson. */
 import { describe, expect, it } from 'vitest';
+import { follow } from '../package/index.ts';
 import { MODELS } from '../scenarios/models/all.ts';
 import { SCENARIOS } from '../scenarios/models/scenarios.ts';
+import { parseLink } from '../sim-core/spec/link.ts';
 import { check } from './check.ts';
 import { explore } from './explore.ts';
 import { loadLessonsAndModels } from './library.ts';
@@ -61,6 +63,18 @@ describe.each([
     );
     expect(shrunk.steps).toHaveLength(steps.length);
     expect(/size=\d+/.exec(shrunk.link)?.[0]).toBe(/size \d+/.exec(line)?.[0].replace(' ', '='));
+  });
+});
+
+it('keeps the size when the library follows a counterexample’s steps', async () => {
+  const [{ claim, run }] = exploreJson('models/two-phase --variant forgets-a-vote --size 4').claims;
+  const test = shrink([run.link, '--states', '0', '--test'], SCENARIOS, terminal).out;
+  expect(test).toMatch(/parameters: \{ '?size'?: 4 \}/);
+  const link = parseLink(run.link);
+  if (!link.ok) throw new Error(link.error);
+  expect(await follow(claim, link.value.spec)).toMatchObject({
+    isViolated: true,
+    isConclusive: true,
   });
 });
 

@@ -23,10 +23,11 @@ export function Published({ configuration, spec }: PublishedProps) {
     writeExploreFields({ ...(hasSymmetry && { 'check.symmetry': 'off' }), 'check.run': 'states' });
   const forSize = size === (spec.parameters['size'] ?? null) ? '' : ' for the default size';
   const forVariant = variant === configuration.variant ? '' : ' of the correct variant';
+  const scope = forVariant + forSize;
   const without = hasSymmetry ? ', without symmetry reduction' : '';
   return (
     <p className={styles['small']}>
-      {`The published count${forVariant}${forSize} is ${formatNumber(states)} states${without} (${by}). `}
+      {`The published count${scope} is ${formatNumber(states)} states${without} (${by}). `}
       <a href={link}>Run the search that gives this count</a>
     </p>
   );
