@@ -7,13 +7,25 @@
  *     file sim-core/protocols/store/rules.ts            starts an edit; there may be several
  *     -const matches = entry.content === comparand      text that is in the file exactly once
  *     +const matches = true                             its replacement; none deletes the text
+ *
+ * A mutant of Raft, the ring or the locks also has one of these lines, for `npm run detection`:
+ *
+ *     safety models/raft-log-repair    it can violate a safety property; the optional rest of
+ *                                      the line names the commands of the suite to try first
+ *     excluded Liveness: …             it cannot, for this reason
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { ROOT } from '../command.ts';
 
 export interface Mutant {
   readonly name: string;
+  /** The name of its list, such as `raft-reads`. */
+  readonly list: string;
+  /** Null unless it is a safety mutant. The hint may be empty. */
+  readonly safety: { readonly hint: string } | null;
+  /** The reason why it is not a safety mutant, if it is classified. */
+  readonly excluded: string | null;
   readonly edits: readonly Edit[];
   readonly tests: readonly string[];
 }
@@ -28,20 +40,26 @@ export function readMutants(): Mutant[] {
   const folder = join(ROOT, 'scripts/mutants/list');
   return readdirSync(folder)
     .toSorted()
-    .flatMap((name) =>
-      readFileSync(join(folder, name), 'utf8')
-        .split(/^(?=mutant )/m)
-        .slice(1),
-    )
-    .map(parseMutant);
+    .flatMap((name) => readMutantList(join(folder, name)));
 }
 
-function parseMutant(entry: string): Mutant {
-  const unknown = entry.split('\n').find((line) => !/^(?:mutant |test |file |[-+#]|$)/.test(line));
+export function readMutantList(path: string): Mutant[] {
+  const entries = readFileSync(path, 'utf8').split(/^(?=mutant )/m);
+  return entries.slice(1).map((entry) => parseMutant(entry, basename(path, '.txt')));
+}
+
+const KNOWN_LINE = /^(?:mutant |test |file |safety(?: |$)|excluded |[-+#]|$)/;
+
+function parseMutant(entry: string, list: string): Mutant {
+  const unknown = entry.split('\n').find((line) => !KNOWN_LINE.test(line));
   if (unknown !== undefined) throw new Error(`A mutant has an unknown line: ${unknown}`);
   const edits = entry.split(/^(?=file )/m).slice(1);
+  const [hint] = readLines(entry, 'safety');
   return {
     name: readLines(entry, 'mutant ').join(),
+    list,
+    safety: hint === undefined ? null : { hint: hint.trim() },
+    excluded: readLines(entry, 'excluded ')[0] ?? null,
     tests: readLines(entry, 'test '),
     edits: edits.map((edit) => ({
       file: readLines(edit, 'file ').join(),
