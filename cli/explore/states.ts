@@ -1,4 +1,5 @@
 /** Output of a state search, as text or JSON. */
+import { findWideModels } from '../../scenarios/models/wide/all.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { formatList, count, formatNumber } from '../../sim-core/base/format.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
@@ -253,6 +254,7 @@ function describeSearch(
       'readings',
       hasReadings && 'steps that read a clock or a random number were tried with one value',
     ],
+    ['wider', describeWideModels(context.subject)],
   ];
   return facts.flatMap(([name, words]) => (words === false ? [] : [[name, words] as const]));
 }
@@ -264,6 +266,13 @@ function hasOpenLivenessClaim({ findings }: SearchOutcome, { subject }: ExploreC
   return (
     isMinimalModel && config.claims.some(({ name, kind }) => kind === 'eventually' && isOpen(name))
   );
+}
+
+/** A minimal model shows one race, so a lesson points to the models that test much more. */
+function describeWideModels({ scenario }: SearchTarget): string | false {
+  const models = findWideModels(scenario?.family?.id ?? '');
+  const ids = models.map(({ id, isSampled }) => (isSampled ? `${id} (with check)` : id));
+  return ids.length > 0 && formatList(ids);
 }
 
 function describeStates(

@@ -8,6 +8,7 @@ import { paxosRegister } from './paxos-register.ts';
 import { mcPaxos, paxos } from './paxos.ts';
 import { transactionCommit } from './transaction-commit.ts';
 import { twoPhase } from './two-phase.ts';
+import { WIDE_MODELS } from './wide/all.ts';
 
 export const MODELS: readonly Model[] = [
   transactionCommit,
@@ -19,4 +20,5 @@ export const MODELS: readonly Model[] = [
   abd,
   paxosRegister,
   lamportMutex,
+  ...WIDE_MODELS,
 ];

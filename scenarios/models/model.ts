@@ -34,6 +34,8 @@ export interface Model {
   readonly seed?: number;
   /** Display names. Defaults to those of the family whose claims the model uses. */
   readonly guide?: Guide;
+  /** True if the model has random faults and too many states, so that only seeds test it. */
+  readonly isSampled?: true;
   readonly picture?: DiagramOptions;
   /** The end of a timed run, if that differs from the end of a counterexample's replay. */
   readonly timedEnd?: Micros;

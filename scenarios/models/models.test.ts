@@ -11,6 +11,7 @@ import { listStateCounts, compareWithPublished } from './counts.ts';
 import type { Model } from './model.ts';
 import { paxos } from './paxos.ts';
 import { twoPhase } from './two-phase.ts';
+import { WIDE_MODELS } from './wide/all.ts';
 
 /** The soak test counts the larger models. */
 const MAX_STATES = 20_000;
@@ -65,7 +66,8 @@ const COUNTEREXAMPLE_STEPS: Readonly<Record<string, number>> = {
   'models/lamport-mutex': 12,
 };
 
-describe.each(MODELS)('$id', (model) => {
+// The wide models have no planted bug. `scripts/detection` tests them.
+describe.each(MODELS.filter((model) => !WIDE_MODELS.includes(model)))('$id', (model) => {
   const [{ id: correct }, { id: buggy = '', violates } = {}] = model.variants;
 
   it('has a bug whose minimal counterexample replays in the real kernel', () => {

@@ -14,7 +14,8 @@ it('loads the models for a model’s id, and does not count them as lessons', as
   expect(CATALOGUE.filter(({ id }) => id.startsWith('models/'))).toEqual([]);
 });
 
-describe.each(MODELS)('$id', ({ id, variants }) => {
+// The sampled models have long runs, so the slow tier runs them.
+describe.each(MODELS.filter(({ isSampled }) => !isSampled))('$id', ({ id, variants }) => {
   it.each(variants)('runs $id to its end with the default seed', (variant) => {
     const { verdicts } = runModel({ scenario: id, variant: variant.id });
     const violated = verdicts.filter(({ outcome }) => outcome === 'violated');

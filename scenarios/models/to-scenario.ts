@@ -25,10 +25,12 @@ export function toScenario(model: Model): Scenario {
       const cluster = build(variant, parameters);
       return { ...cluster, ends: model.timedEnd ?? cluster.ends ?? DEFAULT_END };
     },
-    smallest: build,
+    ...(model.isSampled ? { whyNoSmallest: ONLY_SAMPLED } : { smallest: build }),
     ...(model.published && { published: model.published }),
   };
 }
+
+const ONLY_SAMPLED = 'Its long runs with random faults are made for “lightcone check”.';
 
 /** The end of a timed run, for a model that sets none. Its timers may repeat forever. */
 const DEFAULT_END = ms(10_000);

@@ -43,7 +43,8 @@ function benchModel(name: string, model: Model, size: number): Figures {
 }
 
 function benchCounterexamples(model: Model): (readonly [name: string, seconds: number])[] {
-  return model.variants.slice(1).map(({ id }) => {
+  const buggy = model.variants.filter(({ violates }) => violates !== undefined);
+  return buggy.map(({ id }) => {
     const seconds = timeTask(() => {
       const { reach } = searchAll(model.build(id), { endsAtViolation: true });
       if (reach !== 'violation') throw new Error(`${model.id}, ${id} should be violated.`);

@@ -1,0 +1,96 @@
+/** Wide models of the ring: several rounds on a network that reorders and duplicates. */
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Claim } from '../../../sim-core/checkers/claim.ts';
+import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import {
+  resumedMeetsUnsynchronised,
+  stoppedBeforePhase2,
+  syncToBelowDone,
+  twoMemberListsAtWork,
+} from '../../../sim-core/protocols/ring/claims.ts';
+import {
+  MASTER,
+  ring,
+  TWELVE_HOURS,
+  type RingOptions,
+} from '../../../sim-core/protocols/ring/index.ts';
+import { jobSkipped } from '../../../sim-core/protocols/ring/job-claims.ts';
+import { executedTwice } from '../../../sim-core/protocols/ring/progress-claims.ts';
+import { datagrams } from '../../raft/cluster.ts';
+import { CONNECTIONS, D_JOINS_A, NO_SUSPICION } from '../../ring/four-members.ts';
+import type { Model } from '../model.ts';
+import { defineWideModel } from './wide-model.ts';
+
+export const RING_SOURCE = 'Summary of My Explorative Work on the RPC Library, MasterServer';
+
+/** After D has joined, job 1 belongs to D and job 2 to A. */
+const TWO_MEMBERS: RingOptions = {
+  ...D_JOINS_A,
+  clock: { ...TWELVE_HOURS, places: { A: 12, D: 6 } },
+};
+
+/** Without serial numbers, only the epoch shows that a message is stale. */
+const TWO_ROUNDS: RingOptions = {
+  ...TWO_MEMBERS,
+  repairs: {
+    serialNumbers: false,
+    lease: null,
+    checks: 11,
+    secondResize: { to: ['A'], after: ms(50) },
+  },
+};
+
+export const ringEpochs: Model = defineWideModel(
+  {
+    id: 'models/ring-epochs',
+    about: 'The ring goes through two rounds, and messages of the first arrive in the second.',
+    source: RING_SOURCE,
+  },
+  {
+    'duplicate-from-a': {
+      about: 'D joins and leaves again. One message between the Master and A is duplicated.',
+      build: () => buildTwoRounds('D'),
+    },
+    'duplicate-from-d': {
+      about: 'D joins and leaves again. One message between the Master and D is duplicated.',
+      build: () => buildTwoRounds('A'),
+    },
+    'numbered-rounds': {
+      about: 'The original Master numbers its rounds, times out once and starts again.',
+      build: () => ({
+        nodes: ring({
+          ...TWO_MEMBERS,
+          jobs: 4,
+          numbersRounds: true,
+          givesUp: { after: ms(15), again: ms(5) },
+        }),
+        network: CONNECTIONS,
+        script: [],
+        claims: [stoppedBeforePhase2()],
+        onlyStates: true,
+        disabled: [],
+        budgets: { timeouts: { 'master/patience': 1 } },
+      }),
+    },
+  },
+);
+
+/** @param prompt the member whose messages arrive at once */
+function buildTwoRounds(prompt: string): MinimalModel {
+  const links = [[MASTER, prompt], ...[MASTER, 'A', 'D'].map((node) => [node, 'Record'])];
+  return {
+    nodes: ring(TWO_ROUNDS),
+    network: datagrams(),
+    script: [],
+    claims: [...listRoundClaims(), twoMemberListsAtWork(), executedTwice(), jobSkipped(2)],
+    onlyStates: true,
+    disabled: [...NO_SUSPICION, 'master/again'],
+    budgets: { duplicates: 1 },
+    eager: links.flatMap(([one, other]) => [`${one}>${other}`, `${other}>${one}`]),
+    keepsEager: true,
+  };
+}
+
+function listRoundClaims(): Claim[] {
+  return [stoppedBeforePhase2(), resumedMeetsUnsynchronised(), syncToBelowDone()];
+}
