@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { runCommand, tool } from '../command.ts';
-import type { Edit, Mutant } from './list.ts';
+import { applyEdit, type Edit, type Mutant } from './list.ts';
 
 /** The files that the tests need. */
 const COPIED = [
@@ -56,13 +56,11 @@ export function createMutantCopy(): MutantCopy {
 /** Makes the edits, and returns a function that undoes them. */
 function applyEdits(folder: string, edits: readonly Edit[]): () => void {
   const before = new Map<string, string>();
-  for (const { file, find, replace } of edits) {
-    const path = join(folder, file);
+  for (const edit of edits) {
+    const path = join(folder, edit.file);
     const source = readFileSync(path, 'utf8');
     if (!before.has(path)) before.set(path, source);
-    const parts = source.split(find);
-    if (parts.length !== 2) throw new Error(`found ${parts.length - 1} times in ${file}: ${find}`);
-    writeFileSync(path, parts.join(replace));
+    writeFileSync(path, applyEdit(source, edit));
   }
   return () => before.forEach((source, path) => writeFileSync(path, source));
 }

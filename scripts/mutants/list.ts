@@ -48,6 +48,13 @@ export function readMutantList(path: string): Mutant[] {
   return entries.slice(1).map((entry) => parseMutant(entry, basename(path, '.txt')));
 }
 
+/** Returns the edited source. Throws unless the text to replace occurs exactly once. */
+export function applyEdit(source: string, { file, find, replace }: Edit): string {
+  const parts = source.split(find);
+  if (parts.length !== 2) throw new Error(`found ${parts.length - 1} times in ${file}: ${find}`);
+  return parts.join(replace);
+}
+
 const KNOWN_LINE = /^(?:mutant |test |file |safety(?: |$)|excluded |[-+#]|$)/;
 
 function parseMutant(entry: string, list: string): Mutant {
