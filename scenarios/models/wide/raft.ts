@@ -12,6 +12,7 @@ import {
 import { jobsAreFenced } from '../../../sim-core/protocols/raft/claims/job-table-claims.ts';
 import {
   committedOnAQuorum,
+  configurationsOverlap,
   leaseIsExclusive,
 } from '../../../sim-core/protocols/raft/claims/quorum-claims.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
@@ -41,6 +42,19 @@ export const raftLogRepair: Model = defineWideModel(
       servers: 3,
       terms: [term('S1', 'S2', 'S3'), term('S2', 'S1 S3', 'S1 S3'), term('S1', 'S3', 'S2 S3')],
       claims: listLogClaims(3),
+    }),
+    // With three voters, a quorum of the wrong configuration would still be a real one.
+    'truncated-change': directed({
+      servers: 4,
+      terms: [term('S1', 'S2 S3', 'S2 S3'), term('S2', 'S3 S4', 'S1'), term('S1', 'S2 S3', 'S2')],
+      rules: { changes: 'repaired', snapshotAfter: 2 },
+      clients: [
+        writesOnce('A', 'S1'),
+        submitsOnce('Operator', ['S1'], { op: 'RemoveServer', oldServer: 'S4' }),
+      ],
+      disabled: ['S1>A', 'S1>Operator'],
+      eager: ['>:RequestVoteReply', '>:AppendEntriesReply'],
+      claims: [committedOnAQuorum(serverNames(4)), configurationsOverlap(serverNames(4))],
     }),
     'late-snapshot': directed({
       servers: 3,
