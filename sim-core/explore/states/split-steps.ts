@@ -15,7 +15,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
-import type { Pattern } from '../../kernel/pattern.ts';
+import { listPatternKinds } from '../../kernel/pattern.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
 import type { Memories } from './memories.ts';
@@ -89,7 +89,7 @@ export class SplitSteps {
     this.observesLosses =
       memories.observes('lose') ||
       config.stateConstraint !== undefined ||
-      config.script.some((one) => 'when' in one && matchesLosses(one.when));
+      config.script.some((one) => 'when' in one && listPatternKinds(one.when).includes('lose'));
   }
 
   /**
@@ -288,8 +288,4 @@ function getFault({ does, node }: Move, { saved }: EnvironmentPiece): Fault | nu
   const action = saved.entries[does.entry]?.action;
   assert(action !== undefined, 'an executed entry must have been scheduled');
   return action.happens === 'fault' ? action.fault : null;
-}
-
-function matchesLosses({ kind, after }: Pattern): boolean {
-  return kind === 'lose' || (after !== undefined && matchesLosses(after));
 }
