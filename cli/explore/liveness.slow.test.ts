@@ -77,6 +77,7 @@ test.each([
   ['classics/paxos --liveness --states 0', '--states'],
   ['classics/paxos --states 10', '--states needs --liveness.'],
   ['models/abd --liveness', 'This model has no eventually claim'],
+  ['rpc/executed-twice --liveness', 'depends on elapsed time'],
   ['raft/election --variant equal --liveness', 'no minimal model'],
 ])('%s is invalid input', (line, error) => {
   expect(typed(line)).toMatchObject({ exit: 2, errors: [expect.stringContaining(error)] });

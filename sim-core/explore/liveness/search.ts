@@ -23,6 +23,7 @@ import { Traversal } from './graph.ts';
 import { DEFAULT_MAX_STATES } from './report.ts';
 import type { LivenessFinding, LivenessOptions, LivenessReport } from './report.ts';
 import { StateGraph, type MoveEdge } from './state-graph.ts';
+import { whyUnsearchable } from './target.ts';
 
 const STATES_PER_ADVANCE = 200;
 const FIRST_CHECK = 1000;
@@ -62,7 +63,7 @@ export class LivenessSearch {
       ({ name, kind }) => kind === 'eventually' && (names?.includes(name) ?? true),
     );
     assert(this.claims.length === (names ?? this.claims).length, 'every claim must exist');
-    this.searched = this.claims.filter(({ memory }) => typeof memory === 'object');
+    this.searched = this.claims.filter((claim) => whyUnsearchable(claim) === null);
     this.budgets = { ...NO_FAULTS, ...config.budgets, ...options.budgets, timeouts: {} };
     this.graph = new StateGraph(config, this.searched, { budgets: this.budgets, seed });
   }
@@ -91,7 +92,7 @@ export class LivenessSearch {
     const { graph, searched } = this;
     const { maxStates = DEFAULT_MAX_STATES, mostBytes = MAX_BYTES } = this.options;
     for (let next = FIRST_CHECK; this.reach === 'under way'; next *= 2) {
-      let hasRoom = searched.length > 0;
+      let hasRoom = true;
       while (hasRoom && !graph.isComplete && graph.expanded.length < Math.min(next, maxStates)) {
         hasRoom = graph.expandNext(mostBytes);
         if (graph.expanded.length % STATES_PER_ADVANCE === 0) yield;
@@ -171,7 +172,7 @@ export class LivenessSearch {
     const index = this.searched.indexOf(claim);
     const lasso = this.lassos.get(claim);
     if (lasso) return lasso;
-    const why = index < 0 ? describeUnsearchable(claim) : this.findGap(claim, index);
+    const why = whyUnsearchable(claim) ?? this.findGap(claim, index);
     if (why !== undefined) return { claim: claim.name, outcome: 'not judged', why };
     const endsUnmet = this.graph.endsUnmet[index] ?? false;
     return { claim: claim.name, outcome: 'no fair cycle', endsUnmet };
@@ -182,12 +183,6 @@ export class LivenessSearch {
     if (rejection === undefined) return this.graph.problems[index];
     return `The search found a fair cycle, but a run with real times rejects it: ${rejection}.`;
   }
-}
-
-function describeUnsearchable({ memory }: Claim): string {
-  return memory === undefined
-    ? 'The claim declares no memory, so no state can repeat.'
-    : 'This claim depends on elapsed time, which model checking ignores.';
 }
 
 function describeShape({ loop }: Candidate): string {

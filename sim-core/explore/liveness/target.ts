@@ -2,6 +2,7 @@
 import { quoted } from '../../base/quoted.ts';
 import { suggest } from '../../base/nearest.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import type { Claim } from '../../checkers/claim.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import { getLivenessModel, type MinimalModel, type Scenario } from '../../lesson/scenario.ts';
 import { withSteps } from '../../run/steps.ts';
@@ -33,9 +34,19 @@ export function findLivenessTarget(
   }
   const claims =
     requested ?? known.filter((claim) => !isObservation(scenario.lesson, spec.variant, claim));
-  if (claims.length > 0) return ok({ model, claims });
+  const reasons = model.claims.filter(({ name }) => claims.includes(name)).map(whyUnsearchable);
+  if (reasons.includes(null)) return ok({ model, claims });
+  if (claims.length > 0) return err(`${claims[0]} cannot be searched. ${reasons[0]}`);
   const advice = model.derived ? ' Add one with sim.atEnd.' : '';
   return err(`This model has no eventually claim that a livelock could violate.${advice}`);
+}
+
+/** Returns null if the search can tell in which states the claim is unmet. */
+export function whyUnsearchable({ memory }: Claim): string | null {
+  if (typeof memory === 'object') return null;
+  return memory === undefined
+    ? 'The claim declares no memory, so no state can repeat.'
+    : 'This claim depends on elapsed time, which model checking ignores.';
 }
 
 /** Returns the spec of a lasso's run. Its seed must be that of the search. */
