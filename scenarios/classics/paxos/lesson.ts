@@ -81,7 +81,7 @@ export const lesson = defineLesson(declared, {
     'distinguished-proposer': [
       'fixed',
       'one value is chosen',
-      'Only P1 proposes. A real system must elect that proposer, which needs timeouts.',
+      'Only P1 proposes, as if it had been elected.',
     ],
   },
   story: [
