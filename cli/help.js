@@ -151,7 +151,7 @@ lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memo
                    --depth are then upper limits, and --memory is per worker (default 128).
                    --cores, --shard and --out work as in check.
     --searches     The number of searches in a swarm (default 64).
-    --steps        The number of steps in each search (default 5000).
+    --steps        The maximum number of steps in a search (default 20000).
     --seed         Selects a different set of searches (default 1).
     --liveness     Searches for livelocks instead: fair cycles on which an eventually claim stays
                    unmet. Prints each as a lasso. Timers have no budgets, so the search stops after

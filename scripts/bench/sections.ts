@@ -31,6 +31,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
   async *explore(against) {
     yield* withBuilds(against, compareSearches);
     yield* runProgram('states');
+    yield* runProgram('swarm');
     yield* runProgram('protocol', join(ROOT, 'scripts/bench/paxos-protocol.ts'));
     yield* runProgram('shrink');
     yield* runProgram('seeds');

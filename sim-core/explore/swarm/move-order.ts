@@ -37,8 +37,8 @@ export class MoveOrder {
     this.phaseLength = 8 << (2 * draw('phase length', 4));
     this.exponents = {
       message: BASE_EXPONENT,
-      other: BASE_EXPONENT + 2 * draw('local work', 3),
-      timer: BASE_EXPONENT + 2 - draw('timer rarity', 7),
+      other: BASE_EXPONENT - 2 + draw('local work', 6),
+      timer: BASE_EXPONENT - 1 - draw('timer rarity', 6),
       fault: BASE_EXPONENT - 2 - draw('fault rarity', 5),
     };
   }

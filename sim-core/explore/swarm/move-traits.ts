@@ -9,6 +9,7 @@ import { hash64 } from '../states/values.ts';
 import { FAULT_BUDGETS, type FaultBudget } from './limits.ts';
 
 export interface MoveTraits {
+  /** A timer without a budget is `other`. */
   readonly kind: 'message' | 'timer' | 'fault' | 'other';
   /** The action's name, as the patterns in a model's `disabled` list match it. */
   readonly name: string;
@@ -45,7 +46,7 @@ export function describeMove(
   const budget = findBudget(space, move);
   const isFault = move.priority === PRIORITY.fault || isFaultBudget(budget);
   return {
-    kind: isFault ? 'fault' : message ? 'message' : label ? 'timer' : 'other',
+    kind: isFault ? 'fault' : message ? 'message' : budget ? 'timer' : 'other',
     name: message ? getActionName(message.saved) : label,
     identity: action + text,
     outline,

@@ -9,7 +9,7 @@ import type { SearchPlan, SwarmOptions } from './report.ts';
 /** Returns a number below `count` that depends only on the search and the purpose. */
 export type Draw = (purpose: string, count: number) => number;
 
-const DEPTHS = [18, 22, 26, 30, 35, 40, 50, 70, 100, 160] as const;
+const DEPTHS = [30, 40, 50, 60, 70, 80, 100, 160] as const;
 
 export function createDraw(swarmSeed: number, search: number): Draw {
   const rng = keyedRng(swarmSeed);
@@ -19,23 +19,29 @@ export function createDraw(swarmSeed: number, search: number): Draw {
 export function planSearch(
   { nodes, disabled }: MinimalModel,
   limits: SwarmLimits,
-  options: Pick<SwarmOptions, 'swarmSeed' | 'depth'>,
+  options: Pick<SwarmOptions, 'swarmSeed' | 'depth' | 'steps'>,
   search: number,
 ): SearchPlan {
   const draw = createDraw(options.swarmSeed, search);
+  const strategy = draw('strategy', 5) === 0 ? 'depth-first' : 'random walks';
   const depth = DEPTHS[draw('depth', DEPTHS.length)] ?? DEPTHS[0];
-  // The shares of the disabled entries to enable: none, half or all.
-  const halves = draw('enabled', 3);
+  // Narrow models find more, so most searches enable few of the disabled entries, or none.
+  const quarters = draw('enabled', 4);
   return {
     search,
-    strategy: draw('strategy', 2) === 0 ? 'depth-first' : 'random walks',
+    strategy,
+    // A walk's steps are more often new to the kernel, so they cost several times as much.
+    maxSteps: strategy === 'depth-first' ? options.steps : Math.ceil(options.steps / 4),
     depth: options.depth === undefined ? depth : scaleDepth(options.depth, draw),
     budgets: drawBudgets(limits, draw),
-    cutLinks: drawCutLinks(
-      nodes.map(({ name }) => name),
-      draw,
-    ),
-    enabled: disabled.filter((entry) => draw(`enable ${entry}`, 2) < halves),
+    cutLinks:
+      strategy === 'depth-first'
+        ? []
+        : drawCutLinks(
+            nodes.map(({ name }) => name),
+            draw,
+          ),
+    enabled: disabled.filter((entry) => draw(`enable ${entry}`, 4) < quarters),
   };
 }
 
@@ -48,7 +54,7 @@ function scaleDepth(max: number, draw: Draw): number {
 function drawBudgets({ own, budgets }: SwarmLimits, draw: Draw): Budgets {
   const timeouts = Object.entries(budgets.timeouts).map(([timer, max]) => {
     const min = Math.min(max, own.timeouts[timer] ?? max);
-    return [timer, min + draw(`timeouts ${timer}`, max - min + 1)] as const;
+    return [timer, Math.min(max, min + draw(`timeouts ${timer}`, max - min + 2))] as const;
   });
   const faults = FAULT_BUDGETS.flatMap((fault) => {
     const max = budgets[fault] ?? 0;
@@ -57,7 +63,7 @@ function drawBudgets({ own, budgets }: SwarmLimits, draw: Draw): Budgets {
   return { ...budgets, ...Object.fromEntries(faults), timeouts: Object.fromEntries(timeouts) };
 }
 
-/** A quarter of the searches cut one link, in one direction or in both. */
+/** A quarter of the searches with random walks cut one link, in one direction or in both. */
 function drawCutLinks(nodes: readonly string[], draw: Draw): string[] {
   const links = nodes.flatMap((from) =>
     nodes.filter((to) => to !== from).map((to) => [`${from}>${to}`, `${to}>${from}`]),

@@ -14,7 +14,7 @@ export interface SwarmOptions {
   readonly budgets?: Partial<Budgets>;
   /** Maximum number of steps in a run. */
   readonly depth?: number;
-  /** The number of steps that each search takes. */
+  /** Maximum number of steps that a search takes. */
   readonly steps: number;
   /** Memory limit of one worker. */
   readonly mostBytes: number;
@@ -23,7 +23,7 @@ export interface SwarmOptions {
 export const SWARM_DEFAULTS = {
   searches: 64,
   swarmSeed: 1,
-  steps: 5000,
+  steps: 20_000,
   mostBytes: 128 * MEGABYTE,
 } as const;
 
@@ -32,6 +32,8 @@ export interface SearchPlan {
   /** Counts from 1. */
   readonly search: number;
   readonly strategy: 'depth-first' | 'random walks';
+  /** Maximum number of steps in all runs together. */
+  readonly maxSteps: number;
   /** Maximum number of steps in a run. */
   readonly depth: number;
   readonly budgets: Budgets;

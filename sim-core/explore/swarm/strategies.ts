@@ -9,9 +9,8 @@ export interface Traversal {
   readonly order: MoveOrder;
   readonly depth: number;
   isOver(): boolean;
-  /** True while most steps have led to new states. */
-  isProductive(): boolean;
-  forgetStates(): void;
+  /** Returns to the initial state, and forgets the visited states. */
+  restart(): void;
   /** Extends the path and checks the claims. A rejected move leaves the path as it is. */
   take(move: PathMove): 'new' | 'visited' | 'rejected';
 }
@@ -21,42 +20,63 @@ export const STRATEGIES: Readonly<Record<SearchPlan['strategy'], (search: Traver
   'random walks': takeRandomWalks,
 };
 
-/**
- * A depth-first search with few steps would vary only the end of its first run. After this many
- * dead ends, it therefore backtracks to a random depth, for as long as that is productive.
- */
-const DEAD_ENDS_PER_DIVE = 4;
+/** All walks share their first steps, so those say nothing about the size of the space. */
+const SHALLOW_STEPS = 12;
 
-function searchDepthFirst(search: Traversal): void {
-  const { path, order, depth } = search;
-  const untried = [path.listMoves()];
-  let deadEnds = 0;
-  while (untried.length > 0 && !search.isOver()) {
-    path.truncate(untried.length - 1);
-    const move = order.takeFrom(untried.at(-1) ?? []);
-    if (move) {
-      const isNew = search.take(move) === 'new';
-      if (isNew) untried.push(untried.length < depth ? path.listMoves() : []);
-    } else if (++deadEnds % DEAD_ENDS_PER_DIVE === 0 && search.isProductive()) {
-      untried.length = 1 + order.below(untried.length);
-      order.changeWeights();
-    } else untried.pop();
+/** Walks are productive while this many new states make up for each revisited one. */
+const NEW_STATES_PER_REVISIT = 16;
+const TOLERATED_REVISITS = 3;
+
+/** Walks that revisit deep states would also repeat other searches, so the search then ends. */
+function takeRandomWalks(search: Traversal): void {
+  let credit = TOLERATED_REVISITS * NEW_STATES_PER_REVISIT;
+  while (credit > 0 && !search.isOver()) {
+    const { fresh, revisits } = takeWalk(search);
+    credit += fresh - SHALLOW_STEPS - 1 - NEW_STATES_PER_REVISIT * revisits;
   }
 }
 
-/** Walks that mostly revisit states would repeat other searches too, so the rest is depth-first. */
-function takeRandomWalks(search: Traversal): void {
+/** Takes one walk from the initial state. Counts its new states, and the deep ones it revisits. */
+function takeWalk(search: Traversal): { readonly fresh: number; readonly revisits: number } {
   const { path, order, depth } = search;
-  while (search.isProductive() && !search.isOver()) {
-    let moves = path.listMoves();
-    if (moves.length === 0) return;
-    while (moves.length > 0 && path.moves.length < depth && !search.isOver()) {
-      const move = order.takeFrom(moves);
-      if (move && search.take(move) !== 'rejected') moves = path.listMoves();
-    }
-    path.truncate(0);
-    order.changeWeights();
+  let [fresh, revisits] = [0, 0];
+  let moves = path.listMoves();
+  while (moves.length > 0 && path.moves.length < depth && !search.isOver()) {
+    const move = order.takeFrom(moves);
+    const result = move ? search.take(move) : 'rejected';
+    if (result === 'rejected') continue;
+    if (result === 'new') fresh++;
+    else if (path.moves.length > SHALLOW_STEPS) revisits++;
+    moves = path.listMoves();
   }
-  search.forgetStates();
-  searchDepthFirst(search);
+  path.truncate(0);
+  order.changeWeights();
+  return { fresh, revisits };
+}
+
+/**
+ * A depth-first search spends its steps near its depth bound. Runs converge towards their end. If
+ * a walk ends early, the first bound is therefore in its middle part, where runs differ most.
+ */
+function searchDepthFirst(search: Traversal): void {
+  const { order, depth } = search;
+  const length = takeWalk(search).fresh;
+  const percent = 50 + order.below(20);
+  if (length < depth) searchToDepth(search, Math.ceil((length * percent) / 100));
+  searchToDepth(search, depth);
+}
+
+function searchToDepth(search: Traversal, depth: number): void {
+  if (search.isOver()) return;
+  const { path, order } = search;
+  search.restart();
+  const untried = [path.listMoves()];
+  while (untried.length > 0 && !search.isOver()) {
+    path.truncate(untried.length - 1);
+    const move = order.takeFrom(untried.at(-1) ?? []);
+    if (!move) untried.pop();
+    else if (search.take(move) === 'new') {
+      untried.push(untried.length < depth ? path.listMoves() : []);
+    }
+  }
 }

@@ -8,7 +8,7 @@ import { planSearch } from './plan.ts';
 import { addSwarmTallies, NO_SEARCHES, SWARM_DEFAULTS, type SwarmOptions } from './report.ts';
 import { Swarm } from './swarm.ts';
 
-const OPTIONS = { ...SWARM_DEFAULTS, steps: 150, seed: 0 };
+const OPTIONS = { ...SWARM_DEFAULTS, steps: 400, seed: 0 };
 
 /** Runs the searches in order, up to the first violation, and returns the claim's finding. */
 function find(model: MinimalModel, claim: string, more: Partial<SwarmOptions> = {}) {
@@ -162,7 +162,7 @@ describe('a search', () => {
     return { steps, outOfMemory, hashes };
   };
 
-  it.each([128, 2, 0.8])('does not depend on earlier searches, with %d MB', (megabytes) => {
+  it.each([128, 3, 0.6])('does not depend on earlier searches, with %d MB', (megabytes) => {
     const options = { ...OPTIONS, claims: [], budgets, mostBytes: megabytes * MEGABYTE };
     const shared = new Swarm(WRAPS.model, options);
     const together = [1, 2, 3, 4].map((search) => visit(shared, search));

@@ -59,8 +59,6 @@ export class Swarm {
   }
 }
 
-const PRODUCTIVE_PERCENT = 85;
-
 interface SearchSettings {
   readonly plan: SearchPlan;
   readonly limits: SwarmLimits;
@@ -110,14 +108,11 @@ class SingleSearch implements Traversal {
   }
 
   isOver(): boolean {
-    return this.isConfirmed || this.steps >= this.settings.options.steps || this.isOutOfMemory();
+    return this.isConfirmed || this.steps >= this.settings.plan.maxSteps || this.isOutOfMemory();
   }
 
-  isProductive(): boolean {
-    return 100 * this.visited.count > PRODUCTIVE_PERCENT * this.steps;
-  }
-
-  forgetStates(): void {
+  restart(): void {
+    this.path.truncate(0);
     this.visited = new StateSet(1);
     this.visit();
   }
