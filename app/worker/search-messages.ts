@@ -10,6 +10,8 @@ import type {
   SearchOptions,
   SearchReport,
 } from '../../sim-core/explore/states/report.ts';
+import type { SwarmClaim } from '../../sim-core/explore/swarm/conclusion.ts';
+import type { SwarmOptions, SwarmTally } from '../../sim-core/explore/swarm/report.ts';
 import type { Budgets } from '../../sim-core/lesson/budgets.ts';
 import type { PublishedSearch } from '../../sim-core/lesson/published.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
@@ -44,6 +46,21 @@ export interface Searches {
   readonly liveness: {
     readonly request: object;
     readonly found: { readonly report: LivenessReport; readonly lassos: readonly LassoRun[] };
+  };
+  /** One worker's share of the searches from 1 to `searches`. */
+  readonly swarm: {
+    readonly request: {
+      readonly options: Omit<SwarmOptions, 'seed'>;
+      readonly searches: number;
+      readonly shard: { readonly part: number; readonly of: number };
+    };
+    readonly found: {
+      readonly claims: readonly SwarmClaim[];
+      /** One for each finished search. */
+      readonly tallies: readonly SwarmTally[];
+      /** The counterexamples of the last search. */
+      readonly violations: readonly CounterexampleRun[];
+    };
   };
   /** State coverage of the variant's runs with seeds 1 to `seeds`. */
   readonly coverage: {

@@ -32,6 +32,7 @@ import type {
   CounterexampleRun,
 } from './search-messages.ts';
 import { buildRunPayload } from './run-payload.ts';
+import { runSwarmShard } from './swarm.ts';
 
 /** Yields partial results, and returns an error message if the search is impossible. */
 type Chunks<Kind extends SearchRequest['for']> = Generator<SearchUpdate<Kind>, string | void>;
@@ -67,6 +68,10 @@ function startSearch(
       return checkModel(scenario, search);
     case 'liveness':
       return findLivelocks(scenario, search);
+    case 'swarm':
+      return runSwarmShard(scenario, search, (run, claim) =>
+        buildCounterexample(scenario, run, claim),
+      );
     case 'coverage':
       return streamCoverage(scenario, search);
     default:

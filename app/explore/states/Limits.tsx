@@ -1,5 +1,5 @@
-/** Form with the budgets and limits of a search, and a button to sample instead. */
-import { useState, type FormEvent, type Ref } from 'react';
+/** Form with the budgets and limits of a search, and buttons for a swarm and for sampling. */
+import { useState, type FormEvent, type MouseEvent, type Ref } from 'react';
 import { formatList, formatNumber } from '../../../sim-core/base/format.ts';
 import { isMessage } from '../../../sim-core/lesson/budgets.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
@@ -22,6 +22,7 @@ export interface LimitsProps {
   /** The values that the link sets. The other limits have their defaults. */
   readonly values: CheckValues;
   readonly onStates: () => void;
+  readonly onSwarm: () => void;
   readonly onSeeds: () => void;
   readonly onChange: (changes: FieldChanges) => void;
   /** The selected claim. */
@@ -38,6 +39,9 @@ export function Limits(props: LimitsProps) {
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     onStates();
+  };
+  const startSwarm = ({ currentTarget }: MouseEvent<HTMLButtonElement>): void => {
+    if (currentTarget.form?.reportValidity()) props.onSwarm();
   };
   return (
     <form className={styles['limits']} onSubmit={submit}>
@@ -68,6 +72,9 @@ export function Limits(props: LimitsProps) {
       <p className={styles['ways']}>
         <button ref={ref} type="submit" className={controls['primary']}>
           {configuration.isMinimalModel ? 'Run the model checker' : 'Search to this depth'}
+        </button>
+        <button type="button" className={controls['button']} onClick={startSwarm}>
+          Search harder
         </button>
         <button type="button" className={controls['button']} onClick={onSeeds}>
           {`Run ${formatNumber(SEEDS)} seeds instead`}

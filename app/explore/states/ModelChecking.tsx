@@ -13,8 +13,10 @@ import { Finding } from '../Finding.tsx';
 import { forgetSearch, useSearch } from '../counterexample/use-search.ts';
 import { replaceFields, useLinkFields } from '../link/fields.ts';
 import { LinkErrors } from '../link/LinkErrors.tsx';
+import { createSwarmRequests, type SwarmRequests } from './swarm-requests.ts';
+import { SwarmResults } from './SwarmResults.tsx';
 import { VariantSelect } from '../VariantSelect.tsx';
-import { listCheckFields, NO_SEARCH, readSearchOptions } from './check-link.ts';
+import { listCheckFields, NO_SEARCH, readSearchOptions, type CheckValues } from './check-link.ts';
 import { Published } from './Published.tsx';
 import type { CheckSubject } from './ResultView.tsx';
 import { SamplingResults } from './SamplingResults.tsx';
@@ -68,14 +70,9 @@ interface CheckFormProps extends ExploreTarget {
 
 function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
   const { values, errors, update, search } = useCheckLink({ run, spec, configuration });
-  // Each press of a button counts, so that an identical request still restarts the search.
-  const [presses, setPresses] = useState(0);
+  const swarm = createSwarmRequests(spec, configuration, values, verdict.claim);
+  const { presses, start } = useStart(search, swarm, (kind) => update({ ...NO_SEARCH, run: kind }));
   const startButton = useRef<HTMLButtonElement>(null);
-  const start = (kind: 'states' | 'seeds'): void => {
-    if (kind === 'states') forgetSearch({ for: 'states', spec, options: search.options });
-    setPresses(presses + 1);
-    update({ ...NO_SEARCH, run: kind });
-  };
   // Move the focus, because the pressed button is about to be removed.
   const onStop = (): void => startButton.current?.focus({ preventScroll: true });
   const onStopped = (stop: number): void => update(stop > 0 ? { stop } : NO_SEARCH);
@@ -86,7 +83,7 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
   const subject = getSubject({ run, verdict }, configuration);
   // A link with an invalid field does not say which search it means.
   const kind = errors.length > 0 ? undefined : values.run;
-  const shared = { subject, onStop, onStopped };
+  const shared = { subject, configuration, until: values.stop, onStop, onStopped };
   return (
     <>
       <LinkErrors errors={errors} consequence="Check the limits, then start the search." />
@@ -98,6 +95,7 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
         values={values}
         onStates={() => start('states')}
         claim={verdict.claim}
+        onSwarm={() => start('swarm')}
         onSeeds={() => start('seeds')}
         // Clear a search's result when the budgets change, because it no longer applies.
         onChange={(changes) => update({ ...(kind !== 'seeds' && NO_SEARCH), ...changes })}
@@ -108,17 +106,37 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
           key={presses}
           {...shared}
           search={search}
-          configuration={configuration}
           chosen={values.show ?? null}
           onChoose={(show) => update({ show })}
           onSeeds={onSeeds}
         />
+      )}
+      {kind === 'swarm' && (
+        <SwarmResults key={JSON.stringify([presses, swarm])} {...shared} requests={swarm} />
       )}
       {kind === 'seeds' && (
         <SamplingResults key={presses} {...shared} spec={spec} seeds={values.stop ?? SEEDS} />
       )}
     </>
   );
+}
+
+type CheckKind = NonNullable<CheckValues['run']>;
+
+/** Each press of a button counts, so that an identical request still restarts the search. */
+function useStart(
+  { spec, options }: SearchRequest<'states'>,
+  swarm: SwarmRequests,
+  onStart: (kind: CheckKind) => void,
+) {
+  const [presses, setPresses] = useState(0);
+  const start = (kind: CheckKind): void => {
+    if (kind === 'states') forgetSearch({ for: 'states', spec, options });
+    if (kind === 'swarm') swarm.forEach(forgetSearch);
+    setPresses(presses + 1);
+    onStart(kind);
+  };
+  return { presses, start };
 }
 
 /** Reads the section's fields, and returns them with the search that they describe. */

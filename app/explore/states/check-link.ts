@@ -8,8 +8,8 @@ import { SEEDS } from './use-tallies.ts';
 export type CheckFields = {
   readonly variant: Field<string>;
   readonly symmetry: Field<'on' | 'off'>;
-  readonly run: Field<'states' | 'seeds'>;
-  /** The number of expanded states, or of seeds, after which the user stopped. */
+  readonly run: Field<'states' | 'swarm' | 'seeds'>;
+  /** The number of expanded states, of searches or of seeds, after which the user stopped. */
   readonly stop: Field<number>;
   /** The claim whose counterexample is shown. */
   readonly show: Field<string>;
@@ -33,7 +33,7 @@ export function listCheckFields(
     ...Object.fromEntries(limits),
     variant: oneOf(...variants),
     symmetry: oneOf('on', 'off'),
-    run: oneOf('states', 'seeds'),
+    run: oneOf('states', 'swarm', 'seeds'),
     stop: wholeNumber(1, isSampling ? SEEDS : MAX_WORK),
     show: oneOf(...configuration.claims.map(({ name }) => name)),
   };

@@ -73,6 +73,8 @@ test.each(EXAMPLES)('every response about %s passes, and loses no field', async 
   await search({ for: 'shortest', spec, claim, isThorough: false });
   await search({ for: 'configurations', spec });
   await search({ for: 'states', spec, options: {} });
+  const options = { swarmSeed: 1, claims: [claim], steps: 400, mostBytes: 10_000_000 };
+  await search({ for: 'swarm', spec, options, searches: 4, shard: { part: 1, of: 1 } });
   await search({ for: 'coverage', spec, seeds: 3 });
 });
 

@@ -24,6 +24,7 @@ import {
 } from './readers.ts';
 import { optional, parsedBy, recordOf, text, texts, union, word, type Reader } from './readers.ts';
 import { claimKind, mark, MAX_ITEMS, runOf, specOf } from './run.ts';
+import { swarmClaim, swarmTallyOf } from './swarm.ts';
 
 export const budgets = object<Budgets>({
   timeouts: recordOf(number),
@@ -180,6 +181,11 @@ export function updateOf({ for: kind, spec }: SearchRequest): Reader<SearchUpdat
     liveness: object<SearchUpdate<'liveness'>>({
       report: optional(livenessReport),
       lassos: optional(listOf(object<LassoRun>({ claim: word, run: runOf(spec) }), MAX_ITEMS)),
+    }),
+    swarm: object<SearchUpdate<'swarm'>>({
+      claims: optional(listOf(swarmClaim, MAX_ITEMS)),
+      tallies: optional(listOf(swarmTallyOf(budgets, steps), MAX_ITEMS)),
+      violations: optional(listOf(counterexample, MAX_ITEMS)),
     }),
     coverage: object<SearchUpdate<'coverage'>>({ report: optional(coverageReport) }),
   };
