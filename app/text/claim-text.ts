@@ -49,7 +49,7 @@ const FIRST_CLAUSE = /^(?:(?:The claim )?“.*?”)?.*?(?=[;:] |\.(?: |$)|$)/s;
  */
 export function labelVerdict(verdict: DisplayVerdict): readonly [outcome: string, claim: string] {
   const { tone, kind, didNotHappen, title } = verdict;
-  if (title) return [formatOutcome(verdict), title];
+  if (title && !verdict.lasso) return [formatOutcome(verdict), title];
   if (tone !== 'holds' || kind !== 'never')
     return [formatOutcome(verdict), formatClaimName(verdict)];
   return didNotHappen

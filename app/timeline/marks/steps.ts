@@ -90,9 +90,11 @@ function layOutSteps(drawing: Drawing): StepMark[] {
   if (!showsSteps || causes.length > 0 || order) return [];
   const { trace, outages } = traceIndex;
   const { left, right, bottom } = plot.area;
+  // A lasso's arrow and label are above the lanes.
+  const top = drawing.verdicts.some(({ lasso }) => lasso) ? plot.strip + STEP_RADIUS : 0;
   const marks: StepMark[] = [];
   const isFree = (point: Point): boolean =>
-    point.y > STEP_RADIUS &&
+    point.y > top + STEP_RADIUS &&
     point.y < bottom &&
     marks.every((other) => distance(point, other) >= SPACING - 0.5);
   for (const step of getFigure(trace)?.steps ?? []) {
