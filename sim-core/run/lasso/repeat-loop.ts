@@ -28,7 +28,7 @@ import { compareNumbers, compareStates, getShape } from './counters.ts';
 export const ROUNDS = 200;
 
 /** Limits the cost of verifying a link. */
-export const MAX_LOOP_STEPS = 200;
+const MAX_LOOP_STEPS = 200;
 
 /** A lesson's cluster, or one of its models. */
 export type LassoCluster = Cluster & Partial<MinimalModel>;
