@@ -26,7 +26,7 @@ async function mergeFiles(...args: string[]) {
 }
 
 test('a violation is the same on any cores and shards, and its link replays', async () => {
-  const line = 'raft/forgotten-vote --steps 300 --json';
+  const line = 'raft/forgotten-vote --searches 12 --json';
   const alone = await swarm(`${line} --cores 1`);
   expect(await swarm(`${line} --cores 2`)).toEqual(alone);
   const files = [1, 2].map((part) => join(folder, `raft-${part}.json`));

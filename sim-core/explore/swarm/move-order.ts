@@ -38,8 +38,8 @@ export class MoveOrder {
     this.exponents = {
       message: BASE_EXPONENT,
       other: BASE_EXPONENT - 2 + draw('local work', 6),
-      timer: BASE_EXPONENT - 1 - draw('timer rarity', 6),
-      fault: BASE_EXPONENT - 2 - draw('fault rarity', 5),
+      timer: BASE_EXPONENT + 1 - draw('timer rarity', 8),
+      fault: BASE_EXPONENT + 1 - draw('fault rarity', 5),
     };
   }
 
