@@ -30,10 +30,18 @@ it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario]))(
           runCluster(one, { ...spec, seed }, { skipFingerprint: true }),
         );
         expect(actual, `${variant}, seed ${seed}`).toEqual(expected);
+        if (!cluster.claims.some((claim) => claim.monitor().outcomeEvents)) continue;
+        const options = { skipFingerprint: true, outcomesOnly: true };
+        const counted = runCluster(cluster, { ...spec, seed }, options);
+        expect(listOutcomes(counted), `${variant}, seed ${seed}`).toEqual(listOutcomes(expected));
       }
     }
   },
 );
+
+function listOutcomes({ verdicts }) {
+  return verdicts.map(({ claim, outcome, premises }) => [claim, outcome, premises]);
+}
 
 /** Also hides `lastEventAt`, so that the monitor takes that time from the events. */
 function withoutNeeds(watcher) {

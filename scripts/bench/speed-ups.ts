@@ -30,8 +30,8 @@ const SLOWEST_VARIANTS: readonly VariantName[] = [
   { scenario: 'raft/disruptive-server', variant: 'pre-vote-by-logs' },
 ];
 
-/** `check` runs 200 seeds in jobs of 25. The benchmark runs the first half of those jobs. */
-const CHECK_JOBS = [1, 26, 51, 76].map((first) => ({ first, last: first + 24 }));
+/** The default of `check`. */
+const CHECK_SEEDS = 200;
 
 const RAFT_ROUNDS = { warmUp: 2, timed: 10 };
 
@@ -65,9 +65,7 @@ export async function* compareRuns(builds: Builds): AsyncIterable<Figures> {
     const timed = (await runTasks(builds, tasks)).slice(RAFT_ROUNDS.warmUp);
     yield toComparison(`kernel.raft.${mode}`, 'eventsPerCpuSecond', timed);
   }
-  const jobs = SLOWEST_VARIANTS.flatMap((variant) =>
-    CHECK_JOBS.map((seeds): Task => ({ do: 'check', ...variant, ...seeds })),
-  );
+  const jobs = SLOWEST_VARIANTS.map((name): Task => ({ do: 'check', ...name, seeds: CHECK_SEEDS }));
   yield toComparison('check.slowestTwenty', 'cpuSeconds', await runTasks(builds, jobs));
 }
 

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { splitIntoJobs } from '../../cli/worker-pool.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { listBatches } from '../../sim-core/explore/lesson-rows.ts';
 import { serializeTally } from '../../sim-core/explore/serialized-tally.ts';
@@ -56,7 +57,11 @@ function timeCheck(task: Extract<Task, { do: 'check' }>): TaskResult {
   const scenario = getScenario(task.scenario);
   const elapsed = cpuStopwatch();
   const batches = listBatches(scenario.lesson, [task.variant]);
-  const tallies = batches.map((batch) => tallyRuns(scenario, batch, task));
+  const jobs = splitIntoJobs(
+    batches.map((batch) => ({ scenario: task.scenario, ...batch })),
+    task.seeds,
+  );
+  const tallies = jobs.map((job) => tallyRuns(scenario, job, job.seeds));
   const cpuSeconds = elapsed();
   const work = tallies.reduce((sum, { runs }) => sum + runs, 0);
   return { cpuSeconds, work, outcome: JSON.stringify(tallies.map(serializeTally)) };

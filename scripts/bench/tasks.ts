@@ -3,8 +3,8 @@
 export type Task =
   /** A few seeds of the long Raft run. */
   | { readonly do: 'raft'; readonly mode: 'fingerprinted' | 'recorded'; readonly round: number }
-  /** One job of `check` for each of a variant's parameter choices. */
-  | ({ readonly do: 'check'; readonly first: number; readonly last: number } & VariantName)
+  /** The work of `check` for one variant, with seeds from 1. */
+  | ({ readonly do: 'check'; readonly seeds: number } & VariantName)
   /** A search of a variant's minimal model. */
   | ({ readonly do: 'search' } & FaultSearch);
 

@@ -6,3 +6,14 @@ export function flatMap<T, U>(items: readonly T[], expand: (item: T) => readonly
   for (const item of items) for (const one of expand(item)) all.push(one);
   return all;
 }
+
+/** Sorts a few numbers in place by insertion, which is faster than calling a comparator. */
+export function sortDescending(numbers: number[]): number[] {
+  for (let i = 1; i < numbers.length; i++) {
+    const number = numbers[i]!;
+    let index = i;
+    for (; index > 0 && numbers[index - 1]! < number; index--) numbers[index] = numbers[index - 1]!;
+    numbers[index] = number;
+  }
+  return numbers;
+}

@@ -33,6 +33,8 @@ export function parseAddress(to: Address): { readonly node: NodeId; readonly par
  */
 export type NameTable<T> = Record<string, T | undefined>;
 
-export function createNameTable<T>(): NameTable<T> {
-  return Object.create(null) as NameTable<T>;
+export function createNameTable<T>(entries: readonly (readonly [string, T])[] = []): NameTable<T> {
+  const table = Object.create(null) as NameTable<T>;
+  for (const [name, value] of entries) table[name] = value;
+  return table;
 }

@@ -10,7 +10,13 @@
  */
 import type { Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
-import type { Recorder, RecorderNeeds, SystemView, TraceEvent } from '../trace/event.ts';
+import type {
+  EventKinds,
+  Recorder,
+  RecorderNeeds,
+  SystemView,
+  TraceEvent,
+} from '../trace/event.ts';
 import type { Evidence } from './evidence.ts';
 import type { ClaimMemory, NEEDS_TIME } from './memory.ts';
 import type { Predicate } from './predicate.ts';
@@ -70,6 +76,11 @@ interface ConflictRule {
  * the verdict, its sentence or its witness.
  */
 export interface Monitor extends RecorderNeeds {
+  /**
+   * The events that decide the outcome and the number of premises, if the monitor needs the others
+   * only for its sentence and witness. Runs that only count outcomes skip the others.
+   */
+  readonly outcomeEvents?: EventKinds | undefined;
   see(event: TraceEvent): void;
   /** For a claim about states. Called when this event may have changed the system. */
   seeSystem?(event: number, system: SystemView): void;
@@ -137,7 +148,7 @@ export interface Monitors {
     readonly changed?: (event: number, system: SystemView) => void;
   };
   /** Like `recorder`, but with one recorder per claim, which needs only that claim's events. */
-  listRecorders(): Recorder[];
+  listRecorders(outcomesOnly: boolean): Recorder[];
   verdicts(run: RunEnd): Verdict[];
 }
 
@@ -153,7 +164,8 @@ export function createMonitors(claims: readonly Claim[]): Monitors {
   return {
     see,
     recorder: { event: see, ...(monitors.some(({ monitor }) => monitor.seeSystem) && { changed }) },
-    listRecorders: () => monitors.map(({ monitor }) => toRecorder(monitor)),
+    listRecorders: (outcomesOnly) =>
+      monitors.map(({ monitor }) => toRecorder(monitor, outcomesOnly)),
     verdicts(run: RunEnd): Verdict[] {
       return monitors.map(({ claim, monitor }) => {
         const { name, kind } = claim;
@@ -163,8 +175,9 @@ export function createMonitors(claims: readonly Claim[]): Monitors {
   };
 }
 
-function toRecorder(monitor: Monitor): Recorder {
-  const { eventKinds, ignoresPayloadText } = monitor;
+function toRecorder(monitor: Monitor, outcomesOnly: boolean): Recorder {
+  const { ignoresPayloadText, outcomeEvents } = monitor;
+  const eventKinds = outcomesOnly && outcomeEvents ? outcomeEvents : monitor.eventKinds;
   const changed = monitor.seeSystem?.bind(monitor);
   return { eventKinds, ignoresPayloadText, event: (event) => monitor.see(event), changed };
 }

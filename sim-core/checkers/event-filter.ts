@@ -11,6 +11,7 @@ export function withEventFilter(claim: Claim, matches: (event: TraceEvent) => bo
     const state = findStateMethod(monitor);
     return {
       eventKinds: monitor.eventKinds,
+      outcomeEvents: monitor.outcomeEvents,
       ignoresPayloadText: monitor.ignoresPayloadText,
       see(event) {
         if (matches(event)) monitor.see(event);

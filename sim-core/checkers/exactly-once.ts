@@ -11,6 +11,7 @@ import {
   type Claim,
   type ClaimInfo,
   type Judgement,
+  type Monitor,
   type RunEnd,
 } from './claim.ts';
 import { createRequestMemory, type ForbiddenOutcomes } from './exactly-once-memory.ts';
@@ -34,7 +35,11 @@ export function executedAtMostOnce(words: ClaimInfo, where: ExecutionScope): Cla
   return requestClaim(
     words,
     { twice: where },
-    { onEvent: checkAtMostOnce(where), onSuccess: summarizeExecutions(where) },
+    {
+      onEvent: checkAtMostOnce(where),
+      onSuccess: summarizeExecutions(where),
+      outcomeEvents: ['executed', 'crash'],
+    },
   );
 }
 
@@ -68,7 +73,7 @@ export function exactlyOnce(words: ClaimInfo, where: ExecutionScope): Claim {
 /**
  * A claim's checks: `onEvent` runs as requests are handled, and `atEnd` runs when the run is over.
  */
-interface RequestChecks {
+interface RequestChecks extends Pick<Monitor, 'outcomeEvents'> {
   readonly onEvent?: (record: RequestRecord, event: TraceEvent) => Judgement | null;
   readonly atEnd?: (requests: RequestLedger, run: RunEnd) => Judgement | null;
   /** The verdict if nothing is wrong. Its premise count is also used for a violation. */
@@ -78,7 +83,7 @@ interface RequestChecks {
 function requestClaim(
   words: ClaimInfo,
   forbidden: ForbiddenOutcomes,
-  { onEvent, atEnd, onSuccess }: RequestChecks,
+  { onEvent, atEnd, onSuccess, outcomeEvents }: RequestChecks,
 ): Claim {
   return {
     ...words,
@@ -88,6 +93,7 @@ function requestClaim(
       let violation: Judgement | null = null;
       return {
         ...LEDGER_NEEDS,
+        outcomeEvents,
         see(event) {
           const record = requests.see(event);
           if (record && onEvent) violation ??= onEvent(record, event);

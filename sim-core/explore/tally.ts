@@ -3,7 +3,7 @@
  * order. Each range gives a tally, and the sum of the tallies does not depend on the split.
  */
 import { isExercised, type Verdict } from '../checkers/claim.ts';
-import { createSeedRunner } from '../run/run.ts';
+import { createSeedRunner, type RunResult } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 
@@ -49,9 +49,7 @@ export function tallyRuns(
   { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
   { first, last }: SeedRange,
 ): Tally {
-  const { id } = scenario.lesson;
-  const spec = { scenario: id, variant, parameters, seed: first, interventions: [] };
-  const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
+  const runSeed = getSeedRunner(scenario, { variant, parameters });
   const measures = scenario.lesson.measures ?? [];
   const measured = Object.fromEntries(measures.map(({ name }) => [name, new Map()]));
   let tally = NO_RUNS;
@@ -63,6 +61,19 @@ export function tallyRuns(
     }
   }
   return { ...tally, measured };
+}
+
+/** The latest runner. Consecutive ranges are usually of one variant, which is then built once. */
+let latest: { scenario: Scenario; key: string; runSeed: (seed: number) => RunResult } | null = null;
+
+function getSeedRunner(scenario: Scenario, batch: Pick<RunSpec, 'variant' | 'parameters'>) {
+  const key = JSON.stringify(batch);
+  if (latest?.scenario !== scenario || latest.key !== key) {
+    const spec = { scenario: scenario.lesson.id, ...batch, seed: 0, interventions: [] };
+    const options = { skipFingerprint: true, outcomesOnly: true };
+    latest = { scenario, key, runSeed: createSeedRunner(scenario, spec, options) };
+  }
+  return latest.runSeed;
 }
 
 /** Returns the tally of one run. */

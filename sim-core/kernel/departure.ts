@@ -33,6 +33,7 @@ export function newFlight(
     request,
     payload,
     text: needsText ? kind.summary.getText(payload) : '',
+    version: kind.summary.version,
     sent: -1,
     seq: link.sent++,
     rngKey: kind.key,

@@ -34,8 +34,12 @@ export interface QueueEntry<Action> {
 }
 
 function compare(a: QueueEntry<unknown>, b: QueueEntry<unknown>): number {
+  // Ties are rare. Handling them separately lets V8 inline this function.
+  return a.at - b.at || compareSimultaneous(a, b);
+}
+
+function compareSimultaneous(a: QueueEntry<unknown>, b: QueueEntry<unknown>): number {
   return (
-    a.at - b.at ||
     a.class - b.class ||
     (a.tie !== b.tie && a.tie !== undefined && b.tie !== undefined ? a.tie - b.tie : 0) ||
     a.target - b.target ||

@@ -12,7 +12,8 @@
  * stepper.
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
-import { EFFECT_ACTIONS, getHandlerRule, type HandlerRule } from './machine.ts';
+import { createNameTable, type NameTable } from '../base/names.ts';
+import { EFFECT_ACTIONS, getDirectRule, getHandlerRule, type HandlerRule } from './machine.ts';
 import type { Effect, Payload } from './effects.ts';
 import type { PartInput } from './part.ts';
 import type { MachineState, Input, StepResult } from './stepper.ts';
@@ -27,12 +28,7 @@ export interface FastPath {
 /** Converts an XState action to an effect. */
 type Translate = (action: { readonly type: string; readonly params: unknown }) => Effect | null;
 
-interface Args {
-  readonly context: object;
-  readonly event: Input;
-}
-
-type Rule<Out> = (args: Args) => Out;
+type Rule<Out> = (context: object, input: Input) => Out;
 
 interface FlatTransition {
   /** Null if there is no guard, or if the transition falls back to XState (see `actions`). */
@@ -54,7 +50,7 @@ type FlatAction =
   | { readonly kind: 'constant'; readonly type: ''; readonly body: Effect };
 
 interface FlatState {
-  readonly transitions: ReadonlyMap<string, readonly FlatTransition[]>;
+  readonly transitions: NameTable<readonly FlatTransition[]>;
   /** Wildcard transitions, for input types that have none of their own. */
   readonly wildcard: readonly FlatTransition[];
   readonly always: readonly FlatTransition[];
@@ -79,11 +75,11 @@ export function compileFastPath(machine: AnyStateMachine, translate: Translate):
   if (Number.isFinite(machine.options?.maxIterations)) return null;
   const compileActions = (actions: readonly unknown[]) =>
     allOrNull(actions.map((one) => compileAction(one, machine, translate)));
-  const leaves = new Map(
+  const leaves = createNameTable(
     states.map((state) => [state.key, compileState(state, root, compileActions)]),
   );
   const rootLeaf = states.length === 0 ? compileState(root, root, compileActions) : null;
-  const initial = rootLeaf ?? leaves.get(root.initial.target[0]?.key ?? '');
+  const initial = rootLeaf ?? leaves[root.initial.target[0]?.key ?? ''];
   const rootEntry = compileActions(rootLeaf ? [] : [...root.entry, ...root.initial.actions]);
   const flatMachine = { leaves, translate };
   // If a rule throws, it may need `self` or `spawn`, which only XState passes. A real error is
@@ -102,7 +98,7 @@ export function compileFastPath(machine: AnyStateMachine, translate: Translate):
       }
     },
     step(state, input) {
-      const leaf = rootLeaf ?? leaves.get(state.value as string);
+      const leaf = rootLeaf ?? leaves[state.value as string];
       if (leaf === undefined) return null;
       try {
         return new FastStep(flatMachine, leaf, state, input).step();
@@ -118,7 +114,7 @@ function createContext({ config: { context } }: AnyStateMachine, input: PartInpu
 }
 
 interface FlatMachine {
-  readonly leaves: ReadonlyMap<string, FlatState>;
+  readonly leaves: NameTable<FlatState>;
   readonly translate: Translate;
 }
 
@@ -155,7 +151,9 @@ function nextSnapshot(
 /** A step in progress. */
 class FastStep {
   private readonly effects: Effect[] = [];
-  private args: Args;
+  private context: object;
+  /** Number of assignments so far. For XState each is a change, even if it changes no field. */
+  private assignments = 0;
 
   constructor(
     private readonly flatMachine: FlatMachine,
@@ -163,46 +161,52 @@ class FastStep {
     private readonly state: MachineState,
     private readonly input: Input,
   ) {
-    this.args = { context: state.context, event: input };
+    this.context = state.context;
   }
 
   /** Enters the root and then the initial state. */
   start(rootEntry: readonly FlatAction[] | null): StepResult | null {
-    const { leaf, args } = this;
-    return this.act(rootEntry) && this.act(leaf.entry) ? this.settle(leaf, args) : null;
+    const { leaf } = this;
+    return this.act(rootEntry) && this.act(leaf.entry) ? this.settle(leaf) : null;
   }
 
   step(): StepResult | null {
-    const { leaf, args, input } = this;
-    const first = selectTransition(leaf.transitions.get(input.type) ?? leaf.wildcard, args);
-    return first === null || this.take(first) ? this.settle(leaf, args) : null;
+    const { leaf } = this;
+    const first = this.select(leaf.transitions[this.input.type] ?? leaf.wildcard);
+    return first === null || this.take(first) ? this.settle(leaf) : null;
   }
 
   /** Takes the eventless transitions, and returns the result. */
-  private settle(before: FlatState, initialArgs: Args): StepResult | null {
-    const { state, effects } = this;
+  private settle(before: FlatState): StepResult | null {
     for (;;) {
-      const next = selectTransition(this.leaf.always, this.args);
+      const { leaf, assignments } = this;
+      const next = this.select(leaf.always);
       if (next === null) break;
-      const { leaf, args } = this;
       if (!this.take(next)) return null;
       // An eventless transition that changes nothing would loop forever. XState takes it once.
-      if (this.leaf === leaf && this.args === args) break;
+      if (this.leaf === leaf && this.assignments === assignments) break;
     }
-    const { leaf, args } = this;
-    if (leaf === before && args === initialArgs) {
+    const { state, effects, leaf, context } = this;
+    if (leaf === before && this.assignments === 0) {
       return { state, effects: effects.length === 0 ? NO_EFFECTS : effects };
     }
-    return {
-      state: nextSnapshot(state, leaf === before ? state : leaf.snapshotFields, args.context),
-      effects,
-    };
+    const fields = leaf === before ? state : leaf.snapshotFields;
+    return { state: nextSnapshot(state, fields, context), effects };
+  }
+
+  /** Returns the first enabled transition. */
+  private select(candidates: readonly FlatTransition[]): FlatTransition | null {
+    for (const transition of candidates) {
+      const { guard } = transition;
+      if (guard === null || guard(this.context, this.input)) return transition;
+    }
+    return null;
   }
 
   /** Returns false if the transition must fall back to XState. */
   private take({ actions, enters }: FlatTransition): boolean {
     if (enters === null) return this.act(actions);
-    const target = this.flatMachine.leaves.get(enters);
+    const target = this.flatMachine.leaves[enters];
     if (target === undefined || !this.act(this.leaf.exit) || !this.act(actions)) return false;
     this.leaf = target;
     return this.act(target.entry);
@@ -212,14 +216,14 @@ class FastStep {
     if (flatActions === null) return false;
     for (const act of flatActions) {
       if (act.kind === 'compute') {
-        const params = act.body === null ? undefined : act.body(this.args);
+        const params = act.body === null ? undefined : act.body(this.context, this.input);
         const effect = this.flatMachine.translate({ type: act.type, params });
         if (effect) this.effects.push(effect);
       } else if (act.kind === 'assign') {
-        this.assign(act.body(this.args));
+        this.assign(act.body(this.context, this.input));
       } else if (act.kind === 'handle') {
         // The rule was attached to this machine, so it accepts the machine's context and inputs.
-        const { changes, effects } = act.body(this.args.context as never, this.input as never);
+        const { changes, effects } = act.body(this.context as never, this.input as never);
         if (changes) this.assign(changes);
         for (const effect of effects) this.effects.push(effect);
       } else {
@@ -231,9 +235,8 @@ class FastStep {
 
   /** Copying a context is the most expensive part of a step, so an unchanged one is shared. */
   private assign(changes: object): void {
-    const before = this.args.context;
-    const context = hasChange(before, changes) ? { ...before, ...changes } : before;
-    this.args = { context, event: this.input };
+    if (hasChange(this.context, changes)) this.context = Object.assign({}, this.context, changes);
+    this.assignments++;
   }
 }
 
@@ -247,14 +250,12 @@ function hasChange(context: object, changes: object): boolean {
   return false;
 }
 
-/** Returns the first enabled transition. */
-function selectTransition(
-  candidates: readonly FlatTransition[],
-  args: Args,
-): FlatTransition | null {
-  for (const transition of candidates)
-    if (transition.guard === null || transition.guard(args)) return transition;
-  return null;
+/** Converts a function of XState's arguments, such as a guard, to a rule. */
+function toRule<Out>(wrapper: object): Rule<Out> {
+  // The wrapper belongs to this machine, so it accepts the machine's context and inputs.
+  const call = wrapper as (args: { readonly context: object; readonly event: Input }) => Out;
+  const direct = getDirectRule(wrapper) as Rule<Out> | null;
+  return direct ?? ((context, event) => call({ context, event }));
 }
 
 type CompileActions = (actions: readonly unknown[]) => readonly FlatAction[] | null;
@@ -277,7 +278,7 @@ function compileState(
     );
   const types = new Set(nodes.flatMap(({ transitions }) => [...transitions.keys()]));
   return {
-    transitions: new Map([...types].map((type) => [type, transitionsFor(type)])),
+    transitions: createNameTable([...types].map((type) => [type, transitionsFor(type)])),
     wildcard: transitionsFor(ANY),
     always: nodes.flatMap(({ always = [] }) => always).map(transition),
     entry: compileActions(state.entry),
@@ -308,7 +309,7 @@ function compileTransition(
   const hasSimpleTarget =
     another === undefined && !(source === root && reenter) && firstTarget !== root;
   return {
-    guard: isRule ? (guard as unknown as Rule<boolean>) : null,
+    guard: isRule ? toRule(guard) : null,
     actions: isPlain && hasSimpleTarget ? compileActions(actions) : null,
     enters,
   };
@@ -333,7 +334,7 @@ function compileAction(
   };
   if (type === 'xstate.assign') {
     if (typeof assignment !== 'function') return null;
-    return { kind: 'assign', type: '', body: assignment as Rule<object> };
+    return { kind: 'assign', type: '', body: toRule(assignment) };
   }
   // The entry and exit actions that XState generates for `after`.
   if (type === 'xstate.raise' && isAfterId(id) && typeof event === 'object') {
@@ -348,9 +349,7 @@ function compileAction(
   // `setup` or `provide` has bound the effect's name to one of XState's own actions.
   if ('resolve' in (actions[type] ?? {})) return null;
   if (params === undefined) return { kind: 'compute', type, body: null };
-  return typeof params === 'function'
-    ? { kind: 'compute', type, body: params as Rule<unknown> }
-    : null;
+  return typeof params === 'function' ? { kind: 'compute', type, body: toRule(params) } : null;
 }
 
 function isAfterId(id: unknown): boolean {

@@ -19,7 +19,7 @@ import type { QueueEntry } from './event-queue.ts';
 import type { Payload } from './effects.ts';
 import { PayloadSummary } from './payloads.ts';
 import type { PendingAction } from './perform.ts';
-import { isInputType } from './stepper.ts';
+import { isInputType, type Input } from './stepper.ts';
 import type { Mailbox, NodeState, PartState, ThreadState, World } from './world.ts';
 
 /** One copy of an in-flight message. */
@@ -39,6 +39,8 @@ export interface Flight {
   readonly payload: Payload;
   /** The payload's canonical text, computed only if needed. */
   readonly text: string;
+  /** The payload's `PayloadSummary.version`. */
+  readonly version: number;
   /** Index of the send event. */
   sent: number;
   /** Sequence number among all messages sent on the link. */
@@ -74,6 +76,9 @@ export interface TypeCounter {
   copies: Map<number, number> | null;
   /** A cache that all links share for this type. */
   readonly summary: PayloadSummary;
+  /** A cache of the last input that was delivered, and the version of its payload. */
+  input: Input | null;
+  version: number;
 }
 
 export interface LinkState extends LinkConditions {
@@ -169,7 +174,14 @@ export function getTypeCounter({ transport }: World, link: LinkState, type: stri
   assert(isInputType(type), `a message must have a valid input type: "${type}"`);
   const summary = transport.summaries.get(type) ?? new PayloadSummary();
   transport.summaries.set(type, summary);
-  const kind: TypeCounter = { key: `${link.name}:${type}`, count: 0, copies: null, summary };
+  const kind: TypeCounter = {
+    key: `${link.name}:${type}`,
+    count: 0,
+    copies: null,
+    summary,
+    input: null,
+    version: 0,
+  };
   link.kinds.set(type, kind);
   return kind;
 }
@@ -178,15 +190,18 @@ export function getTypeCounter({ transport }: World, link: LinkState, type: stri
 export function refreshLink(world: World, link: LinkState): void {
   const { rules, partitions, clogs, core } = world;
   const { cachedFor } = link;
-  if (
+  const isCurrent =
     cachedFor !== null &&
     cachedFor.rules === rules &&
     cachedFor.partitions === partitions &&
     cachedFor.clogs === clogs &&
-    cachedFor.core === core
-  ) {
-    return;
-  }
+    cachedFor.core === core;
+  if (!isCurrent) computeConditions(world, link);
+}
+
+function computeConditions(world: World, link: LinkState): void {
+  const { rules, partitions, clogs, core } = world;
+  const { cachedFor } = link;
   const ends = getEndpoints(link);
   const isHealed = isInHealedCore(world, link.from, link.to);
   if (cachedFor === null || cachedFor.rules !== rules || cachedFor.core !== core) {

@@ -90,9 +90,21 @@ export function getWrappedRule(wrapper: unknown): AnyRule | null {
   return typeof wrapper === 'function' ? ((wrapper as { rule?: AnyRule }).rule ?? null) : null;
 }
 
-/** Attaches a rule to its XState wrapper, so that the state diagram can show its name. */
-function attachRule<Wrapper extends object>(wrapper: Wrapper, rule: AnyRule): Wrapper {
-  return Object.assign(wrapper, { rule });
+/** Returns a function that gives the wrapper's result without the wrapper's cost, or null. */
+export function getDirectRule(wrapper: object): AnyRule | null {
+  return (wrapper as { direct?: AnyRule }).direct ?? null;
+}
+
+/**
+ * Attaches a rule to its XState wrapper, so that the state diagram can show its name.
+ * @param direct the function that the wrapper calls
+ */
+function attachRule<Wrapper extends object>(
+  wrapper: Wrapper,
+  rule: AnyRule,
+  direct = rule,
+): Wrapper {
+  return Object.assign(wrapper, { rule, direct });
 }
 
 /** A guard. The transition is taken if the rule returns true. @public */
@@ -221,7 +233,7 @@ function effect<const Name extends string, C, I, Params>(
   original: AnyRule = rule,
 ) {
   const params = ({ context, event }: Args<C, I>): Params => rule(context, event);
-  return { type, params: attachRule(params, original) };
+  return { type, params: attachRule(params, original, rule) };
 }
 
 function toList<T>(value: T | readonly T[]): readonly T[] {

@@ -15,6 +15,8 @@ const EMPTY_LIST: readonly Json[] = [];
 export class PayloadSummary {
   /** The size that counts towards the run's bound. */
   bytes = 0;
+  /** Two payloads of this type that get the same version are equal. */
+  version = 0;
   private text: string | null = null;
   private readonly fields: string[] = [];
   /** Has no nested data, which a faulty protocol could change in place. */
@@ -40,6 +42,7 @@ export class PayloadSummary {
     this.length = isFlat ? length : -1;
     this.bytes = estimateBytes(payload);
     this.text = null;
+    this.version++;
   }
 
   /** Returns the canonical text of the payload that `update` has just received. */

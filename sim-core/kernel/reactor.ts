@@ -193,19 +193,22 @@ function handleInput(world: World, mail: Mail, cause: number): void {
   if (part.snapshot === null) return; // The instance has been closed.
   const readValues = part.spec.reads ? takeReadings(world, part, mail.type) : null;
   const input = readValues ? { ...mail.input, ...readValues } : mail.input;
-  const { stepper } = world.spec;
-  const { snapshot, spec } = part;
-  const first = stepper.step(spec.machine, snapshot, input);
+  const { snapshot } = part;
+  const first = world.spec.stepper.step(part.spec.machine, snapshot, input);
   const { state, effects, answers }: AnsweredStep = isRequest(first)
-    ? answerAll(world, part, first, ($answers) => {
-        return stepper.step(spec.machine, snapshot, { ...input, $answers });
-      })
+    ? answerAll(world, part, first, repeatStep(world, part, snapshot, input))
     : first;
   const data = answers ?? readValues;
   const step = recordStep(world, part, { type: mail.type, cause, data, state });
   part.snapshot = state;
   const locks = part.spec.locks?.(input) ?? null;
   afterStep(world, { node: part.node, part, step, replyTo, request, locks }, effects);
+}
+
+/** A closure inside `handleInput` would cost an allocation in every step, even if it is not used. */
+function repeatStep({ spec }: World, part: PartState, snapshot: MachineState, input: Input) {
+  return ($answers: Answers) =>
+    spec.stepper.step(part.spec.machine, snapshot, { ...input, $answers });
 }
 
 /** Starts a part's state machine. */

@@ -4,6 +4,7 @@
  * a pause makes them late.
  */
 import { assert } from '../base/assert.ts';
+import { createIntegerFormatter } from '../base/integer-text.ts';
 import { uniformBetween, type Range } from '../base/integers.ts';
 import type { Instant, Micros } from '../base/time.ts';
 import { later } from '../base/time.ts';
@@ -206,6 +207,9 @@ function removeFromInbox({ thread }: PartState, fired: Mail): void {
   if (index >= 0) thread.inbox.splice(index, 1);
 }
 
+/** Returns the canonical text of `{ length }`. */
+const formatLength = createIntegerFormatter('{"length":', '}');
+
 function recordSet(
   world: World,
   cause: number,
@@ -218,7 +222,7 @@ function recordSet(
   event.cause = cause;
   event.n = n;
   event.data = { length };
-  event.text = `{"length":${length}}`; // Equal to the canonical text, at a third of its cost.
+  event.text = formatLength(length);
   return record(world, event);
 }
 

@@ -48,6 +48,7 @@ import {
   type LinkState,
 } from './links.ts';
 import type { ChosenOutcome } from './scheduler.ts';
+import type { Input } from './stepper.ts';
 import { receive } from './inbox.ts';
 import type { Mailbox, NodeState, PartState, World } from './world.ts';
 
@@ -213,16 +214,22 @@ function deliverFlight(
   // Leave the link only after duplicating, so that a blocked sender cannot take the copy's room on
   // the link.
   leaveLink(world, flight);
-  const { type, payload, replyTo, request } = flight;
-  // Spread the payload last. The opposite order is 50 times slower in V8.
-  const input = {
-    type,
-    from: link.from.name,
-    request,
-    replyTo: formatAddress(replyTo, flight.fromPart),
-    ...payload,
-  };
+  const { type, replyTo, request } = flight;
+  const input = toInput(flight);
   receive(world, part.thread, { part, input, type, cause, replyTo, request, timer: null });
+}
+
+/** Inputs are immutable, so a message that repeats the previous one shares its input. */
+function toInput(flight: Flight): Input {
+  const { link, kind, type, payload, version, request } = flight;
+  const replyTo = formatAddress(flight.replyTo, flight.fromPart);
+  const { input } = kind;
+  if (kind.version === version && input?.request === request && input.replyTo === replyTo) {
+    return input;
+  }
+  kind.version = version;
+  // Spread the payload last. The opposite order is 50 times slower in V8.
+  return (kind.input = { type, from: link.from.name, request, replyTo, ...payload });
 }
 
 /** Returns the receiving part, or null for an instance that is not open. */

@@ -49,6 +49,8 @@ export interface RunOptions {
   readonly skipFingerprint?: boolean;
   /** Omits the `text` of messages but keeps their data. Requires `skipFingerprint` and no trace. */
   readonly skipPayloadText?: boolean;
+  /** Allows verdicts with incomplete sentences and witnesses, for runs that count outcomes. */
+  readonly outcomesOnly?: boolean;
   /** Called after each step of a timed run. Returning false ends the run. */
   readonly afterStep?: (world: World) => boolean;
   /** Replaces the RNG derived from the seed. */
@@ -143,7 +145,10 @@ export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions 
   const monitors = createMonitors(cluster.claims);
   const tracer = options.record ? recordTrace(getLanes(cluster)) : null;
   const gauges = createGauges(cluster.measures ?? []);
-  const watchers: Recorder[] = [...monitors.listRecorders(), ...gauges.listRecorders()];
+  const watchers: Recorder[] = [
+    ...monitors.listRecorders(options.outcomesOnly ?? false),
+    ...gauges.listRecorders(),
+  ];
   if (fingerprint) watchers.unshift(fingerprint);
   if (tracer) watchers.push(tracer);
   if (options.recorder) watchers.push(options.recorder);

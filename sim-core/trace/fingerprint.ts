@@ -8,12 +8,15 @@
 import { Hash64, hashName, hashText } from '../base/hash.ts';
 import { isSilent, type TraceEvent } from '../kernel/event.ts';
 import type { Recorder } from '../kernel/recorder.ts';
+import { signedWords } from './growable.ts';
 
 /** Engine format version. It changes whenever the same spec may give a different fingerprint. */
 export const ENGINE_FORMAT = 2;
 
 /** Reused buffers for the words of one event and of one draw. */
-const EVENT_WORDS = new Int32Array(16);
+const EVENT_WORDS = new Int32Array(16).fill(hashName(''));
+/** The names that are hashed in `EVENT_WORDS`. */
+const EVENT_NAMES = Array.from(EVENT_WORDS, () => '');
 const DRAW_WORDS = new Int32Array(4);
 
 /** Number of events between two checkpoints. */
@@ -37,7 +40,7 @@ export function recordFingerprint(): FingerprintRecorder {
   /**
    * Each event's position among the hashed events, so that adding a fact does not change the hash.
    */
-  const ordinals: number[] = [];
+  const ordinals = signedWords();
   let counted = 0;
   return {
     marks,
@@ -55,18 +58,18 @@ export function recordFingerprint(): FingerprintRecorder {
       const words = EVENT_WORDS;
       words[0] = event.at;
       words[1] = Math.floor(event.at / 4294967296);
-      words[2] = hashName(event.kind);
-      words[3] = hashName(event.node);
-      words[4] = hashName(event.part);
-      words[5] = hashName(event.peer);
-      words[6] = hashName(event.peerPart);
-      words[7] = hashName(event.type);
-      words[8] = event.cause < 0 ? -1 : (ordinals[event.cause] ?? -1);
+      setName(2, event.kind);
+      setName(3, event.node);
+      setName(4, event.part);
+      setName(5, event.peer);
+      setName(6, event.peerPart);
+      setName(7, event.type);
+      words[8] = event.cause < 0 || event.cause >= ordinals.length ? -1 : ordinals.at(event.cause);
       words[9] = event.n;
       words[10] = event.copy;
       words[11] = hashRecent(event.request);
       words[12] = event.request.length;
-      words[13] = hashName(event.why);
+      setName(13, event.why);
       words[14] = hashRecent(event.text);
       words[15] = event.text.length;
       hash.words(words);
@@ -75,6 +78,13 @@ export function recordFingerprint(): FingerprintRecorder {
         marks.push({ event: event.index, hash: hash.digest() });
     },
   };
+}
+
+/** Consecutive events often have the same name in a field, whose hash is then already in place. */
+function setName(word: number, name: string): void {
+  if (EVENT_NAMES[word] === name) return;
+  EVENT_NAMES[word] = name;
+  EVENT_WORDS[word] = hashName(name);
 }
 
 /** The latest text of each length below 512, and its hash. That is at most 256 kB. */

@@ -31,8 +31,7 @@ export class Column<T extends TypedArray> {
 
   append(values: ArrayLike<number>): void {
     this.reserve(values.length);
-    this.values.set(values, this.length);
-    this.length += values.length;
+    for (let i = 0; i < values.length; i++) this.values[this.length++] = values[i] ?? 0;
   }
 
   /** Returns exactly the pushed values, in a new buffer. */

@@ -15,8 +15,7 @@ import { formatLocation } from './locations.ts';
 import { StateChanges } from './state-changes.ts';
 import { Values } from './values.ts';
 
-const KIND_NUMBERS = createNameTable<number>();
-EVENT_KINDS.forEach((kind, number) => (KIND_NUMBERS[kind] = number));
+const KIND_NUMBERS = createNameTable(EVENT_KINDS.map((kind, number) => [kind, number]));
 
 /** Maximum event time in microseconds. It is about 71 minutes, longer than any run's time limit. */
 const MAX_TIME = 0xffffffff;
@@ -97,10 +96,11 @@ class Locations {
   private readonly known = createNameTable<NameTable<number>>();
   readonly list = this.names.list;
 
+  private empty: number | null = null;
+
   number(node: string, part: string): number {
+    if (node === '' && part === '') return (this.empty ??= this.names.number(''));
     const parts = (this.known[node] ??= createNameTable());
-    return (parts[part] ??= this.names.number(
-      node === '' && part === '' ? '' : formatLocation(node, part),
-    ));
+    return (parts[part] ??= this.names.number(formatLocation(node, part)));
   }
 }

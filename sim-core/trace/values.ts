@@ -46,7 +46,9 @@ const EMPTY_LIST: List = [];
 export class Values {
   private readonly refs = words();
   private readonly starts = words();
-  private readonly rows = new Map<string, number>();
+  /** Rows by a hash of their contents. A row whose hash is taken uses the next free number. */
+  private readonly rows = new Map<number, number>();
+  private readonly scalars = new Map<Json, number>();
   private readonly seen = new WeakMap<object, number>();
   /** References to the leaf rows of each long list. */
   private readonly chunks = new WeakMap<object, readonly number[]>();
@@ -73,7 +75,11 @@ export class Values {
   }
 
   private scalar(value: Json): number {
-    return 4 * this.texts.number(canonical(value)) + SCALAR;
+    const known = this.scalars.get(value);
+    if (known !== undefined) return known;
+    const ref = 4 * this.texts.number(canonical(value)) + SCALAR;
+    this.scalars.set(value, ref);
+    return ref;
   }
 
   private list(items: List, before: List): number {
@@ -90,11 +96,10 @@ export class Values {
 
   /** Interns the row of up to `WIDTH` items that starts at `from`. */
   private items(items: List, before: List, from: number): number {
-    const chunk = items.slice(from, from + WIDTH);
-    return this.row(
-      LIST,
-      chunk.map((item, i) => this.ref(item ?? null, before[from + i])),
-    );
+    const until = Math.min(from + WIDTH, items.length);
+    const refs: number[] = [];
+    for (let i = from; i < until; i++) refs.push(this.ref(items[i] ?? null, before[i]));
+    return this.row(LIST, refs);
   }
 
   private tree(refs: readonly number[]): number {
@@ -121,16 +126,31 @@ export class Values {
   }
 
   private row(kind: number, refs: readonly number[]): number {
-    const key = `${kind} ${refs.join()}`;
-    const known = this.rows.get(key);
-    if (known !== undefined) return known;
+    let key = kind;
+    for (const one of refs) key = Math.imul(key ^ (key >>> 15) ^ one, 0x2c1b3c6d) + 1;
+    for (key &= KEY_MASK; ; key = (key + 1) & KEY_MASK) {
+      const known = this.rows.get(key);
+      if (known === undefined) break;
+      if (this.isRow(known, kind, refs)) return known;
+    }
     const ref = 4 * this.starts.length + kind;
     this.rows.set(key, ref);
     this.starts.push(this.refs.length);
     this.refs.append(refs);
     return ref;
   }
+
+  private isRow(ref: number, kind: number, refs: readonly number[]): boolean {
+    const row = ref >> 2;
+    const from = this.starts.at(row);
+    const until = row + 1 < this.starts.length ? this.starts.at(row + 1) : this.refs.length;
+    if ((ref & 3) !== kind || until - from !== refs.length) return false;
+    return refs.every((one, i) => this.refs.at(from + i) === one);
+  }
 }
+
+/** Keeps a hash within the integers that no JavaScript engine boxes. */
+const KEY_MASK = 0x3fffffff;
 
 const NO_FIELDS: Spread = { keys: [], values: EMPTY_LIST };
 

@@ -11,6 +11,7 @@
  * package.
  */
 import { majoritySize } from '../../base/integers.ts';
+import { sortDescending } from '../../base/lists.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 
@@ -53,7 +54,7 @@ function majorityIndex(
   servers: readonly NodeId[],
   getProgress: (server: NodeId) => number,
 ): number {
-  const indexes = servers.map(getProgress).sort((a, b) => b - a);
+  const indexes = sortDescending(servers.map(getProgress));
   return indexes[majoritySize(servers.length) - 1] ?? 0;
 }
 
