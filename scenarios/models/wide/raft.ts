@@ -33,18 +33,18 @@ export const raftLogRepair: Model = defineWideModel(
     source: `${PAPER}, 5.3 and 5.4`,
   },
   {
-    'three-leaders': directed({
+    'three-leaders': directed('Each server leads once.', {
       servers: 3,
       terms: [term('S1', 'S2', 'S2 S3'), term('S2', 'S3', 'S1 S3'), term('S3', 'S2', 'S1 S2')],
       claims: listLogClaims(3),
     }),
-    'first-leader-returns': directed({
+    'first-leader-returns': directed('The first leader campaigns again with an old log.', {
       servers: 3,
       terms: [term('S1', 'S2', 'S3'), term('S2', 'S1 S3', 'S1 S3'), term('S1', 'S3', 'S2 S3')],
       claims: listLogClaims(3),
     }),
     // With three voters, a quorum of the wrong configuration would still be a real one.
-    'truncated-change': directed({
+    'truncated-change': directed('The removal of S4 is overwritten before it commits.', {
       servers: 4,
       terms: [term('S1', 'S2 S3', 'S2 S3'), term('S2', 'S3 S4', 'S1'), term('S1', 'S2 S3', 'S2')],
       rules: { changes: 'repaired', snapshotAfter: 2 },
@@ -56,7 +56,7 @@ export const raftLogRepair: Model = defineWideModel(
       eager: ['>:RequestVoteReply', '>:AppendEntriesReply'],
       claims: [committedOnAQuorum(serverNames(4)), configurationsOverlap(serverNames(4))],
     }),
-    'late-snapshot': directed({
+    'late-snapshot': directed('S2 restarts, and then gets old entries and an old snapshot.', {
       servers: 3,
       terms: [term('S1', 'S3', 'S2 S3')],
       rules: { snapshotAfter: 1 },
@@ -65,7 +65,7 @@ export const raftLogRepair: Model = defineWideModel(
       disabled: ['S1>A', '>:InstallSnapshotReply', 'S1>S3:InstallSnapshot'],
       claims: [stateMachineSafety(), committedOnAQuorum(serverNames(3))],
     }),
-    'crash-and-duplicate': directed({
+    'crash-and-duplicate': directed('S2 may crash after it votes or acknowledges, and one message is duplicated.', {
       servers: 3,
       terms: [term('S1', 'S3', 'S2'), term('S3', 'S2', 'S2')],
       clients: [writesOnce('A', 'S1')],
@@ -84,7 +84,7 @@ export const raftOldReplies: Model = defineWideModel(
   },
   {
     // With three servers, an entry that a follower acknowledges is already on a majority.
-    acknowledgements: directed({
+    acknowledgements: directed('S1 leads twice, and S2’s acknowledgement may arrive in between or later.', {
       servers: 5,
       terms: [
         term('S1', 'S3 S4', 'S2'),
@@ -119,28 +119,28 @@ export const raftReads: Model = defineWideModel(
     source: 'Ongaro, Consensus: Bridging Theory and Practice (2014), 6.4',
   },
   {
-    'at-the-new-leader': readIndex({
+    'at-the-new-leader': readIndex('R reads at S2 after a write at S1.', {
       terms: SUCCESSION,
       clients: [writesOnce('A', 'S1'), reads('R', 'S2')],
     }),
-    'at-the-old-leader': readIndex({
+    'at-the-old-leader': readIndex('R reads twice at S1 while S2 takes a write.', {
       terms: SUCCESSION,
       clients: [writesOnce('A', 'S2'), reads('R', 'S1', 2)],
       budgets: { timeouts: { 'client/think': 2 } },
     }),
-    'at-a-follower': readIndex({
+    'at-a-follower': readIndex('R reads at S3, which may be behind.', {
       terms: [term('S1', 'S2', 'S2 S3')],
       rules: { followersRead: true },
       clients: [writesOnce('A', 'S1'), reads('R', 'S3')],
     }),
-    'leader-returns': readIndex({
+    'leader-returns': readIndex('S1 is deposed during a read, and then leads again.', {
       terms: [term('S1', 'S2', 'S2'), term('S2', 'S3', 'S1 S3'), term('S1', 'S3', 'S3')],
       rules: { appendsNoOp: false },
       clients: [writesOnce('A', 'S1'), writesOnce('B', 'S2'), reads('R', 'S1')],
       disabled: ['R>S2', 'R>S3', 'B>S1', 'A>S2', 'S1>S2:AppendEntriesReply'],
       eager: ['S2>S1:RequestVoteReply', 'S2>S3', 'S3>S2'],
     }),
-    'old-snapshot': readIndex({
+    'old-snapshot': readIndex('S1 restarts and leads again, while its old snapshot is in flight.', {
       terms: [term('S1', 'S2', 'S2 S3'), term('S1', 'S2 S3', 'S2'), term('S2', 'S3', 'S3')],
       rules: { snapshotAfter: 1 },
       clients: [writesOnce('A', 'S2'), reads('Q', 'S1'), reads('R', 'S1')],
@@ -155,7 +155,7 @@ export const raftReads: Model = defineWideModel(
       ],
       eager: ['S1>S2:RequestVote', 'S2>S1:RequestVoteReply', 'S2>S3', 'S3>S2'],
     }),
-    lease: directed({
+    lease: directed('S3 campaigns while S1 holds a lease.', {
       servers: 3,
       // S3 hears from no leader, so it may time out during the lease.
       terms: [term('S1', 'S2 S3', 'S2'), term('S3', 'S1 S2', '')],
@@ -172,9 +172,9 @@ function reads(name: NodeId, server: NodeId, times = 1): NodeSpec {
   return submitsOnce(name, [server], null, { commands, queries: true, think: within(300, 700) });
 }
 
-function readIndex(plan: Omit<TermPlan, 'servers' | 'claims'>): WideVariant {
+function readIndex(about: string, plan: Omit<TermPlan, 'servers' | 'claims'>): WideVariant {
   const rules = { reads: 'readIndex', ...plan.rules } as const;
-  return directed({ ...plan, servers: 3, rules, claims: [readOlderThanAcknowledged()] });
+  return directed(about, { ...plan, servers: 3, rules, claims: [readOlderThanAcknowledged()] });
 }
 
 const report = (op: string, assignment: number, value: Json): Json =>
@@ -214,8 +214,8 @@ export const raftJobs: Model = defineWideModel(
   },
 );
 
-function directed(plan: TermPlan): WideVariant {
-  return { about: describeTerms(plan.terms), build: () => buildTermModel(plan) };
+function directed(about: string, plan: TermPlan): WideVariant {
+  return { about: `${about} ${describeTerms(plan.terms)}`, build: () => buildTermModel(plan) };
 }
 
 /** The voters and the followers are names with spaces between them. */
