@@ -33,7 +33,12 @@ it.each([
   ['a changed rate', CHECK, 1, print([{ ...ROW, expect: 'sometimes' }])],
   ['a lack of progress', CHECK, 1, print([{ ...ROW, claim: 'one-leader' }])],
   ['a claim that is no longer exercised', CHECK, 1, print([{ ...ROW, violated: 0 }])],
-  ['an observation', EXPLORE, 1, print({ claims: [{ claim: 'safe', outcome: 'violated', observation: true }] })],
+  [
+    'an observation',
+    EXPLORE,
+    1,
+    print({ claims: [{ claim: 'safe', outcome: 'violated', observation: true }] }),
+  ],
   ['a crash', CHECK, 70, 'Lightcone had an internal error.'],
   ['a killed command', EXPLORE, null, ''],
 ])('does not count %s', (_, command, code, output) => {

@@ -45,7 +45,9 @@ export function readMutants(): Mutant[] {
 
 export function readMutantList(path: string): Mutant[] {
   const entries = readFileSync(path, 'utf8').split(/^(?=mutant )/m);
-  return entries.slice(1).map((entry) => parseMutant(entry, basename(path, '.txt')));
+  return entries
+    .filter((entry) => entry.startsWith('mutant '))
+    .map((entry) => parseMutant(entry, basename(path, '.txt')));
 }
 
 /** Returns the edited source. Throws unless the text to replace occurs exactly once. */

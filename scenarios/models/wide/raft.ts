@@ -65,14 +65,17 @@ export const raftLogRepair: Model = defineWideModel(
       disabled: ['S1>A', '>:InstallSnapshotReply', 'S1>S3:InstallSnapshot'],
       claims: [stateMachineSafety(), committedOnAQuorum(serverNames(3))],
     }),
-    'crash-and-duplicate': directed('S2 may crash after it votes or acknowledges, and one message is duplicated.', {
-      servers: 3,
-      terms: [term('S1', 'S3', 'S2'), term('S3', 'S2', 'S2')],
-      clients: [writesOnce('A', 'S1')],
-      budgets: { crashes: 1, mortal: ['S2'], duplicates: 1 },
-      disabled: ['S1>A'],
-      claims: [electionSafety(), logMatching(), committedOnAQuorum(serverNames(3))],
-    }),
+    'crash-and-duplicate': directed(
+      'S2 may crash after it votes or acknowledges, and one message is duplicated.',
+      {
+        servers: 3,
+        terms: [term('S1', 'S3', 'S2'), term('S3', 'S2', 'S2')],
+        clients: [writesOnce('A', 'S1')],
+        budgets: { crashes: 1, mortal: ['S2'], duplicates: 1 },
+        disabled: ['S1>A'],
+        claims: [electionSafety(), logMatching(), committedOnAQuorum(serverNames(3))],
+      },
+    ),
   },
 );
 
@@ -84,18 +87,21 @@ export const raftOldReplies: Model = defineWideModel(
   },
   {
     // With three servers, an entry that a follower acknowledges is already on a majority.
-    acknowledgements: directed('S1 leads twice, and S2’s acknowledgement may arrive in between or later.', {
-      servers: 5,
-      terms: [
-        term('S1', 'S3 S4', 'S2'),
-        term('S3', 'S4 S5', 'S1'),
-        term('S1', 'S3 S4', 'S3 S4'),
-        term('S3', 'S2 S5', ''),
-      ],
-      clients: [writesOnce('A', 'S1')],
-      disabled: ['S1>A', 'S1>S3:AppendEntriesReply'],
-      claims: [leaderCompleteness(), committedOnAQuorum(serverNames(5))],
-    }),
+    acknowledgements: directed(
+      'S1 leads twice, and S2’s acknowledgement may arrive in between or later.',
+      {
+        servers: 5,
+        terms: [
+          term('S1', 'S3 S4', 'S2'),
+          term('S3', 'S4 S5', 'S1'),
+          term('S1', 'S3 S4', 'S3 S4'),
+          term('S3', 'S2 S5', ''),
+        ],
+        clients: [writesOnce('A', 'S1')],
+        disabled: ['S1>A', 'S1>S3:AppendEntriesReply'],
+        claims: [leaderCompleteness(), committedOnAQuorum(serverNames(5))],
+      },
+    ),
     votes: {
       about: 'S1 campaigns twice and S2 once. No AppendEntries arrives.',
       build: () => ({

@@ -47,7 +47,12 @@ it('delivers a message of the ring’s first epoch to a node that has seen the s
         },
         state: () => [epoch, isStale],
         verdict: () =>
-          ({ outcome: isStale ? 'violated' : 'holds', sentence: '', witness: [], premises: 1 }) as const,
+          ({
+            outcome: isStale ? 'violated' : 'holds',
+            sentence: '',
+            witness: [],
+            premises: 1,
+          }) as const,
       };
     },
   } as const;
