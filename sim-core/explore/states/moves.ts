@@ -14,7 +14,6 @@ import { describeEnvironmentAction, describeGroups } from '../../kernel/saved/en
 import type { NodeState, World } from '../../kernel/world.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
-import { heal, partition } from '../../network/faults.ts';
 import type { Fault } from '../../spec/spec.ts';
 import type { Limits } from '../limits.ts';
 import { FREE, type Accounts } from './accounts.ts';
@@ -116,10 +115,18 @@ export class Moves {
     const moves = this.ofEntries(entries, -1);
     if (!this.budgets.partitions) return moves;
     if (partitions.length > 0)
-      return [...moves, createFaultMove(heal(), 'heal', PRIORITY.ordinary, this.accounts.ofHeal())];
+      return [
+        ...moves,
+        createFaultMove({ type: 'heal' }, 'heal', PRIORITY.ordinary, this.accounts.ofHeal()),
+      ];
     const account = this.accounts.ofPartition();
     const splits = listSplits(peers).map((groups) =>
-      createFaultMove(partition(...groups), describeGroups(groups), PRIORITY.fault, account),
+      createFaultMove(
+        { type: 'partition', wall: { type: 'groups', groups } },
+        describeGroups(groups),
+        PRIORITY.fault,
+        account,
+      ),
     );
     return [...moves, ...splits];
   }
