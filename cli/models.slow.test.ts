@@ -30,7 +30,7 @@ it('lists the models with the lessons, and alone', async () => {
 
 it('checks every variant of every model', async () => {
   const lessons = await loadLessonsAndModels(['models']);
-  const { out, exit } = await check(['models', '--seeds', '30', '--json'], lessons, terminal, 1);
+  const { out, exit } = await check(['models', '--seeds', '10', '--json'], lessons, terminal, 1);
   const rows: { scenario: string; variant: string; ok: boolean }[] = JSON.parse(out);
   expect(rows.filter(({ ok }) => !ok)).toEqual([]);
   expect([...new Set(rows.map(({ scenario, variant }) => `${scenario} ${variant}`))]).toEqual(

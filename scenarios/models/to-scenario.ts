@@ -82,15 +82,19 @@ function toClaimInfo({ name, kind, sentence, source, conflict, historyModel }: C
   return { name, kind, sentence, source, ...optional };
 }
 
-/** A model of a family's protocol has that family's claims, and borrows its display names. */
+/** A model borrows the display names of the family that its id names, or whose claims it has. */
 function toFamily(model: Model, lesson: Lesson): Family {
   const countShared = ({ lessons }: Family): number => {
     const known = new Set(lessons.flatMap(({ claims }) => claims.map(identify)));
     return lesson.claims.filter((claim) => known.has(identify(claim))).length;
   };
-  const [related] = [raft, ring, locks]
-    .filter((family) => countShared(family) > 0)
-    .sort((a, b) => countShared(b) - countShared(a));
+  const families = [raft, ring, locks];
+  const [related] = [
+    ...families.filter(({ id }) => model.id.startsWith(`${MODELS_ID}/${id}-`)),
+    ...families
+      .filter((one) => countShared(one) > 0)
+      .sort((a, b) => countShared(b) - countShared(a)),
+  ];
   return {
     id: MODELS_ID,
     title: 'Models',
