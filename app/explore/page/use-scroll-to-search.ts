@@ -1,7 +1,13 @@
-/** Scrolling to the model checker, for a link or a history entry that names a search. */
+/** Scrolling to the latest search that a link or a history entry names. */
 import { useEffect } from 'react';
 import type { OpenRun } from '../../run/open-run.ts';
 import { current } from '../../session/current.ts';
+
+/** The fields that start a search, each with the accessible name of its section. */
+const SECTIONS = new Map([
+  ['check.run', 'All states'],
+  ['liveness.run', 'Livelocks'],
+]);
 
 const USER_INPUT = ['wheel', 'keydown', 'pointerdown', 'focusin'] as const;
 
@@ -11,8 +17,9 @@ const USER_INPUT = ['wheel', 'keydown', 'pointerdown', 'focusin'] as const;
  */
 export function useScrollToSearch(run: OpenRun): void {
   useEffect(() => {
-    const fields = current.getState().exploreFields;
-    const name = 'liveness.run' in fields ? 'Livelocks' : 'check.run' in fields && 'All states';
+    // A change moves a section's fields to the end of the link.
+    const fields = Object.keys(current.getState().exploreFields);
+    const name = fields.map((field) => SECTIONS.get(field)).findLast(Boolean);
     const section = name && document.querySelector(`section[aria-label="${name}"]`);
     if (!section || !section.parentElement) return;
     const observer = new ResizeObserver(() => section.scrollIntoView());

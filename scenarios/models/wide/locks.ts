@@ -24,6 +24,7 @@ const READERS_AND_WRITERS = [
 export const locksCalls: Model = defineWideModel(
   {
     id: 'models/locks-calls',
+    title: 'Lock calls',
     about: 'Three threads share one lock, with timeouts, nesting, promotion and demotion.',
     source: 'Python documentation: threading; RWLock, majid.info (2004)',
   },

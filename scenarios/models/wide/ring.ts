@@ -45,6 +45,8 @@ export const ringEpochs: Model = defineWideModel(
     id: 'models/ring-epochs',
     about: 'The ring goes through two rounds, and messages of the first arrive in the second.',
     source: RING_SOURCE,
+    // Only the Master’s periodic checks follow the second round.
+    timedEnd: ms(500),
   },
   {
     'duplicate-from-a': {

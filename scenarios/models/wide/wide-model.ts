@@ -14,7 +14,7 @@ export interface WideVariant {
   build(): MinimalModel;
 }
 
-type WideInfo = Pick<Model, 'id' | 'about' | 'source' | 'isSampled'>;
+type WideInfo = Pick<Model, 'id' | 'title' | 'about' | 'source' | 'isSampled' | 'timedEnd'>;
 
 /** @param info its id starts with the family whose protocol it uses, as in `models/raft-…` */
 export function defineWideModel(
