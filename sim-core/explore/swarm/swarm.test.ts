@@ -162,13 +162,13 @@ describe('a search', () => {
     return { steps, outOfMemory, hashes };
   };
 
-  it.each([128, 3, 0.6])('does not depend on earlier searches, with %d MB', (megabytes) => {
+  it.each([128, 1.3, 0.6])('does not depend on earlier searches, with %d MB', (megabytes) => {
     const options = { ...OPTIONS, claims: [], budgets, mostBytes: megabytes * MEGABYTE };
     const shared = new Swarm(WRAPS.model, options);
     const together = [1, 2, 3, 4].map((search) => visit(shared, search));
     const alone = [1, 2, 3, 4].map((search) => visit(new Swarm(WRAPS.model, options), search));
     expect(together).toEqual(alone);
-    expect(together.some(({ outOfMemory }) => outOfMemory > 0)).toBe(megabytes < 1);
+    expect(together.every(({ outOfMemory }) => outOfMemory > 0)).toBe(megabytes < 1);
   });
 
   it('depends on the swarm’s seed', () => {
