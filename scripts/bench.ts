@@ -19,7 +19,8 @@ if (args.ok && unknown === undefined) {
 } else {
   const problem = args.ok ? `Unknown section "${unknown}".` : args.error;
   process.stderr.write(
-    `${problem} Usage: npm run bench -- [${sectionNames.join('|')}]... [--json] [--against commit]\n`,
+    `${problem} Usage: npm run bench -- [${sectionNames.join('|')}]... ` +
+      '[--json] [--against commit]\n',
   );
   process.exitCode = 2;
 }

@@ -41,7 +41,7 @@ export async function* withBuilds(
     if (extracted.ok) writeFileSync(before, await bundle(PROGRAM, 'es', folder));
     process.stderr.write(
       extracted.ok
-        ? `Comparing with commit ${commit}. A speed-up above 1 means that the current code is faster.\n`
+        ? `Comparing with commit ${commit}. Above 1, speedUp favours the current code.\n`
         : `Measuring only the current code, because ${extracted.error}.\n`,
     );
     yield* measure({ before: extracted.ok ? before : null, after });

@@ -5,7 +5,6 @@
 import { createHash } from 'node:crypto';
 import { writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { splitIntoJobs } from '../../cli/worker-pool.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { listBatches } from '../../sim-core/explore/lesson-rows.ts';
 import { serializeTally } from '../../sim-core/explore/serialized-tally.ts';
@@ -19,6 +18,8 @@ import { createRaftRunner, recordRaftTrace } from './raft.ts';
 import type { FaultSearch, Task, TaskResult } from './tasks.ts';
 
 const SEEDS_PER_ROUND = 5;
+/** As in `cli/worker-pool.ts`. */
+const SEEDS_PER_JOB = 25;
 
 const runRaft = createRaftRunner();
 
@@ -57,11 +58,12 @@ function timeCheck(task: Extract<Task, { do: 'check' }>): TaskResult {
   const scenario = getScenario(task.scenario);
   const elapsed = cpuStopwatch();
   const batches = listBatches(scenario.lesson, [task.variant]);
-  const jobs = splitIntoJobs(
-    batches.map((batch) => ({ scenario: task.scenario, ...batch })),
-    task.seeds,
+  const tallies = batches.flatMap((batch) =>
+    Array.from({ length: task.seeds / SEEDS_PER_JOB }, (_, job) => {
+      const first = job * SEEDS_PER_JOB + 1;
+      return tallyRuns(scenario, batch, { first, last: first + SEEDS_PER_JOB - 1 });
+    }),
   );
-  const tallies = jobs.map((job) => tallyRuns(scenario, job, job.seeds));
   const cpuSeconds = elapsed();
   const work = tallies.reduce((sum, { runs }) => sum + runs, 0);
   return { cpuSeconds, work, outcome: JSON.stringify(tallies.map(serializeTally)) };

@@ -205,7 +205,7 @@ function handleInput(world: World, mail: Mail, cause: number): void {
   afterStep(world, { node: part.node, part, step, replyTo, request, locks }, effects);
 }
 
-/** A closure inside `handleInput` would cost an allocation in every step, even if it is not used. */
+/** A closure inside `handleInput` would cost an allocation in every step, even if unused. */
 function repeatStep({ spec }: World, part: PartState, snapshot: MachineState, input: Input) {
   return ($answers: Answers) =>
     spec.stepper.step(part.spec.machine, snapshot, { ...input, $answers });

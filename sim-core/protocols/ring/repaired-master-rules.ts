@@ -37,7 +37,8 @@ export function handleReply(master: RepairedMaster, reply: SyncReply): Partial<R
   const { from, said, fresh } = reply;
   const missed = { ...master.missed, [from]: 0 };
   const latest = { ...master.said, [from]: Math.max(said, master.said[from] ?? 0) };
-  if (said < (master.said[from] ?? 0)) return { missed, said: latest }; // Overtaken by a later reply.
+  // A later reply may have overtaken this one.
+  if (said < (master.said[from] ?? 0)) return { missed, said: latest };
   const others = master.fresh.filter((name) => name !== from);
   return {
     missed,
