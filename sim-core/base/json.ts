@@ -34,9 +34,13 @@ export function canonical(value: LooseJson): string {
 
 /** Converts a list to a multiset: the count of each item, keyed by its canonical text. */
 export function toMultiset(items: readonly LooseJson[]): { readonly [text: string]: number } {
-  const counts = new Map<string, number>();
-  for (const text of items.map(canonical)) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return Object.fromEntries(counts);
+  // No canonical text is the name of an inherited field, because a string's text has quotes.
+  const counts: Record<string, number> = {};
+  for (const item of items) {
+    const text = canonical(item);
+    counts[text] = (counts[text] ?? 0) + 1;
+  }
+  return counts;
 }
 
 /** Most strings are short and need no escapes, and a scan costs less than `JSON.stringify`. */

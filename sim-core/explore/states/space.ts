@@ -312,7 +312,7 @@ export class StateSpace {
 
   private write(step: Pieces & { readonly told: number }, memory: number, into: Row): void {
     const { nodes, surroundings, messages, told: eventsValue } = step;
-    into.values.set(nodes);
+    for (let at = 0; at < nodes.length; at++) into.values[at] = nodes[at] ?? 0;
     into.values[this.surroundings] = surroundings;
     into.values[this.memory] = this.memories.after(memory, eventsValue);
     into.length = this.messages;

@@ -173,7 +173,7 @@ export class SplitSteps {
    * @param consumed the index of the message that the step consumes, or -1
    */
   private join(before: Pieces, first: Share, node: number, consumed: number): Step | null {
-    const nodes = [...before.nodes];
+    const nodes = before.nodes.slice();
     if (node >= 0) nodes[node] = first.node;
     let { surroundings, told, isTakenBack } = first;
     const messages = first.messages?.slice() ?? this.listRemaining(before, first, consumed);

@@ -12,7 +12,11 @@ import type { TraceEvent } from '../../kernel/event.ts';
 import { listLinks, listInFlight, type Flight } from '../../kernel/links.ts';
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
-import { isEnvironmentAction, loadEnvironment } from '../../kernel/saved/environment.ts';
+import {
+  isEnvironmentAction,
+  isStillSaved,
+  loadEnvironment,
+} from '../../kernel/saved/environment.ts';
 import { clearLinks, loadMessage } from '../../kernel/saved/message.ts';
 import { getOwner, loadConnections, loadNode, type Entry } from '../../kernel/saved/node.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
@@ -202,7 +206,16 @@ export class Stage extends PieceStore {
       ...old.filter(({ cancelled }) => !cancelled),
       ...fresh.filter(({ action }) => isOwn(action)),
     ];
-    const surroundings = this.readSurroundings(world, mergeEntries(planned, isEnvironmentAction));
+    const entries = mergeEntries(planned, isEnvironmentAction);
+    const isSameEnvironment =
+      this.alone !== null &&
+      entries.length === planned.length &&
+      entries.every((entry, index) => entry === planned[index]) &&
+      !events.some(({ kind }) => kind === 'crash' || kind === 'restart') &&
+      isStillSaved(world, this.surroundings.get(before.surroundings).saved);
+    const surroundings = isSameEnvironment
+      ? before.surroundings
+      : this.readSurroundings(world, entries);
     const messages: number[] = [];
     const sent: number[] = [];
     for (const flight of listAllFlights(world)) {

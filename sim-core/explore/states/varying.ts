@@ -9,12 +9,18 @@ import type { StateSpace } from './space.ts';
 
 export function findMostVarying({ stage, memories }: StateSpace): SearchReport['varying'] {
   const seen = new Map<string, Set<number>>();
+  // Node states share most of their parts' states and fields.
+  const done = new Set<unknown>();
+  const hashes = new Map<unknown, number>();
   for (const value of stage.nodeValues) {
     for (const { fields: part } of stage.nodes.get(value).saved.parts) {
-      const context = part.snapshot ? readState(part.snapshot).context : {};
-      for (const [name, fieldValue] of Object.entries(context)) {
+      if (!part.snapshot || done.has(part.snapshot)) continue;
+      done.add(part.snapshot);
+      for (const [name, fieldValue] of Object.entries(readState(part.snapshot).context)) {
         const field = `${part.spec.name}.${name}`;
-        seen.set(field, (seen.get(field) ?? new Set()).add(hashText(canonical(fieldValue))));
+        const hash = hashes.get(fieldValue) ?? hashText(canonical(fieldValue));
+        hashes.set(fieldValue, hash);
+        seen.set(field, (seen.get(field) ?? new Set()).add(hash));
       }
     }
   }

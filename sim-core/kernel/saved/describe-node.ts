@@ -41,7 +41,8 @@ export function describeNode(world: World, node: NodeState, entries: readonly En
   };
   const connected = toMultiset(listConnectedPeers(world, node).map(({ name }) => name));
   const planned = toMultiset(entries.map(({ action }) => describeEntry(action)));
-  return { ...fields, connected, planned, calls: listThreadCalls(entries).map(describeEntry) };
+  const calls = listThreadCalls(entries).map(describeEntry);
+  return Object.assign(fields, { connected, planned, calls });
 }
 
 /** Returns the in-flight calls between a node's threads, in FIFO order. */
@@ -153,6 +154,7 @@ function describeSuspendedStep({
  */
 function affectsState(node: NodeState, counter: string): boolean {
   if (counter.startsWith('torn ') || counter.startsWith(RANDOM_COUNTER)) return true;
+  if (!counter.startsWith('reads ')) return false;
   return listAllParts(node).some(({ address, spec }) => {
     const prefix = `reads ${address} `;
     return (

@@ -67,6 +67,26 @@ export function loadEnvironment(world: World, saved: SavedEnvironment): Entry[] 
   });
 }
 
+/**
+ * A quick test after a step that began in the saved environment. If it passes, no node crashed or
+ * restarted, and the pending actions are the same, then the environment has not changed.
+ */
+export function isStillSaved(world: World, saved: SavedEnvironment): boolean {
+  const { triggers, boundaries, drawn } = world.faultSchedule;
+  const broken = listBrokenConnections(world);
+  const isSameEnds = ({ ends: [a, b] }: ConnectionState, index: number): boolean =>
+    saved.broken[index]?.[0] === a && saved.broken[index][1] === b;
+  // `saveEnvironment` wrote exactly these fields.
+  const fields = Object.keys(saved.fields) as (keyof SavedEnvironment['fields'])[];
+  return (
+    triggers.length + boundaries.length + drawn.size + saved.blocked.length === 0 &&
+    fields.every((field) => world[field] === saved.fields[field]) &&
+    broken.length === saved.broken.length &&
+    broken.every(isSameEnds) &&
+    listFullLinks(world).length === 0
+  );
+}
+
 const DOWN = { up: false };
 
 export function describeEnvironment(

@@ -43,7 +43,10 @@ export function saveNode(world: World, node: NodeState, entries: readonly Entry[
 
 /** Restores a node. Returns its entries in order without adding them to the event queue. */
 export function loadNode({ node, threads, parts, timers, entries }: SavedNode): Entry[] {
-  for (const copy of [node, ...threads, ...parts, ...timers]) restore<object>(copy);
+  restore(node);
+  threads.forEach(restore);
+  parts.forEach(restore);
+  timers.forEach(restore);
   for (const { of: part } of parts) part.timers.clear();
   for (const { of: slot } of timers) {
     const { timers: byName } = slot.part;
@@ -94,7 +97,7 @@ export function listConnectedPeers(world: World, node: NodeState): NodeState[] {
 }
 
 export function listAllParts({ parts, opened }: NodeState): PartState[] {
-  return [...new Set([...parts, ...opened.values()])];
+  return opened.size === 0 ? [...parts] : [...new Set([...parts, ...opened.values()])];
 }
 
 function snapshot<T extends object>(source: T): Copy<T> {
@@ -102,17 +105,19 @@ function snapshot<T extends object>(source: T): Copy<T> {
 }
 
 function restore<T extends object>({ of, fields }: Copy<T>): void {
-  Object.assign(of, cloneFields(fields));
+  for (const field in fields) of[field] = cloneField(fields[field]);
 }
 
 /** Returns a shallow copy whose arrays and maps are also copied. */
 function cloneFields<T extends object>(source: T): T {
-  const copy = { ...source } as Record<string, unknown>;
-  for (const field in copy) {
-    const value = copy[field];
-    if (Array.isArray(value)) copy[field] = value.slice();
-    else if (value instanceof Map) copy[field] = new Map(value);
-  }
-  // The copy has the same fields and field types as the original.
-  return copy as T;
+  const copy = { ...source };
+  for (const field in copy) copy[field] = cloneField(copy[field]);
+  return copy;
+}
+
+function cloneField<T>(value: T): T {
+  if (typeof value !== 'object') return value;
+  // A copy has the type of its original.
+  if (Array.isArray(value)) return value.slice() as T;
+  return value instanceof Map ? (new Map(value) as T) : value;
 }
