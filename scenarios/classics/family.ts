@@ -12,6 +12,7 @@ export const FAMILY: Family = {
   title: 'Classic algorithms',
   about: 'The algorithms of a university course, each in one short file that you can edit.',
   place: 10,
+  declaresEvents: true,
   documents: [...new Set(LESSONS.map(({ source }) => source.document))],
   lessons: LESSONS,
   themes: [

@@ -9,6 +9,7 @@ export const FAMILY: Family = {
   title: 'Locks and leases',
   about: 'Threads that block on each other, and leases for processes that share no memory.',
   place: 7,
+  declaresEvents: true,
   documents: [DECISION, PYTHON, RWLOCK],
   lessons: LESSONS,
   protocols: ['locks', 'lease', 'redis', 'program'],

@@ -100,6 +100,7 @@ function toFamily(model: Model, lesson: Lesson): Family {
     title: 'Models',
     about: 'Small protocols without a lesson, written for model checking.',
     place: 0,
+    declaresEvents: true,
     documents: [model.source],
     lessons: [lesson],
     protocols: related?.protocols ?? [],

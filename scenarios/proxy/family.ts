@@ -26,6 +26,7 @@ export const FAMILY: Family = {
   title: 'Master and workers (MARO)',
   about: 'A master gives work to many workers and acts when enough of them have replied.',
   place: 9,
+  declaresEvents: true,
   documents: [COMMUNICATION, SOURCE],
   lessons: LESSONS,
   protocols: ['maro', 'zeromq', 'redis', 'program'],

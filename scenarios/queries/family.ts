@@ -22,6 +22,7 @@ export const FAMILY: Family = {
   title: 'Query cache (FlowKit)',
   about: 'Long-running queries, several processes and a shared cache.',
   place: 8,
+  declaresEvents: true,
   documents: [DECISION, FLOWKIT],
   lessons: LESSONS,
   protocols: ['flowkit', 'postgres', 'redis', 'locks', 'zeromq', 'program'],

@@ -10,6 +10,7 @@ export const FAMILY: Family = {
   title: 'Raft',
   about: 'Consensus as in Figure 2 of the paper, plus the extensions in the thesis.',
   place: 3,
+  declaresEvents: true,
   documents: [
     'Ongaro and Ousterhout, Raft (extended version, 2014)',
     'Ongaro, Consensus: Bridging Theory and Practice (2014)',

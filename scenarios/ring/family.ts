@@ -10,6 +10,7 @@ export const FAMILY: Family = {
   title: 'Cluster resizing',
   about: 'A Master stops its members, reassigns their jobs, and resumes them.',
   place: 6,
+  declaresEvents: true,
   documents: [DOCUMENT],
   lessons: LESSONS,
   protocols: ['ring', 'locks', 'raft', 'program'],

@@ -10,6 +10,7 @@ export const FAMILY: Family = {
   title: 'RPC over ZeroMQ',
   about: 'Requests and replies over ZeroMQ sockets, and what happens when no reply comes.',
   place: 4,
+  declaresEvents: true,
   documents: [
     'Summary of My Explorative Work on the RPC Library',
     'ZeroMQ guide',

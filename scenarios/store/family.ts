@@ -8,6 +8,7 @@ export const FAMILY: Family = {
   title: 'Key-value store (wrpme)',
   about: 'Named, versioned entries on one server or on a ring of nodes.',
   place: 1,
+  declaresEvents: true,
   documents: ['wrpme manual'],
   lessons: LESSONS,
   protocols: ['store', 'program', 'locks'],

@@ -27,4 +27,9 @@ export interface Family {
   readonly protocols: readonly string[];
   /** Display names and hints for presenting the family's runs. */
   readonly guide: Guide;
+  /**
+   * True to let runs skip the events that no monitor or gauge lists in its `eventKinds`. It is not
+   * the default, because a wrapper may copy that list from a built-in monitor and read more.
+   */
+  readonly declaresEvents?: true;
 }

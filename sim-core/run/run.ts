@@ -51,6 +51,8 @@ export interface RunOptions {
   readonly skipPayloadText?: boolean;
   /** Allows verdicts with incomplete sentences and witnesses, for runs that count outcomes. */
   readonly outcomesOnly?: boolean;
+  /** Gives monitors and gauges only the events that they declare. Their family sets the default. */
+  readonly skipsUnreadEvents?: boolean;
   /** Called after each step of a timed run. Returning false ends the run. */
   readonly afterStep?: (world: World) => boolean;
   /** Replaces the RNG derived from the seed. */
@@ -79,7 +81,8 @@ export interface RunResult {
 
 /** Runs a validated spec. The same spec gives the same run on every JavaScript engine. */
 export function run(scenario: Scenario, spec: RunSpec, options: RunOptions = {}): RunResult {
-  return runCluster(buildCluster(scenario, spec), spec, options);
+  const skipsUnreadEvents = scenario.family?.declaresEvents ?? false;
+  return runCluster(buildCluster(scenario, spec), spec, { skipsUnreadEvents, ...options });
 }
 
 /**
@@ -93,7 +96,8 @@ export function createSeedRunner(
 ): (seed: number) => RunResult {
   const cluster = buildCluster(scenario, spec);
   const stepper = standardStepper();
-  return (seed) => runCluster(cluster, { ...spec, seed }, { stepper, ...options });
+  const all = { stepper, skipsUnreadEvents: scenario.family?.declaresEvents ?? false, ...options };
+  return (seed) => runCluster(cluster, { ...spec, seed }, all);
 }
 
 /** The fields of a spec that determine its cluster. */
@@ -145,10 +149,9 @@ export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions 
   const monitors = createMonitors(cluster.claims);
   const tracer = options.record ? recordTrace(getLanes(cluster)) : null;
   const gauges = createGauges(cluster.measures ?? []);
-  const watchers: Recorder[] = [
-    ...monitors.listRecorders(options.outcomesOnly ?? false),
-    ...gauges.listRecorders(),
-  ];
+  const watchers: Recorder[] = options.skipsUnreadEvents
+    ? [...monitors.listRecorders(options.outcomesOnly ?? false), ...gauges.listRecorders()]
+    : [monitors.recorder, { event: gauges.see }];
   if (fingerprint) watchers.unshift(fingerprint);
   if (tracer) watchers.push(tracer);
   if (options.recorder) watchers.push(options.recorder);
