@@ -83,7 +83,7 @@ describe.concurrent('lightcone', () => {
       ({ id, title, concept, setting, seed, variants, source, parameters }) => ({
         id,
         title,
-        concept,
+        concept: concept ?? null,
         setting: [setting, variants[0]?.rule].join(' ').trim(),
         source: source.where ? `${source.document}, ${source.where}` : source.document,
         variants: variants.map((variant) => variant.id),

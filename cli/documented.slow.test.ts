@@ -12,6 +12,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
+import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { replayLink } from './replay.ts';
 
 /** Commands that this test skips, and why. */
@@ -63,7 +64,7 @@ test('every documented link replays', () => {
   );
   expect(links.length).toBeGreaterThan(5);
   for (const link of links) {
-    const { errors, exit } = replayLink([link, '--json'], SCENARIOS, terminal);
+    const { errors, exit } = replayLink([link, '--json'], [...SCENARIOS, ...MODELS], terminal);
     expect({ link, errors, exit }).toEqual({ link, errors: [], exit: 0 });
   }
 });

@@ -49,7 +49,8 @@ it('gives every event to a wrapped monitor, unless its family declares its event
   const countSends = (family) => {
     let sends = 0;
     const see = ({ kind }) => void (sends += kind === 'send' ? 1 : 0);
-    const claims = [{ ...claim, monitor: () => ({ ...claim.monitor(), see }) }];
+    const verdict = (end) => claim.monitor().verdict(end);
+    const claims = [{ ...claim, monitor: () => ({ ...claim.monitor(), see, verdict }) }];
     run({ ...raft, family, build: () => ({ ...cluster, claims }) }, spec);
     return sends;
   };

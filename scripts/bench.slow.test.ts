@@ -3,11 +3,12 @@ import { expect, test } from 'vitest';
 import { runCommand, tool } from './command.ts';
 
 const USAGE =
-  'Usage: npm run bench -- [kernel|checkers|explore|page|imports|legibility]... [--json]';
+  'Usage: npm run bench -- [kernel|checkers|explore|page|imports|legibility]... [--json] ' +
+  '[--against commit]';
 
 test.each([
   ['kernal', 'Unknown section "kernal".'],
-  ['--jsno', 'The only option is --json.'],
+  ['--jsno', 'Unknown option --jsno. Did you mean --json or --against?'],
 ])('%s is an error', async (typo, problem) => {
   expect(await runCommand(tool('tsx', 'scripts/bench.ts', 'checkers', typo))).toMatchObject({
     code: 2,
