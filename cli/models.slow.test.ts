@@ -104,6 +104,15 @@ it.each([
   expect(exploreJson(args).states).toBe(count);
 });
 
+it.each([
+  ['', /reduction \(/],
+  ['--size 4', /reduction, for size 3 \(/],
+  ['--variant forgets-a-vote --losses 1', /for the variant as-published and the model’s own/],
+])('says how the published configuration differs from “%s”', (flags, expected) => {
+  const text = exploreText(`models/two-phase ${flags}`.trim());
+  expect(text.replace(/\s+/g, ' ')).toMatch(expected);
+});
+
 it('names no count for a model that has none', () => {
   expect(exploreText('models/paxos --size 1')).not.toContain('published');
 });

@@ -1,5 +1,5 @@
 /** A model's published state count, and the command that reproduces it. */
-import { formatNumber } from '../../sim-core/base/format.ts';
+import { formatList, formatNumber } from '../../sim-core/base/format.ts';
 import { findPublished, type StateCount } from '../../sim-core/lesson/published.ts';
 import { toParameters, type ExploreRequest, type SearchTarget } from './request.ts';
 
@@ -33,7 +33,21 @@ export function describePublished(
   const { states, by, command } = published;
   const without = isSymmetric ? ' without symmetry reduction' : '';
   return [
-    ['published', `${formatNumber(states)} states${without} (${by})`],
+    ['published', `${formatNumber(states)} states${without}${describeSubject(searched)} (${by})`],
     ['to match', command],
   ];
+}
+
+/** Names the published configuration, if the search had another variant, size or budgets. */
+function describeSubject({ asked, subject: { scenario } }: Searched): string {
+  const published = findPublished(scenario, toParameters(asked));
+  if (!published) return '';
+  const usual = scenario?.lesson.parameters.find(({ name }) => name === 'size')?.usual;
+  const size = published.size ?? usual;
+  const differences = [
+    ...(asked.variant === published.variant ? [] : [`the variant ${published.variant}`]),
+    ...((asked.size ?? usual) === size ? [] : [`size ${size}`]),
+    ...(Object.keys(asked.options.budgets ?? {}).length > 0 ? ['the model’s own budgets'] : []),
+  ];
+  return differences.length === 0 ? '' : `, for ${formatList(differences)}`;
 }

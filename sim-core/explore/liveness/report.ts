@@ -60,7 +60,7 @@ export function describeFinding(finding: LivenessFinding, report: LivenessReport
     const coverage =
       reach === 'all'
         ? `no fair cycle (all ${size})`
-        : `no fair cycle found (${size}, which include every run of up to ` +
+        : `no fair cycle found (${size}, which ${states === 1 ? 'includes' : 'include'} every run of up to ` +
           `${count(depth, 'step')}; other states were not searched)`;
     const ending = '. A run can end with the claim unmet, though, which is not a livelock';
     return coverage + (finding.endsUnmet ? ending : '');
