@@ -43,6 +43,7 @@ function benchModel(name: string, model: Model, size: number): Figures {
 }
 
 function benchCounterexamples(model: Model): (readonly [name: string, seconds: number])[] {
+  if (model.isSampled) return [];
   const buggy = model.variants.filter(({ violates }) => violates !== undefined);
   return buggy.map(({ id }) => {
     const seconds = timeTask(() => {
