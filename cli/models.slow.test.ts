@@ -39,6 +39,13 @@ it('checks every variant of every model', async () => {
   expect(exit).toBe(0);
 });
 
+it('expects both known bugs of the ring’s late results', async () => {
+  const args = ['models/ring-faults', '--variant', 'late-results', '--seeds', '60'];
+  const { out, exit } = await check(args, await loadLessonsAndModels(args), terminal, 1);
+  expect(out).toContain('first with seed 56');
+  expect(exit).toBe(0);
+});
+
 describe.each([
   'models/transaction-commit --variant aborts-late --size 2',
   'models/two-phase --variant forgets-a-vote',

@@ -60,15 +60,16 @@ function toLesson(model: Model): Lesson {
 }
 
 function toVariant(variant: ModelVariant, claims: readonly Claim[]): Variant {
-  const { id, about, violates, percent } = variant;
+  const { id, about, violates, alsoViolates, percent } = variant;
   const common = { id, title: toWords(id), rule: about, story: [] };
   if (violates === undefined) {
     const expect = Object.fromEntries(claims.map(({ name }) => [name, holds]));
     return { ...common, kind: 'correct', ends: 'holds', expect };
   }
-  // A planted bug may violate other claims too, so the variant expects nothing of them.
   const expected = percent === undefined ? TOO_RARE_FOR_SEEDS : sometimes(percent);
-  return { ...common, kind: 'buggy', ends: 'violated', expect: { [violates]: expected } };
+  const others = alsoViolates === undefined ? {} : { [alsoViolates]: TOO_RARE_FOR_SEEDS };
+  const expect = { [violates]: expected, ...others };
+  return { ...common, kind: 'buggy', ends: 'violated', expect };
 }
 
 const TOO_RARE_FOR_SEEDS: Expectation = { is: 'sometimes', isOptional: true };

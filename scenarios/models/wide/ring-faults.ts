@@ -78,6 +78,7 @@ export const ringFaults: Model = defineWideModel(
     'late-results': {
       about: 'Known bugs: a result or its rejection is still in flight when the member rejoins.',
       violates: 'result-recorded-twice',
+      alsoViolates: 'job-skipped',
       build: () => build({ areResultsLate: true, claims: [jobSkipped(JOBS)] }),
     },
   },

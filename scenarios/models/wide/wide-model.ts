@@ -11,6 +11,7 @@ export interface WideVariant {
   readonly about: string;
   /** A claim that the protocol itself violates. The detection suite skips such a variant. */
   readonly violates?: string;
+  readonly alsoViolates?: string;
   build(): MinimalModel;
 }
 
@@ -21,11 +22,14 @@ export function defineWideModel(
   info: WideInfo,
   variants: Readonly<Record<string, WideVariant>>,
 ): Model {
-  const [first, ...others] = Object.entries(variants).map(([id, { about, violates }]) => ({
-    id,
-    about,
-    ...(violates !== undefined && { violates }),
-  }));
+  const [first, ...others] = Object.entries(variants).map(
+    ([id, { about, violates, alsoViolates }]) => ({
+      id,
+      about,
+      ...(violates !== undefined && { violates }),
+      ...(alsoViolates !== undefined && { alsoViolates }),
+    }),
+  );
   assert(first !== undefined, 'a model has a variant');
   return {
     ...info,
