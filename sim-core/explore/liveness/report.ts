@@ -57,10 +57,11 @@ export function describeFinding(finding: LivenessFinding, report: LivenessReport
   if (finding.outcome === 'no fair cycle') {
     const { reach, states, depth } = report;
     const size = `${formatNumber(states)} ${states === 1 ? 'state' : 'states'}`;
+    const verb = states === 1 ? 'includes' : 'include';
     const coverage =
       reach === 'all'
         ? `no fair cycle (all ${size})`
-        : `no fair cycle found (${size}, which ${states === 1 ? 'includes' : 'include'} every run of up to ` +
+        : `no fair cycle found (${size}, which ${verb} every run of up to ` +
           `${count(depth, 'step')}; other states were not searched)`;
     const ending = '. A run can end with the claim unmet, though, which is not a livelock';
     return coverage + (finding.endsUnmet ? ending : '');
