@@ -71,6 +71,18 @@ async function open(tab: Page, link: string, trust = false): Promise<PageState> 
   return settle(tab);
 }
 
+/**
+ * In Firefox 153, `new Worker` inside a worker sometimes never returns: about one call in ten on a
+ * busy machine. The page then stops the silent sandbox, so the probe gets further attempts.
+ */
+const PROBE_ATTEMPTS = { Chromium: 1, Firefox: 6 };
+
+async function openProbe(tab: Page, link: string, attempts: number): Promise<PageState> {
+  const state = await open(tab, link, true);
+  const hasHung = (await readText(tab)).includes('seconds without a result');
+  return hasHung && attempts > 1 ? openProbe(tab, link, attempts - 1) : state;
+}
+
 function readText(tab: Page): Promise<string> {
   return tab.evaluate(() => document.body.innerText);
 }
@@ -142,13 +154,17 @@ for (const name of ['Chromium', 'Firefox'] as const) {
       await tab.evaluate(LISTEN);
       const proof = `if (!('hasProbed' in globalThis)) throw new Error('The probe did not run.');`;
       const link = linkTo(unguarded(writeProbe(`${address}/sandbox`)) + proof);
-      expect(await open(tab, link, true)).toMatchObject({ place: 'lab' });
+      expect(await openProbe(tab, link, PROBE_ATTEMPTS[name])).toMatchObject({ place: 'lab' });
       // An ordinary worker gets through with the same probe. The sandbox has had longer to do so.
       const control = await tab.browser().newPage();
       await control.goto(address);
-      await control.evaluate(`${LISTEN}; window.worker = new Worker('/probe.js'); 0`);
-      await expect.poll(() => listReached('control')).toEqual(CHANNELS);
-      await expect.poll(() => control.evaluate(FIND_LEAKS)).toEqual([true, true, true]);
+      await control.evaluate(`window.workers = []; ${LISTEN}`);
+      await expect(async () => {
+        // This worker can hang in the same way, so each attempt starts another.
+        await control.evaluate(`workers.push(new Worker('/probe.js'))`);
+        expect(listReached('control')).toEqual(CHANNELS);
+        expect(await control.evaluate(FIND_LEAKS)).toEqual([true, true, true]);
+      }).toPass({ intervals: [2000], timeout: 180_000 });
       expect(listReached('sandbox')).toEqual([]);
       expect(await tab.evaluate(FIND_LEAKS)).toEqual([false, false, false]);
     } finally {
