@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonical, type Json } from './json.ts';
+import { cacheCanonical, canonical, type Json } from './json.ts';
 
 describe('the canonical text of a value', () => {
   it('parses back to the value', () => {
@@ -16,6 +16,16 @@ describe('the canonical text of a value', () => {
     fc.assert(
       fc.property(json, (value) => {
         expect(canonical(reverseFields(value))).toBe(canonical(value));
+      }),
+    );
+  });
+
+  it('is the same for a list that caches its text, as are the items', () => {
+    fc.assert(
+      fc.property(fc.array(json), (list) => {
+        const cached = cacheCanonical(list);
+        expect(canonical({ cached })).toBe(canonical({ cached: list }));
+        expect(cached).toEqual(list);
       }),
     );
   });

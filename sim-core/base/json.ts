@@ -32,6 +32,16 @@ export function canonical(value: LooseJson): string {
   return isList(value) ? canonicalList(value) : canonicalObject(value);
 }
 
+/** Returns a copy of a list that carries its canonical text. Its items must never change. */
+export function cacheCanonical(list: readonly LooseJson[]): readonly LooseJson[] {
+  const text = `[${list.map(canonical).join()}]`;
+  return Object.defineProperty([...list], CANONICAL_TEXT, { value: text });
+}
+
+const CANONICAL_TEXT = Symbol('canonical text');
+
+type CachedList = readonly LooseJson[] & { readonly [CANONICAL_TEXT]?: string };
+
 /** Converts a list to a multiset: the count of each item, keyed by its canonical text. */
 export function toMultiset(items: readonly LooseJson[]): { readonly [text: string]: number } {
   // No canonical text is the name of an inherited field, because a string's text has quotes.
@@ -54,7 +64,9 @@ function quote(text: string): string {
   return `"${text}"`;
 }
 
-function canonicalList(list: readonly LooseJson[]): string {
+function canonicalList(list: CachedList): string {
+  const cached = list[CANONICAL_TEXT];
+  if (cached !== undefined) return cached;
   let text = '';
   for (const item of list) text += text === '' ? canonical(item) : `,${canonical(item)}`;
   return `[${text}]`;

@@ -6,11 +6,11 @@
  * A `Description<T>` must list every field of `T`, so a new field does not compile until it is
  * included or explicitly omitted.
  */
-import { toMultiset, type LooseJson } from '../../base/json.ts';
+import { cacheCanonical, toMultiset, type LooseJson } from '../../base/json.ts';
 import { RANDOM_COUNTER } from '../decisions.ts';
 import type { PendingAction } from '../perform.ts';
 import { RANDOM } from '../part.ts';
-import { readHistory, readState } from '../stepper.ts';
+import { readHistory, readState, type MachineState } from '../stepper.ts';
 import type { ThreadCall } from '../thread-calls.ts';
 import type { Mail, NodeState, PartState, SuspendedStep, ThreadState, World } from '../world.ts';
 import { listConnectedPeers, listAllParts, type Entry } from './node.ts';
@@ -80,7 +80,6 @@ function describePart(part: PartState): Description<PartState> | undefined {
   const { snapshot, durable, operation } = part;
   const isOpen = part.node.parts.includes(part);
   if (!isOpen && durable === null) return OMITTED;
-  const read = snapshot && readState(snapshot);
   return {
     spec: OMITTED,
     name: isOpen,
@@ -89,13 +88,31 @@ function describePart(part: PartState): Description<PartState> | undefined {
     address: OMITTED,
     index: OMITTED,
     mayBlock: OMITTED,
-    snapshot: snapshot && read && [read.value, withSets(part, read.context), readHistory(snapshot)],
+    snapshot: snapshot && describeSnapshot(part, snapshot),
     durable: durable && withSets(part, durable),
     blank: durable === null && part.blank ? withSets(part, part.blank) : OMITTED,
     unsynced: part.unsynced,
     timers: OMITTED,
     operation: operation && [operation.n, operation.type, operation.key, operation.request],
   };
+}
+
+/** A machine's state is immutable and recurs in many nodes. It is most of a node's text. */
+const SNAPSHOTS = new WeakMap<MachineState, DescribedSnapshot>();
+
+interface DescribedSnapshot {
+  readonly sets: PartState['spec']['sets'];
+  readonly description: LooseJson;
+}
+
+function describeSnapshot(part: PartState, snapshot: MachineState): LooseJson {
+  const { sets } = part.spec;
+  const known = SNAPSHOTS.get(snapshot);
+  if (known && known.sets === sets) return known.description;
+  const { value, context } = readState(snapshot);
+  const description = cacheCanonical([value, withSets(part, context), readHistory(snapshot)]);
+  SNAPSHOTS.set(snapshot, { sets, description });
+  return description;
 }
 
 function withSets(part: PartState, data: LooseJson): LooseJson {
