@@ -155,7 +155,8 @@ lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memo
     --seed         Selects a different set of searches (default 1).
     --liveness     Searches for livelocks instead: fair cycles on which an eventually claim stays
                    unmet. Prints each as a lasso. Timers have no budgets, so the search stops after
-                   --states states (default 100000).`,
+                   --states states (default 100000). A livelock that random draws can end is
+                   reported, but is not a failure.`,
   merge: `
 lightcone merge [--json] files…
     Combines the shards of one command, and prints the result that a single machine would. Files

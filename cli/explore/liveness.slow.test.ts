@@ -70,6 +70,13 @@ test('a lesson that always finishes has no fair cycle', () => {
   expect(exit).toBe(0);
 });
 
+test('a claim that a finished run violates does not hold', () => {
+  const line = 'classics/two-phase-commit --variant coordinator-stays-down --liveness --json';
+  const [claim] = JSON.parse(typed(line).out).claims;
+  expect(claim).toMatchObject({ endsUnmet: true, outcome: 'not judged' });
+  expect(typed(`${line} --claim ${claim.claim}`).exit).toBe(2);
+});
+
 test.each([
   ['classics/paxos --liveness --depth 4', '--depth cannot be combined with --liveness.'],
   ['classics/paxos --liveness --timeouts 2', '--timeouts cannot be combined with --liveness.'],

@@ -61,8 +61,9 @@ export function exploreLiveness(read: Arguments, context: ExploreContext): Comma
   );
   const runs = new Map(report.findings.flatMap((one) => replay(one, model, report, context)));
   const out = (context.isJson ? formatJson : formatText)({ model, report, runs }, context);
-  const results = report.findings.map(({ claim, outcome }): ClaimResult => {
-    const status = outcome === 'improbable' ? 'holds' : OUTCOMES[outcome];
+  const results = report.findings.map((finding): ClaimResult => {
+    const { claim, outcome } = finding;
+    const status = outcome === 'improbable' ? 'holds' : getOutcome(finding);
     return {
       claim,
       status:
@@ -76,12 +77,10 @@ export function exploreLiveness(read: Arguments, context: ExploreContext): Comma
 }
 
 /** The `outcome` in JSON has the same values as in a search for safety violations. */
-const OUTCOMES = {
-  livelock: 'violated',
-  improbable: 'not judged',
-  'no fair cycle': 'holds',
-  'not judged': 'not judged',
-} as const;
+function getOutcome(finding: LivenessFinding): 'violated' | 'holds' | 'not judged' {
+  if (finding.outcome === 'livelock') return 'violated';
+  return finding.outcome === 'no fair cycle' && !finding.endsUnmet ? 'holds' : 'not judged';
+}
 
 function finish(search: LivenessSearch, terminal: Terminal): LivenessReport {
   const showProgress = throttleProgress(terminal);
@@ -134,7 +133,7 @@ function formatJson({ model, report, runs }: Search, { asked }: ExploreContext):
     claims: findings.map((finding) => ({
       ...finding,
       kind: 'eventually',
-      outcome: OUTCOMES[finding.outcome],
+      outcome: getOutcome(finding),
       liveness: finding.outcome,
       run: runs.get(finding),
     })),

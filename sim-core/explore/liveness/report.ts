@@ -51,6 +51,10 @@ export const FAIRNESS: readonly string[] = [
   'faults are finite, and no loop needs one',
 ];
 
+const ENDS_UNMET =
+  'However, a run can end with the claim unmet. That is not a livelock, so use the ordinary ' +
+  'search to find its counterexample.';
+
 /** Describes a finding in one line, with its coverage. */
 export function describeFinding(finding: LivenessFinding, report: LivenessReport): string {
   if (finding.outcome === 'not judged') return `not checked. ${finding.why}`;
@@ -63,10 +67,10 @@ export function describeFinding(finding: LivenessFinding, report: LivenessReport
         ? `no fair cycle (all ${size})`
         : `no fair cycle found (${size}, which ${verb} every run of up to ` +
           `${count(depth, 'step')}; other states were not searched)`;
-    const ending = '. A run can end with the claim unmet, though, which is not a livelock';
-    return coverage + (finding.endsUnmet ? ending : '');
+    return finding.endsUnmet ? `${coverage}. ${ENDS_UNMET}` : coverage;
   }
-  const { steps, loop } = finding;
+  const { steps, loop, isExact, rounds } = finding;
   const size = `stem: ${count(loop, 'step')}, loop: ${count(steps.length - loop, 'step')}`;
-  return `${finding.escapes ? 'improbable livelock' : 'livelock'} (${size})`;
+  const extent = isExact ? '' : `, checked for ${formatNumber(rounds)} rounds`;
+  return `${finding.escapes ? 'improbable livelock' : 'livelock'} (${size})${extent}`;
 }

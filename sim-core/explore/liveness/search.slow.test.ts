@@ -138,16 +138,24 @@ describe('a fair cycle is a livelock', () => {
 
 describe('counters', () => {
   it('a loop with a growing counter is not said to repeat forever', () => {
-    const { finding, verdict } = check(countTo(-1));
+    const report = check(countTo(-1));
+    const { finding, verdict } = report;
     expect(finding).toMatchObject({ outcome: 'livelock', isExact: false, counters: ['n'] });
     expect(verdict?.lasso?.label).toBe('steps 1 to 2 repeat with higher values of n');
-    expect(verdict?.sentence).toContain('repeated 200 times');
+    expect(verdict?.sentence).toContain('repeated 2,500 times');
+    expect(describeFinding(finding, report)).toContain('checked for 2,500 rounds');
   });
 
   it('neither is a loop that reads a clock', () => {
     const { verdict } = check(`${PAIR} a.onStart((me) => me.setTimer('t', 5));
       a.onTimer('t', (me) => (me.now() > 1e7 ? me.send(b, 'finish') : me.setTimer('t', 5)));`);
     expect(verdict?.lasso?.label).toBe('step 1 repeats with higher values of the clock');
+  });
+
+  it('a loop that ends at a deadline is no livelock', () => {
+    const { finding } = check(`${PAIR} a.onStart((me) => me.setTimer('t', 1));
+      a.onTimer('t', (me) => (me.now() >= 500 ? me.send(b, 'finish') : me.setTimer('t', 1)));`);
+    expect(finding).toMatchObject({ outcome: 'not judged', why: expect.stringContaining('500') });
   });
 
   it('a growing loop includes a heartbeat that changes no state', () => {
@@ -162,7 +170,7 @@ describe('counters', () => {
   });
 
   it('the kernel rejects a count that ends beyond the searched states', () => {
-    const report = check(countTo(150), { maxStates: 40 });
+    const report = check(countTo(1500), { maxStates: 40 });
     expect(describeFinding(report.finding, report)).toBe(
       'no fair cycle found (40 states, which include every run of up to 39 steps; other states ' +
         'were not searched)',
@@ -193,6 +201,24 @@ describe('results without a lasso', () => {
   it('do not judge a claim that reads the time', () => {
     const { finding } = check(BOUNCES.replace('() => b.state.done', '() => sim.now > 5'));
     expect(finding.outcome).toBe('not judged');
+  });
+
+  const WAITS = `${PAIR} ${HEARTBEAT} a.onStart((me) => {
+    me.setTimer('beat', 10); me.send(b, 'finish'); me.send(b, 'finish'); });`;
+  const LOSSY = `${WAITS} sim.network({ lossRate: 0.3 });`;
+
+  it.each([
+    ['me.random', `${WAITS} b.onStart((me) => { me.random(1, 2); });`],
+    ['the partition', `${WAITS} sim.partition(a, { at: 0, for: 100 });`],
+    ['a loss occurs at most once', LOSSY],
+  ])('do not judge a claim if the search leaves out runs: %s', (reason, body) => {
+    const why = expect.stringContaining(reason);
+    expect(check(body)).toMatchObject({ reach: 'all', finding: { outcome: 'not judged', why } });
+  });
+
+  it('accept a bound that the protocol declares', () => {
+    expect(check(`${LOSSY} sim.explore({ maxLosses: 1 });`).finding.outcome).toBe('no fair cycle');
+    expect(check(`${LOSSY} sim.explore({ maxLosses: 2 });`).finding.outcome).toBe('livelock');
   });
 
   it('stay within the memory limit', () => {

@@ -178,10 +178,15 @@ export class LivenessSearch {
     return { claim: claim.name, outcome: 'no fair cycle', endsUnmet };
   }
 
+  /** A user's protocol has the same gaps here as in the search for safety violations. */
   private findGap(claim: Claim, index: number): string | undefined {
     const rejection = this.rejections.get(claim);
-    if (rejection === undefined) return this.graph.problems[index];
-    return `The search found a fair cycle, but a run with real times rejects it: ${rejection}.`;
+    if (rejection !== undefined) {
+      return `The search found a fair cycle, but a run with real times rejects it: ${rejection}.`;
+    }
+    const { budgets, graph, config } = this;
+    const gap = config.derived?.findGap(claim.name, { budgets, ...graph.space.limitsMet });
+    return graph.problems[index] ?? (gap && !gap.isDeclared ? gap.why : undefined);
   }
 }
 

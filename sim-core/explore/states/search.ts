@@ -145,9 +145,7 @@ export class StateSearch implements Search {
 
   listStatuses(): ClaimStatus[] {
     const { config, budgets, reach, space, options } = this;
-    const usedUp = space.accounts.listBudgets().filter((_, account) => space.usedUp[account]);
-    const { hasReadings } = space.stage;
-    const extent = { budgets, usedUp, hasReadings, reach, seed: options.seed ?? 0 };
+    const extent = { budgets, ...space.limitsMet, reach, seed: options.seed ?? 0 };
     return this.findings.known.map((status) => addGap(config, status, extent));
   }
 

@@ -11,7 +11,7 @@
  */
 import type { Claim } from '../../checkers/claim.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
-import { liftFaultLimits } from '../../lesson/derived-model.ts';
+import { liftFaultLimits, type LimitsMet } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Limits } from '../limits.ts';
 import { Accounts, FREE, USED_UP } from './accounts.ts';
@@ -61,7 +61,7 @@ export class StateSpace {
   readonly memory: number;
   readonly messages: number;
   /** Indexed by account: true if the account has held back a move. */
-  readonly usedUp: boolean[] = [];
+  private readonly usedUp: boolean[] = [];
   private readonly spentAt: number;
   private readonly keepsMessages: boolean;
   private readonly stateConstraint: NonNullable<MinimalModel['stateConstraint']>;
@@ -96,6 +96,12 @@ export class StateSpace {
   get bytes(): number {
     const steps = this.splitSteps?.bytes ?? 0;
     return this.values.bytes + this.stage.bytes + this.memories.bytes + steps;
+  }
+
+  /** What the steps so far have left out. */
+  get limitsMet(): Omit<LimitsMet, 'budgets'> {
+    const usedUp = this.accounts.listBudgets().filter((_, account) => this.usedUp[account]);
+    return { usedUp, hasReadings: this.stage.hasReadings };
   }
 
   /** Writes the state in which all nodes have started. */

@@ -3,7 +3,7 @@
  * the search is trusted. A claim is violated only if the loop repeats (`repeat-loop.ts`), and the
  * claim is unmet after each step of the first round and after the last round.
  */
-import { count, formatList } from '../../base/format.ts';
+import { formatList, formatNumber } from '../../base/format.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { keyedRng } from '../../base/rng.ts';
 import { createMonitors, unknown } from '../../checkers/claim.ts';
@@ -15,7 +15,7 @@ import { standardStepper } from '../../kernel/stepper.ts';
 import { BOUNDS, type RunOutcome, type WorldSpec } from '../../kernel/world.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../steps.ts';
-import { repeatLoop, ROUNDS, type LassoCluster } from './repeat-loop.ts';
+import { repeatLoop, type LassoCluster } from './repeat-loop.ts';
 
 /** Number of timed runs that continue from a random loop, and the events that each may add. */
 const [CONTINUATIONS, CONTINUATION_EVENTS] = [20, 3000];
@@ -56,7 +56,7 @@ export function verifyLasso(
   const spec = createWorldSpec(cluster, seed, monitors);
   const repeated = repeatLoop(cluster, spec, steps.slice(0, loop), steps.slice(loop));
   if (!repeated.ok) return repeated;
-  const { world, isExact, counters, isRandom } = repeated.value;
+  const { world, isExact, counters, rounds, isRandom } = repeated.value;
   closeOperations(world);
   const last = monitors.verdicts({ events: world.events, cut: false });
   let claims = all.filter((_, index) => last[index]?.outcome === 'violated');
@@ -75,7 +75,7 @@ export function verifyLasso(
     claims.map(({ name }, index) => {
       const met = continuations.filter(({ verdicts }) => verdicts[index]?.outcome === 'holds');
       const escapes = met.length > 0 && { escapes: { met: met.length, of: CONTINUATIONS } };
-      return { claim: name, isExact, counters, rounds: ROUNDS, ...escapes };
+      return { claim: name, isExact, counters, rounds, ...escapes };
     }),
   );
 }
@@ -132,7 +132,7 @@ function describeLoop({ isExact, counters }: Livelock, lasso: LassoSteps): strin
 function explainLivelock({ isExact, rounds, escapes }: Livelock, { sentence }: Claim): string {
   const proof = isExact
     ? 'Each round ends in the state in which it began.'
-    : `The loop was repeated ${count(rounds, 'time')}, and a limit beyond that could end it.`;
+    : `The loop was repeated ${formatNumber(rounds)} times, and a limit beyond that could end it.`;
   const chance = escapes
     ? ' Each round draws a random delay or choice, and the search assumes the worst. If each ' +
       'round has a chance to end the loop, looping forever has probability 0. Continued in real ' +

@@ -24,8 +24,11 @@ import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
 import { compareNumbers, compareStates, getShape } from './counters.ts';
 
-/** Number of times that the loop is taken. A retry limit below this is not mistaken for a loop. */
-export const ROUNDS = 200;
+/**
+ * A loop is taken at least `MIN_ROUNDS` times, and one that is not exact for at least `MIN_STEPS`
+ * steps. A retry limit or a deadline within that range is not mistaken for a livelock.
+ */
+const [MIN_ROUNDS, MIN_STEPS] = [200, 5000];
 
 /** Limits the cost of verifying a link. */
 const MAX_LOOP_STEPS = 200;
@@ -38,6 +41,7 @@ export interface RepeatedLoop {
   readonly isExact: boolean;
   /** The fields of the nodes' states that grow, and the clock if a node reads it. */
   readonly counters: readonly string[];
+  readonly rounds: number;
   /** True if the loop draws the length of a timer, or makes a random choice. */
   readonly isRandom: boolean;
   /** Takes no further step. The world has been through the stem and all rounds. */
@@ -65,9 +69,10 @@ export function repeatLoop(
   seen.hasDraw = seen.hasClock = false;
   const fieldsBefore = listFields(world);
   const rounds = new Rounds(world, loop);
-  for (let round = 1; round <= ROUNDS; round++) {
+  const isExact = (): boolean => rounds.isExact && !seen.hasClock;
+  while (rounds.count < MIN_ROUNDS || (!isExact() && rounds.count * loop.length < MIN_STEPS)) {
     const problem = rounds.takeNext();
-    if (problem !== null) return err(`${problem} in round ${round}`);
+    if (problem !== null) return err(`${problem} in round ${rounds.count}`);
   }
   const starved = findStarved(cluster, world, pending);
   if (starved !== undefined) return err(`the loop is unfair: it postpones ${starved} forever`);
@@ -75,7 +80,8 @@ export function repeatLoop(
   const changed = [...listFields(world)].filter(([key, text]) => fieldsBefore.get(key) !== text);
   const fields = new Set(changed.map(([key]) => key.slice(key.indexOf('\n') + 1)));
   return ok({
-    isExact: rounds.isExact && !seen.hasClock,
+    isExact: isExact(),
+    rounds: rounds.count,
     counters: [...[...fields].sort(), ...(seen.hasClock ? ['the clock'] : [])],
     isRandom: seen.hasDraw || rounds.hasChoices,
     world,
@@ -105,6 +111,7 @@ interface Position {
 }
 
 class Rounds {
+  count = 0;
   isExact = true;
   private state: readonly string[];
   private readonly positions: Position[] = [];
@@ -129,6 +136,7 @@ class Rounds {
   /** Returns what went wrong, or null. */
   takeNext(): string | null {
     const { world } = this;
+    this.count++;
     for (const [index, { at: _, ...step }] of this.loop.entries()) {
       const actions = listActions(world);
       // The first round follows the names in the steps. Later rounds have other sequence numbers.
