@@ -7,7 +7,7 @@ import { StepList } from '../panels/story/StepList.tsx';
 import type { OpenRun } from '../run/open-run.ts';
 import { findFix } from '../run/race.ts';
 import { openInLab } from '../session/asking.ts';
-import { intervene } from '../session/visit.ts';
+import { intervene } from '../session/change-run.ts';
 import controls from '../style/controls.module.css';
 import styles from './figure.module.css';
 import { FixButton } from './NextSteps.tsx';

@@ -6,7 +6,7 @@ import { goTo, player } from '../session/player.ts';
 import { current } from '../session/current.ts';
 import type { Intervention } from '../session/history.ts';
 import type { OpenRun } from '../run/open-run.ts';
-import { intervene, redoLast, undo } from '../session/visit.ts';
+import { intervene, redoLast, undo } from '../session/change-run.ts';
 import { CloseIcon, SlidersIcon } from '../controls/icons.tsx';
 import { findEffectEvent } from './find-effect.ts';
 import { formatIntervention, withoutIntervention } from './offers/interventions.ts';

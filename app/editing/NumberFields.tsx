@@ -1,6 +1,6 @@
 /** Input fields for the numeric parameters of one intervention. */
 import { useState, type FormEvent } from 'react';
-import { intervene } from '../session/visit.ts';
+import { intervene } from '../session/change-run.ts';
 import { parseNumber, formatNumberField, type NumberField } from './numbers.ts';
 import styles from './edit-actions.module.css';
 import controls from '../style/controls.module.css';

@@ -1,7 +1,7 @@
 /** Edit dispatch. Applies edits, uses the selected tool, and opens the edit menu. */
 import { current } from '../session/current.ts';
 import { type OpenRecording, isEditable } from '../run/open-run.ts';
-import { intervene } from '../session/visit.ts';
+import { intervene } from '../session/change-run.ts';
 import { goTo, inspectedEvent, player } from '../session/player.ts';
 import type { Arrangement } from '../run/arrangement.ts';
 import type { Edit } from './offers/edit.ts';

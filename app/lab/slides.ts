@@ -17,7 +17,7 @@ import { present, presenting } from '../session/presenting.ts';
 import { parsePageRoute } from '../session/routes.ts';
 import { beginStory, hasNextStep, stepAt, stepInStory } from '../session/story-steps.ts';
 import { findStoryView, getOpeningAxis } from '../run/story-view.ts';
-import { vary } from '../session/visit.ts';
+import { vary } from '../session/change-run.ts';
 
 /** A text that replaces the step's caption. */
 export interface TextSlide {

@@ -11,7 +11,7 @@ import { loadComparedRun, compareWith, stopComparing, swapRuns } from './compari
 import { current } from './current.ts';
 import { NO_HISTORY } from './history.ts';
 import type { RunPayload } from '../worker/messages.ts';
-import { vary } from './visit.ts';
+import { vary } from './change-run.ts';
 
 interface RunRequest {
   readonly spec: RunSpec;

@@ -24,7 +24,7 @@ import { current } from './current.ts';
 import { type OpenRecording, hasSpec } from '../run/open-run.ts';
 import { isMarked, type DisplayVerdict } from '../text/tone.ts';
 import { seedAfter } from './seeds.ts';
-import { vary } from './visit.ts';
+import { vary } from './change-run.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
 import { fit, fitTo, isWhole, pan, zoom } from '../axis/view.ts';
 

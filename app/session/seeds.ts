@@ -5,7 +5,7 @@ import { hasRaceOccurred } from '../run/race.ts';
 import { requestRun } from './client.ts';
 import { reportRunFailure, current } from './current.ts';
 import { type OpenRun, hasSpec } from '../run/open-run.ts';
-import { vary } from './visit.ts';
+import { vary } from './change-run.ts';
 
 /** Wraps to 0 after the highest seed. */
 export function seedAfter(seed: number): number {

@@ -13,7 +13,8 @@ import { NO_HISTORY } from './history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { findNextOccurrence, seedAfter } from './seeds.ts';
 import { buildRunPayload } from '../worker/run-payload.ts';
-import { follow, intervene, redoLast, setText, undo, vary } from './visit.ts';
+import { intervene, redoLast, setText, undo, vary } from './change-run.ts';
+import { follow } from './visit.ts';
 import { describeEdit } from '../editing/announce-edit.ts';
 import type { OpenRun } from '../run/open-run.ts';
 

@@ -1,12 +1,9 @@
 /**
  * Navigation. Follows URLs, requests runs and shows the results. A new request cancels the pending
  * one.
- *
- * An edit is an intervention in the run spec. The run is recomputed, and the previous run stays
- * visible behind it until dismissed.
  */
 import { CARDS } from '../../scenarios/cards.ts';
-import { err, type Result } from '../../sim-core/base/result.ts';
+import type { Result } from '../../sim-core/base/result.ts';
 import { startsWithQuestion, parseLink, type Link } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
@@ -14,19 +11,18 @@ import { isModelId } from '../../sim-core/lesson/model-id.ts';
 import { loadCardsFor } from '../run/load-cards.ts';
 import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';
 import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
-import { resolveLink, resolveSpec } from '../../sim-core/lesson/resolve.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { resolveLink } from '../../sim-core/lesson/resolve.ts';
 import { followGallery, isGallery } from './gallery-filter.ts';
 import { parseExploreHash, parsePageRoute } from './routes.ts';
 import { prefersReducedMotion } from '../page/motion.ts';
 import { reportPageError, dismissPageError } from '../failures/page-error.ts';
 import { pause, player, type Player } from './player.ts';
 import { fixTheme, theme } from '../controls/theme.ts';
-import { arriveAfterIntervention, arriveByLink, arriveAfterChange, startOver } from './arrive.ts';
+import { arriveByLink } from './arrive.ts';
 import { arriveAsking, restoreAnswer, skipsQuestions } from './asking.ts';
 import { toPageProblem } from './page-problem.ts';
 import { present } from './presenting.ts';
-import { nextComparedSpec, loadComparedRun, toComparedSpec } from './comparison.ts';
+import { loadComparedRun, toComparedSpec } from './comparison.ts';
 import { requestCorrection, requestRun, type PendingRequest } from './client.ts';
 import { applyCourseHiding } from './course.ts';
 import {
@@ -41,19 +37,9 @@ import {
   type OutdatedLink,
   type RunRequest,
 } from './current.ts';
-import {
-  NO_HISTORY,
-  redoEdit,
-  pushEdit,
-  undoEdit,
-  type Interventions,
-  type HistoryStep,
-} from './history.ts';
+import { NO_HISTORY } from './history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasSpec } from '../run/open-run.ts';
-
-/** The fields that can differ between two runs of one lesson. */
-export type SpecChange = Partial<Omit<RunSpec, 'scenario'>>;
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
 export async function follow(hash: string): Promise<void> {
@@ -192,128 +178,21 @@ export function stopExploring(): void {
 }
 
 /**
- * Opens the same lesson with another variant, seed or parameters.
- * @param arrive computes the new view state; the default keeps the playhead time
- */
-export async function vary(
-  change: (spec: RunSpec) => SpecChange,
-  arrive = arriveAfterChange,
-): Promise<void> {
-  const latest = getLatestRequest();
-  if (!latest) return;
-  const { left, history } = latest;
-  const spec = { ...latest.spec, ...change(latest.spec) };
-  await request({ spec, history }, (shown) => {
-    const run = openRun(shown);
-    current.setState(({ comparedSpec }) => ({
-      comparedSpec: comparedSpec && nextComparedSpec(run.spec, comparedSpec, left.spec),
-    }));
-    const place = current.getState().place === 'explore' ? 'explore' : 'lab';
-    showNewRun(run, arrive(run, player.getState(), left), place);
-    // The edits carry over to the new run, so their history does too.
-    current.setState({ history });
-    notifyNavigated();
-  });
-}
-
-/**
- * Sets a text parameter and recomputes the run. Returns an error if the lesson rejects the value.
- * The run itself interprets the text.
- */
-export function setText(name: string, text: string): Result<RunSpec> {
-  const latest = getLatestRequest();
-  if (!latest) return err('There is no open run to change.');
-  const { spec, left } = latest;
-  const requested = resolveSpec(
-    { ...spec, parameters: { ...spec.parameters, [name]: text } },
-    left.lesson,
-  );
-  if (requested.ok) void vary(() => ({ parameters: requested.value.parameters }));
-  return requested;
-}
-
-/** Opens another variant from the beginning and without edits, because it has its own story. */
-export async function openVariant(variant: string, others: SpecChange = {}): Promise<void> {
-  await vary(
-    () => ({ ...others, variant, interventions: [] }),
-    (run, before, shownRun) => ({
-      ...arriveAfterChange(run, before, shownRun),
-      ...startOver(run, before.axis, prefersReducedMotion()),
-    }),
-  );
-}
-
-/** Applies an edit to the run. Does nothing if `change` returns the same list. */
-export async function intervene(change: (before: Interventions) => Interventions): Promise<void> {
-  const latest = getLatestRequest();
-  if (!latest) return;
-  const before = latest.spec.interventions;
-  const interventions = change(before);
-  if (interventions === before) return;
-  const history = pushEdit(latest.history, before);
-  // Removing an edit needs no overlay, because the user has seen both runs.
-  const isBack = interventions.length < before.length;
-  await rerun(latest, { interventions, history }, isBack);
-}
-
-export async function undo(): Promise<void> {
-  const latest = getLatestRequest();
-  const step = latest && undoEdit(latest.history, latest.spec.interventions);
-  if (step) await rerun(latest, step, true);
-}
-
-export async function redoLast(): Promise<void> {
-  const latest = getLatestRequest();
-  const step = latest && redoEdit(latest.history, latest.spec.interventions);
-  if (step) await rerun(latest, step, false);
-}
-
-/**
  * Calls back when the user moves to another run or route. Each such move gets a browser history
  * entry.
  */
 export function onNavigated(callback: () => void): void {
-  notifyNavigated = callback;
+  navigationCallback = callback;
 }
 
-let notifyNavigated: () => void = () => undefined;
+/** Reports a move to another run or route. */
+export function notifyNavigated(): void {
+  navigationCallback();
+}
+
+let navigationCallback: () => void = () => undefined;
 let requested: PendingRequest<RunPayload> | null = null;
 let correctionRequest: PendingRequest<unknown> | null = null;
-
-interface LatestRequest extends RunRequest {
-  /** The run on the screen. */
-  readonly left: OpenRun;
-}
-
-/**
- * Returns the latest request. Changes build on it, so that three key presses make three steps even
- * if no run has loaded in between. A pending run of another lesson is ignored, because edits apply
- * to the run on the screen.
- */
-function getLatestRequest(): LatestRequest | null {
-  const { run: shownRun, pending, history } = current.getState();
-  if (!shownRun || !hasSpec(shownRun)) return null;
-  const { scenario, code } = shownRun.spec;
-  if (pending?.spec.scenario === scenario && pending.spec.code === code && pending.spec.variant) {
-    return { ...pending, left: shownRun };
-  }
-  return { spec: shownRun.spec, history, left: shownRun };
-}
-
-/** @param isBack true if the edit restores an earlier run, which needs no overlay */
-async function rerun(
-  latest: LatestRequest,
-  { interventions, history }: HistoryStep,
-  isBack: boolean,
-): Promise<void> {
-  const { left } = latest;
-  await request({ spec: { ...latest.spec, interventions }, history }, (shown) => {
-    const run = openRun(shown);
-    showNewRun(run, arriveAfterIntervention(run, player.getState(), left));
-    current.setState({ history, previousRun: isBack ? null : left, before: left });
-    notifyNavigated();
-  });
-}
 
 interface LinkContext {
   readonly hash: string;

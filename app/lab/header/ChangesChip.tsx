@@ -4,7 +4,7 @@ import { count as counted } from '../../../sim-core/base/format.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { intervene, undo } from '../../session/visit.ts';
+import { intervene, undo } from '../../session/change-run.ts';
 import { NARROW, useMedia } from '../../page/use-media.ts';
 import { openPanel } from '../keys/panels.ts';
 import styles from './changes-chip.module.css';

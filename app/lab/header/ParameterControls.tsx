@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { formatSetting, type NumberParameter } from '../../../sim-core/lesson/lesson.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { ignoreSyntheticPress } from '../../page/capture-pointer.ts';
-import { vary } from '../../session/visit.ts';
+import { vary } from '../../session/change-run.ts';
 import type { ParametersProps } from './Parameters.tsx';
 import { TextField } from './TextField.tsx';
 import styles from './parameters.module.css';

@@ -2,7 +2,7 @@
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { lazyComponent } from '../../controls/lazy-component.tsx';
-import { vary } from '../../session/visit.ts';
+import { vary } from '../../session/change-run.ts';
 import { SlidersIcon } from '../../controls/icons.tsx';
 import { PopupButton } from '../../controls/OverlayButton.tsx';
 import headers from './header.module.css';

@@ -4,7 +4,7 @@ import { current, showProblem } from '../../session/current.ts';
 import { RenewIcon } from '../../controls/icons.tsx';
 import { newSeed } from '../../session/navigate.ts';
 import { parseSeed } from '../../session/seeds.ts';
-import { vary } from '../../session/visit.ts';
+import { vary } from '../../session/change-run.ts';
 import styles from './header.module.css';
 
 export function SeedField({ seed }: { readonly seed: number }) {

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { TextParameter } from '../../../sim-core/lesson/lesson.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { setText } from '../../session/visit.ts';
+import { setText } from '../../session/change-run.ts';
 import styles from './parameters.module.css';
 
 export interface TextFieldProps {

@@ -2,7 +2,7 @@
 import { RadioGroup } from 'radix-ui';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { leaveFocus } from '../../page/leave-focus.ts';
-import { vary } from '../../session/visit.ts';
+import { vary } from '../../session/change-run.ts';
 import styles from './header.module.css';
 
 export interface VariantSwitchProps {

@@ -6,7 +6,7 @@ import { openInspectedMenu } from '../../editing/apply-edit.ts';
 import { editorStore, clearTool, showCommands, typeAhead } from '../../editing/editor-state.ts';
 import { player, toggleCone } from '../../session/player.ts';
 import { current, dismissPreviousRun } from '../../session/current.ts';
-import { redoLast, undo } from '../../session/visit.ts';
+import { redoLast, undo } from '../../session/change-run.ts';
 import {
   fitSelection,
   followMessage,

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { OpenRun } from '../../run/open-run.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { findNextOccurrence } from '../../session/seeds.ts';
-import { openVariant } from '../../session/visit.ts';
+import { openVariant } from '../../session/change-run.ts';
 import { SafetyClaims } from '../verdicts/SafetyClaims.tsx';
 import { describeNextStop } from './next-stop.ts';
 import { Prose } from './Prose.tsx';

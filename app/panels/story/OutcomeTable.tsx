@@ -6,7 +6,7 @@ import { useId } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, OutcomeTable as Table } from '../../../sim-core/lesson/lesson.ts';
 import type { OpenRun } from '../../run/open-run.ts';
-import { openVariant } from '../../session/visit.ts';
+import { openVariant } from '../../session/change-run.ts';
 import controls from '../../style/controls.module.css';
 import { describeVerdict } from '../../text/claim-text.ts';
 import { countAll, counts, getRows, SEEDS, stopCounting, type Cell } from './outcome-counts.ts';
