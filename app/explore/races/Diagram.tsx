@@ -1,14 +1,9 @@
 /** Diagram of the run with its decisive pairs, below the probability curve. */
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import type { ProbabilityCurve } from '../../../sim-core/explore/probability.ts';
 import type { TimeView } from '../../axis/view.ts';
-import { defaultArrangement, type Arrangement } from '../../run/arrangement.ts';
-import { getDiagramSettings } from '../../run/diagram-settings.ts';
 import { getOpeningAxis } from '../../run/story-view.ts';
-import { getTraceIndex } from '../../trace-index/trace-index.ts';
-import { computeMinHeight } from '../../timeline/plot/plot.ts';
-import { Timeline } from '../../timeline/Timeline.tsx';
-import { describeTimedEvent } from '../../text/sentences.ts';
+import { RunFigure } from '../RunFigure.tsx';
 import type { ExploreTarget } from '../target.ts';
 import { CURVE } from './curve.ts';
 import { Curve } from './Curve.tsx';
@@ -30,54 +25,29 @@ export interface DiagramProps extends ExploreTarget {
  * legend.
  */
 const HEIGHTS = { lane: 62, lanes: 330, legend: 84 } as const;
-const NO_EVENTS: readonly number[] = [];
 
 export function Diagram(props: DiagramProps) {
   const { run, verdict, deciding, chances, view, selected, onView, onSelect } = props;
-  const { trace, spans } = run;
-  const [arrangement, arrange] = useState<Arrangement>(() => defaultArrangement(trace));
   const verdicts = useMemo(() => [verdict], [verdict]);
-  const lanes = Math.min(HEIGHTS.lane * trace.nodes.length, HEIGHTS.lanes);
+  const lanes = Math.min(HEIGHTS.lane * run.trace.nodes.length, HEIGHTS.lanes);
   const curve = chances === undefined ? 0 : CURVE.height;
-  const height =
-    computeMinHeight(getTraceIndex(trace, spans), arrangement) + lanes + curve + HEIGHTS.legend;
   return (
-    <div className={styles['diagram']} style={{ height }}>
-      <Timeline
-        trace={trace}
-        spans={spans}
-        verdicts={verdicts}
-        view={view}
-        arrangement={arrangement}
-        onView={onView}
-        onSelect={onSelect}
-        cone={null}
-        tone={null}
-        order={null}
-        previousRun={null}
-        differs={null}
-        aim={null}
-        isInset
-        axis={getOpeningAxis(run)}
-        showsAll
-        playhead={trace.ends}
-        selection={selected}
-        witness={NO_EVENTS}
-        races={deciding}
-        options={getDiagramSettings(run, true)}
-        above={(plot) =>
-          chances !== undefined && (
-            <Curve run={run} verdict={verdict} chances={chances} plot={plot} />
-          )
-        }
-        onRace={(race) => location.assign(deciding.find((one) => one === race)?.link ?? '')}
-        onVerdict={() => onSelect(verdict.witness.at(-1) ?? null)}
-        onArrange={arrange}
-        onSeek={() => undefined}
-        onTools={() => undefined}
-        describeEdit={() => ''}
-        describe={(event) => describeTimedEvent(trace.event(event))}
-      />
-    </div>
+    <RunFigure
+      run={run}
+      className={styles['diagram']}
+      extraHeight={lanes + curve + HEIGHTS.legend}
+      verdicts={verdicts}
+      axis={getOpeningAxis(run)}
+      view={view}
+      selection={selected}
+      races={deciding}
+      above={(plot) =>
+        chances !== undefined && <Curve run={run} verdict={verdict} chances={chances} plot={plot} />
+      }
+      onView={onView}
+      onSelect={onSelect}
+      onRace={(race) => location.assign(deciding.find((one) => one === race)?.link ?? '')}
+      onVerdict={() => onSelect(verdict.witness.at(-1) ?? null)}
+    />
   );
 }
