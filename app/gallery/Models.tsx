@@ -1,33 +1,21 @@
 /** The gallery's section of standalone models. Their cards load when it opens, or with a query. */
-import { useStore } from 'zustand';
 import { THEMES } from '../../scenarios/cards.ts';
 import { MODELS_ID } from '../../sim-core/lesson/model-id.ts';
-import { ChevronIcon } from '../controls/icons.tsx';
 import { lazyComponent } from '../controls/lazy-component.tsx';
 import { Section } from '../failures/Section.tsx';
 import { hasSearchQuery, isFiltering, type GalleryFilter } from '../session/gallery-filter.ts';
-import { openTopics } from './Topic.tsx';
+import { TopicHeading, useIsTopicOpen } from './TopicHeading.tsx';
 import styles from './topic.module.css';
 
 const ModelCards = lazyComponent(async () => (await import('./ModelCards.tsx')).ModelCards, null);
 
 export function Models({ filter }: { readonly filter: GalleryFilter }) {
   const canFold = !isFiltering(filter);
-  const isOpen = useStore(openTopics, (open) => !canFold || open[MODELS_ID] === true);
+  const isOpen = useIsTopicOpen(MODELS_ID, canFold);
   const { title, about } = THEMES.find(({ theme }) => theme === MODELS_ID) ?? {};
-  const toggle = (): void => openTopics.setState({ [MODELS_ID]: !isOpen });
   const summary = (
     <div className={styles['summary']}>
-      <h3 id="models">
-        {canFold ? (
-          <button type="button" aria-expanded={isOpen} onClick={toggle}>
-            {title}
-            <ChevronIcon down={!isOpen} />
-          </button>
-        ) : (
-          title
-        )}
-      </h3>
+      <TopicHeading id="models" theme={MODELS_ID} title={title} canFold={canFold} />
       <p className={styles['about']}>{about}</p>
     </div>
   );

@@ -1,12 +1,11 @@
 /** One topic of the gallery. A folded topic renders no cards, so it computes no thumbnails. */
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { count } from '../../sim-core/base/format.ts';
-import type { LessonCard, Theme } from '../../sim-core/lesson/lesson.ts';
-import { ChevronIcon } from '../controls/icons.tsx';
+import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { hasPlayed, notebook } from '../session/notebook.ts';
 import type { ThemeGroup } from '../session/themes.ts';
 import { Card } from './Card.tsx';
+import { TopicHeading, useIsTopicOpen } from './TopicHeading.tsx';
 import cardStyles from './card.module.css';
 import styles from './topic.module.css';
 
@@ -18,21 +17,11 @@ export interface TopicProps {
 
 export function Topic({ topic, canFold }: TopicProps) {
   const { theme, title, about, lessons } = topic;
-  const isOpen = useStore(openTopics, (open) => !canFold || open[theme] === true);
-  const toggle = (): void => openTopics.setState({ [theme]: !isOpen });
+  const isOpen = useIsTopicOpen(theme, canFold);
   return (
     <section aria-labelledby={`theme-${theme}`} className={styles['topic']}>
       <div className={styles['summary']}>
-        <h3 id={`theme-${theme}`}>
-          {canFold ? (
-            <button type="button" aria-expanded={isOpen} onClick={toggle}>
-              {title}
-              <ChevronIcon down={!isOpen} />
-            </button>
-          ) : (
-            title
-          )}
-        </h3>
+        <TopicHeading id={`theme-${theme}`} theme={theme} title={title} canFold={canFold} />
         <p className={styles['about']}>{isOpen ? about : sampleConcepts(topic).join(' · ')}</p>
         <Progress lessons={lessons} />
       </div>
@@ -46,9 +35,6 @@ export function Topic({ topic, canFold }: TopicProps) {
     </section>
   );
 }
-
-/** Kept outside the component, so that a topic is still open after a visit to a lesson. */
-export const openTopics = createStore<Readonly<Record<Theme, boolean>>>(() => ({}));
 
 function Progress({ lessons }: { readonly lessons: readonly LessonCard[] }) {
   const notes = useStore(notebook);
