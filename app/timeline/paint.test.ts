@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { lightCone } from '../../sim-core/trace/causality.ts';
+import { labelBox } from '../canvas/label-placer.ts';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { computeLayout } from './layout.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
@@ -80,6 +81,16 @@ it('veils nothing after the run ends, or while a cone or order is shown', () => 
   expect(layOutPlayhead(scene(shown), 15_000)?.veil).toBeNull();
   const order = { steps: [], stuck: null };
   expect(layOutPlayhead(scene({ ...DEFAULT_DISPLAY, order }), 15_000)?.veil).toBeNull();
+});
+
+it('veils a lasso’s label as a whole, and draws no line through it', () => {
+  const looped = layOutFixture({ ...FIXTURES.find(({ name }) => name === 'lasso') });
+  const label = looped.lasso?.label;
+  assert(label, 'the fixture has a labelled lasso');
+  const box = labelBox(label.text, 'words', label);
+  const mark = layOutPlayhead(looped, looped.plot.at(label.x));
+  expect(mark?.veil?.top).toBeLessThanOrEqual(box.top);
+  expect(mark?.segments[0]?.top).toBeGreaterThanOrEqual(box.bottom);
 });
 
 it('highlights a batch briefly after it is handled, but not at the end', () => {

@@ -15,6 +15,7 @@ import type { Palette } from '../../canvas/palette.ts';
 import { labelBox } from '../../canvas/label-placer.ts';
 import type { Arrows } from './arrows.ts';
 import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
+import type { LassoMark } from './axis/lasso.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
 import type { CulpritMark } from './culprit.ts';
@@ -29,6 +30,7 @@ interface Scene extends Arrows, Batches, Cones, OrderMarks, StepLayer, CaptionLa
   readonly ends: number;
   readonly isImported: boolean;
   readonly culprit: CulpritMark | null;
+  readonly lasso: LassoMark | null;
 }
 
 type Segment = Pick<Box, 'top' | 'bottom'>;
@@ -64,11 +66,13 @@ export function layOutPlayhead(
   if (x > area.right + 1) return null;
   const bottom = plot.axis ?? area.bottom;
   const left = Math.max(area.left, x);
+  // A lasso's arrow and label extend above the area, and the veil's edge must not cut them.
+  const top = scene.lasso ? 0 : area.top;
   const isPlain = at < scene.ends && cones.length === 0 && order === null;
   return {
     x: Math.floor(x) + 0.5,
     segments: subtractGaps({ top: area.top, bottom }, findCrossedLabels(scene, x)),
-    veil: isPlain && !scene.isImported ? { ...area, left } : null,
+    veil: isPlain && !scene.isImported ? { ...area, left, top } : null,
     reached: findReachedSteps(scene, x),
     inFlight: arrows
       .flatMap(({ points, isBackground }) => (isBackground ? [] : (inFlightPoint(points, x) ?? [])))
@@ -79,11 +83,11 @@ export function layOutPlayhead(
 
 /**
  * Returns the boxes that the line would cross: the story's steps and captions, and the labels of
- * verdicts, of key messages and of the step that cannot come next.
+ * verdicts, of a lasso, of key messages and of the step that cannot come next.
  */
 function findCrossedLabels(scene: Scene, x: number): readonly Box[] {
   const { order, verdicts, arrows, steps, captions } = scene;
-  const labels = [order?.stuck, ...verdicts].flatMap((mark) => {
+  const labels = [order?.stuck, scene.lasso, ...verdicts].flatMap((mark) => {
     return mark?.label ? [labelBox(mark.label.text, 'words', mark.label)] : [];
   });
   const messages = arrows.flatMap(({ label, isKey }) => {
@@ -107,7 +111,7 @@ function findReachedSteps({ steps, captions }: Scene, x: number): PlayheadMark['
 
 function subtractGaps({ top, bottom }: Segment, gaps: readonly Box[]): readonly Segment[] {
   const downwards = [...gaps].sort((a, b) => a.top - b.top);
-  const starts = [top, ...downwards.map((gap) => gap.bottom)];
+  const starts = [top, ...downwards.map((gap) => Math.max(top, gap.bottom))];
   const ends = [...downwards.map((gap) => gap.top), bottom];
   return starts
     .map((start, i) => ({ top: start, bottom: ends[i] ?? bottom }))
