@@ -23,6 +23,8 @@ interface LassoLayer {
 
 /** Height of the return arrow's legs. */
 const LEG = 15;
+/** Half the width of the arrowhead. */
+const HEAD = 5;
 
 export const lasso = {
   layOut({ verdicts, plot, placer, traceIndex, furniture }: Drawing): LassoMark | null {
@@ -47,6 +49,7 @@ export const lasso = {
         : null;
     });
     if (label) placer.block(labelBox(label.text, 'words', label));
+    placer.block({ left: left - HEAD, right: left + HEAD, top, bottom: top + LEG + 2 });
     const color = verdict.outcome === 'violated' ? 'bad' : 'unknown';
     return { left, right, top, bottom: area.bottom, color, label };
   },
@@ -69,7 +72,11 @@ export const lasso = {
     const [color, y] = [palette[mark.color], top + LEG];
     const path = [...line(right, y, right, top), ...line(left, top, left, y - 4)];
     strokePath(brush, path, { color, width: 2 });
-    fillPath(brush, [...line(left - 5, y - 8, left + 5, y - 8), { x: left, y: y + 2 }], color);
+    fillPath(
+      brush,
+      [...line(left - HEAD, y - 8, left + HEAD, y - 8), { x: left, y: y + 2 }],
+      color,
+    );
     if (label) fillBox(brush, labelBox(label.text, 'words', label), palette.paper, 3);
     drawLabel(brush, label, { face: 'words', color });
   },
