@@ -128,6 +128,8 @@ export interface ModelSummary {
   /** For each claim, the reason why no minimal model checks it. */
   readonly leftOut: { readonly [claim: string]: string };
   readonly claims: readonly Pick<ClaimInfo, 'name' | 'kind'>[];
+  /** The reason why the liveness search cannot run. Absent if it can. */
+  readonly whyNoLiveness?: string;
 }
 
 interface ModelCheckProgress {

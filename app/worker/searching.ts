@@ -4,6 +4,7 @@
  */
 import { assert, unreachable } from '../../sim-core/base/assert.ts';
 import { generateTest } from '../../sim-core/explore/generate-test.ts';
+import { findLivenessTarget } from '../../sim-core/explore/liveness/target.ts';
 import { startMinimizing } from '../../sim-core/explore/minimize.ts';
 import { auditSearch } from '../../sim-core/explore/states/audit.ts';
 import { getConfiguration } from '../../sim-core/explore/states/configuration.ts';
@@ -117,6 +118,7 @@ function* listModels(
   const published = findPublished(scenario, getParameters(scenario, spec));
   const configurations = scenario.lesson.variants.map(({ id: variant }): ModelSummary => {
     const { config, isMinimalModel } = getConfiguration(scenario, { ...spec, variant });
+    const liveness = findLivenessTarget(scenario, { ...spec, variant });
     return {
       variant,
       isMinimalModel,
@@ -134,6 +136,7 @@ function* listModels(
       nodes: config.nodes.map(({ name }) => name),
       budgets: { ...NO_FAULTS, ...config.budgets },
       claims: config.claims.map(({ name, kind }) => ({ name, kind })),
+      ...(!liveness.ok && { whyNoLiveness: liveness.error }),
     };
   });
   yield { configurations };

@@ -8,6 +8,7 @@ import { ToneIcon } from '../../panels/verdicts/VerdictChip.tsx';
 import controls from '../../style/controls.module.css';
 import { formatClaimId } from '../../text/claim-text.ts';
 import type { Tone } from '../../text/tone.ts';
+import type { ModelSummary } from '../../worker/search-messages.ts';
 import { useSearch } from '../counterexample/use-search.ts';
 import { Finding, Progress } from '../Finding.tsx';
 import { oneOf, useLinkFields } from '../link/fields.ts';
@@ -21,27 +22,29 @@ const NOTE =
   'A livelock is a fair loop of steps in which a claim is never met. The model checker searches ' +
   'for such a loop, and shows it as a lasso: a stem, and then the loop.';
 
-export function Liveness({ run }: Pick<ExploreTarget, 'run'>) {
+export interface LivenessProps extends Pick<ExploreTarget, 'run'> {
+  /** The model of each variant. Empty until the models have loaded. */
+  readonly models: readonly ModelSummary[];
+}
+
+export function Liveness({ run, models }: LivenessProps) {
   const variants = run.lesson.variants.map(({ id }) => id);
   const { values, errors, update } = useLinkFields('liveness', {
     variant: oneOf(...variants),
     run: oneOf('search'),
   });
   const { variant = run.spec.variant } = values;
-  // Each press of the button gives a new request object, which restarts the search.
-  const [press, setPress] = useState({});
-  const request = useMemo(() => {
-    const spec = { ...run.spec, variant, interventions: [] };
-    return { ...press, for: 'liveness', spec } as const;
-  }, [run, variant, press]);
-  const isAsked = values.run !== undefined && errors.length === 0;
-  const { found, is, trouble } = useSearch<'liveness'>(isAsked ? request : null);
+  const model = models.find((one) => one.variant === variant);
+  const canSearch = model !== undefined && model.whyNoLiveness === undefined;
+  const isAsked = canSearch && values.run !== undefined && errors.length === 0;
+  const { found, is, trouble, restart } = useLivenessSearch(run, variant, isAsked);
   const { report, lassos = [] } = found;
+  const problem = model?.whyNoLiveness ?? trouble;
   const start = useRef<HTMLButtonElement>(null);
   const choose = (chosen: string): void =>
     update({ variant: chosen === run.spec.variant ? null : chosen, run: null });
   const onStart = (): void => {
-    setPress({});
+    restart();
     update({ run: 'search' });
   };
   // A stopped search has no result, so the link no longer names it.
@@ -57,9 +60,11 @@ export function Liveness({ run }: Pick<ExploreTarget, 'run'>) {
           <span>Variant to search</span>
           <VariantSelect variants={run.lesson.variants} chosen={variant} onChoose={choose} />
         </label>
-        <button ref={start} type="button" className={controls['button']} onClick={onStart}>
-          Search for a livelock
-        </button>
+        {canSearch && (
+          <button ref={start} type="button" className={controls['button']} onClick={onStart}>
+            Search for a livelock
+          </button>
+        )}
       </div>
       {is === 'running' && (
         <Progress
@@ -69,7 +74,7 @@ export function Liveness({ run }: Pick<ExploreTarget, 'run'>) {
         />
       )}
       <div role="status" className={styles['results']}>
-        {trouble !== null && <p>{trouble}</p>}
+        {problem !== null && <p>{problem}</p>}
         {report && is === 'over' && <Results report={report} />}
       </div>
       {lassos.map((lasso) => (
@@ -78,6 +83,16 @@ export function Liveness({ run }: Pick<ExploreTarget, 'run'>) {
       {report && is === 'over' && <Assumptions report={report} />}
     </Finding>
   );
+}
+
+function useLivenessSearch(run: ExploreTarget['run'], variant: string, isAsked: boolean) {
+  // Each press of the button gives a new request object, which restarts the search.
+  const [press, setPress] = useState({});
+  const request = useMemo(() => {
+    const spec = { ...run.spec, variant, interventions: [] };
+    return { ...press, for: 'liveness', spec } as const;
+  }, [run, variant, press]);
+  return { ...useSearch<'liveness'>(isAsked ? request : null), restart: () => setPress({}) };
 }
 
 function describeProgress({ states, maxStates }: LivenessReport): string {

@@ -1,7 +1,7 @@
 /**
  * Explore page: minimal counterexample, race analysis, other seeds, coverage and model checking.
  */
-import { useEffect, useRef, type MouseEvent } from 'react';
+import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import { Logo } from '../../controls/icons.tsx';
@@ -20,6 +20,7 @@ import { labLink, selectVerdict, getLessonVerdicts, type ExploreTarget } from '.
 import { Orders } from '../races/Orders.tsx';
 import { Seeds } from '../seeds/Seeds.tsx';
 import { Shortest } from '../counterexample/Counterexample.tsx';
+import { useSearch } from '../counterexample/use-search.ts';
 import { ModelChecking } from '../states/ModelChecking.tsx';
 import { Coverage } from '../states/Coverage.tsx';
 import { Liveness } from '../liveness/Liveness.tsx';
@@ -78,13 +79,28 @@ function Findings(target: ExploreTarget) {
       <Section name="Coverage">
         <Coverage {...target} />
       </Section>
-      <Section name="Model checking">
-        <ModelChecking {...target} />
-      </Section>
-      <Section name="Livelocks">
-        <Liveness run={target.run} />
+      <Section name="The models">
+        <ModelSearches {...target} />
       </Section>
     </div>
+  );
+}
+
+/** The sections that search a variant's model. One request lists the models for both. */
+function ModelSearches(target: ExploreTarget) {
+  const { run } = target;
+  const request = useMemo(() => ({ for: 'configurations', spec: run.spec }) as const, [run]);
+  const { found, trouble } = useSearch<'configurations'>(request);
+  const models = found.configurations ?? [];
+  return (
+    <>
+      <Section name="Model checking">
+        <ModelChecking {...target} models={models} trouble={trouble} />
+      </Section>
+      <Section name="Livelocks">
+        <Liveness run={run} models={models} />
+      </Section>
+    </>
   );
 }
 

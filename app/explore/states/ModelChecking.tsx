@@ -10,7 +10,7 @@ import { current } from '../../session/current.ts';
 import type { ModelSummary, SearchRequest } from '../../worker/search-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding } from '../Finding.tsx';
-import { forgetSearch, useSearch } from '../counterexample/use-search.ts';
+import { forgetSearch } from '../counterexample/use-search.ts';
 import { replaceFields, useLinkFields } from '../link/fields.ts';
 import { LinkErrors } from '../link/LinkErrors.tsx';
 import { createSwarmRequests, type SwarmRequests } from './swarm-requests.ts';
@@ -25,16 +25,21 @@ import { Limits } from './Limits.tsx';
 import styles from './states.module.css';
 import { SEEDS } from './use-tallies.ts';
 
-export function ModelChecking({ run, verdict }: ExploreTarget) {
+export interface ModelCheckingProps extends ExploreTarget {
+  /** The model of each variant. Empty until the models have loaded. */
+  readonly models: readonly ModelSummary[];
+  /** The reason why the models cannot be listed, or null. */
+  readonly trouble: string | null;
+}
+
+export function ModelChecking({ run, verdict, models, trouble }: ModelCheckingProps) {
   const linked = useStore(current, (state) => state.exploreFields['check.variant']);
   const variant = run.lesson.variants.find(({ id }) => id === linked)?.id ?? run.spec.variant;
   // Another variant has other limits, so the other fields are dropped.
   const setVariant = (chosen: string): void =>
     replaceFields('check', { variant: chosen === run.spec.variant ? null : chosen });
   const spec = useMemo(() => ({ ...run.spec, variant, interventions: [] }), [run, variant]);
-  const search = useMemo(() => ({ for: 'configurations', spec: run.spec }) as const, [run]);
-  const { found, trouble } = useSearch<'configurations'>(search);
-  const configuration = found.configurations?.find((one) => one.variant === variant);
+  const configuration = models.find((one) => one.variant === variant);
   return (
     <Finding
       name="All states"

@@ -125,6 +125,7 @@ const model = object<ModelSummary>({
   doubts: recordOf(text),
   leftOut: recordOf(text),
   claims: listOf(object({ name: word, kind: claimKind }), MAX_ITEMS),
+  whyNoLiveness: optional(text),
 });
 
 function minimizeReportOf(spec: RunSpec): Reader<MinimizeReport> {
