@@ -4,7 +4,7 @@ import { openRun } from '../run/open-run.ts';
 import type { ExampleRun, QuestionState } from '../run/question-state.ts';
 import { findFix } from '../run/race.ts';
 import { showExample } from '../session/asking.ts';
-import { NO_HISTORY } from '../session/history.ts';
+import { NO_HISTORY } from '../session/undo/history.ts';
 import { cancelRequests, request } from '../session/visit.ts';
 
 /** Shows the question's variant with another seed. */

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import { goTo, player } from '../session/player.ts';
 import { current } from '../session/current.ts';
-import type { Intervention } from '../session/history.ts';
+import type { Intervention } from '../session/undo/history.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { intervene, redoLast, undo } from '../session/change-run.ts';
 import { CloseIcon, SlidersIcon } from '../controls/icons.tsx';

@@ -1,7 +1,7 @@
 /** Screen reader announcements of an edit and its effect on the run. */
 import type { LinkKind } from '../../sim-core/spec/spec.ts';
 import type { DisplayNames } from '../../sim-core/trace/guide.ts';
-import type { Interventions } from '../session/history.ts';
+import type { Interventions } from '../session/undo/history.ts';
 import { describeSolution, describeVerdict } from '../text/claim-text.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { findChangedVerdicts } from './previous-run.ts';

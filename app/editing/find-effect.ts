@@ -4,7 +4,7 @@ import { unreachable } from '../../sim-core/base/assert.ts';
 import type { Fault, MessageName, TimerName } from '../../sim-core/spec/spec.ts';
 import type { EventKind, TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import type { Intervention } from '../session/history.ts';
+import type { Intervention } from '../session/undo/history.ts';
 
 /**
  * Returns null if the intervention matched nothing, or is a targeted fault that only reordered

@@ -1,7 +1,7 @@
 /** Editable numeric parameters of an intervention. Most of them are times. */
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Fault } from '../../sim-core/spec/spec.ts';
-import type { Intervention } from '../session/history.ts';
+import type { Intervention } from '../session/undo/history.ts';
 
 /** A numeric field. The user types a time in milliseconds or a rate in parts per million. */
 export interface NumberField {

@@ -12,7 +12,13 @@ import { hasSpec, openRun, type OpenRun } from '../run/open-run.ts';
 import { arriveAfterChange, arriveAfterIntervention, startOver } from './arrive.ts';
 import { nextComparedSpec } from './comparison.ts';
 import { current, type RunRequest } from './current.ts';
-import { pushEdit, redoEdit, undoEdit, type HistoryStep, type Interventions } from './history.ts';
+import {
+  pushEdit,
+  redoEdit,
+  undoEdit,
+  type HistoryStep,
+  type Interventions,
+} from './undo/history.ts';
 import { player } from './player.ts';
 import { notifyNavigated, request, showNewRun } from './visit.ts';
 

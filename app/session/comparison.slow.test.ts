@@ -9,7 +9,7 @@ import { buildLink } from './build-link.ts';
 import { sampleRun, shownSample } from '../testing/sample-run.ts';
 import { loadComparedRun, compareWith, stopComparing, swapRuns } from './comparison.ts';
 import { current } from './current.ts';
-import { NO_HISTORY } from './history.ts';
+import { NO_HISTORY } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { vary } from './change-run.ts';
 

@@ -11,7 +11,7 @@ import { goTo, player, START, type PlayerChange } from './player.ts';
 import { requestRun, type PendingRequest } from './client.ts';
 import { applyCourseHiding } from './course.ts';
 import { addNotices, reportRunFailure, current, showProblem } from './current.ts';
-import { NO_HISTORY, type EditHistory } from './history.ts';
+import { NO_HISTORY, type EditHistory } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { findStoryView, isStoryView } from '../run/story-view.ts';
 import { getRunPair, listDifferences, nextDifference } from './pair.ts';

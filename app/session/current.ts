@@ -6,7 +6,7 @@ import type { Replay } from '../../sim-core/spec/replay.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { reportPageError } from '../failures/page-error.ts';
 import type { ComparedSpec } from './comparison.ts';
-import { NO_HISTORY, type EditHistory } from './history.ts';
+import { NO_HISTORY, type EditHistory } from './undo/history.ts';
 import type { QuestionState } from '../run/question-state.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
 import type { PageRoute, PageName } from './routes.ts';

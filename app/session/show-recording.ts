@@ -3,7 +3,7 @@ import type { ImportOptions } from '../../sim-core/imports/source.ts';
 import { openRecording } from '../run/open-recording.ts';
 import { arriveAtRecording } from '../run/recording-view.ts';
 import { current, reportRunFailure, showProblem } from './current.ts';
-import { NO_HISTORY } from './history.ts';
+import { NO_HISTORY } from './undo/history.ts';
 import { player, START } from './player.ts';
 import { startVisit } from './protocol-store.ts';
 import { requestImport } from './recording/import-client.ts';

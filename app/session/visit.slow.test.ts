@@ -9,7 +9,7 @@ import { player, START } from './player.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { dropAt, sampleRun } from '../testing/sample-run.ts';
 import { current, enterGallery } from './current.ts';
-import { NO_HISTORY } from './history.ts';
+import { NO_HISTORY } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { findNextOccurrence, seedAfter } from './seeds.ts';
 import { buildRunPayload } from '../worker/run-payload.ts';

@@ -37,7 +37,7 @@ import {
   type OutdatedLink,
   type RunRequest,
 } from './current.ts';
-import { NO_HISTORY } from './history.ts';
+import { NO_HISTORY } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasSpec } from '../run/open-run.ts';
 

@@ -4,7 +4,7 @@ import { ms } from '../../../sim-core/base/time.ts';
 import type { LinkKind, MessageIntervention, MessageName } from '../../../sim-core/spec/spec.ts';
 import { capitalise, describeIntervention } from '../../../sim-core/lesson/describe-fault.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
-import type { Intervention, Interventions } from '../../session/history.ts';
+import type { Intervention, Interventions } from '../../session/undo/history.ts';
 
 /** Delay that one click on "Delay" adds to a message. */
 export const DELAY = ms(10);

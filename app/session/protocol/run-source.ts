@@ -12,7 +12,7 @@ import type { RunPayload } from '../../worker/messages.ts';
 import { arriveAfterChange, arriveByLink } from '../arrive.ts';
 import { requestRun } from '../client.ts';
 import { addNotices, current } from '../current.ts';
-import { NO_HISTORY } from '../history.ts';
+import { NO_HISTORY } from '../undo/history.ts';
 import { player } from '../player.ts';
 import { cancelRequests, showNewRun } from '../visit.ts';
 import { getWaitingLink, openProtocolLink } from './follow-protocol.ts';

@@ -1,5 +1,5 @@
 /** Undo and redo for the user's edits. Each history entry is a complete list of interventions. */
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 
 export type Interventions = RunSpec['interventions'];
 export type Intervention = Interventions[number];
