@@ -56,6 +56,8 @@ export interface Searches {
     };
     readonly found: {
       readonly claims: readonly SwarmClaim[];
+      /** No search exceeds these budgets. */
+      readonly budgets: Budgets;
       /** One for each finished search. */
       readonly tallies: readonly SwarmTally[];
       /** The counterexamples of the last search. */

@@ -1,6 +1,7 @@
 /** One worker's share of a swarm. It reports after every search, and ends with a violation. */
 import { getConfiguration } from '../../sim-core/explore/states/configuration.ts';
 import { listSwarmClaims } from '../../sim-core/explore/swarm/conclusion.ts';
+import { getSwarmLimits } from '../../sim-core/explore/swarm/limits.ts';
 import type { SwarmTally, SwarmViolation } from '../../sim-core/explore/swarm/report.ts';
 import { Swarm } from '../../sim-core/explore/swarm/swarm.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
@@ -17,6 +18,7 @@ export function* runSwarmShard(
   const { seed } = scenario.lesson;
   const swarm = new Swarm(config, { ...options, seed });
   const claims = listSwarmClaims(config, options.claims);
+  const { budgets } = getSwarmLimits(config, options.budgets);
   const toRun = ({ claim, steps }: SwarmViolation): CounterexampleRun => {
     const run = withSteps({ ...spec, seed }, steps, isMinimalModel ? { smallest: true } : {});
     return buildCounterexample(run, claim);
@@ -25,7 +27,7 @@ export function* runSwarmShard(
   for (let search = shard.part; search <= searches; search += shard.of) {
     const tally = swarm.search(search);
     tallies.push(tally);
-    yield { claims, tallies: [...tallies], violations: tally.violations.map(toRun) };
+    yield { claims, budgets, tallies: [...tallies], violations: tally.violations.map(toRun) };
     if (tally.violations.length > 0) return;
   }
 }

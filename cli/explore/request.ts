@@ -157,6 +157,18 @@ function readBudgets(
   if (config.derived && numbers['duplicates'] && config.network.links !== 'unordered') {
     return err('--duplicates has no effect, because only an unordered link duplicates messages.');
   }
+  const timeouts = readTimeouts(typed, config);
+  if (!timeouts.ok) return timeouts;
+  const configuredTimeouts = '*' in timeouts.value ? {} : config.budgets?.timeouts;
+  const named = typed.length > 0 ? { timeouts: { ...configuredTimeouts, ...timeouts.value } } : {};
+  return ok({ ...Object.fromEntries(faults), ...named });
+}
+
+/** Returns the budgets that the `--timeouts` flags name, without the configuration's own. */
+export function readTimeouts(
+  typed: readonly string[],
+  config: MinimalModel,
+): Result<Budgets['timeouts']> {
   const timers = listTimers(config);
   const timeouts: Record<string, number> = {};
   for (const one of typed) {
@@ -175,9 +187,7 @@ function readBudgets(
     }
     timeouts[timer] = max.value;
   }
-  const configuredTimeouts = '*' in timeouts ? {} : config.budgets?.timeouts;
-  const named = typed.length > 0 ? { timeouts: { ...configuredTimeouts, ...timeouts } } : {};
-  return ok({ ...Object.fromEntries(faults), ...named });
+  return ok(timeouts);
 }
 
 function listTimers({ nodes, disabled }: MinimalModel): string[] {

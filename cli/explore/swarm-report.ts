@@ -8,15 +8,23 @@ import { MEGABYTE } from '../../sim-core/explore/states/report.ts';
 import {
   concludeClaim,
   countSearches,
+  describeNoMinimalModel,
+  describeOrigin,
+  describeUpperLimits,
+  explainNoMinimalModel,
   formatSearches,
+  listSwarmClaims,
+  NO_PROOF,
+  type NoMinimalModel,
+  type SwarmFinding,
+  type SwarmModel,
 } from '../../sim-core/explore/swarm/conclusion.ts';
-import { describeOrigin, listSwarmClaims } from '../../sim-core/explore/swarm/conclusion.ts';
-import { NO_PROOF, type SwarmFinding } from '../../sim-core/explore/swarm/conclusion.ts';
 import { getSwarmLimits } from '../../sim-core/explore/swarm/limits.ts';
 import type { SwarmTally } from '../../sim-core/explore/swarm/report.ts';
-import { describeBudgets, describeModelBudgets } from '../../sim-core/lesson/budgets.ts';
+import { describeModelBudgets } from '../../sim-core/lesson/budgets.ts';
 import { getDisplayName } from '../../sim-core/lesson/protocol-names.ts';
 import type { VerdictFlags } from '../../sim-core/lesson/verdict-flags.ts';
+import { whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
 import { toJson, type CommandResult } from '../command-result.ts';
 import { formatTable, indent } from '../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
@@ -34,7 +42,7 @@ type ClaimReport = SwarmFinding &
 export function reportSwarm(tally: SwarmTally, context: ReportContext): CommandResult {
   const { asked, subject, isJson } = context;
   const claims = listSwarmClaims(subject.config, asked.options.claims).map((claim): ClaimReport => {
-    const finding = concludeClaim(claim, tally);
+    const finding = concludeClaim(claim, tally, getModel(context));
     if (finding.outcome !== 'violated') return { ...finding, kind: claim.kind };
     return { ...buildClaimReport(finding, asked.options, context), ...finding };
   });
@@ -50,6 +58,17 @@ export function reportSwarm(tally: SwarmTally, context: ReportContext): CommandR
   return { out, errors: ['Every search reached the memory limit. Raise --memory.'], exit: 2 };
 }
 
+function getModel({ subject }: ReportContext): SwarmModel {
+  return { isMinimalModel: subject.isMinimalModel, disabled: subject.config.disabled };
+}
+
+function findNoMinimalModel(tally: SwarmTally, context: ReportContext): NoMinimalModel | null {
+  const { asked, subject } = context;
+  if (subject.isMinimalModel) return null;
+  const claims = listSwarmClaims(subject.config, asked.options.claims);
+  return explainNoMinimalModel(claims, tally, whyNotModelChecked(subject.scenario, asked.variant));
+}
+
 function classify({ claim, outcome, observation }: ClaimReport): ClaimResult {
   if (outcome === 'not found') return { claim, status: 'holds' };
   return { claim, status: outcome === 'violated' && observation ? 'observation' : outcome };
@@ -58,8 +77,10 @@ function classify({ claim, outcome, observation }: ClaimReport): ClaimResult {
 function formatJson(
   tally: SwarmTally,
   claims: readonly ClaimReport[],
-  { asked, subject }: ReportContext,
+  context: ReportContext,
 ): string {
+  const { asked, subject } = context;
+  const noMinimalModel = findNoMinimalModel(tally, context);
   const { id: scenario, variant, size, options } = asked;
   const { own, budgets } = getSwarmLimits(subject.config, options.budgets);
   const { steps, outOfMemory } = tally;
@@ -75,8 +96,9 @@ function formatJson(
       ...(tally.violations.length === 0 && { steps, outOfMemory }),
     },
     budgets,
-    modelBudgets: own,
+    modelBudgets: subject.isMinimalModel ? own : null,
     smallest: subject.isMinimalModel,
+    ...(noMinimalModel && { noMinimalModel }),
     claims,
   });
 }
@@ -91,15 +113,17 @@ function formatText(
   const nodes = formatList(subject.config.nodes.map(({ name }) => name));
   const rows = claims.map((one) => [formatMark(one, context), one.claim, printable(one.summary)]);
   const facts = describeSwarm(tally, context).map(([name, words]) => [ink.soft(name), words]);
+  const noModel = findNoMinimalModel(tally, context);
+  const caveats = noModel ? [[[printable(describeNoMinimalModel(noModel))]]] : [];
   const runs = claims.flatMap((one) => {
     if (one.outcome !== 'violated' || !one.run) return [];
-    const origin = printable(describeOrigin(one, subject.config.disabled).join(' '));
+    const origin = printable(describeOrigin(one, getModel(context)).join(' '));
     const note = indent(formatTable([[origin]], width - 2), 2);
     return [formatCounterexample(one, one.run, terminal), note];
   });
   return [
     `${getDisplayName(subject.scenario.lesson)}, ${asked.variant}: swarm search with ${nodes}`,
-    ...[rows, facts].map((table) => indent(formatTable(table, width - 2), 2)),
+    ...[rows, ...caveats, facts].map((table) => indent(formatTable(table, width - 2), 2)),
     ...runs,
   ].join('\n\n');
 }
@@ -111,7 +135,7 @@ function formatMark({ outcome, observation }: ClaimReport, { terminal }: ReportC
 }
 
 function describeSwarm(tally: SwarmTally, context: ReportContext): (readonly [string, string])[] {
-  const { config } = context.subject;
+  const { config, isMinimalModel } = context.subject;
   const { options, searches } = context.asked;
   const { own, budgets } = getSwarmLimits(config, options.budgets);
   const isStopped = tally.violations.length > 0;
@@ -124,14 +148,12 @@ function describeSwarm(tally: SwarmTally, context: ReportContext): (readonly [st
     isStopped || tally.outOfMemory === 0
       ? ''
       : `; this limit ended ${formatSearches(tally.outOfMemory)} early`;
-  const enabled =
-    config.disabled.length > 0 ? '; some searches enable what the model disables' : '';
   const parameters = describeParameters(config.derived?.parameters);
   return [
     ['searches', extent],
     ...(parameters ? [['parameters', parameters] as const] : []),
-    ['swarm', describeBudgets(budgets) + enabled],
-    ['model', describeModelBudgets(own, config.disabled)],
+    ['swarm', describeUpperLimits(budgets, config.disabled)],
+    ...(isMinimalModel ? [['model', describeModelBudgets(own, config.disabled)] as const] : []),
     ['memory', `at most ${options.mostBytes / MEGABYTE} MB for states in each worker${ended}`],
   ];
 }

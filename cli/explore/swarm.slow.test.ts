@@ -3,7 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { getMaxTimeouts } from '../../sim-core/lesson/budgets.ts';
 import { loadKnownLessons, loadMatchingScenarios } from '../library.ts';
 import { merge } from '../merge.ts';
 import { loadProtocolArguments } from '../protocol/arguments.ts';
@@ -90,6 +91,52 @@ test('a swarm whose searches all run out of memory exits with 2', async () => {
   const { out, exit } = await swarm(line);
   expect(out.replace(/\s+/g, ' ')).toContain('this limit ended 2 searches early');
   expect(exit).toBe(2);
+});
+
+test.each(['', ' --crashes 1'])('a variant without a minimal model says so%s', async (flags) => {
+  const target = 'ring/master-dies --variant standby --claim two-masters';
+  const line = `${target} --steps 400 --cores 1${flags}`;
+  const { out, exit } = await swarm(line);
+  expect(exit).toBe(1);
+  expect(out).not.toMatch(/model’s|^ +model /m);
+  const text = out.replace(/\s+/g, ' ');
+  expect(text).toContain('ignoring durations) This variant has no minimal model. It depends on');
+  expect(text).toContain('which the lesson’s timing may rule out');
+  const json = JSON.parse((await swarm(`${line} --json`)).out);
+  expect(json).toMatchObject({
+    smallest: false,
+    modelBudgets: null,
+    noMinimalModel: {
+      reasons: [expect.stringMatching(/^It depends on timing/)],
+      warning: expect.stringContaining('ignore durations'),
+    },
+    claims: [{ outcome: 'violated', beyondModel: null }],
+  });
+});
+
+test.each([
+  ['S1/raft/electionTimeout=5', [5, 3, 2, 2]],
+  ['S3/raft/electionTimeout=0', [3, 3, 0, 2]],
+  ['raft/electionTimeout=1', [1, 1, 1, 2]],
+  ['S2/raft/electionTimeout=4 --timeouts raft/electionTimeout=1', [1, 4, 1, 2]],
+  ['1', [1, 1, 1, 1]],
+  ['raft/electionTimeout=4 --timeouts 0', [4, 4, 4, 0]],
+])('--timeouts %s replaces only the limits of the timers that it names', async (flags, limits) => {
+  const line = `raft/election --searches 1 --steps 1 --cores 1 --json --timeouts ${flags}`;
+  const { budgets } = JSON.parse((await swarm(line)).out);
+  const timers = ['S1', 'S2', 'S3'].map((node) => [node, 'raft/electionTimeout'] as const);
+  const all = [...timers, ['S1', 'raft/another'] as const];
+  expect(all.map(([node, timer]) => getMaxTimeouts(budgets, node, timer))).toEqual(limits);
+});
+
+test('the progress line uses the singular for one search and one step', async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 60_000));
+  onTestFinished(() => clock.mockRestore());
+  const progress = vi.fn<(line: string) => void>();
+  const args = 'models/two-phase --swarm --searches 1 --steps 1 --cores 1'.split(' ');
+  await exploreSwarm(args, await loadMatchingScenarios(args[0]!), { ...terminal, progress });
+  expect(progress).toHaveBeenCalledWith(expect.stringMatching(/^1 of 1 search, 1 step;/));
 });
 
 test.each([

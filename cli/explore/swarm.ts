@@ -1,15 +1,16 @@
 /** `lightcone explore <id> --swarm`: many different searches, on all cores or in shards. */
-import { formatNumber } from '../../sim-core/base/format.ts';
 import { compareNames } from '../../sim-core/base/names.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import { MEGABYTE } from '../../sim-core/explore/states/report.ts';
+import { formatProgress } from '../../sim-core/explore/swarm/conclusion.ts';
 import { addSwarmTallies, getLastSearch } from '../../sim-core/explore/swarm/report.ts';
 import { NO_SEARCHES, SWARM_DEFAULTS } from '../../sim-core/explore/swarm/report.ts';
 import type { SwarmOptions, SwarmTally } from '../../sim-core/explore/swarm/report.ts';
+import type { Budgets } from '../../sim-core/lesson/budgets.ts';
 import { isObservation } from '../../sim-core/lesson/observation.ts';
-import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { MinimalModel, Scenario } from '../../sim-core/lesson/scenario.ts';
 import { parseNumber, readArguments, readCount, type Arguments } from '../arguments.ts';
 import { countAvailableCores } from '../available-cores.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
@@ -18,7 +19,8 @@ import { describeUnknownLesson, LESSONS_CHANGED, parseSharding } from '../shard-
 import { SHARD_OPTIONS, writeShard, type Shard, type ShardWork } from '../shard-file.ts';
 import { throttleProgress, type Terminal } from '../terminal.ts';
 import { MAX_CORES, runJobs } from '../worker-pool.ts';
-import { buildTarget, OPTIONS, parseExploreRequest, type ExploreRequest } from './request.ts';
+import { buildTarget, OPTIONS, parseExploreRequest, readTimeouts } from './request.ts';
+import type { ExploreRequest } from './request.ts';
 import { reportSwarm } from './swarm-report.ts';
 
 /** All inputs that determine the result, as plain data. */
@@ -108,6 +110,8 @@ function parseSwarmRequest(read: Arguments, scenarios: readonly Scenario[]): Res
   }
   const { options: typed, ...target } = base.value;
   const { config, scenario } = buildTarget(target, scenarios);
+  const timeouts = readTimeouts(read.lists.get('timeouts') ?? [], config);
+  if (!timeouts.ok) return timeouts;
   const guarantees = config.claims
     .map(({ name }) => name)
     .filter((name) => !isObservation(scenario.lesson, target.variant, name));
@@ -115,13 +119,26 @@ function parseSwarmRequest(read: Arguments, scenarios: readonly Scenario[]): Res
     swarmSeed,
     seed: scenario.lesson.seed,
     claims: typed.claims ?? guarantees,
-    budgets: typed.budgets ?? {},
+    budgets: { ...typed.budgets, timeouts: extendTimeouts(timeouts.value, config) },
     ...(typed.depth !== undefined && { depth: typed.depth }),
     steps: steps.value,
     mostBytes: typed.mostBytes ?? SWARM_DEFAULTS.mostBytes,
   };
   const hasNamedClaims = typed.claims !== undefined;
   return ok({ ...target, searches: searches.value, hasNamedClaims, options });
+}
+
+/**
+ * A flag for all timers, or for a timer on all nodes, also names the model's more specific budgets.
+ * Those would otherwise take precedence. The most specific flag applies.
+ */
+function extendTimeouts(typed: Budgets['timeouts'], config: MinimalModel): Budgets['timeouts'] {
+  const covered = Object.keys(config.budgets?.timeouts ?? {}).flatMap((key) => {
+    const withoutNode = key.split('/').slice(1).join('/');
+    const max = typed[withoutNode] ?? typed['*'];
+    return max === undefined ? [] : [[key, max] as const];
+  });
+  return { ...Object.fromEntries(covered), ...typed };
 }
 
 /** Runs the shard's searches in order, up to the first that finds a violation. */
@@ -142,10 +159,7 @@ async function runSearches(
   }
   await runJobs(workers, listSearches(), (_, one: SwarmTally) => {
     tally = addSwarmTallies(tally, one);
-    showProgress(() => {
-      const done = `${formatNumber(tally.searches)} of ${formatNumber(total)} searches`;
-      return `${done}, ${formatNumber(tally.steps)} steps; ${memory}`;
-    });
+    showProgress(() => `${formatProgress(tally, total)}; ${memory}`);
   });
   terminal.progress('');
   return tally;

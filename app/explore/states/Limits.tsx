@@ -90,14 +90,18 @@ interface LimitFieldProps extends Pick<LimitsProps, 'onChange'> {
   readonly isHidden: boolean;
 }
 
-/** The link gets only valid values, and no default. The form cannot start with an invalid one. */
+/**
+ * The link gets only valid values, and the form cannot start with an invalid one. A typed number is
+ * kept even if it equals the default, because a swarm may exceed a default but not a typed limit.
+ */
 function LimitField({ limit, value, isHidden, onChange }: LimitFieldProps) {
   const { name, title, initial, min, max, empty } = limit;
   const [text, setText] = useState(value === Infinity ? '' : String(value));
   const change = (input: HTMLInputElement): void => {
     setText(input.value);
     const typed = input.value === '' ? Infinity : input.valueAsNumber;
-    onChange({ [name]: input.validity.valid && typed !== initial ? typed : null });
+    const isUnset = typed === Infinity && initial === Infinity;
+    onChange({ [name]: input.validity.valid && !isUnset ? typed : null });
   };
   return (
     <label hidden={isHidden}>
@@ -108,7 +112,8 @@ function LimitField({ limit, value, isHidden, onChange }: LimitFieldProps) {
         min={min}
         max={max}
         value={text}
-        onChange={({ target }) => change(target)}
+        // React skips `onChange` if the user types the same value again.
+        onInput={({ currentTarget }) => change(currentTarget)}
         placeholder={empty ?? undefined}
         required={empty === null}
       />

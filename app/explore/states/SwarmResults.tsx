@@ -1,8 +1,15 @@
 /** Progress and results of *Search harder*: a swarm of small, different searches. */
-import { formatNumber } from '../../../sim-core/base/format.ts';
-import { concludeClaim, describeOrigin } from '../../../sim-core/explore/swarm/conclusion.ts';
-import { formatSearches, NO_PROOF } from '../../../sim-core/explore/swarm/conclusion.ts';
-import type { SwarmTally } from '../../../sim-core/explore/swarm/report.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import {
+  concludeClaim,
+  describeNoMinimalModel,
+  describeOrigin,
+  describeUpperLimits,
+  explainNoMinimalModel,
+  formatProgress,
+  formatSearches,
+  NO_PROOF,
+} from '../../../sim-core/explore/swarm/conclusion.ts';
 import { NoticedIcon, UntestedIcon, ViolatedIcon } from '../../controls/icons.tsx';
 import controls from '../../style/controls.module.css';
 import { formatClaimName } from '../../text/claim-text.ts';
@@ -26,18 +33,18 @@ export interface SwarmResultsProps {
 }
 
 export function SwarmResults(props: SwarmResultsProps) {
-  const { requests, until = Infinity, configuration, subject, onStop, onStopped } = props;
+  const { requests, until = Infinity, configuration, onStop, onStopped } = props;
   const limit = Math.min(until, requests[0].searches);
   const swarm = useSwarm(requests, limit, onStopped);
   const { tally, isRunning, trouble } = swarm;
-  const rows = listRows(swarm, subject);
+  const rows = listRows(swarm, props);
   const [violation] = tally.violations;
   const shown = swarm.counterexamples.find(({ claim }) => claim === violation?.claim);
   return (
     <>
       {isRunning && (
         <Progress
-          label={`${tally.searches} of ${limit} searches, ${formatNumber(tally.steps)} steps.`}
+          label={`${formatProgress(tally, limit)}.`}
           fraction={tally.searches / limit}
           onStop={() => {
             swarm.stop();
@@ -51,15 +58,12 @@ export function SwarmResults(props: SwarmResultsProps) {
       {trouble !== null && <p role="alert">{trouble}</p>}
       {tally.searches > 0 && (
         <div className={styles['answers']}>
-          <Summary tally={tally} rows={rows} requests={requests} subject={subject} />
+          <Summary {...props} swarm={swarm} rows={rows} />
           <ClaimList rows={rows} />
         </div>
       )}
       {violation && shown && (
-        <ShortRunView
-          short={shown}
-          caption={describeOrigin(violation, configuration.disabled).join(' ')}
-        />
+        <ShortRunView short={shown} caption={describeOrigin(violation, configuration).join(' ')} />
       )}
     </>
   );
@@ -72,10 +76,11 @@ interface ClaimRow {
   readonly is: 'violated' | 'observation' | 'not found' | 'not exercised' | 'not judged';
 }
 
-function listRows({ claims, tally }: SwarmState, subject: CheckSubject): ClaimRow[] {
+function listRows({ claims, tally }: SwarmState, props: SwarmResultsProps): ClaimRow[] {
+  const { subject, configuration } = props;
   const { guide, observations } = subject;
   return claims.map((one) => {
-    const { claim, outcome, summary } = concludeClaim(one, tally);
+    const { claim, outcome, summary } = concludeClaim(one, tally, configuration);
     const [happened, words] = [guide?.happened?.[claim], guide?.claims?.[claim]];
     const name = formatClaimName({ claim, kind: one.kind, happened, words });
     const is = outcome === 'violated' && observations.includes(claim) ? 'observation' : outcome;
@@ -83,24 +88,30 @@ function listRows({ claims, tally }: SwarmState, subject: CheckSubject): ClaimRo
   });
 }
 
-interface SummaryProps extends Pick<SwarmResultsProps, 'requests' | 'subject'> {
-  readonly tally: SwarmTally;
+interface SummaryProps extends Pick<SwarmResultsProps, 'requests' | 'subject' | 'configuration'> {
+  readonly swarm: SwarmState;
   readonly rows: readonly ClaimRow[];
 }
 
-function Summary({ tally, rows, requests, subject }: SummaryProps) {
+function Summary({ swarm, rows, requests, subject, configuration }: SummaryProps) {
+  const { tally, claims, budgets } = swarm;
+  const { isMinimalModel, leftOut, disabled } = configuration;
+  const { depth, mostBytes } = requests[0].options;
   const found = rows.find(({ is }) => is === 'violated' || is === 'observation');
   const searches = formatSearches(tally.searches);
   const isChecked = rows.some(({ is }) => is === 'not found');
   const heading = found
     ? `Found by search ${tally.searches}`
     : `${isChecked ? 'Not found' : 'Nothing was checked'} in ${searches}`;
-  const megabytes = toMegabytes(requests.length * requests[0].options.mostBytes);
+  const megabytes = toMegabytes(requests.length * mostBytes);
   const notes = [
+    !isMinimalModel && describeNoMinimalModel(explainNoMinimalModel(claims, tally, leftOut)),
     !rows.some(({ claim }) => claim === subject.claim) &&
       'The model does not have the selected claim, so the searches checked its other claims.',
     'Each search has its own budgets, cut links and order of steps.',
-    'A limit that you have changed above is an upper limit.',
+    budgets && `Upper limits: ${describeUpperLimits(budgets, disabled)}.`,
+    depth !== undefined && `A run has at most ${count(depth, 'step')}.`,
+    'These limits may exceed the defaults above, but not a value that you type there.',
     !found && NO_PROOF,
     `The searches use at most ${megabytes} MB for states.`,
     tally.outOfMemory > 0 && `That limit ended ${formatSearches(tally.outOfMemory)} early.`,

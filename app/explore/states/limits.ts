@@ -58,6 +58,11 @@ export function getLimits(
   ];
 }
 
+/** Converts the name of a timer's limit to its key in `Budgets['timeouts']`. */
+export function toTimerKey(limit: string): string {
+  return limit.slice(TIMEOUTS.length + 1) || '*';
+}
+
 /** @param limits each limit's value by name: an integer within its bounds, or Infinity */
 export function toSearchOptions(
   limits: ReadonlyMap<string, number>,
@@ -66,7 +71,7 @@ export function toSearchOptions(
   const given = new Map([...limits].filter(([, value]) => value !== Infinity));
   const timeouts = [...given]
     .filter(([name]) => name.startsWith(TIMEOUTS))
-    .map(([name, most]) => [name.slice(TIMEOUTS.length + 1) || '*', most] as const);
+    .map(([name, most]) => [toTimerKey(name), most] as const);
   const depth = given.get('depth');
   return {
     budgets: {

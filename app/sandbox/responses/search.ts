@@ -185,6 +185,7 @@ export function updateOf({ for: kind, spec }: SearchRequest): Reader<SearchUpdat
     }),
     swarm: object<SearchUpdate<'swarm'>>({
       claims: optional(listOf(swarmClaim, MAX_ITEMS)),
+      budgets: optional(budgets),
       tallies: optional(listOf(swarmTallyOf(budgets, steps), MAX_ITEMS)),
       violations: optional(listOf(counterexample, MAX_ITEMS)),
     }),

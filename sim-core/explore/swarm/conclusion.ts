@@ -3,14 +3,33 @@ import { count, formatList, formatNumber } from '../../base/format.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
 import { describeDisabledMessages, describeModelBudgets } from '../../lesson/budgets.ts';
-import { isMessage } from '../../lesson/budgets.ts';
+import { describeBudgets, isMessage, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { getLastSearch, type Milestone } from './report.ts';
 import type { SwarmTally, SwarmViolation } from './report.ts';
 
+/** What a conclusion needs to know about the searched configuration. */
+export interface SwarmModel {
+  /** False if the searches ran the lesson's own cluster, which has no limits of its own. */
+  readonly isMinimalModel: boolean;
+  readonly disabled: readonly string[];
+}
+
+interface ReportedViolation extends Omit<SwarmViolation, 'beyondModel'> {
+  /** Null if the variant has no minimal model. */
+  readonly beyondModel: SwarmViolation['beyondModel'] | null;
+}
+
+/** The caveat of a swarm on a variant without a minimal model. */
+export interface NoMinimalModel {
+  /** The lesson's reasons for having none. A lesson may give no reason. */
+  readonly reasons: readonly string[];
+  readonly warning: string;
+}
+
 /** `summary` is the result in words. A swarm never reports that a claim holds. */
 export type SwarmFinding = { readonly claim: string; readonly summary: string } & (
-  | ({ readonly outcome: 'violated' } & SwarmViolation)
+  | ({ readonly outcome: 'violated' } & ReportedViolation)
   | { readonly outcome: 'not found' | 'not exercised' | 'not judged' }
 );
 
@@ -21,6 +40,10 @@ export interface SwarmClaim extends Pick<Claim, 'name' | 'kind'> {
 }
 
 export const NO_PROOF = 'A swarm visits only some states, so a violation may still be possible.';
+
+const IGNORES_DURATIONS =
+  'The searches ignore durations. A counterexample may therefore need a timeout to fire early or ' +
+  'a message to be very late, which the lesson’s timing may rule out.';
 
 export function listSwarmClaims(config: MinimalModel, names: readonly string[]): SwarmClaim[] {
   return config.claims
@@ -43,15 +66,33 @@ export function formatSearches(searches: number): string {
   return `${formatNumber(searches)} ${searches === 1 ? 'search' : 'searches'}`;
 }
 
-export function concludeClaim(claim: SwarmClaim, tally: SwarmTally): SwarmFinding {
+/** "3 of 64 searches, 12,000 steps" */
+export function formatProgress({ searches, steps }: SwarmTally, total: number): string {
+  const taken = `${formatNumber(steps)} ${steps === 1 ? 'step' : 'steps'}`;
+  return `${formatNumber(searches)} of ${formatSearches(total)}, ${taken}`;
+}
+
+/** Describes the budgets that no search exceeds. */
+export function describeUpperLimits(budgets: Budgets, disabled: readonly string[]): string {
+  const enabled = disabled.length > 0 ? '; some searches enable what the model disables' : '';
+  return describeBudgets(budgets) + enabled;
+}
+
+export function concludeClaim(
+  claim: SwarmClaim,
+  tally: SwarmTally,
+  { isMinimalModel }: SwarmModel,
+): SwarmFinding {
   const { name, kind } = claim;
   const violation = tally.violations.find((one) => one.claim === name);
   if (violation) {
     const verdict = kind === 'never' ? 'happens' : 'violated';
     const steps = count(violation.steps.length, 'step');
-    const where = violation.beyondModel.length > 0 ? ', beyond the model’s limits' : '';
-    const summary = `${verdict} (counterexample: ${steps}${where})`;
-    return { ...violation, outcome: 'violated', summary };
+    const beyondModel = isMinimalModel ? violation.beyondModel : null;
+    const where = beyondModel?.length ? ', beyond the model’s limits' : '';
+    const caveat = isMinimalModel ? where : ', ignoring durations';
+    const summary = `${verdict} (counterexample: ${steps}${caveat})`;
+    return { ...violation, beyondModel, outcome: 'violated', summary };
   }
   const has = (milestone: Milestone): boolean =>
     milestone in tally.firsts && (tally.firsts[milestone] ?? 0) <= getLastSearch(tally);
@@ -65,10 +106,31 @@ export function concludeClaim(claim: SwarmClaim, tally: SwarmTally): SwarmFindin
   return { claim: name, outcome: 'not found', summary: `${what} in ${searches}` };
 }
 
+/**
+ * Returns the reasons for the violated claims, or for all claims if none is violated.
+ * @param leftOut the result of `whyNotModelChecked`
+ */
+export function explainNoMinimalModel(
+  claims: readonly Pick<SwarmClaim, 'name'>[],
+  { violations }: SwarmTally,
+  leftOut: { readonly [claim: string]: string },
+): NoMinimalModel {
+  const violated = violations.map(({ claim }) => claim);
+  const names = violated.length > 0 ? violated : claims.map(({ name }) => name);
+  const all = new Set(names.flatMap((name) => leftOut[name] ?? []));
+  // A sentence with this prefix is a default, and not the lesson's own reason.
+  const reasons = [...all].filter((reason) => !reason.startsWith('Not model-checked'));
+  return { reasons, warning: IGNORES_DURATIONS };
+}
+
+export function describeNoMinimalModel({ reasons, warning }: NoMinimalModel): string {
+  return ['This variant has no minimal model.', ...reasons, warning].join(' ');
+}
+
 /** Says which search found a violation, and whether the violation is within the model's limits. */
 export function describeOrigin(
-  { plan, beyondModel }: SwarmViolation,
-  disabled: readonly string[],
+  { plan, beyondModel }: ReportedViolation,
+  { isMinimalModel, disabled }: SwarmModel,
 ): string[] {
   const kept = disabled.filter((entry) => !plan.enabled.includes(entry));
   const cut = [...plan.cutLinks, ...kept.filter(isMessage)].map(describeDisabledMessages);
@@ -76,12 +138,16 @@ export function describeOrigin(
     `Found by search ${plan.search} (${plan.strategy}, up to ${count(plan.depth, 'step')}) ` +
       `with these budgets: ${describeModelBudgets(plan.budgets, kept)}.`,
     ...(cut.length > 0 ? [`That search did not deliver ${formatList(cut)}.`] : []),
-    beyondModel.length === 0
-      ? 'The counterexample is within the model’s own limits.'
-      : `The counterexample exceeds the model’s own limits: ${formatList(beyondModel)}. ` +
-        'Check that the claim is meant to hold there.',
+    ...(isMinimalModel && beyondModel ? [compareWithModel(beyondModel)] : []),
     'It was shortened, but a shorter one may exist.',
   ];
+}
+
+function compareWithModel(beyondModel: readonly string[]): string {
+  return beyondModel.length === 0
+    ? 'The counterexample is within the model’s own limits.'
+    : `The counterexample exceeds the model’s own limits: ${formatList(beyondModel)}. ` +
+        'Check that the claim is meant to hold there.';
 }
 
 function findWhyNotJudged(

@@ -19,10 +19,11 @@ export type FaultBudget = (typeof FAULT_BUDGETS)[number];
 
 const EXTRA_TIMEOUTS = 2;
 
+/** @param given replaces the limit of each fault, and of each key in `timeouts`, that it has */
 export function getSwarmLimits(config: MinimalModel, given: Partial<Budgets> = {}): SwarmLimits {
   const own = { ...NO_FAULTS, ...config.budgets };
   const raised = Object.entries(own.timeouts).map(([timer, max]) => [timer, max + EXTRA_TIMEOUTS]);
-  const named: Budgets['timeouts'] = given.timeouts ?? Object.fromEntries(raised);
+  const named: Budgets['timeouts'] = { ...Object.fromEntries(raised), ...given.timeouts };
   // A timer that the model disables may fire once, because a run with many timeouts is costly.
   const enabled = config.disabled
     .filter((entry) => !isMessage(entry))

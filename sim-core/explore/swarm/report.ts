@@ -10,7 +10,7 @@ export interface SwarmOptions {
   readonly seed: number;
   /** Names of the claims to check. */
   readonly claims: readonly string[];
-  /** Upper limits that replace the swarm's own, field by field. */
+  /** Upper limits that replace the swarm's own, fault by fault and timer by timer. */
   readonly budgets?: Partial<Budgets>;
   /** Maximum number of steps in a run. */
   readonly depth?: number;

@@ -17,7 +17,10 @@ function find(model: MinimalModel, claim: string, more: Partial<SwarmOptions> = 
   for (let search = 1; search <= 24 && tally.violations.length === 0; search++) {
     tally = addSwarmTallies(tally, swarm.search(search));
   }
-  return concludeClaim(listSwarmClaims(model, [claim])[0]!, tally);
+  return concludeClaim(listSwarmClaims(model, [claim])[0]!, tally, {
+    ...model,
+    isMinimalModel: true,
+  });
 }
 
 /** The planted bug: sequence numbers wrap around, so the third retry repeats the first. */
