@@ -87,7 +87,7 @@ test('a variant without a minimal model gets a warning about timing', async ({ p
 test('a swarm shows its upper limits, and a typed default is a limit', async ({ page }) => {
   await open(page, `#/explore/raft/election?${BRIEF}&check.run=swarm&check.stop=1`);
   const checker = getChecker(page);
-  const limits = checker.getByText(/Upper limits: /);
+  const limits = checker.getByText(/^Budgets: /);
   await expect(limits).toContainText('at most 2 crashes, no message loss, at most 1 duplicate');
   const crashes = checker.getByRole('spinbutton', { name: 'Crashes' });
   await expect(crashes).toHaveValue('0');

@@ -109,17 +109,23 @@ function Summary({ swarm, rows, requests, subject, configuration }: SummaryProps
     !rows.some(({ claim }) => claim === subject.claim) &&
       'The model does not have the selected claim, so the searches checked its other claims.',
     'Each search has its own budgets, cut links and order of steps.',
-    budgets && `Upper limits: ${describeUpperLimits(budgets, disabled)}.`,
-    depth !== undefined && `A run has at most ${count(depth, 'step')}.`,
-    'These limits may exceed the defaults above, but not a value that you type there.',
     !found && NO_PROOF,
+  ];
+  const limits = [
+    budgets && `Budgets: ${describeUpperLimits(budgets, disabled)}.`,
+    depth !== undefined && `A run has at most ${count(depth, 'step')}.`,
+    'A swarm may exceed the defaults above, but not a value that you type there.',
     `The searches use at most ${megabytes} MB for states.`,
     tally.outOfMemory > 0 && `That limit ended ${formatSearches(tally.outOfMemory)} early.`,
   ];
   return (
     <figure>
       <h3 data-is={found?.is}>{heading}</h3>
-      <figcaption>{notes.filter(Boolean).join(' ')}</figcaption>
+      <figcaption>
+        <span>{notes.filter(Boolean).join(' ')}</span>
+        <strong>Upper limits</strong>
+        <span>{limits.filter(Boolean).join(' ')}</span>
+      </figcaption>
     </figure>
   );
 }
