@@ -193,7 +193,7 @@ export function listAssumptions({
   const messages = disabled.filter(isMessage).map(describeDisabledMessages);
   return [
     ...(hasScript ? [script] : []),
-    ...(messages.length > 0 ? [`The model does not deliver ${formatList(messages)}.`] : []),
+    ...(messages.length > 0 ? [`The model withholds ${formatList(messages)}.`] : []),
     ...(whenIdle.length > 0
       ? [`Only when the system is otherwise idle: ${formatList(whenIdle)}.`]
       : []),

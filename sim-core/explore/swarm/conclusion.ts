@@ -137,7 +137,7 @@ export function describeOrigin(
   return [
     `Found by search ${plan.search} (${plan.strategy}, up to ${count(plan.depth, 'step')}) ` +
       `with these budgets: ${describeModelBudgets(plan.budgets, kept)}.`,
-    ...(cut.length > 0 ? [`That search did not deliver ${formatList(cut)}.`] : []),
+    ...(cut.length > 0 ? [`That search withheld ${formatList(cut)}.`] : []),
     ...(isMinimalModel && beyondModel ? [compareWithModel(beyondModel)] : []),
     'It was shortened, but a shorter one may exist.',
   ];
