@@ -15,7 +15,7 @@ const RELEASED_PATHS =
 export default ({ production }: { readonly production?: boolean }): KnipConfig => ({
   entry: [
     'app/{start.ts,main.tsx}!',
-    'app/jsx/jsx-{,dev-}runtime.ts!',
+    'app/ui/jsx/jsx-{,dev-}runtime.ts!',
     'cli/{main,check-worker,swarm-worker}.ts!',
     'package/{index,playwright/fixture}.ts!',
     'scripts/*.{js,ts}!',

@@ -54,14 +54,14 @@ describe('the import table', () => {
     ['sim-core/protocols/raft/a.ts', '../store/rules.ts'],
     ['sim-core/run/a.ts', '../protocols/store/index.ts'],
     ['scenarios/a.ts', '../app/worker/messages.ts'],
-    ['app/gallery/a.ts', '../../scenarios/all.ts'],
-    ['app/gallery/a.ts', '../../sim-core/protocols/store/index.ts'],
-    ['app/gallery/a.ts', '../../sim-core/kernel/world.ts'],
-    ['app/gallery/a.ts', '../worker/worker.ts'],
+    ['app/routes/gallery/a.ts', '../../scenarios/all.ts'],
+    ['app/routes/gallery/a.ts', '../../sim-core/protocols/store/index.ts'],
+    ['app/routes/gallery/a.ts', '../../sim-core/kernel/world.ts'],
+    ['app/routes/gallery/a.ts', '../worker/worker.ts'],
     ['app/timeline/a.ts', '../session/current.ts'],
-    ['app/controls/a.ts', '../run/open-run.ts'],
+    ['app/ui/controls/a.ts', '../run/open-run.ts'],
     ['app/attic/a.ts', './b.ts'],
-    ['app/gallery/a.ts', 'lodash'],
+    ['app/routes/gallery/a.ts', 'lodash'],
     ['app/worker/worker.ts', '../gallery/Gallery.tsx'],
     ['cli/a.ts', '../app/worker/messages.ts'],
     ['package/a.ts', 'node:fs'],
@@ -75,7 +75,7 @@ describe('the import table', () => {
   it.each([
     ['sim-core/kernel/a.ts', '../base/time.ts'],
     ['sim-core/protocols/raft/a.ts', '../store/index.ts'],
-    ['app/gallery/a.ts', '../../scenarios/cards.ts'],
+    ['app/routes/gallery/a.ts', '../../scenarios/cards.ts'],
     ['app/worker/worker.ts', '../../scenarios/all.ts'],
     ['app/worker/worker.ts', './messages.ts'],
     ['sim-core/base/a.test.ts', '../kernel/world.ts'],
@@ -112,9 +112,11 @@ describe('the import table', () => {
   it('applies to type imports too', () => {
     const rows = '../../sim-core/explore/check.ts';
     expect(
-      checkImports('app/gallery/a.ts', `import type { CheckRow } from '${rows}';`),
+      checkImports('app/routes/gallery/a.ts', `import type { CheckRow } from '${rows}';`),
     ).toHaveLength(1);
-    expect(checkImports('app/gallery/a.ts', `import { check } from '${rows}';`)).toHaveLength(1);
+    expect(
+      checkImports('app/routes/gallery/a.ts', `import { check } from '${rows}';`),
+    ).toHaveLength(1);
   });
 });
 
@@ -209,8 +211,8 @@ describe('the name and line length rules', () => {
   it.each([
     ['app/utils.ts', '/** A generic name. */'],
     ['sim-core/kernel/types.ts', '/** A generic name. */'],
-    ['app/gallery/index.ts', '/** A barrel. */'],
-    ['app/gallery/cards.ts', "import { a } from './a.ts';"],
+    ['app/routes/gallery/index.ts', '/** A barrel. */'],
+    ['app/routes/gallery/cards.ts', "import { a } from './a.ts';"],
   ])('%s', (path, source) => {
     expect(checkNames(path, source)).toHaveLength(1);
   });

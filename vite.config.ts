@@ -70,8 +70,8 @@ export default defineConfig({
 /** Entry modules, by chunk name. */
 const ENTRY_MODULES = {
   page: /\/app\/main\.tsx$/,
-  gallery: /\/app\/gallery\/Gallery\.tsx$/,
-  lab: /\/app\/lab\/Lab\.tsx$/,
+  gallery: /\/app\/routes\/gallery\/Gallery\.tsx$/,
+  lab: /\/app\/routes\/lab\/Lab\.tsx$/,
 } as const;
 
 /**

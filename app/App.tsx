@@ -1,36 +1,44 @@
 /** Root component. Renders the current route: the gallery, the lab, Explore or an embedded run. */
 import { useStore } from 'zustand';
 import { ErrorPage } from './ErrorPage.tsx';
-import { lazyComponent } from './controls/lazy-component.tsx';
-import { pageError } from './failures/page-error.ts';
+import { lazyComponent } from './ui/controls/lazy-component.tsx';
+import { pageError } from './ui/failures/page-error.ts';
 import { parsePageRoute } from './session/routes.ts';
 import { isGallery } from './session/gallery-filter.ts';
-import { EmbeddedProblem, isEmbedded } from './lab/EmbeddedProblem.tsx';
-import { Skeleton } from './lab/Skeleton.tsx';
-import { hasSpec } from './run/open-run.ts';
+import { EmbeddedProblem, isEmbedded } from './routes/lab/EmbeddedProblem.tsx';
+import { Skeleton } from './routes/lab/Skeleton.tsx';
+import { hasSpec } from './model/run/open-run.ts';
 import { current, type SessionState } from './session/current.ts';
-import { DropFile } from './share/DropFile.tsx';
+import { DropFile } from './panels/share/DropFile.tsx';
 import { imports } from './session/recording/import-state.ts';
 
-const Gallery = lazyComponent(async () => (await import('./gallery/Gallery.tsx')).Gallery, null);
-const Lab = lazyComponent(async () => (await import('./lab/Lab.tsx')).Lab, <Skeleton />);
+const Gallery = lazyComponent(
+  async () => (await import('./routes/gallery/Gallery.tsx')).Gallery,
+  null,
+);
+const Lab = lazyComponent(async () => (await import('./routes/lab/Lab.tsx')).Lab, <Skeleton />);
 const Challenges = lazyComponent(
-  async () => (await import('./challenges/Challenges.tsx')).Challenges,
+  async () => (await import('./routes/challenges/Challenges.tsx')).Challenges,
 );
 const Assignments = lazyComponent(
-  async () => (await import('./assignments/Assignments.tsx')).Assignments,
+  async () => (await import('./routes/assignments/Assignments.tsx')).Assignments,
 );
-const Teach = lazyComponent(async () => (await import('./teach/Teach.tsx')).Teach);
-const Tour = lazyComponent(async () => (await import('./tour/Tour.tsx')).Tour);
+const Teach = lazyComponent(async () => (await import('./routes/teach/Teach.tsx')).Teach);
+const Tour = lazyComponent(async () => (await import('./routes/tour/Tour.tsx')).Tour);
 const Playground = lazyComponent(
   async () => {
     Lab.preload();
-    return (await import('./playground/Playground.tsx')).Playground;
+    return (await import('./routes/playground/Playground.tsx')).Playground;
   },
   <Skeleton />,
 );
-const Explore = lazyComponent(async () => (await import('./explore/page/Explore.tsx')).Explore);
-const Embed = lazyComponent(async () => (await import('./lab/Embed.tsx')).Embed, <Skeleton />);
+const Explore = lazyComponent(
+  async () => (await import('./routes/explore/page/Explore.tsx')).Explore,
+);
+const Embed = lazyComponent(
+  async () => (await import('./routes/lab/Embed.tsx')).Embed,
+  <Skeleton />,
+);
 
 // The lab loads while the worker reads a file.
 imports.subscribe(({ reading }) => {

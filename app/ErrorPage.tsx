@@ -1,10 +1,10 @@
 /** Full-page error screen. Shows the error and the link that reproduces it. */
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
-import { showsUserCode, USER_CODE_HINT } from './failures/page-error.ts';
-import { FetchError, FETCH_ERROR_HINT } from './page/loads.ts';
+import { showsUserCode, USER_CODE_HINT } from './ui/failures/page-error.ts';
+import { FetchError, FETCH_ERROR_HINT } from './ui/page/loads.ts';
 import styles from './app.module.css';
-import controls from './style/controls.module.css';
+import controls from './ui/style/controls.module.css';
 
 /** Outermost error boundary. Catches errors that no section has caught. */
 export function RootErrorBoundary({ children }: { readonly children: ReactNode }) {

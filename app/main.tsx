@@ -3,18 +3,18 @@ import { useEffect } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './App.tsx';
 import { RootErrorBoundary } from './ErrorPage.tsx';
-import { startAutomation } from './automation/automation.ts';
-import { startPageState } from './automation/page-state.ts';
-import { watchUncaughtErrors } from './failures/uncaught.ts';
-import { load, trackPending } from './page/loads.ts';
-import { startStorage } from './page/storage.ts';
-import { startPlayback } from './lab/playback.ts';
+import { startAutomation } from './routes/automation/automation.ts';
+import { startPageState } from './routes/automation/page-state.ts';
+import { watchUncaughtErrors } from './ui/failures/uncaught.ts';
+import { load, trackPending } from './ui/page/loads.ts';
+import { startStorage } from './ui/page/storage.ts';
+import { startPlayback } from './routes/lab/playback.ts';
 import { startAsking } from './session/asking.ts';
 import { startAddress } from './session/address.ts';
 import { onProtocolLink } from './session/visit.ts';
 import { startTitle } from './session/title.ts';
 import { IS_WATCHING } from './session/watching.ts';
-import { startTheme } from './controls/theme.ts';
+import { startTheme } from './ui/controls/theme.ts';
 
 startStorage();
 startTheme();
@@ -28,10 +28,10 @@ onProtocolLink(async (link, visit) => {
   if (!visit.aborted) await followProtocol(link, visit);
 });
 startAddress();
-if (IS_WATCHING) void import('./playground/watch.ts').then(({ watchSaves }) => watchSaves());
+if (IS_WATCHING) void import('./routes/playground/watch.ts').then(({ watchSaves }) => watchSaves());
 // `lightcone open` serves files at this address. A link to a run takes precedence.
 if (location.search === '?files' && location.hash.length < 3) {
-  void load(async () => (await import('./share/served-files.ts')).openServedFiles())();
+  void load(async () => (await import('./panels/share/served-files.ts')).openServedFiles())();
 }
 /** The page is not idle until it has rendered. */
 const markRendered = trackPending();

@@ -5,12 +5,12 @@
  * its own size limit.
  */
 import { startWorker } from './worker/start-worker.ts';
-import './style/tokens.css';
-import './style/base.css';
+import './ui/style/tokens.css';
+import './ui/style/base.css';
 
 const ROUTES = {
-  lab: () => import('./lab/Lab.tsx'),
-  gallery: () => import('./gallery/Gallery.tsx'),
+  lab: () => import('./routes/lab/Lab.tsx'),
+  gallery: () => import('./routes/gallery/Gallery.tsx'),
 } as const;
 
 /** True if the URL names a run: `#/raft/election?seed=7`. */
@@ -24,5 +24,6 @@ startWorker(
 // Preloads the route before the router has started.
 void ROUTES[isLink ? 'lab' : 'gallery']();
 // A bare lesson link starts with its question.
-if (isLink && /^[^?]*$|[?&]ask\b/.test(location.hash)) void import('./ask/PredictionView.tsx');
+if (isLink && /^[^?]*$|[?&]ask\b/.test(location.hash))
+  void import('./routes/ask/PredictionView.tsx');
 void import('./main.tsx');

@@ -27,7 +27,7 @@ export const test = base.extend<{ browserErrors: readonly string[] }>({
 /**
  * Returns the text nodes that React manages directly, which are those with siblings and no wrapper
  * element. A browser's translator would replace such nodes and break React. See
- * `app/jsx/jsx-runtime.ts`.
+ * `app/ui/jsx/jsx-runtime.ts`.
  */
 function findBareTextNodes(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {

@@ -4,14 +4,14 @@
  * (`address-bar.ts`), and retried if the browser rejects one.
  */
 import { isGallery, readGallery, galleryFilter, writeGallery } from './gallery-filter.ts';
-import { drawOnNextFrame, onFramesIdle } from '../page/frames.ts';
+import { drawOnNextFrame, onFramesIdle } from '../ui/page/frames.ts';
 import { presenting } from './presenting.ts';
 import { player } from './player.ts';
 import { buildAddressBarHash, buildExploreHash } from './build-link.ts';
-import { MIN_WRITE_INTERVAL, writeHash, type HistoryMode } from '../page/address-bar.ts';
+import { MIN_WRITE_INTERVAL, writeHash, type HistoryMode } from '../ui/page/address-bar.ts';
 import { current } from './current.ts';
 import { follow, onNavigated } from './visit.ts';
-import { hasSpec } from '../run/open-run.ts';
+import { hasSpec } from '../model/run/open-run.ts';
 
 /**
  * The last hash that was followed or written. If the URL has a different hash, that navigation has

@@ -1,6 +1,6 @@
 /** Initial view state, from a link and from the previous run. */
 import { expect, it } from 'vitest';
-import { findStoryView } from '../run/story-view.ts';
+import { findStoryView } from '../model/run/story-view.ts';
 import { currentEvent, START } from './player.ts';
 import { buildLink } from './build-link.ts';
 import { dropAt, sampleRun, SAMPLE } from '../testing/sample-run.ts';

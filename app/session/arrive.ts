@@ -6,13 +6,13 @@ import { isInTransit } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { VIEW_KINDS, START, isAtEnd, type Player } from './player.ts';
 import { listTabs } from './tabs.ts';
-import { readArrangement } from '../run/arrangement.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
-import { clamp, getViewEnd, type TimeView } from '../axis/view.ts';
-import type { OpenRecording } from '../run/open-run.ts';
-import { findBeatsView } from '../run/beats-view.ts';
-import { findStoryView, getOpeningAxis, isStoryView } from '../run/story-view.ts';
-import { AXES, type Axis } from '../axis/axis.ts';
+import { readArrangement } from '../model/run/arrangement.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
+import { clamp, getViewEnd, type TimeView } from '../model/axis/view.ts';
+import type { OpenRecording } from '../model/run/open-run.ts';
+import { findBeatsView } from '../model/run/beats-view.ts';
+import { findStoryView, getOpeningAxis, isStoryView } from '../model/run/story-view.ts';
+import { AXES, type Axis } from '../model/axis/axis.ts';
 
 export interface Arrival {
   readonly player: Player;

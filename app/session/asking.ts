@@ -8,13 +8,13 @@
  */
 import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
 import { listPicked, type LessonAnswer } from '../../sim-core/teaching/answer.ts';
-import { storeInEntry } from '../page/address-bar.ts';
-import { createTabFlag, type TabFlag } from '../page/tab-flag.ts';
-import { truncateRun, viewForQuestion, viewForAnswer } from '../run/question-state.ts';
-import type { ExampleRun, QuestionState, GivenChoice } from '../run/question-state.ts';
-import type { OpenRun } from '../run/open-run.ts';
-import { getOpeningAxis } from '../run/story-view.ts';
-import { getViewEnd } from '../axis/view.ts';
+import { storeInEntry } from '../ui/page/address-bar.ts';
+import { createTabFlag, type TabFlag } from '../ui/page/tab-flag.ts';
+import { truncateRun, viewForQuestion, viewForAnswer } from '../model/run/question-state.ts';
+import type { ExampleRun, QuestionState, GivenChoice } from '../model/run/question-state.ts';
+import type { OpenRun } from '../model/run/open-run.ts';
+import { getOpeningAxis } from '../model/run/story-view.ts';
+import { getViewEnd } from '../model/axis/view.ts';
 import { current } from './current.ts';
 import { noteRateGuess, notePrediction } from './notebook.ts';
 import { player, START, type Player } from './player.ts';

@@ -3,16 +3,16 @@ import { writeExploreFields, writeLink } from '../../sim-core/spec/link.ts';
 import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { isSameData } from '../page/merge.ts';
+import { isSameData } from '../ui/page/merge.ts';
 import { currentEvent, START, type Player } from './player.ts';
 import { getActiveTab } from './tabs.ts';
 import { current } from './current.ts';
-import type { OpenRun } from '../run/open-run.ts';
+import type { OpenRun } from '../model/run/open-run.ts';
 import { toExploreHash } from './routes.ts';
 import { presenting } from './presenting.ts';
 import { IS_WATCHING } from './watching.ts';
-import { theme } from '../controls/theme.ts';
-import { isDefaultArrangement, writeArrangement } from '../run/arrangement.ts';
+import { theme } from '../ui/controls/theme.ts';
+import { isDefaultArrangement, writeArrangement } from '../model/run/arrangement.ts';
 
 export function buildLink(run: OpenRun, state: Player, embed = false): Link {
   const { spec, fingerprint, trace } = run;

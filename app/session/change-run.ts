@@ -7,8 +7,8 @@
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { resolveSpec } from '../../sim-core/lesson/resolve.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { prefersReducedMotion } from '../page/motion.ts';
-import { hasSpec, openRun, type OpenRun } from '../run/open-run.ts';
+import { prefersReducedMotion } from '../ui/page/motion.ts';
+import { hasSpec, openRun, type OpenRun } from '../model/run/open-run.ts';
 import { arriveAfterChange, arriveAfterIntervention, startOver } from './arrive.ts';
 import { nextComparedSpec } from './comparison.ts';
 import { current, type RunRequest } from './current.ts';

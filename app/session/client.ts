@@ -10,7 +10,7 @@ import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts'
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
 import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { FetchError, classifyLoadError } from '../page/loads.ts';
+import { FetchError, classifyLoadError } from '../ui/page/loads.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type {
   WorkerRequest,

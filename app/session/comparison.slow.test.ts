@@ -2,8 +2,8 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { getFigure } from '../figure/figure.ts';
-import { findStoryView } from '../run/story-view.ts';
+import { getFigure } from '../model/figure/figure.ts';
+import { findStoryView } from '../model/run/story-view.ts';
 import { player, START } from './player.ts';
 import { buildLink } from './build-link.ts';
 import { sampleRun, shownSample } from '../testing/sample-run.ts';

@@ -4,20 +4,20 @@
  */
 import type { ComparedRun } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import type { TimedRun } from '../axis/axis.ts';
-import { getViewEnd, type TimeView } from '../axis/view.ts';
-import type { Direction } from '../axis/steps.ts';
+import type { TimedRun } from '../model/axis/axis.ts';
+import { getViewEnd, type TimeView } from '../model/axis/view.ts';
+import type { Direction } from '../model/axis/steps.ts';
 import { goTo, player, START, type PlayerChange } from './player.ts';
 import { requestRun, type PendingRequest } from './client.ts';
 import { applyCourseHiding } from './course.ts';
 import { addNotices, reportRunFailure, current, showProblem } from './current.ts';
 import { NO_HISTORY, type EditHistory } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
-import { findStoryView, isStoryView } from '../run/story-view.ts';
+import { findStoryView, isStoryView } from '../model/run/story-view.ts';
 import { getRunPair, listDifferences, nextDifference } from './pair.ts';
 import type { HalfName, RunDifference, RunPair } from './pair.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
-import { openRun, type OpenRun, hasSpec } from '../run/open-run.ts';
+import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
 
 /** The fields in which the compared run differs from the active run. */
 export type ComparedSpec = Pick<ComparedRun, 'variant' | 'seed' | 'interventions'>;

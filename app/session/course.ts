@@ -11,8 +11,8 @@ import { writeChallengeLink, writeStepLink } from '../../sim-core/teaching/pack.
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { matchesStep, findNearestStep } from '../../sim-core/teaching/match-step.ts';
 import type { StepRun, RunIdentity } from '../../sim-core/teaching/match-step.ts';
-import { StoredValue } from '../page/storage.ts';
-import { hasSpec } from '../run/open-run.ts';
+import { StoredValue } from '../ui/page/storage.ts';
+import { hasSpec } from '../model/run/open-run.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { current } from './current.ts';
 

@@ -4,11 +4,11 @@ import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts'
 import type { ExploreFields, Link, LinkView } from '../../sim-core/spec/link.ts';
 import type { Replay } from '../../sim-core/spec/replay.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { reportPageError } from '../failures/page-error.ts';
+import { reportPageError } from '../ui/failures/page-error.ts';
 import type { ComparedSpec } from './comparison.ts';
 import { NO_HISTORY, type EditHistory } from './undo/history.ts';
-import type { QuestionState } from '../run/question-state.ts';
-import type { OpenRun, OpenRecording } from '../run/open-run.ts';
+import type { QuestionState } from '../model/run/question-state.ts';
+import type { OpenRun, OpenRecording } from '../model/run/open-run.ts';
 import type { PageRoute, PageName } from './routes.ts';
 
 /** An error that prevents showing what was requested, with links that let the user continue. */

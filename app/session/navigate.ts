@@ -1,8 +1,8 @@
 /** Navigation actions, shared by buttons and keyboard shortcuts. */
 import type { ComponentProps } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { leaveFocus } from '../page/leave-focus.ts';
-import { load } from '../page/loads.ts';
+import { leaveFocus } from '../ui/page/leave-focus.ts';
+import { load } from '../ui/page/loads.ts';
 import { currentSpan, findFigureView } from './span.ts';
 import {
   currentEvent,
@@ -19,14 +19,14 @@ import {
   findNeighbourOnLane,
   listVisibleEvents,
   type Direction,
-} from '../axis/steps.ts';
+} from '../model/axis/steps.ts';
 import { current } from './current.ts';
-import { type OpenRecording, hasSpec } from '../run/open-run.ts';
-import { isMarked, type DisplayVerdict } from '../text/tone.ts';
+import { type OpenRecording, hasSpec } from '../model/run/open-run.ts';
+import { isMarked, type DisplayVerdict } from '../model/text/tone.ts';
 import { seedAfter } from './seeds.ts';
 import { vary } from './change-run.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
-import { fit, fitTo, isWhole, pan, zoom } from '../axis/view.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
+import { fit, fitTo, isWhole, pan, zoom } from '../model/axis/view.ts';
 
 /**
  * Opens the next seed. Checks run the seeds in the same order, so the user sees the same races that
@@ -159,7 +159,7 @@ export function showVerdict(verdict: DisplayVerdict): void {
   });
 }
 
-const loadArrival = load(() => import('../run/recording-view.ts'));
+const loadArrival = load(() => import('../model/run/recording-view.ts'));
 
 /** Cycles through the verdicts that are marked on the axis, most severe first. */
 export function nextVerdict(): void {

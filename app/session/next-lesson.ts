@@ -3,8 +3,8 @@
  * lessons, the open course, or else the lesson's topic.
  */
 import { CARDS, STARTERS } from '../../scenarios/cards.ts';
-import { createTabFlag } from '../page/tab-flag.ts';
-import { hasSpec } from '../run/open-run.ts';
+import { createTabFlag } from '../ui/page/tab-flag.ts';
+import { hasSpec } from '../model/run/open-run.ts';
 import { course, findCoursePosition, type CoursePosition } from './course.ts';
 import { current, type SessionState } from './current.ts';
 import { NO_FILTER, writeGallery } from './gallery-filter.ts';

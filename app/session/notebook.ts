@@ -6,8 +6,8 @@ import type {
   StudentAnswer,
   LessonAnswer,
 } from '../../sim-core/teaching/answer.ts';
-import { mergeLists, mergeText } from '../page/merge.ts';
-import { StoredValue } from '../page/storage.ts';
+import { mergeLists, mergeText } from '../ui/page/merge.ts';
+import { StoredValue } from '../ui/page/storage.ts';
 
 export interface Notebook {
   /** One answer per question, newest last. */

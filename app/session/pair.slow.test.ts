@@ -11,7 +11,7 @@ import {
 } from './comparison.ts';
 import { current } from './current.ts';
 import { SAMPLE, sampleRun } from '../testing/sample-run.ts';
-import { parseComparedLink } from '../compare/pasted.ts';
+import { parseComparedLink } from '../panels/compare/pasted.ts';
 import {
   countDifferences,
   listDifferences,
@@ -21,7 +21,7 @@ import {
   verdictRows,
   type RunPair,
 } from './pair.ts';
-import { describeCounts, describeRun } from '../compare/compare-text.ts';
+import { describeCounts, describeRun } from '../panels/compare/compare-text.ts';
 
 const PUT = sampleRun({ variant: 'both-put' });
 const SWAP = sampleRun({ variant: 'compare-and-swap' });

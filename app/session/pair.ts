@@ -4,14 +4,14 @@
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Player } from './player.ts';
-import { isShown, type Direction } from '../axis/steps.ts';
-import { ABSENT, compareRuns, SAME, type Comparison } from '../run/comparison.ts';
-import { formatClaimName } from '../text/claim-text.ts';
+import { isShown, type Direction } from '../model/axis/steps.ts';
+import { ABSENT, compareRuns, SAME, type Comparison } from '../model/run/comparison.ts';
+import { formatClaimName } from '../model/text/claim-text.ts';
 import type { SessionState } from './current.ts';
-import { memoize } from '../page/memoize.ts';
-import { type OpenRun, hasSpec } from '../run/open-run.ts';
-import { findParting, type Parting } from '../run/parting.ts';
-import type { DisplayVerdict } from '../text/tone.ts';
+import { memoize } from '../ui/page/memoize.ts';
+import { type OpenRun, hasSpec } from '../model/run/open-run.ts';
+import { findParting, type Parting } from '../model/run/parting.ts';
+import type { DisplayVerdict } from '../model/text/tone.ts';
 
 export type HalfName = 'upper' | 'lower';
 

@@ -22,7 +22,7 @@ import {
   findNeighbour,
   findNeighbourOnLane,
   listVisibleEvents,
-} from '../axis/steps.ts';
+} from '../model/axis/steps.ts';
 
 const { trace, spans } = sampleRun();
 const shown = listVisibleEvents(trace, false);

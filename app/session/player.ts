@@ -5,14 +5,14 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import type { Arrangement } from '../run/arrangement.ts';
-import type { Excerpt } from '../figure/recording/excerpt.ts';
-import { revealEvents } from '../run/story-view.ts';
-import { isPhone } from '../page/phone.ts';
-import { isShown } from '../axis/steps.ts';
-import type { Axis, TimeScale, TimedRun } from '../axis/axis.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
-import { keepVisible, reveal, type TimeView } from '../axis/view.ts';
+import type { Arrangement } from '../model/run/arrangement.ts';
+import type { Excerpt } from '../model/figure/recording/excerpt.ts';
+import { revealEvents } from '../model/run/story-view.ts';
+import { isPhone } from '../ui/page/phone.ts';
+import { isShown } from '../model/axis/steps.ts';
+import type { Axis, TimeScale, TimedRun } from '../model/axis/axis.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
+import { keepVisible, reveal, type TimeView } from '../model/axis/view.ts';
 import { findEntry } from '../../sim-core/trace/relatives.ts';
 
 export const TABS = [

@@ -1,10 +1,10 @@
 /** Seed navigation: the next seed, or the next seed in which the race occurs. */
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import { hasRaceOccurred } from '../run/race.ts';
+import { hasRaceOccurred } from '../model/run/race.ts';
 import { requestRun } from './client.ts';
 import { reportRunFailure, current } from './current.ts';
-import { type OpenRun, hasSpec } from '../run/open-run.ts';
+import { type OpenRun, hasSpec } from '../model/run/open-run.ts';
 import { vary } from './change-run.ts';
 
 /** Wraps to 0 after the highest seed. */

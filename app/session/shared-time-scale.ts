@@ -5,16 +5,16 @@
  */
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { memoize } from '../page/memoize.ts';
-import { before } from '../axis/intervals.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
-import { setStoryPlan, type StoryPlan } from '../axis/story.ts';
-import type { TimeView } from '../axis/view.ts';
-import { getFigure } from '../figure/figure.ts';
-import { fitWindow } from '../run/story-view.ts';
-import { findPartingTime } from '../run/parting.ts';
+import { memoize } from '../ui/page/memoize.ts';
+import { before } from '../model/axis/intervals.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
+import { setStoryPlan, type StoryPlan } from '../model/axis/story.ts';
+import type { TimeView } from '../model/axis/view.ts';
+import { getFigure } from '../model/figure/figure.ts';
+import { fitWindow } from '../model/run/story-view.ts';
+import { findPartingTime } from '../model/run/parting.ts';
 import { getParting, type RunPair, type HalfName } from './pair.ts';
-import type { Axis, TimeScale, TimedRun } from '../axis/axis.ts';
+import type { Axis, TimeScale, TimedRun } from '../model/axis/axis.ts';
 
 /** The events of two runs, merged for the time axis. */
 export interface MergedRun extends TimedRun {

@@ -1,7 +1,7 @@
 /** Opens files as a recording. The recording is not in the URL, so a reload discards it. */
 import type { ImportOptions } from '../../sim-core/imports/source.ts';
-import { openRecording } from '../run/open-recording.ts';
-import { arriveAtRecording } from '../run/recording-view.ts';
+import { openRecording } from '../model/run/open-recording.ts';
+import { arriveAtRecording } from '../model/run/recording-view.ts';
 import { current, reportRunFailure, showProblem } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
 import { player, START } from './player.ts';

@@ -2,12 +2,12 @@
 import { useStore } from 'zustand';
 import { player } from './player.ts';
 import { current } from './current.ts';
-import type { OpenRun, OpenRecording } from '../run/open-run.ts';
+import type { OpenRun, OpenRecording } from '../model/run/open-run.ts';
 import { getRunPair } from './pair.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
-import type { TimedRun } from '../axis/axis.ts';
-import type { TimeView } from '../axis/view.ts';
-import { findStoryView } from '../run/story-view.ts';
+import type { TimedRun } from '../model/axis/axis.ts';
+import type { TimeView } from '../model/axis/view.ts';
+import { findStoryView } from '../model/run/story-view.ts';
 
 export function useSpan(run: OpenRecording): TimedRun {
   const against = useStore(current, (state) => state.against);

@@ -1,11 +1,11 @@
 /** Story steps. Playback pauses at each step, so that a teacher can talk. */
-import { prefersReducedMotion } from '../page/motion.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
-import { findStepMessages, listEnds } from '../figure/plan.ts';
-import { listSteps, type Step } from '../figure/steps.ts';
-import { memoize } from '../page/memoize.ts';
-import { hasSpec, type OpenRecording } from '../run/open-run.ts';
-import { getTraceIndex } from '../trace-index/trace-index.ts';
+import { prefersReducedMotion } from '../ui/page/motion.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
+import { findStepMessages, listEnds } from '../model/figure/plan.ts';
+import { listSteps, type Step } from '../model/figure/steps.ts';
+import { memoize } from '../ui/page/memoize.ts';
+import { hasSpec, type OpenRecording } from '../model/run/open-run.ts';
+import { getTraceIndex } from '../model/trace-index/trace-index.ts';
 import { withRun } from './navigate.ts';
 import { currentEvent, findViewOf, goToAll, player, SCREENFUL } from './player.ts';
 import type { Player, PlayerChange } from './player.ts';

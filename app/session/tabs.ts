@@ -4,8 +4,8 @@
 import { hasField } from '../../sim-core/trace/columns.ts';
 import type { StateTableSpec } from '../../sim-core/trace/guide.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { memoize } from '../page/memoize.ts';
-import { hasChangingMembers } from '../trace-index/logs/members.ts';
+import { memoize } from '../ui/page/memoize.ts';
+import { hasChangingMembers } from '../model/trace-index/logs/members.ts';
 import { TABS, type Player, type Tab } from './player.ts';
 import { getContent, hasLogicalTime } from '../../sim-core/trace/annotations.ts';
 

@@ -1,6 +1,6 @@
 /** Document title, for tabs, bookmarks and browser history. */
 import { current, type SessionState } from './current.ts';
-import { hasSpec } from '../run/open-run.ts';
+import { hasSpec } from '../model/run/open-run.ts';
 
 export function startTitle(): void {
   current.subscribe((state) => {

@@ -3,8 +3,8 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { editorStore, getOpenMenu, openMenu } from '../editing/editor-state.ts';
-import { withIntervention } from '../editing/offers/interventions.ts';
+import { editorStore, getOpenMenu, openMenu } from '../panels/editing/editor-state.ts';
+import { withIntervention } from '../panels/editing/offers/interventions.ts';
 import { player, START } from './player.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { dropAt, sampleRun } from '../testing/sample-run.ts';
@@ -15,8 +15,8 @@ import { findNextOccurrence, seedAfter } from './seeds.ts';
 import { buildRunPayload } from '../worker/run-payload.ts';
 import { intervene, redoLast, setText, undo, vary } from './change-run.ts';
 import { follow } from './visit.ts';
-import { describeEdit } from '../editing/announce-edit.ts';
-import type { OpenRun } from '../run/open-run.ts';
+import { describeEdit } from '../panels/editing/announce-edit.ts';
+import type { OpenRun } from '../model/run/open-run.ts';
 
 interface RunRequest {
   readonly spec: RunSpec;

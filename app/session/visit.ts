@@ -8,16 +8,16 @@ import { startsWithQuestion, parseLink, type Link } from '../../sim-core/spec/li
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
-import { loadCardsFor } from '../run/load-cards.ts';
+import { loadCardsFor } from '../model/run/load-cards.ts';
 import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';
 import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
 import { resolveLink } from '../../sim-core/lesson/resolve.ts';
 import { followGallery, isGallery } from './gallery-filter.ts';
 import { parseExploreHash, parsePageRoute } from './routes.ts';
-import { prefersReducedMotion } from '../page/motion.ts';
-import { reportPageError, dismissPageError } from '../failures/page-error.ts';
+import { prefersReducedMotion } from '../ui/page/motion.ts';
+import { reportPageError, dismissPageError } from '../ui/failures/page-error.ts';
 import { pause, player, type Player } from './player.ts';
-import { fixTheme, theme } from '../controls/theme.ts';
+import { fixTheme, theme } from '../ui/controls/theme.ts';
 import { arriveByLink } from './arrive.ts';
 import { arriveAsking, restoreAnswer, skipsQuestions } from './asking.ts';
 import { toPageProblem } from './page-problem.ts';
@@ -39,7 +39,7 @@ import {
 } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
-import { openRun, type OpenRun, hasSpec } from '../run/open-run.ts';
+import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
 export async function follow(hash: string): Promise<void> {

@@ -5,7 +5,7 @@
  */
 import type { SeedRange } from '../../sim-core/explore/tally.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { trackPending } from '../page/loads.ts';
+import { trackPending } from '../ui/page/loads.ts';
 import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
 import { nextWorker } from '../worker/start-worker.ts';
 

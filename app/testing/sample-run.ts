@@ -2,9 +2,9 @@
 import { SCENARIOS } from '../../scenarios/all.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { messageAt } from '../editing/offers/message.ts';
+import { messageAt } from '../panels/editing/offers/message.ts';
 import type { RunPayload } from '../worker/messages.ts';
-import { openRun, type OpenRun } from '../run/open-run.ts';
+import { openRun, type OpenRun } from '../model/run/open-run.ts';
 import { buildRunPayload } from '../worker/run-payload.ts';
 
 export const SAMPLE: RunSpec = {

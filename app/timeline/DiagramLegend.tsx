@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { Legend } from './Legend.tsx';
 import { findNextMark, buildLegend, type LegendItem } from './legend.ts';
 import type { Scene } from './scene.ts';
-import { getTraceIndex } from '../trace-index/trace-index.ts';
+import { getTraceIndex } from '../model/trace-index/trace-index.ts';
 import { useDisplayState } from './use-display-state.ts';
 import type { TimelineProps } from './props.ts';
 

@@ -1,7 +1,7 @@
 /** Button that zooms out to the whole run, and from there back to the run's figure. */
-import type { TimeScale } from '../axis/axis.ts';
-import { getFigure } from '../figure/figure.ts';
-import { fitWindow } from '../run/story-view.ts';
+import type { TimeScale } from '../model/axis/axis.ts';
+import { getFigure } from '../model/figure/figure.ts';
+import { fitWindow } from '../model/run/story-view.ts';
 import type { TimelineProps } from './props.ts';
 import styles from './timeline.module.css';
 

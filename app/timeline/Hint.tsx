@@ -4,7 +4,7 @@
  */
 import { findTarget } from './aim.ts';
 import { hitTest } from './hit.ts';
-import type { Point } from '../canvas/geometry.ts';
+import type { Point } from '../model/canvas/geometry.ts';
 import { MARKS, type Scene } from './scene.ts';
 import styles from './timeline.module.css';
 import type { TimelineProps } from './props.ts';

@@ -4,14 +4,14 @@
  */
 import { lazy, Suspense, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import type { MouseEvent } from 'react';
-import { load } from '../page/loads.ts';
-import { OverlayBoundary } from '../failures/Section.tsx';
+import { load } from '../ui/page/loads.ts';
+import { OverlayBoundary } from '../ui/failures/Section.tsx';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import type { Arrangement } from '../run/arrangement.ts';
+import type { Arrangement } from '../model/run/arrangement.ts';
 import { listGroupEdits, moveLane } from './arranging.ts';
 import type { Scene } from './scene.ts';
 import type { Row } from './plot/row-layout.ts';
-import { findTerms } from '../text/terms.ts';
+import { findTerms } from '../model/text/terms.ts';
 import { fitLaneNames } from './plot/gutter.ts';
 import { getRowTitle } from './plot/lane-names.ts';
 import { getLaneSubtitle } from './plot/lane-subtitle.ts';

@@ -1,8 +1,8 @@
 /** Lane menu, opened from the lane's header. Loaded on first use. */
 import { DropdownMenu } from 'radix-ui';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import type { Arrangement } from '../run/arrangement.ts';
-import { findTerms } from '../text/terms.ts';
+import type { Arrangement } from '../model/run/arrangement.ts';
+import { findTerms } from '../model/text/terms.ts';
 import { listGroupEdits, listLaneEdits } from './arranging.ts';
 import styles from './lane-heads.module.css';
 

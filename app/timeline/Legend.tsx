@@ -2,10 +2,10 @@
  * Legend: a swatch and a label for each kind of visible mark. One row shows the items that fit, and
  * a button lists them all.
  */
-import { ChevronIcon } from '../controls/icons.tsx';
-import { PopupButton } from '../controls/OverlayButton.tsx';
+import { ChevronIcon } from '../ui/controls/icons.tsx';
+import { PopupButton } from '../ui/controls/OverlayButton.tsx';
 import type { LegendItem } from './legend.ts';
-import { toCssProperty } from '../canvas/palette.ts';
+import { toCssProperty } from '../model/canvas/palette.ts';
 import type { SwatchPath } from './plot/legend-entry.ts';
 import styles from './caption.module.css';
 

@@ -1,6 +1,6 @@
 /** Highlights the target of the selected tool under the pointer. */
 import { findNearestArrow, lanesFromTop, findTarget, type TargetKind } from './aim.ts';
-import type { Point } from '../canvas/geometry.ts';
+import type { Point } from '../model/canvas/geometry.ts';
 import type { Scene } from './scene.ts';
 import styles from './aim.module.css';
 import type { ToolTarget } from './props.ts';

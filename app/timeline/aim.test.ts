@@ -1,12 +1,12 @@
 /** Click targets in the diagram, with and without a selected tool. */
 import { expect, it } from 'vitest';
 import { lanesFromTop, findTarget } from './aim.ts';
-import type { Point } from '../canvas/geometry.ts';
+import type { Point } from '../model/canvas/geometry.ts';
 import { computeLayout } from './layout.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
 import { calls } from './testing/calls.ts';
 import { buildIndex } from './testing/build-trace.ts';
-import { fit } from '../axis/view.ts';
+import { fit } from '../model/axis/view.ts';
 
 const traceIndex = buildIndex(calls());
 const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;

@@ -2,7 +2,7 @@
  * Tool targeting: finds the message, lane or gap at the pointer. It uses only the scene, so it
  * needs no canvas.
  */
-import { distance, distanceTo, type Point } from '../canvas/geometry.ts';
+import { distance, distanceTo, type Point } from '../model/canvas/geometry.ts';
 import { hitTest } from './hit.ts';
 import type { ArrowMark } from './marks/arrow-layout.ts';
 import type { Scene } from './scene.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { plainArrangement, readArrangement, writeArrangement } from '../run/arrangement.ts';
+import { plainArrangement, readArrangement, writeArrangement } from '../model/run/arrangement.ts';
 import { showAllLanes, listLaneEdits, moveLane, moveLaneBefore } from './arranging.ts';
 import { findDrop } from './use-lane-drag.ts';
 import { buildTrace } from './testing/build-trace.ts';

@@ -1,7 +1,7 @@
 /** Lane arrangement edits: fold, pin, move and hide. Each returns a new arrangement. */
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { plainLane, type ArrangedLane, type Arrangement } from '../run/arrangement.ts';
-import { getStrands } from '../trace-index/strands.ts';
+import { plainLane, type ArrangedLane, type Arrangement } from '../model/run/arrangement.ts';
+import { getStrands } from '../model/trace-index/strands.ts';
 import { describeGroup } from './plot/lane-names.ts';
 
 /** An action in the lane menu. */

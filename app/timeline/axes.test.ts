@@ -3,16 +3,16 @@ import { expect, it } from 'vitest';
 import type { Instant } from '../../sim-core/base/time.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { computeLayout } from './layout.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
 import { layOutPlayhead } from './marks/playhead.ts';
 import { createPlot } from './plot/plot.ts';
 import { calls } from './testing/calls.ts';
 import { buildTrace, buildIndex } from './testing/build-trace.ts';
 import { formatScene } from './testing/sketch.ts';
 import { repeatTrace, syntheticTrace } from './testing/synthetic.ts';
-import type { TraceIndex } from '../trace-index/trace-index.ts';
-import { fit, fitTo, pan, zoom, type TimeView } from '../axis/view.ts';
-import { AXES, type Axis } from '../axis/axis.ts';
+import type { TraceIndex } from '../model/trace-index/trace-index.ts';
+import { fit, fitTo, pan, zoom, type TimeView } from '../model/axis/view.ts';
+import { AXES, type Axis } from '../model/axis/axis.ts';
 
 /** A run too long to draw in full. */
 const LONG = buildIndex(openTrace(repeatTrace(syntheticTrace({ events: 3000, nodes: 8 }), 5)));

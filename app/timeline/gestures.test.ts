@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Gestures } from './gestures.ts';
-import type { Point } from '../canvas/geometry.ts';
+import type { Point } from '../model/canvas/geometry.ts';
 import { computeLayout } from './layout.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
 import { calls } from './testing/calls.ts';
 import { buildIndex } from './testing/build-trace.ts';
 import { FakeSurface } from './testing/fake-surface.ts';
-import { fit, type TimeView } from '../axis/view.ts';
+import { fit, type TimeView } from '../model/axis/view.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -8,9 +8,9 @@
  */
 import { pointer, select, type Selection } from 'd3-selection';
 import { zoom, zoomIdentity, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
-import { createFullScale, type TimeView } from '../axis/view.ts';
-import { distance, type Point } from '../canvas/geometry.ts';
-import { capturePointer } from '../page/capture-pointer.ts';
+import { createFullScale, type TimeView } from '../model/axis/view.ts';
+import { distance, type Point } from '../model/canvas/geometry.ts';
+import { capturePointer } from '../ui/page/capture-pointer.ts';
 import { hitTest, type Hit } from './hit.ts';
 import type { Scene } from './scene.ts';
 

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { hitTest } from './hit.ts';
 import { computeLayout } from './layout.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
 import type { Scene } from './scene.ts';
 import { calls } from './testing/calls.ts';
 import { buildIndex } from './testing/build-trace.ts';
-import { fit } from '../axis/view.ts';
+import { fit } from '../model/axis/view.ts';
 
 // The coordinates come from `testdata/calls.txt`.
 

@@ -1,5 +1,5 @@
 /** Hit testing. It uses only the scene, so it needs no canvas. */
-import type { Point } from '../canvas/geometry.ts';
+import type { Point } from '../model/canvas/geometry.ts';
 import { MARKS, type Scene } from './scene.ts';
 import type { DiagramRace } from './plot/drawing.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { DisplayVerdict } from '../text/tone.ts';
+import type { DisplayVerdict } from '../model/text/tone.ts';
 import { lightCone } from '../../sim-core/trace/causality.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
@@ -7,16 +7,16 @@ import { hitTest } from './hit.ts';
 import { computeLayout } from './layout.ts';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { buildLegend } from './legend.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
-import { labelBox } from '../canvas/label-placer.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
+import { labelBox } from '../model/canvas/label-placer.ts';
 import { computeMinHeight } from './plot/plot.ts';
 import { calls } from './testing/calls.ts';
 import { buildTrace, buildIndex, type EventSpec } from './testing/build-trace.ts';
 import { formatScene } from './testing/sketch.ts';
 import { repeatTrace, syntheticTrace } from './testing/synthetic.ts';
 import { allFaults } from './testing/all-faults.ts';
-import { getTraceIndex, type TraceIndex } from '../trace-index/trace-index.ts';
-import { fit, type TimeView } from '../axis/view.ts';
+import { getTraceIndex, type TraceIndex } from '../model/trace-index/trace-index.ts';
+import { fit, type TimeView } from '../model/axis/view.ts';
 
 const NO_BOX = { left: Infinity, right: -Infinity } as const;
 

@@ -9,7 +9,7 @@
 import { createDrawing, DEFAULT_DISPLAY, type DisplayState } from './plot/drawing.ts';
 import { MARKS, type MarkLayouts, type Scene } from './scene.ts';
 import { createPlot, type PlotOptions } from './plot/plot.ts';
-import type { TraceIndex } from '../trace-index/trace-index.ts';
+import type { TraceIndex } from '../model/trace-index/trace-index.ts';
 
 export function computeLayout(
   traceIndex: TraceIndex,

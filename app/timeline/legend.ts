@@ -2,8 +2,8 @@
 import type { LegendEntry } from './plot/legend-entry.ts';
 import type { DisplayState } from './plot/drawing.ts';
 import { MARKS, type Scene } from './scene.ts';
-import type { TraceIndex } from '../trace-index/trace-index.ts';
-import type { Tone } from '../text/tone.ts';
+import type { TraceIndex } from '../model/trace-index/trace-index.ts';
+import type { Tone } from '../model/text/tone.ts';
 
 export interface LegendItem extends LegendEntry<Scene> {
   readonly tone: Tone | null;

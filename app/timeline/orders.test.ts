@@ -2,19 +2,19 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { lightCone } from '../../sim-core/trace/causality.ts';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';
-import { boxAround, overlaps, type Box } from '../canvas/geometry.ts';
+import { boxAround, overlaps, type Box } from '../model/canvas/geometry.ts';
 import { computeLayout } from './layout.ts';
 import { buildLegend } from './legend.ts';
-import { labelBox } from '../canvas/label-placer.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
+import { labelBox } from '../model/canvas/label-placer.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
 import type { OrderMark } from './marks/order.ts';
 import type { Scene } from './scene.ts';
 import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
 import type { PlotOptions } from './plot/plot.ts';
-import type { TraceIndex } from '../trace-index/trace-index.ts';
+import type { TraceIndex } from '../model/trace-index/trace-index.ts';
 import { history, buildOrder, type CallSpec } from './testing/history.ts';
 import { formatScene } from './testing/sketch.ts';
-import { fit, type TimeView } from '../axis/view.ts';
+import { fit, type TimeView } from '../model/axis/view.ts';
 
 const SMALL: readonly CallSpec[] = [
   ['A', 'write 1', 10, 30],

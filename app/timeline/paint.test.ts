@@ -1,9 +1,9 @@
 import { assert, expect, it } from 'vitest';
 import { lightCone } from '../../sim-core/trace/causality.ts';
-import { labelBox } from '../canvas/label-placer.ts';
+import { labelBox } from '../model/canvas/label-placer.ts';
 import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { computeLayout } from './layout.ts';
-import { getTimeScale } from '../axis/time-scale.ts';
+import { getTimeScale } from '../model/axis/time-scale.ts';
 import { paint } from './paint.ts';
 import { paintPlayhead, layOutPlayhead } from './marks/playhead.ts';
 import type { Scene } from './scene.ts';
@@ -13,7 +13,7 @@ import { colorNames } from './testing/color-names.ts';
 import { FIXTURES, layOutFixture } from './testing/fixtures.ts';
 import { buildIndex } from './testing/build-trace.ts';
 import { allFaults } from './testing/all-faults.ts';
-import { fit } from '../axis/view.ts';
+import { fit } from '../model/axis/view.ts';
 
 it('paints every label level, even on a steep arrow', () => {
   const scenes = FIXTURES.map(layOutFixture);

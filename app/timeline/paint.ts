@@ -1,8 +1,8 @@
 /** Scene painter. It makes no decisions and paints exactly what the scene contains. */
-import type { Brush } from '../canvas/brush.ts';
+import type { Brush } from '../model/canvas/brush.ts';
 import { paintAxis } from './marks/axis/paint-axis.ts';
 import { paintMinimapBackground, paintMinimapOverlay } from './marks/overview/paint-minimap.ts';
-import type { Palette } from '../canvas/palette.ts';
+import type { Palette } from '../model/canvas/palette.ts';
 import { MARKS, type Scene } from './scene.ts';
 
 /** Paint order, from bottom to top. */

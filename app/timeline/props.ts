@@ -2,12 +2,12 @@
 import type { ReactNode } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
-import type { TimeView } from '../axis/view.ts';
+import type { TimeView } from '../model/axis/view.ts';
 import type { LightCone } from '../../sim-core/trace/causality.ts';
-import type { DisplayVerdict, Tone } from '../text/tone.ts';
+import type { DisplayVerdict, Tone } from '../model/text/tone.ts';
 import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
-import type { Axis, TimeScale } from '../axis/axis.ts';
-import type { Arrangement } from '../run/arrangement.ts';
+import type { Axis, TimeScale } from '../model/axis/axis.ts';
+import type { Arrangement } from '../model/run/arrangement.ts';
 import type { DecidedEvent, PreviousRun, DiagramRace } from './plot/drawing.ts';
 import type { Plot } from './plot/plot.ts';
 import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';

@@ -1,8 +1,8 @@
 /** Drag and drop for reordering lanes by their headers. */
 import { useRef, useState, type PointerEvent } from 'react';
-import type { Arrangement } from '../run/arrangement.ts';
+import type { Arrangement } from '../model/run/arrangement.ts';
 import { moveLaneBefore } from './arranging.ts';
-import { capturePointer } from '../page/capture-pointer.ts';
+import { capturePointer } from '../ui/page/capture-pointer.ts';
 import type { Row } from './plot/row-layout.ts';
 
 export interface LaneDrag {

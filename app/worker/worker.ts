@@ -1,6 +1,6 @@
 /**
  * The page's worker. Lessons are simulated here, off the main thread. It has the page's origin and
- * no content security policy, so it must never load a user's protocol (see `app/sandbox/`).
+ * no content security policy, so it must never load a user's protocol (see `app/worker/sandbox/`).
  */
 import { loadScenarios, gradeAttempt } from './grading.ts';
 import { prefetchRun, takePrefetched } from './prefetch.ts';

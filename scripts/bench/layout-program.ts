@@ -1,5 +1,5 @@
 /** The time to lay out one screen of a run of 100,000 events, relative to a run of 10,000. */
-import { getTraceIndex, type TraceIndex } from '../../app/trace-index/trace-index.ts';
+import { getTraceIndex, type TraceIndex } from '../../app/model/trace-index/trace-index.ts';
 import { computeLayout } from '../../app/timeline/layout.ts';
 import { repeatTrace, syntheticTrace } from '../../app/timeline/testing/synthetic.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';

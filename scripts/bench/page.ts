@@ -4,9 +4,9 @@
  * background load affects them equally.
  */
 import { takeDeferredTime } from './deferred-work.ts';
-import type { Axis } from '../../app/axis/axis.ts';
-import { attachFigure } from '../../app/figure/figure.ts';
-import { onEveryFrame } from '../../app/page/frames.ts';
+import type { Axis } from '../../app/model/axis/axis.ts';
+import { attachFigure } from '../../app/model/figure/figure.ts';
+import { onEveryFrame } from '../../app/ui/page/frames.ts';
 import { fetchGestures } from '../../app/timeline/Surface.tsx';
 import { MountedDiagram, type MountedRun } from '../../app/timeline/testing/mounted.tsx';
 import { repeatTrace, syntheticTrace } from '../../app/timeline/testing/synthetic.ts';

@@ -3,15 +3,15 @@
  * for screenshot tests and while changing a mark. `?dark` selects the dark theme.
  */
 import { paint } from '../../app/timeline/paint.ts';
-import { palette } from '../../app/canvas/palette.ts';
+import { palette } from '../../app/model/canvas/palette.ts';
 import {
   FIXTURE_SIZE,
   FIXTURES,
   layOutFixture,
   type Fixture,
 } from '../../app/timeline/testing/fixtures.ts';
-import '../../app/style/tokens.css';
-import '../../app/style/base.css';
+import '../../app/ui/style/tokens.css';
+import '../../app/ui/style/base.css';
 
 if (location.search === '?dark') document.documentElement.dataset['theme'] = 'dark';
 const container = document.querySelector('main');

@@ -13,70 +13,82 @@ const ENGINE = [
 ];
 
 /** Generic page infrastructure, unrelated to runs. */
-const PAGE_BASE = ['app/page', 'app/style', 'app/failures', 'react', 'zustand'];
+const PAGE_BASE = ['app/ui/page', 'app/ui/style', 'app/ui/failures', 'react', 'zustand'];
 
 /** A run's data and its wording. */
-const RUN = ['app/text', 'app/axis', 'app/trace-index', 'app/figure', 'app/run'];
+const RUN = [
+  'app/model/text',
+  'app/model/axis',
+  'app/model/trace-index',
+  'app/model/figure',
+  'app/model/run',
+];
 
 /** Imports allowed for a panel, which shows information about the open run beside the diagram. */
-const PANEL = [...ENGINE, ...PAGE_BASE, ...RUN, 'app/controls', 'app/session', 'radix-ui'];
+const PANEL = [...ENGINE, ...PAGE_BASE, ...RUN, 'app/ui/controls', 'app/session', 'radix-ui'];
 
 /** The lowest layer comes first. Layers below `session` do not know which run is open. */
 export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // JSX runtime. It wraps each text node that has siblings in its own element.
-  'app/jsx': ['react'],
+  'app/ui/jsx': ['react'],
   // Browser services: the animation frame loop, lazy loading, sizes, focus, keys and storage.
-  'app/page': ['react', 'zustand'],
+  'app/ui/page': ['react', 'zustand'],
   // Colours and button styles.
-  'app/style': [],
+  'app/ui/style': [],
   // Error boundaries, which confine a failure to its section.
-  'app/failures': ['app/page', 'app/style', 'react', 'react-error-boundary', 'zustand'],
+  'app/ui/failures': ['app/ui/page', 'app/ui/style', 'react', 'react-error-boundary', 'zustand'],
   // Generic controls: dialogs, menus, collapsible sections, icons and the theme.
-  'app/controls': [...PAGE_BASE, 'sim-core/base', 'radix-ui'],
+  'app/ui/controls': [...PAGE_BASE, 'sim-core/base', 'radix-ui'],
   // Tables with keyboard navigation, selection and copying, for thousands of rows.
-  'app/controls/grid': [...PAGE_BASE, 'sim-core/base', 'app/controls'],
+  'app/ui/controls/grid': [...PAGE_BASE, 'sim-core/base', 'app/ui/controls'],
   // The worker, which executes and checks runs and describes state machines. See `messages.ts`.
   'app/worker': ['sim-core/*', 'quickjs', 'scenarios', 'scenarios/assignments'],
   // The sandbox in which a user's protocol runs, and the validation of its responses.
-  'app/sandbox': [...ENGINE, 'sim-core/explore', 'sim-core/exchange', 'app/page', 'app/worker'],
-  // Wording of events, messages, claims and verdicts.
-  'app/text': ENGINE,
-  // Mapping between time and x: axes, idle intervals, the visible window and stepping.
-  'app/axis': ['sim-core/trace', 'app/page', 'd3-array'],
-  // Trace index, computed once: intervals, states, requests and the owner of each event.
-  'app/trace-index': [...ENGINE, 'app/page', 'app/text', 'app/axis'],
-  // A run's figure: its steps, key messages and window, and the room that they need.
-  'app/figure': [
+  'app/worker/sandbox': [
     ...ENGINE,
-    'app/page',
-    'app/text',
-    'app/axis',
-    'app/trace-index',
-    'app/canvas/label-placer.ts',
+    'sim-core/explore',
+    'sim-core/exchange',
+    'app/ui/page',
+    'app/worker',
+  ],
+  // Wording of events, messages, claims and verdicts.
+  'app/model/text': ENGINE,
+  // Mapping between time and x: axes, idle intervals, the visible window and stepping.
+  'app/model/axis': ['sim-core/trace', 'app/ui/page', 'd3-array'],
+  // Trace index, computed once: intervals, states, requests and the owner of each event.
+  'app/model/trace-index': [...ENGINE, 'app/ui/page', 'app/model/text', 'app/model/axis'],
+  // A run's figure: its steps, key messages and window, and the room that they need.
+  'app/model/figure': [
+    ...ENGINE,
+    'app/ui/page',
+    'app/model/text',
+    'app/model/axis',
+    'app/model/trace-index',
+    'app/model/canvas/label-placer.ts',
     'app/worker/messages.ts',
   ],
   // The page's representation of a run, and comparison of two runs.
-  'app/run': [
+  'app/model/run': [
     ...ENGINE,
     'scenarios/cards.ts',
     'scenarios/models/model-cards.ts?data',
     'sim-core/exchange',
-    'app/page',
-    'app/text',
-    'app/axis',
-    'app/figure',
+    'app/ui/page',
+    'app/model/text',
+    'app/model/axis',
+    'app/model/figure',
     'app/worker/messages.ts',
   ],
   // Canvas drawing: brush, palette, geometry, label placement and layers.
-  'app/canvas': [...PAGE_BASE, 'sim-core/base', 'app/text'],
+  'app/model/canvas': [...PAGE_BASE, 'sim-core/base', 'app/model/text'],
   // Plot area: positions of lanes and times, and the input to each mark's layout.
-  'app/timeline/plot': [...ENGINE, ...RUN, 'app/page', 'app/canvas'],
+  'app/timeline/plot': [...ENGINE, ...RUN, 'app/ui/page', 'app/model/canvas'],
   // Marks, one per file, each with its layout, painting and legend entry.
   'app/timeline/marks': [
     ...ENGINE,
     ...RUN,
-    'app/page',
-    'app/canvas',
+    'app/ui/page',
+    'app/model/canvas',
     'app/timeline/plot',
     'd3-array',
   ],
@@ -85,10 +97,10 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...ENGINE,
     ...RUN,
     ...PAGE_BASE,
-    'app/canvas',
+    'app/model/canvas',
     'app/timeline/plot',
     'app/timeline/marks',
-    'app/controls',
+    'app/ui/controls',
     'radix-ui',
     'd3-selection',
     'd3-zoom',
@@ -98,26 +110,36 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...ENGINE,
     ...RUN,
     ...PAGE_BASE,
-    'app/controls',
+    'app/ui/controls',
     'app/worker/messages.ts',
     'app/worker/start-worker.ts',
     'app/worker/imports/messages.ts',
     'sim-core/imports',
-    'app/sandbox',
+    'app/worker/sandbox',
     'scenarios/cards.ts',
     'sim-core/exchange',
     'sim-core/explore',
   ],
   // Edit offers: the edits that are available at a position in a run, as interventions.
-  'app/editing/offers': [...ENGINE, ...RUN, 'app/session', 'app/timeline'],
+  'app/panels/editing/offers': [...ENGINE, ...RUN, 'app/session', 'app/timeline'],
   // Editing tools, menus, the list of edits and the previous run.
-  'app/editing': [...PANEL, 'app/timeline', 'app/timeline/plot', 'app/editing/offers'],
+  'app/panels/editing': [
+    ...PANEL,
+    'app/timeline',
+    'app/timeline/plot',
+    'app/panels/editing/offers',
+  ],
   // The diagram of the open run.
-  'app/diagram': [...PANEL, 'app/timeline', 'app/editing', 'app/editing/offers'],
+  'app/panels/diagram': [
+    ...PANEL,
+    'app/timeline',
+    'app/panels/editing',
+    'app/panels/editing/offers',
+  ],
   // Verdict summary.
   'app/panels/verdicts': PANEL,
   // Notices above the run, and screen reader announcements.
-  'app/panels/notices': [...PANEL, 'app/editing'],
+  'app/panels/notices': [...PANEL, 'app/panels/editing'],
   // A classic lesson's source, and the way from it to the playground.
   'app/panels/code': [...PANEL, '@lezer/highlight', '@lezer/javascript'],
   // The lesson, and its story in this run.
@@ -132,41 +154,41 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...PANEL,
     'app/panels/code',
     'app/panels/verdicts',
-    'app/editing',
+    'app/panels/editing',
     'elkjs',
   ],
   // Stored data at the playhead.
   'app/panels/stores': [...PANEL, 'sim-core/conditions'],
   // Wait-for graph at the playhead.
-  'app/panels/waits': [...PANEL, 'app/canvas'],
+  'app/panels/waits': [...PANEL, 'app/model/canvas'],
   // Nodes and links at the playhead, and replicated logs.
-  'app/panels/topology': [...PANEL, 'app/canvas', 'app/timeline', 'app/editing'],
+  'app/panels/topology': [...PANEL, 'app/model/canvas', 'app/timeline', 'app/panels/editing'],
   // Quorum membership at the playhead.
-  'app/panels/majorities': [...PANEL, 'app/canvas', 'app/panels/topology'],
+  'app/panels/majorities': [...PANEL, 'app/model/canvas', 'app/panels/topology'],
   // Searchable tables of events, states, operations and verdicts.
   'app/panels/tables': [
     ...PANEL,
-    'app/controls/grid',
-    'app/editing',
+    'app/ui/controls/grid',
+    'app/panels/editing',
     'app/panels/majorities',
     'app/panels/stores',
     'app/panels/verdicts',
     'app/panels/waits',
   ],
   // Two runs on one axis, and where they diverge.
-  'app/compare': [
+  'app/panels/compare': [
     ...PANEL,
     'scenarios/cards.ts',
     'app/timeline/plot',
-    'app/editing/offers',
-    'app/diagram',
+    'app/panels/editing/offers',
+    'app/panels/diagram',
     'app/panels/verdicts',
   ],
   // Sharing as links, files, images and embedded frames.
-  'app/share': [
+  'app/panels/share': [
     ...PANEL,
     'sim-core/exports',
-    'app/canvas',
+    'app/model/canvas',
     'sim-core/exchange',
     'sim-core/imports',
     'app/timeline',
@@ -174,23 +196,23 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/timeline/marks',
   ],
   // The summary of an imported file, and the choice of its model, trace or stretch of time.
-  'app/importing': [...PANEL, 'sim-core/imports/source.ts'],
+  'app/panels/importing': [...PANEL, 'sim-core/imports/source.ts'],
   // The gallery of lessons.
-  'app/gallery': [
+  'app/routes/gallery': [
     ...PANEL,
     'app/timeline',
     'app/panels/notices',
-    'app/share',
+    'app/panels/share',
     'scenarios/cards.ts',
     'scenarios/models/model-cards.ts?data',
   ],
   // A lesson's question, its answer and the outcome rate.
-  'app/ask': [
+  'app/routes/ask': [
     ...PANEL,
     'app/panels/code',
     'app/panels/notices',
     'app/panels/story',
-    'app/diagram',
+    'app/panels/diagram',
     'app/panels/verdicts',
     'scenarios/cards.ts',
     'd3-array',
@@ -198,46 +220,46 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'sim-core/explore',
   ],
   // Courses, packs and student submissions.
-  'app/teach': [
+  'app/routes/teach': [
     'scenarios/courses/all.ts',
     'scenarios/courses/semester.ts',
     'scenarios/readings.ts',
     ...PANEL,
-    'app/gallery/search.ts',
+    'app/routes/gallery/search.ts',
     'app/panels/notices',
     'app/panels/story',
-    'app/share',
+    'app/panels/share',
     'app/worker/messages.ts',
     'scenarios/cards.ts',
     'scenarios/challenges/all.ts',
   ],
   // Challenges (cause, fix, order or predict) and their results.
-  'app/challenges': [
+  'app/routes/challenges': [
     ...PANEL,
     'app/panels/notices',
     'app/panels/story',
     'app/timeline',
-    'app/diagram',
-    'app/editing',
-    'app/editing/offers',
+    'app/panels/diagram',
+    'app/panels/editing',
+    'app/panels/editing/offers',
     'app/worker/messages.ts',
     'scenarios/cards.ts',
     'scenarios/challenges/all.ts',
-    'app/teach',
+    'app/routes/teach',
   ],
   // The tour, which teaches how to read the diagram and drop a message.
-  'app/tour': [
+  'app/routes/tour': [
     ...PANEL,
-    'app/canvas',
+    'app/model/canvas',
     'app/timeline',
-    'app/editing',
-    'app/editing/offers',
+    'app/panels/editing',
+    'app/panels/editing/offers',
     'app/panels/notices',
   ],
   // Exploration: minimal counterexamples, races, other seeds and model checking.
-  'app/explore': [
+  'app/routes/explore': [
     ...PANEL,
-    'app/canvas',
+    'app/model/canvas',
     'app/timeline',
     'app/timeline/plot',
     'app/timeline/marks',
@@ -247,25 +269,25 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'sim-core/explore',
     'app/worker/start-worker.ts',
     'app/worker/search-messages.ts',
-    'app/share',
+    'app/panels/share',
     'd3-array',
     'd3-scale',
   ],
   // Keyboard shortcuts, the command palette and panel visibility.
-  'app/lab/keys': [
+  'app/routes/lab/keys': [
     ...PANEL,
     'app/timeline',
-    'app/editing',
-    'app/editing/offers',
+    'app/panels/editing',
+    'app/panels/editing/offers',
     'sim-core/exchange',
     'cmdk',
     'react-dom',
   ],
   // TypeScript's language service, in a worker of its own.
-  'app/playground/language': ['@ts-morph/common', 'zustand'],
+  'app/routes/playground/language': ['@ts-morph/common', 'zustand'],
   // The code editor, which knows nothing about runs.
-  'app/playground/editor': [
-    'app/playground/language',
+  'app/routes/playground/editor': [
+    'app/routes/playground/language',
     '@codemirror/autocomplete',
     '@codemirror/commands',
     '@codemirror/lang-javascript',
@@ -277,47 +299,52 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     '@lezer/highlight',
   ],
   // The playground: the user's text, drafts, examples and errors.
-  'app/playground': [
+  'app/routes/playground': [
     ...PANEL,
     'scenarios/cards.ts',
     'app/panels/code',
-    'app/playground/*',
+    'app/routes/playground/*',
     'app/panels/notices',
-    'app/lab/keys',
+    'app/routes/lab/keys',
   ],
   // Coding assignments: the task, the editor and the advisory result.
-  'app/assignments': [
+  'app/routes/assignments': [
     ...PANEL,
-    'app/playground/*',
+    'app/routes/playground/*',
     'app/panels/notices',
-    'app/explore',
+    'app/routes/explore',
     'app/worker/assignment-messages.ts',
     'scenarios/assignments/all.ts',
   ],
   // Variant, seed and parameters.
-  'app/lab/header': [...PANEL, 'app/panels/verdicts', 'app/share', 'app/lab/keys'],
+  'app/routes/lab/header': [
+    ...PANEL,
+    'app/panels/verdicts',
+    'app/panels/share',
+    'app/routes/lab/keys',
+  ],
   // The lab, which arranges everything around the diagram.
-  'app/lab': [
+  'app/routes/lab': [
     ...PANEL,
     'app/timeline',
-    'app/editing',
-    'app/diagram',
+    'app/panels/editing',
+    'app/panels/diagram',
     'app/panels/*',
-    'app/compare',
-    'app/share',
-    'app/lab/keys',
-    'app/lab/header',
-    'app/importing',
-    'app/ask',
-    'app/challenges',
-    'app/playground',
+    'app/panels/compare',
+    'app/panels/share',
+    'app/routes/lab/keys',
+    'app/routes/lab/header',
+    'app/panels/importing',
+    'app/routes/ask',
+    'app/routes/challenges',
+    'app/routes/playground',
   ],
   // `window.lightcone` and the data attributes of `<body>`.
-  'app/automation': [
+  'app/routes/automation': [
     ...ENGINE,
     ...PAGE_BASE,
-    'app/controls',
-    'app/run',
+    'app/ui/controls',
+    'app/model/run',
     'app/session',
     'scenarios/cards.ts',
   ],
@@ -325,19 +352,19 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   app: [
     ...PAGE_BASE,
     'app/session',
-    'app/share',
-    'app/gallery',
-    'app/lab',
-    'app/automation',
-    'app/ask',
-    'app/challenges',
-    'app/teach',
-    'app/assignments',
-    'app/tour',
-    'app/playground',
-    'app/explore',
-    'app/run',
-    'app/controls',
+    'app/panels/share',
+    'app/routes/gallery',
+    'app/routes/lab',
+    'app/routes/automation',
+    'app/routes/ask',
+    'app/routes/challenges',
+    'app/routes/teach',
+    'app/routes/assignments',
+    'app/routes/tour',
+    'app/routes/playground',
+    'app/routes/explore',
+    'app/model/run',
+    'app/ui/controls',
     'app/worker/start-worker.ts',
     'react-dom',
     'react-error-boundary',

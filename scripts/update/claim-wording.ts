@@ -2,7 +2,7 @@
  * A family's `claims.txt`: the page's wording of each claim when it holds and when it is violated.
  * Authors use it to check that a new claim reads well.
  */
-import { describeVerdict } from '../../app/text/claim-text.ts';
+import { describeVerdict } from '../../app/model/text/claim-text.ts';
 import type { Family } from '../../sim-core/lesson/family.ts';
 
 export function claimWordingPath({ id }: Family): string {

@@ -1,9 +1,9 @@
 /** The button that opens a classic lesson's run in the playground. Other lessons have none. */
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { useReportError } from '../../failures/Section.tsx';
-import { load, trackPending } from '../../page/loads.ts';
+import { useReportError } from '../../ui/failures/Section.tsx';
+import { load, trackPending } from '../../ui/page/loads.ts';
 import { isClassic } from './is-classic.ts';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 const loadEditing = load(() => import('./edit-protocol.ts'));
 

@@ -1,7 +1,7 @@
 /** A classic lesson's source. The parser and the text load when it is first shown. */
 import { lazy, Suspense } from 'react';
-import { Fetching } from '../../controls/Fetching.tsx';
-import { load } from '../../page/loads.ts';
+import { Fetching } from '../../ui/controls/Fetching.tsx';
+import { load } from '../../ui/page/loads.ts';
 import type { ProtocolSourceProps } from './ProtocolSource.tsx';
 
 const ProtocolSource = lazy(load(() => import('./ProtocolSource.tsx')));

@@ -4,7 +4,7 @@ import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { EditProtocolButton } from './EditProtocolButton.tsx';
 import { LazyProtocolSource } from './LazyProtocolSource.tsx';
 import styles from './code.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export function ProtocolActions({ spec }: { readonly spec: RunSpec }) {
   const [isOpen, setOpen] = useState(false);

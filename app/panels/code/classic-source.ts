@@ -1,6 +1,6 @@
 /** The protocols of the classic lessons as text. Each file is fetched when it is first needed. */
-import { load } from '../../page/loads.ts';
-import { memoize } from '../../page/memoize.ts';
+import { load } from '../../ui/page/loads.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 
 const FILES = import.meta.glob<string>('/scenarios/classics/*/protocol.ts', {
   query: '?raw',

@@ -4,28 +4,28 @@
  */
 import { lazy, Suspense, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { load } from '../../page/loads.ts';
-import { Section } from '../../failures/Section.tsx';
-import { EditActions } from '../../editing/EditActions.tsx';
-import { Interventions } from '../../editing/Interventions.tsx';
+import { load } from '../../ui/page/loads.ts';
+import { Section } from '../../ui/failures/Section.tsx';
+import { EditActions } from '../editing/EditActions.tsx';
+import { Interventions } from '../editing/Interventions.tsx';
 import { clearSelection, inspectedEvent, player } from '../../session/player.ts';
-import { hasSpec, isEditable, type OpenRecording } from '../../run/open-run.ts';
+import { hasSpec, isEditable, type OpenRecording } from '../../model/run/open-run.ts';
 import { AboutEvent } from './about/AboutEvent.tsx';
 import { MachinePlaceholder } from './machine/MachinePlaceholder.tsx';
-import { Fold } from '../../controls/Fold.tsx';
+import { Fold } from '../../ui/controls/Fold.tsx';
 import { VerdictDetails } from './VerdictDetails.tsx';
 import { NodeState } from './NodeState.tsx';
-import { describeEvent } from '../../text/sentences.ts';
-import { findTerms } from '../../text/terms.ts';
-import { formatKind } from '../../text/format-data.ts';
+import { describeEvent } from '../../model/text/sentences.ts';
+import { findTerms } from '../../model/text/terms.ts';
+import { formatKind } from '../../model/text/format-data.ts';
 import { isClassic } from '../code/is-classic.ts';
 import { LazyProtocolSource } from '../code/LazyProtocolSource.tsx';
 import { Why } from './Why.tsx';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import { hasNodeStates } from '../../session/tabs.ts';
-import { formatTraceTime } from '../../text/trace-time.ts';
+import { formatTraceTime } from '../../model/text/trace-time.ts';
 import styles from './inspector.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export function Inspector({ run }: { readonly run: OpenRecording }) {
   const { trace } = run;

@@ -7,8 +7,8 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';
 import { describeScript } from '../../../sim-core/trace/user-script.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { findInputRange, partsAfter, type PartView } from '../../trace-index/changes.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { findInputRange, partsAfter, type PartView } from '../../model/trace-index/changes.ts';
 import { Tree, type TreeProps } from './context/Tree.tsx';
 import {
   getFields,
@@ -16,9 +16,9 @@ import {
   formatShortTime,
   formatTimerName,
   joinUnits,
-} from '../../text/format-data.ts';
+} from '../../model/text/format-data.ts';
 import styles from './inspector.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface NodeStateProps {
   readonly run: OpenRecording;

@@ -6,12 +6,12 @@ import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import { goTo, player, showOrder } from '../../session/player.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { BackIcon, CloseIcon, ForwardIcon } from '../../controls/icons.tsx';
-import { getFirstListed, formatOrderHeading } from '../../text/order-text.ts';
-import type { DisplayVerdict } from '../../text/tone.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { BackIcon, CloseIcon, ForwardIcon } from '../../ui/controls/icons.tsx';
+import { getFirstListed, formatOrderHeading } from '../../model/text/order-text.ts';
+import type { DisplayVerdict } from '../../model/text/tone.ts';
 import styles from './orders.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface OrdersProps {
   readonly run: OpenRecording;

@@ -8,18 +8,18 @@ import {
   LINEARIZABLE,
   describeVerdict,
   omitTitle,
-} from '../../text/claim-text.ts';
-import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
-import { lazyComponent } from '../../controls/lazy-component.tsx';
-import { Timestamp } from '../../controls/Timestamp.tsx';
+} from '../../model/text/claim-text.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { Timestamp } from '../../ui/controls/Timestamp.tsx';
 import { Orders } from './Orders.tsx';
-import { describeEvent } from '../../text/sentences.ts';
+import { describeEvent } from '../../model/text/sentences.ts';
 import { showVerdict } from '../../session/navigate.ts';
-import { formatStep } from '../../text/trace-time.ts';
+import { formatStep } from '../../model/text/trace-time.ts';
 import { LongList, LongText } from './about/Expandable.tsx';
-import type { DisplayVerdict } from '../../text/tone.ts';
+import type { DisplayVerdict } from '../../model/text/tone.ts';
 import styles from './inspector.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 const SafetyClaims = lazyComponent(
   async () => (await import('../verdicts/SafetyClaims.tsx')).SafetyClaims,

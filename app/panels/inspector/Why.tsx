@@ -3,17 +3,22 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import { goTo, goToCause, player, toggleCone } from '../../session/player.ts';
-import { listVisibleEvents } from '../../axis/steps.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { Timestamp } from '../../controls/Timestamp.tsx';
-import { describeEvent } from '../../text/sentences.ts';
-import { describeNoCause, listReasons, countCone, type Reason } from '../../trace-index/causes.ts';
+import { listVisibleEvents } from '../../model/axis/steps.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { Timestamp } from '../../ui/controls/Timestamp.tsx';
+import { describeEvent } from '../../model/text/sentences.ts';
+import {
+  describeNoCause,
+  listReasons,
+  countCone,
+  type Reason,
+} from '../../model/trace-index/causes.ts';
 import { getContent, type Content } from '../../../sim-core/trace/annotations.ts';
 import { hasLightCone } from '../../../sim-core/trace/causality.ts';
 import { findOwningSpan } from '../../../sim-core/trace/relatives.ts';
-import { formatStep } from '../../text/trace-time.ts';
+import { formatStep } from '../../model/text/trace-time.ts';
 import styles from './inspector.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface WhyProps {
   readonly run: OpenRecording;

@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import { clearSelection, goTo, goToCause, START } from '../../session/player.ts';
-import { listVisibleEvents } from '../../axis/steps.ts';
+import { listVisibleEvents } from '../../model/axis/steps.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
 import { buildTrace } from '../../timeline/testing/build-trace.ts';
-import { formatState, findInputRange, partsAfter } from '../../trace-index/changes.ts';
-import { findCauses, countCone } from '../../trace-index/causes.ts';
-import { formatData, getFields, formatFields } from '../../text/format-data.ts';
+import { formatState, findInputRange, partsAfter } from '../../model/trace-index/changes.ts';
+import { findCauses, countCone } from '../../model/trace-index/causes.ts';
+import { formatData, getFields, formatFields } from '../../model/text/format-data.ts';
 
 const { trace, spans } = sampleRun();
 const shown = listVisibleEvents(trace, false);

@@ -10,7 +10,7 @@ import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { formatMachine, formatTransition, withTimerNames } from './machine/machine-text.ts';
 import { pickDefaultRule, listRuleUses } from './machine/rule-uses.ts';
-import { findInputSteps } from '../../trace-index/changes.ts';
+import { findInputSteps } from '../../model/trace-index/changes.ts';
 import { findRule } from './source/find-rule.ts';
 import { FAMILIES } from '../../../scenarios/families.ts';
 import { loadProtocolFiles } from './source/protocol-files.ts';

@@ -5,10 +5,10 @@ import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { formatTime } from '../../../sim-core/base/time.ts';
-import { leaveFocus } from '../../page/leave-focus.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import { leaveFocus } from '../../ui/page/leave-focus.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { currentEvent, goTo, player } from '../../session/player.ts';
-import { findInputRange } from '../../trace-index/changes.ts';
+import { findInputRange } from '../../model/trace-index/changes.ts';
 import { findFirstDisjoint } from './disjoint.ts';
 import { RADIUS, SMALL_RADIUS, HEIGHT, WIDTH } from './layout.ts';
 import { computeMajorities, type Contender, type Majorities } from './majorities-at.ts';
@@ -25,8 +25,8 @@ import {
   type MajoritiesScene,
   type PlacedServer,
 } from './scene.ts';
-import beside from '../../style/beside.module.css';
-import controls from '../../style/controls.module.css';
+import beside from '../../ui/style/beside.module.css';
+import controls from '../../ui/style/controls.module.css';
 import styles from './majorities.module.css';
 
 export default function MajoritiesPanel({ run }: { readonly run: OpenRecording }) {

@@ -1,7 +1,7 @@
 /** Search for the first moment in a run at which two majorities are disjoint. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { memoize } from '../../page/memoize.ts';
-import { findConfigurationSlots } from '../../trace-index/logs/members.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { findConfigurationSlots } from '../../model/trace-index/logs/members.ts';
 import { computeMajorities } from './majorities-at.ts';
 import { hasDisjointMajorities } from './majority-text.ts';
 

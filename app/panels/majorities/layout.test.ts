@@ -1,6 +1,6 @@
 /** Server positions, and outlines that enclose only their own servers. */
 import { describe, expect, it } from 'vitest';
-import { distance, distanceTo } from '../../canvas/geometry.ts';
+import { distance, distanceTo } from '../../model/canvas/geometry.ts';
 import { outlinePath, chooseOrder, RADIUS, placeOnRing, HEIGHT, WIDTH } from './layout.ts';
 import { computeMajorities } from './majorities-at.ts';
 import { buildScene } from './scene.ts';

@@ -7,7 +7,7 @@
  *             ╎            a partition splits the ring in two, if the order allows it
  *      (S4)   ╎   (S3)
  */
-import { between, distance, type Point } from '../../canvas/geometry.ts';
+import { between, distance, type Point } from '../../model/canvas/geometry.ts';
 
 export const WIDTH = 342;
 export const HEIGHT = 236;

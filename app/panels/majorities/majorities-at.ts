@@ -13,11 +13,11 @@ import {
   getPartFields,
   getFirstIndex,
   findLogPart,
-} from '../../trace-index/logs/log-parts.ts';
-import { findConfigurationSlots } from '../../trace-index/logs/members.ts';
-import { describePendingReads } from '../../trace-index/logs/pending-reads.ts';
-import { findTerm } from '../../trace-index/terms.ts';
-import { getFields, type DataFields } from '../../text/format-data.ts';
+} from '../../model/trace-index/logs/log-parts.ts';
+import { findConfigurationSlots } from '../../model/trace-index/logs/members.ts';
+import { describePendingReads } from '../../model/trace-index/logs/pending-reads.ts';
+import { findTerm } from '../../model/trace-index/terms.ts';
+import { getFields, type DataFields } from '../../model/text/format-data.ts';
 
 export interface Majorities {
   readonly servers: readonly ServerStatus[];

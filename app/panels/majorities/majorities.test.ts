@@ -1,6 +1,6 @@
 /** Majorities at each moment of a run that ends with two disjoint majorities. */
 import { describe, expect, it } from 'vitest';
-import { hasChangingMembers } from '../../trace-index/logs/members.ts';
+import { hasChangingMembers } from '../../model/trace-index/logs/members.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { buildTrace } from '../../timeline/testing/build-trace.ts';
 import { findFirstDisjoint } from './disjoint.ts';

@@ -2,8 +2,8 @@
 import type { Json } from '../../../sim-core/base/json.ts';
 import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
-import type { Point } from '../../canvas/geometry.ts';
-import { memoize } from '../../page/memoize.ts';
+import type { Point } from '../../model/canvas/geometry.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import { computeCuts, type Cut } from '../topology/cuts.ts';
 import {
   outlinePath,

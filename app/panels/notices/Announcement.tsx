@@ -1,20 +1,20 @@
 /** Screen-reader announcement of the selected event, or of a new run's verdict. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { describeEdit } from '../../editing/announce-edit.ts';
-import { getDiagramSettings } from '../../run/diagram-settings.ts';
-import { describeValueChange } from '../../trace-index/lane-values.ts';
-import { getTraceIndex } from '../../trace-index/trace-index.ts';
-import { describeEventFully } from '../../text/sentences.ts';
+import { describeEdit } from '../editing/announce-edit.ts';
+import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
+import { describeValueChange } from '../../model/trace-index/lane-values.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
+import { describeEventFully } from '../../model/text/sentences.ts';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import {
   describeCorrectStore,
   describeSolution,
   describeVerdictFully,
-} from '../../text/claim-text.ts';
-import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
-import { shorten } from '../../text/recorded-sentences.ts';
+} from '../../model/text/claim-text.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { shorten } from '../../model/text/recorded-sentences.ts';
 
 export function Announcement({ run }: { readonly run: OpenRecording }) {
   const selected = useStore(player, ({ selected: event, playing }) => (playing ? null : event));

@@ -2,9 +2,9 @@
  * Live region for screen readers. The region is rendered from the start, because otherwise the
  * first announcement would be missed. Its text loads after the diagram.
  */
-import { lazyComponent } from '../../controls/lazy-component.tsx';
-import type { OpenRecording } from '../../run/open-run.ts';
-import controls from '../../style/controls.module.css';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import controls from '../../ui/style/controls.module.css';
 
 const Announcement = lazyComponent(
   async () => (await import('./Announcement.tsx')).Announcement,

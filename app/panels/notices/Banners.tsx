@@ -1,7 +1,7 @@
 /** Banners for failures, invalid links and edits that had no effect. */
 import { useStore } from 'zustand';
 import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
-import { FetchError, FETCH_ERROR_HINT } from '../../page/loads.ts';
+import { FetchError, FETCH_ERROR_HINT } from '../../ui/page/loads.ts';
 import {
   current,
   dismissNotices,
@@ -10,17 +10,17 @@ import {
 } from '../../session/current.ts';
 import { course, findMissedStep, hidesVerdicts } from '../../session/course.ts';
 import { notebook } from '../../session/notebook.ts';
-import { CloseIcon } from '../../controls/icons.tsx';
-import { SafeText } from '../../controls/SafeText.tsx';
+import { CloseIcon } from '../../ui/controls/icons.tsx';
+import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './banners.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 import {
   pageError,
   dismissPageError,
   showsUserCode,
   USER_CODE_HINT,
-} from '../../failures/page-error.ts';
-import { hasSpec } from '../../run/open-run.ts';
+} from '../../ui/failures/page-error.ts';
+import { hasSpec } from '../../model/run/open-run.ts';
 
 export function Banners() {
   const problem = useStore(current, (state) => state.problem);

@@ -1,9 +1,9 @@
 /** Storage warning, shown if a value cannot be saved or read. It offers a download instead. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { save } from '../../page/save.ts';
-import type { StoredValue } from '../../page/storage.ts';
-import controls from '../../style/controls.module.css';
+import { save } from '../../ui/page/save.ts';
+import type { StoredValue } from '../../ui/page/storage.ts';
+import controls from '../../ui/style/controls.module.css';
 import styles from './storage-notice.module.css';
 
 export interface StorageNoticeProps {

@@ -1,7 +1,7 @@
 /** Download of an answers file, to submit or to restore later. */
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import { writeAnswers, type StudentAnswers } from '../../../sim-core/teaching/submission.ts';
-import { fileName, saveJson } from '../../page/save.ts';
+import { fileName, saveJson } from '../../ui/page/save.ts';
 
 export function createSubmission(
   name: string,

@@ -1,7 +1,7 @@
 /** Highlight for a value that the step at the playhead changed. */
 import type { ReactNode } from 'react';
 import styles from './stores.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface ChangedProps {
   readonly is: boolean;

@@ -1,9 +1,9 @@
 /** Entries table. Each row shows an entry's value, version, node and replicas. */
-import type { OpenRecording } from '../../run/open-run.ts';
-import { formatData } from '../../text/format-data.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { formatData } from '../../model/text/format-data.ts';
 import { Changed } from './Changed.tsx';
 import type { EntryRow, ReplicaCell } from './entries.ts';
-import type { CommitFact } from '../../trace-index/store-facts.ts';
+import type { CommitFact } from '../../model/trace-index/store-facts.ts';
 import { Strip, type VersionMark } from './Strip.tsx';
 import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';

@@ -1,7 +1,7 @@
 /** Link to an event in the diagram. Without an event, it is plain text. */
 import type { ReactNode } from 'react';
 import { jumpTo } from '../../session/navigate.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import styles from './stores.module.css';
 
 export interface EventLinkProps {

@@ -2,13 +2,13 @@
  * Table of the nodes (ranks) of Flux's key-value store. Each row shows a rank's root version, lag,
  * cached objects and pending requests.
  */
-import { leaveFocus } from '../../page/leave-focus.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import { leaveFocus } from '../../ui/page/leave-focus.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { Changed } from './Changed.tsx';
 import type { RankRow } from './ranks.ts';
 import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface RanksTableProps {
   readonly run: OpenRecording;

@@ -3,11 +3,11 @@
  * readers.
  */
 import { useRef } from 'react';
-import { useSize, type Size } from '../../page/use-size.ts';
+import { useSize, type Size } from '../../ui/page/use-size.ts';
 import { layOutRing, type RingPoint, type LabelledPoint } from './ring-layout.ts';
 import type { HiveRing, RingNode } from './ring.ts';
 import styles from './ring.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export function RingDiagram({ ring }: { readonly ring: HiveRing }) {
   const room = useRef<HTMLElement>(null);

@@ -1,6 +1,6 @@
 /** Rows panel. Shows one row per item of a field, such as a lock's waiters or a queue's jobs. */
 import { useMemo } from 'react';
-import { formatData } from '../../text/format-data.ts';
+import { formatData } from '../../model/text/format-data.ts';
 import { Changed } from './Changed.tsx';
 import { computeStoredRows } from './stored-rows.ts';
 import type { StorePanelProps } from './store-panel.ts';

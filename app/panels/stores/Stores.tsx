@@ -5,7 +5,7 @@
  */
 import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import { findStoredData } from '../../session/tabs.ts';
 import { ConditionsPanel } from './conditions/ConditionsPanel.tsx';

@@ -1,10 +1,10 @@
 /** Version strip. Lists versions in order, each linked to its event. */
 import type { Json } from '../../../sim-core/base/json.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { formatShortValue } from './short-value.ts';
 import { EventLink } from './EventLink.tsx';
 import styles from './stores.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface StripProps {
   readonly run: OpenRecording;

@@ -3,7 +3,7 @@
  * version made.
  */
 import type { CSSProperties } from 'react';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { Changed } from './Changed.tsx';
 import { EventLink } from './EventLink.tsx';
 import type { KvsTreeRow } from './tree.ts';

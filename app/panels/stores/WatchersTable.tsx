@@ -2,7 +2,7 @@
  * Watchers table. Each row shows every commit to the watched key, and whether the watcher was
  * notified.
  */
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import type { WatchOutcome, WatchedCommit, WatcherRow } from './watchers.ts';
 import { Strip, type VersionMark } from './Strip.tsx';
 import { EventLink } from './EventLink.tsx';

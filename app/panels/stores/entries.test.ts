@@ -4,7 +4,7 @@ import { hashToId } from '../../../sim-core/base/circle.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { openMoments } from '../../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
-import type { OpenRun } from '../../run/open-run.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { buildTrace, type EventSpec } from '../../timeline/testing/build-trace.ts';
 import { computeEntries, type EntryRow } from './entries.ts';

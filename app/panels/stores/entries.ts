@@ -8,8 +8,8 @@ import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields, type DataFields } from '../../text/format-data.ts';
-import { commitsUpTo, type CommitFact } from '../../trace-index/store-facts.ts';
+import { getFields, type DataFields } from '../../model/text/format-data.ts';
+import { commitsUpTo, type CommitFact } from '../../model/trace-index/store-facts.ts';
 import { readPartFields, type StoreNode, type StoreStep } from './store-step.ts';
 
 export interface EntryRow extends HeldEntry {

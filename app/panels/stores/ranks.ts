@@ -6,8 +6,8 @@ import { count } from '../../../sim-core/base/format.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields, type DataFields } from '../../text/format-data.ts';
-import { storeFacts } from '../../trace-index/store-facts.ts';
+import { getFields, type DataFields } from '../../model/text/format-data.ts';
+import { storeFacts } from '../../model/trace-index/store-facts.ts';
 import { readPartFields, type StoreStep } from './store-step.ts';
 
 export interface RankRow {

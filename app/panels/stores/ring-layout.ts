@@ -3,7 +3,7 @@
  * nodes claim overlapping ranges, as in a split ring, the second range is drawn further in.
  */
 import { ID_COUNT, isOnArc, type Arc } from '../../../sim-core/base/circle.ts';
-import type { Size } from '../../page/use-size.ts';
+import type { Size } from '../../ui/page/use-size.ts';
 import { arcPath, onCircle, type Circle } from './circle/circle.ts';
 import type { HiveRing, RingEntry, RingNode } from './ring.ts';
 

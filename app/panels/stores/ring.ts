@@ -5,8 +5,8 @@
 import { hashToId, type Arc } from '../../../sim-core/base/circle.ts';
 import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { formatState } from '../../trace-index/changes.ts';
-import { memoize } from '../../page/memoize.ts';
+import { formatState } from '../../model/trace-index/changes.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import { getRange, type EntryRow } from './entries.ts';
 import type { StoreNode, StoreStep } from './store-step.ts';
 

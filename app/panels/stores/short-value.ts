@@ -1,6 +1,6 @@
 /** Short formatting of values. */
 import type { Json } from '../../../sim-core/base/json.ts';
-import { formatData } from '../../text/format-data.ts';
+import { formatData } from '../../model/text/format-data.ts';
 
 const MAX_LENGTH = 16;
 

@@ -1,6 +1,6 @@
 /** Props shared by the panels that show stored state. */
 import type { StateTableSpec } from '../../../sim-core/trace/guide.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 
 export interface StorePanelProps<Shape extends StateTableSpec['shape']> {
   readonly run: OpenRecording;

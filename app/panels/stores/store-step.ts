@@ -1,9 +1,9 @@
 /** Each storage node's state before and after the event at the playhead. */
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
-import { findInputRange } from '../../trace-index/changes.ts';
-import { getFields, type DataFields } from '../../text/format-data.ts';
+import { findInputRange } from '../../model/trace-index/changes.ts';
+import { getFields, type DataFields } from '../../model/text/format-data.ts';
 import { findStorageLanes } from '../../session/tabs.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 
 export interface StoreStep {
   /** The last immediate consequence of the event at the playhead, or -1 before the first event. */

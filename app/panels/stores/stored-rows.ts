@@ -5,7 +5,7 @@
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import { toDisplayMessage } from '../../../sim-core/trace/display-message.ts';
-import { getFields } from '../../text/format-data.ts';
+import { getFields } from '../../model/text/format-data.ts';
 import { readPartFields, type StoreStep } from './store-step.ts';
 
 export interface StoredRow {

@@ -10,9 +10,9 @@
 import type { Json } from '../../../sim-core/base/json.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields, type DataFields } from '../../text/format-data.ts';
+import { getFields, type DataFields } from '../../model/text/format-data.ts';
 import { shortHash } from '../../../sim-core/trace/display-message.ts';
-import { commitsUpTo, type CommitFact } from '../../trace-index/store-facts.ts';
+import { commitsUpTo, type CommitFact } from '../../model/trace-index/store-facts.ts';
 import { PRIMARY, readRoot } from './ranks.ts';
 import { readPartFields, type StoreNode } from './store-step.ts';
 

@@ -3,8 +3,8 @@ import { errorName } from '../../../sim-core/base/errno.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../text/format-data.ts';
-import { memoize } from '../../page/memoize.ts';
+import { getFields } from '../../model/text/format-data.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 
 /**
  * Lifetime of one watcher, from its `open` event to its end. A watcher is a part instance on a node

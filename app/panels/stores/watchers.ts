@@ -18,8 +18,8 @@ import {
   type Watch,
 } from '../../../sim-core/checkers/watches/record.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../text/format-data.ts';
-import { commitsUpTo, storeFacts, type CommitFact } from '../../trace-index/store-facts.ts';
+import { getFields } from '../../model/text/format-data.ts';
+import { commitsUpTo, storeFacts, type CommitFact } from '../../model/trace-index/store-facts.ts';
 import { findWatchLifetimes, type WatchLifetime } from './watch-lifetimes.ts';
 
 export interface WatcherRow extends WatchLifetime {

@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { formatMeasurement } from '../../../sim-core/checkers/measure.ts';
 import { current } from '../../session/current.ts';
-import type { OpenRun } from '../../run/open-run.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
 import styles from './story.module.css';
 
 export function Measures({ run: { measured, variant } }: { readonly run: OpenRun }) {

@@ -1,10 +1,10 @@
 /** End of a model's story: its description, a link to the model checker, and its source. */
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
-import type { OpenRun } from '../../run/open-run.ts';
-import { hasRaceOccurred } from '../../run/race.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { hasRaceOccurred } from '../../model/run/race.ts';
 import { toExploreHash } from '../../session/routes.ts';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 import { AnotherSeed } from './Next.tsx';
 import styles from './story.module.css';
 

@@ -1,6 +1,6 @@
 /** End of the story: another seed, the advice, the safe variant and the challenge. */
 import { useState } from 'react';
-import type { OpenRun } from '../../run/open-run.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { findNextOccurrence } from '../../session/seeds.ts';
 import { openVariant } from '../../session/change-run.ts';
@@ -8,9 +8,9 @@ import { SafetyClaims } from '../verdicts/SafetyClaims.tsx';
 import { describeNextStop } from './next-stop.ts';
 import { Prose } from './Prose.tsx';
 import { scrollToStart } from './scroll-to-step.ts';
-import { hasRaceOccurred, findFix, findSafeVariant } from '../../run/race.ts';
+import { hasRaceOccurred, findFix, findSafeVariant } from '../../model/run/race.ts';
 import styles from './story.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export function Next({ run }: { readonly run: OpenRun }) {
   const { lesson } = run;

@@ -5,10 +5,10 @@
 import { useId } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, OutcomeTable as Table } from '../../../sim-core/lesson/lesson.ts';
-import type { OpenRun } from '../../run/open-run.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
 import { openVariant } from '../../session/change-run.ts';
-import controls from '../../style/controls.module.css';
-import { describeVerdict } from '../../text/claim-text.ts';
+import controls from '../../ui/style/controls.module.css';
+import { describeVerdict } from '../../model/text/claim-text.ts';
 import { countAll, counts, getRows, SEEDS, stopCounting, type Cell } from './outcome-counts.ts';
 import styles from './outcome-table.module.css';
 import { Prose } from './Prose.tsx';

@@ -4,7 +4,7 @@
  */
 import { useId, type ReactNode } from 'react';
 import type { Names } from '../../../sim-core/trace/guide.ts';
-import { splitAtTerm } from '../../text/terms.ts';
+import { splitAtTerm } from '../../model/text/terms.ts';
 import styles from './story.module.css';
 
 interface ProseProps {

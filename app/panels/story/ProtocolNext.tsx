@@ -1,7 +1,7 @@
 /** End of the story of a user's protocol or a model: ways to find a violation. */
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
-import type { OpenRun } from '../../run/open-run.ts';
-import { hasRaceOccurred } from '../../run/race.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { hasRaceOccurred } from '../../model/run/race.ts';
 import { ModelNotes } from './ModelNotes.tsx';
 import { AnotherSeed } from './Next.tsx';
 import styles from './story.module.css';

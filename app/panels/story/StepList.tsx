@@ -1,6 +1,6 @@
 /** The numbered steps of a run, as the key to a diagram that has no story panel beside it. */
 import { useStore } from 'zustand';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { player } from '../../session/player.ts';
 import { getStorySteps, goToStep } from '../../session/story-steps.ts';
 import { Prose } from './Prose.tsx';

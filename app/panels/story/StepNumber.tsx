@@ -1,5 +1,5 @@
 /** A step's number, in the shape and colour of its disc in the diagram. */
-import type { Step } from '../../figure/steps.ts';
+import type { Step } from '../../model/figure/steps.ts';
 import styles from './step-number.module.css';
 
 export function StepNumber({ step }: { readonly step: Step }) {

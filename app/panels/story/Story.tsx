@@ -4,24 +4,24 @@
  */
 import { useStore } from 'zustand';
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
-import { lazyComponent } from '../../controls/lazy-component.tsx';
-import { Timestamp } from '../../controls/Timestamp.tsx';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { Timestamp } from '../../ui/controls/Timestamp.tsx';
 import { showVerdict } from '../../session/navigate.ts';
-import { CRAMPED, useMedia } from '../../page/use-media.ts';
+import { CRAMPED, useMedia } from '../../ui/page/use-media.ts';
 import { ExploreButton, CounterexampleButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import { currentEvent, player } from '../../session/player.ts';
 import { getStorySteps, goToStep } from '../../session/story-steps.ts';
-import type { Step } from '../../figure/steps.ts';
+import type { Step } from '../../model/figure/steps.ts';
 import {
   describeCorrectStore,
   LINEARIZABLE,
   splitVerdict,
   describeVerdict,
-} from '../../text/claim-text.ts';
-import type { OpenRun } from '../../run/open-run.ts';
-import { findNewTerms } from '../../text/terms.ts';
-import { HoldsIcon } from '../../controls/icons.tsx';
+} from '../../model/text/claim-text.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { findNewTerms } from '../../model/text/terms.ts';
+import { HoldsIcon } from '../../ui/controls/icons.tsx';
 import { isClassic } from '../code/is-classic.ts';
 import { Concept } from './Concept.tsx';
 import { KindBadge } from './KindBadge.tsx';
@@ -35,9 +35,9 @@ import {
   findFailedClaim,
   explainNoRace,
   hasStory,
-} from '../../run/race.ts';
+} from '../../model/run/race.ts';
 import styles from './story.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 /** Loaded lazily, because it is below the fold. */
 const Next = lazyComponent(async () => (await import('./Next.tsx')).Next, null);

@@ -1,7 +1,7 @@
 /** Warning shown when a run violates a claim that is expected to hold. */
-import type { OpenRun } from '../../run/open-run.ts';
-import { findUnexpectedViolations } from '../../run/race.ts';
-import { formatMarkLabel } from '../../text/claim-text.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { findUnexpectedViolations } from '../../model/run/race.ts';
+import { formatMarkLabel } from '../../model/text/claim-text.ts';
 import { Prose } from './Prose.tsx';
 import styles from './story.module.css';
 

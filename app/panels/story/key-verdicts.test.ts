@@ -1,9 +1,9 @@
 /** Tests of the verdicts that summarise a run, including edited runs. */
 import { expect, it } from 'vitest';
-import { formatMarkLabel } from '../../text/claim-text.ts';
+import { formatMarkLabel } from '../../model/text/claim-text.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { selectKeyVerdicts } from './key-verdicts.ts';
-import { findUnexpectedViolations } from '../../run/race.ts';
+import { findUnexpectedViolations } from '../../model/run/race.ts';
 
 it('reports the silent conflict and that the store is linearizable', () => {
   const { verdicts } = sampleRun({ seed: 19 });

@@ -1,6 +1,6 @@
 /** Selection of the verdicts that summarise a run. */
-import { describeVerdict } from '../../text/claim-text.ts';
-import { isMarked, NO_ERRORS, type DisplayVerdict } from '../../text/tone.ts';
+import { describeVerdict } from '../../model/text/claim-text.ts';
+import { isMarked, NO_ERRORS, type DisplayVerdict } from '../../model/text/tone.ts';
 
 /**
  * Returns all violations, or else the most severe conflict outcome, plus one claim that holds.

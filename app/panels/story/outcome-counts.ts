@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { canonical } from '../../../sim-core/base/json.ts';
 import type { OutcomeTable } from '../../../sim-core/lesson/lesson.ts';
 import type { RunSpec, Settings } from '../../../sim-core/spec/spec.ts';
-import { hasSpec, type OpenRun } from '../../run/open-run.ts';
+import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
 import { runSeeds, type WorkerPool } from '../../session/worker-pool.ts';
 import { current } from '../../session/current.ts';
 

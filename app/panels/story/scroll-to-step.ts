@@ -2,7 +2,7 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import { player, type Player } from '../../session/player.ts';
 import type { LocatedBeat } from '../../worker/messages.ts';
-import type { OpenRun } from '../../run/open-run.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
 
 /** @returns the `ref` for the list of steps */
 export function useScrollToStep(

@@ -7,7 +7,7 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { findEvents, player } from '../../session/player.ts';
 import { getCompletions, type Completion } from './completions.ts';
 import styles from './query.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface FindFieldProps {
   readonly trace: Trace;

@@ -7,7 +7,7 @@ import { FIELDS, quoteValue } from './query.ts';
 import { getNodeNames } from './search.ts';
 import { getContent, hasLogicalTime, type Content } from '../../../sim-core/trace/annotations.ts';
 import styles from './query.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export function FindHelp({ trace }: { readonly trace: Trace }) {
   return (

@@ -6,28 +6,28 @@ import { formatTime } from '../../../sim-core/base/time.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import { formatUserCall } from '../../../sim-core/trace/user-events.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { Timestamp } from '../../controls/Timestamp.tsx';
+import { Timestamp } from '../../ui/controls/Timestamp.tsx';
 import {
   formatResult,
   getFormatter,
   displayOperation,
   formatArguments,
-} from '../../text/format-data.ts';
+} from '../../model/text/format-data.ts';
 import { currentEvent, goTo, player } from '../../session/player.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { Grid } from '../../controls/grid/Grid.tsx';
-import type { GridColumn, GridSort } from '../../controls/grid/grid-props.ts';
-import { ROW_OF_TWO_LINES } from '../../controls/grid/rows.ts';
-import { PHONE, useMedia } from '../../page/use-media.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { Grid } from '../../ui/controls/grid/Grid.tsx';
+import type { GridColumn, GridSort } from '../../ui/controls/grid/grid-props.ts';
+import { ROW_OF_TWO_LINES } from '../../ui/controls/grid/rows.ts';
+import { PHONE, useMedia } from '../../ui/page/use-media.ts';
 import { getContent, hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
-import { memoize } from '../../page/memoize.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import { tabTitle } from '../../session/tabs.ts';
 import {
   formatRecordedCall,
   formatRecordedResult,
   shorten,
-} from '../../text/recorded-sentences.ts';
-import { formatStep, formatTraceTime, getKnownDuration } from '../../text/trace-time.ts';
+} from '../../model/text/recorded-sentences.ts';
+import { formatStep, formatTraceTime, getKnownDuration } from '../../model/text/trace-time.ts';
 
 const [START, DURATION, CLIENT, CALL, OUTCOME] = [
   'Start',

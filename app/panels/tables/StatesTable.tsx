@@ -2,14 +2,14 @@
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { currentEvent, goTo, player } from '../../session/player.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { Grid } from '../../controls/grid/Grid.tsx';
-import type { GridColumn } from '../../controls/grid/grid-props.ts';
-import { ROW_OF_TWO_LINES } from '../../controls/grid/rows.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { Grid } from '../../ui/controls/grid/Grid.tsx';
+import type { GridColumn } from '../../ui/controls/grid/grid-props.ts';
+import { ROW_OF_TWO_LINES } from '../../ui/controls/grid/rows.ts';
 import { getStateRows, type FieldRow, type PartRow } from './state-rows.ts';
-import { PHONE, useMedia } from '../../page/use-media.ts';
+import { PHONE, useMedia } from '../../ui/page/use-media.ts';
 import styles from './tables.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 const WIDE = {
   columns: [

@@ -2,13 +2,13 @@
 import { Tabs } from 'radix-ui';
 import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import { Section } from '../../failures/Section.tsx';
+import { Section } from '../../ui/failures/Section.tsx';
 import { openTab, player, type Tab } from '../../session/player.ts';
 import { getActiveTab, listTabs, tabTitle } from '../../session/tabs.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { EventsTable } from './EventsTable.tsx';
-import { lazyComponent } from '../../controls/lazy-component.tsx';
-import { leaveFocus } from '../../page/leave-focus.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import { OperationsTable } from './OperationsTable.tsx';
 import { StatesTable } from './StatesTable.tsx';
 import { VerdictsTable } from './VerdictsTable.tsx';

@@ -1,13 +1,13 @@
 /** Table of claims and verdicts. Each row leads to its witness. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
-import { labelVerdict, omitTitle } from '../../text/claim-text.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import { labelVerdict, omitTitle } from '../../model/text/claim-text.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { showVerdict } from '../../session/navigate.ts';
-import { Grid } from '../../controls/grid/Grid.tsx';
-import type { GridColumn } from '../../controls/grid/grid-props.ts';
-import { ROW_OF_THREE_LINES, ROW_OF_TWO_LINES } from '../../controls/grid/rows.ts';
-import { NARROW, PHONE, useMedia } from '../../page/use-media.ts';
+import { Grid } from '../../ui/controls/grid/Grid.tsx';
+import type { GridColumn } from '../../ui/controls/grid/grid-props.ts';
+import { ROW_OF_THREE_LINES, ROW_OF_TWO_LINES } from '../../ui/controls/grid/rows.ts';
+import { NARROW, PHONE, useMedia } from '../../ui/page/use-media.ts';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import styles from './tables.module.css';
 

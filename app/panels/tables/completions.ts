@@ -2,7 +2,7 @@
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import { openTexts } from '../../../sim-core/trace/texts.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { memoize } from '../../page/memoize.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import {
   NUMBER_FIELDS,
   NAME_FIELDS,
@@ -11,7 +11,7 @@ import {
   quoteValue,
   type NameField,
 } from './query.ts';
-import { formatKind } from '../../text/format-data.ts';
+import { formatKind } from '../../model/text/format-data.ts';
 import { getNodeNames } from './search.ts';
 import { hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
 

@@ -10,13 +10,13 @@ import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { NarrowArray } from '../../../sim-core/trace/columns.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { openTexts } from '../../../sim-core/trace/texts.ts';
-import { describeEvent } from '../../text/sentences.ts';
-import { isShown } from '../../axis/steps.ts';
+import { describeEvent } from '../../model/text/sentences.ts';
+import { isShown } from '../../model/axis/steps.ts';
 import { isSameName, type Comparator, type Query, type NameField, type Term } from './query.ts';
 import { readDetails } from '../../../sim-core/trace/annotation-columns.ts';
 import { getContent, readText, type Annotations } from '../../../sim-core/trace/annotations.ts';
 import { isLogEdge } from '../../../sim-core/trace/relatives.ts';
-import { describeRecordedEvent, formatRawFields } from '../../text/recorded-sentences.ts';
+import { describeRecordedEvent, formatRawFields } from '../../model/text/recorded-sentences.ts';
 
 export interface SearchRequest {
   readonly find: Query;

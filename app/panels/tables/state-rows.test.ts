@@ -1,6 +1,6 @@
 /** Tests that the states table highlights exactly what a step changed. */
 import { expect, it } from 'vitest';
-import { listVisibleEvents } from '../../axis/steps.ts';
+import { listVisibleEvents } from '../../model/axis/steps.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { getStateRows } from './state-rows.ts';
 

@@ -3,10 +3,10 @@ import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
 import { describeScript } from '../../../sim-core/trace/user-script.ts';
-import { formatState } from '../../trace-index/changes.ts';
-import { getFields, getFormatter } from '../../text/format-data.ts';
-import { isShown } from '../../axis/steps.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import { formatState } from '../../model/trace-index/changes.ts';
+import { getFields, getFormatter } from '../../model/text/format-data.ts';
+import { isShown } from '../../model/axis/steps.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 
 export interface PartRow {
   /** Stable key of the row. */

@@ -3,7 +3,7 @@
  */
 import { useEffect, useMemo, useReducer } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { onEveryFrame } from '../../page/frames.ts';
+import { onEveryFrame } from '../../ui/page/frames.ts';
 import type { Query } from './query.ts';
 import { startSearch, type Search } from './search.ts';
 

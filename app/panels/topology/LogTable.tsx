@@ -1,16 +1,16 @@
 /** Log table. Shows each server's entries with their terms and commit status. */
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import {
   logTableAt,
   type LogCell,
   type LogRow,
   type RowSnapshot,
-} from '../../trace-index/logs/log-table.ts';
-import { snapshotName, describeSnapshot } from '../../trace-index/logs/snapshots.ts';
+} from '../../model/trace-index/logs/log-table.ts';
+import { snapshotName, describeSnapshot } from '../../model/trace-index/logs/snapshots.ts';
 import styles from './log.module.css';
-import terms from '../../style/terms.module.css';
-import controls from '../../style/controls.module.css';
+import terms from '../../ui/style/terms.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface LogTableProps {
   readonly run: OpenRecording;

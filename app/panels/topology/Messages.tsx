@@ -2,16 +2,16 @@
  * Focusable list of in-flight messages. The canvas draws them, and this list makes them accessible.
  */
 import type { CSSProperties } from 'react';
-import { handlePointer } from '../../editing/apply-edit.ts';
-import { describeEvent } from '../../text/sentences.ts';
+import { handlePointer } from '../editing/apply-edit.ts';
+import { describeEvent } from '../../model/text/sentences.ts';
 import { count as counted } from '../../../sim-core/base/format.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { inspect } from './edits.ts';
 import { describeProgress } from './node-text.ts';
 import type { MessageMark, Traffic } from './scene.ts';
 import { useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export interface MessagesProps {
   readonly run: OpenRecording;

@@ -1,10 +1,10 @@
 /** Topology nodes. The user can select a node, drag it, or open its menu of edits. */
 import { memo, useMemo, useRef, type CSSProperties, type KeyboardEvent } from 'react';
-import { handlePointer } from '../../editing/apply-edit.ts';
+import { handlePointer } from '../editing/apply-edit.ts';
 import { player } from '../../session/player.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { capturePointer } from '../../page/capture-pointer.ts';
-import type { Point } from '../../canvas/geometry.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { capturePointer } from '../../ui/page/capture-pointer.ts';
+import type { Point } from '../../model/canvas/geometry.ts';
 import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
 import type { Layout } from './layout.ts';
 import {

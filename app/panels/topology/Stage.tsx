@@ -4,15 +4,15 @@
  */
 import { useCallback, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import { handlePointer } from '../../editing/apply-edit.ts';
-import { describeTimedEvent } from '../../text/sentences.ts';
+import { handlePointer } from '../editing/apply-edit.ts';
+import { describeTimedEvent } from '../../model/text/sentences.ts';
 import { player } from '../../session/player.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import type { Brush } from '../../canvas/brush.ts';
-import type { Point } from '../../canvas/geometry.ts';
-import { Layer } from '../../canvas/Layer.tsx';
-import { onPalette, palette } from '../../canvas/palette.ts';
-import { findSpanByEvent } from '../../trace-index/trace-index.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import type { Brush } from '../../model/canvas/brush.ts';
+import type { Point } from '../../model/canvas/geometry.ts';
+import { Layer } from '../../model/canvas/Layer.tsx';
+import { onPalette, palette } from '../../model/canvas/palette.ts';
+import { findSpanByEvent } from '../../model/trace-index/trace-index.ts';
 import { inspectNothing, handleClick } from './edits.ts';
 import { hitTest } from './hit.ts';
 import { placeLabels } from './labels.ts';

@@ -4,13 +4,13 @@
  */
 import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { findInputRange } from '../../trace-index/changes.ts';
-import { hasLogs } from '../../trace-index/logs/log-parts.ts';
-import { leaveFocus } from '../../page/leave-focus.ts';
+import { findInputRange } from '../../model/trace-index/changes.ts';
+import { hasLogs } from '../../model/trace-index/logs/log-parts.ts';
+import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import { currentEvent, player } from '../../session/player.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { Segments } from '../../controls/Segments.tsx';
-import { useMaxHeight, useSize, type Size } from '../../page/use-size.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { Segments } from '../../ui/controls/Segments.tsx';
+import { useMaxHeight, useSize, type Size } from '../../ui/page/use-size.ts';
 import { layOutNodes, chooseShape, type Layout, type LayoutShape } from './layout.ts';
 import { Legend } from './Legend.tsx';
 import { LogTable } from './LogTable.tsx';
@@ -25,7 +25,7 @@ import type { Stage as World } from './scene.ts';
 import { Stage } from './Stage.tsx';
 import { getCommunication } from './communication.ts';
 import styles from './topology.module.css';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export default function Topology({ run }: { readonly run: OpenRecording }) {
   const room = useRef<HTMLDivElement>(null);

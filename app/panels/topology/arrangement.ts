@@ -1,7 +1,7 @@
 /** The user's arrangement of nodes. It is kept per variant while the page is open. */
 import { createStore } from 'zustand/vanilla';
-import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
-import type { Point } from '../../canvas/geometry.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import type { Point } from '../../model/canvas/geometry.ts';
 import type { Layout, StageSize, LayoutShape } from './layout.ts';
 
 export interface NodeArrangement {

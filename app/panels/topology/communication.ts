@@ -4,9 +4,9 @@
  */
 import type { MessageSpan, Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../text/format-data.ts';
-import { countUpTo } from '../../axis/steps.ts';
-import { memoize } from '../../page/memoize.ts';
+import { getFields } from '../../model/text/format-data.ts';
+import { countUpTo } from '../../model/axis/steps.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 
 export interface Communication {
   /** Every pair of lanes that exchanged a message, the lower lane first. */

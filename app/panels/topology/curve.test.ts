@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { distance } from '../../canvas/geometry.ts';
+import { distance } from '../../model/canvas/geometry.ts';
 import { computeTraffic } from './scene.ts';
 import { getRun, worldAt } from './testing/world.ts';
 import { chooseBend, NEARLY, pointOn, getProgress, curveBetween } from './curve.ts';

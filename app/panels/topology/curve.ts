@@ -4,7 +4,7 @@
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { between, distance, type Point } from '../../canvas/geometry.ts';
+import { between, distance, type Point } from '../../model/canvas/geometry.ts';
 
 /** A quadratic curve from rim to rim, with the control point `over`. */
 export interface LinkCurve {

@@ -10,7 +10,7 @@ import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
-import { between, distance, type Point } from '../../canvas/geometry.ts';
+import { between, distance, type Point } from '../../model/canvas/geometry.ts';
 import type { Layout } from './layout.ts';
 import type { LanePair } from './communication.ts';
 

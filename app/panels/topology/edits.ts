@@ -1,10 +1,10 @@
 /** User actions in the topology panel. Selecting an event here does not move the playhead. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { handlePointer } from '../../editing/apply-edit.ts';
-import { editorStore } from '../../editing/editor-state.ts';
+import { handlePointer } from '../editing/apply-edit.ts';
+import { editorStore } from '../editing/editor-state.ts';
 import { clearSelection, pause, player } from '../../session/player.ts';
-import { isShown } from '../../axis/steps.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import { isShown } from '../../model/axis/steps.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 
 /** Selects an event and pauses playback, so that the event stays in view. */

@@ -1,5 +1,5 @@
 /** Hit testing for everything except nodes. */
-import { distance, distanceTo, type Point } from '../../canvas/geometry.ts';
+import { distance, distanceTo, type Point } from '../../model/canvas/geometry.ts';
 import type { Ground, Traffic } from './scene.ts';
 
 /** The hit radius is larger than a message, to suit touch input. */

@@ -2,13 +2,13 @@
  * Message labels, shown while playback is paused: the content, and the reason for a delay or a
  * loss.
  */
-import { boxAround, type Point, type Label } from '../../canvas/geometry.ts';
+import { boxAround, type Point, type Label } from '../../model/canvas/geometry.ts';
 import {
   findFirst,
   LabelPlacer,
   type FontFace,
   type LabelAnchor,
-} from '../../canvas/label-placer.ts';
+} from '../../model/canvas/label-placer.ts';
 import type { Layout } from './layout.ts';
 import type { MessageMark, Traffic } from './scene.ts';
 

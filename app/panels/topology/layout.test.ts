@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { distance, type Point } from '../../canvas/geometry.ts';
+import { distance, type Point } from '../../model/canvas/geometry.ts';
 import {
   layOutNodes,
   findPeers,

@@ -7,7 +7,7 @@
  *      B ──   S4  S3         B     S2
  */
 import type { NodeInfo } from '../../../sim-core/trace/columns.ts';
-import type { Point } from '../../canvas/geometry.ts';
+import type { Point } from '../../model/canvas/geometry.ts';
 import type { LanePair, Communication } from './communication.ts';
 
 export const SHAPES = ['ring', 'columns'] as const;

@@ -1,6 +1,6 @@
 /** Legend items of the topology panel at one moment. */
 import type { StatusInterval } from '../../../sim-core/trace/spans.ts';
-import { formatTimerName } from '../../text/format-data.ts';
+import { formatTimerName } from '../../model/text/format-data.ts';
 import { getQueueMarks } from './queues.ts';
 import { computeTraffic, type Stage, type TimerMark } from './scene.ts';
 

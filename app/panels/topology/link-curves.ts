@@ -1,5 +1,5 @@
 /** Memoized curves between the nodes of a layout. */
-import { memoize } from '../../page/memoize.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import type { Layout } from './layout.ts';
 import { chooseBend, curveBetween, type LinkCurve } from './curve.ts';
 

@@ -5,10 +5,15 @@ import { formatTime } from '../../../sim-core/base/time.ts';
 import type { Moment, NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { Operation, StatusInterval } from '../../../sim-core/trace/spans.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
-import { formatState } from '../../trace-index/changes.ts';
-import { findTerm } from '../../trace-index/terms.ts';
-import { getMessageLabels } from '../../text/labels.ts';
-import { formatData, getFields, formatShortTime, formatTimerName } from '../../text/format-data.ts';
+import { formatState } from '../../model/trace-index/changes.ts';
+import { findTerm } from '../../model/trace-index/terms.ts';
+import { getMessageLabels } from '../../model/text/labels.ts';
+import {
+  formatData,
+  getFields,
+  formatShortTime,
+  formatTimerName,
+} from '../../model/text/format-data.ts';
 import type { Names, DisplayNames } from '../../../sim-core/trace/guide.ts';
 
 export interface NodeCaption {

@@ -2,10 +2,10 @@
  * Topology painter. The scene supplies the shapes and positions, and the theme supplies the
  * colours.
  */
-import { fillBox, strokeBox, strokePath, drawLabel } from '../../canvas/brush.ts';
-import type { Brush, Pen } from '../../canvas/brush.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { boxAround, line, type Point } from '../../canvas/geometry.ts';
+import { fillBox, strokeBox, strokePath, drawLabel } from '../../model/canvas/brush.ts';
+import type { Brush, Pen } from '../../model/canvas/brush.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { boxAround, line, type Point } from '../../model/canvas/geometry.ts';
 import type { TrafficLabel } from './labels.ts';
 import type { Layout } from './layout.ts';
 import type { QueueMark } from './queues.ts';

@@ -3,10 +3,10 @@
  * receiver's. In-flight messages are drawn separately.
  */
 import { count } from '../../../sim-core/base/format.ts';
-import type { Label, Point } from '../../canvas/geometry.ts';
-import { memoize } from '../../page/memoize.ts';
-import { findLastQueueChange } from '../../trace-index/socket-steps.ts';
-import { isFilled, socketsAt, type Queue } from '../../trace-index/sockets.ts';
+import type { Label, Point } from '../../model/canvas/geometry.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { findLastQueueChange } from '../../model/trace-index/socket-steps.ts';
+import { isFilled, socketsAt, type Queue } from '../../model/trace-index/sockets.ts';
 import { getCurve } from './link-curves.ts';
 import type { Stage } from './scene.ts';
 import { pointOn } from './curve.ts';

@@ -7,18 +7,18 @@ import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
 import type { MessageSpan, Spans, TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../text/format-data.ts';
-import { countUpTo } from '../../axis/steps.ts';
-import { memoize } from '../../page/memoize.ts';
-import type { Point } from '../../canvas/geometry.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
-import { findSpanByEvent, getTraceIndex } from '../../trace-index/trace-index.ts';
+import { getFields } from '../../model/text/format-data.ts';
+import { countUpTo } from '../../model/axis/steps.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import type { Point } from '../../model/canvas/geometry.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { findSpanByEvent, getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import {
   getDelayLabel,
   getLiteralLabels,
   getLossLabel,
   getMessageLabels,
-} from '../../text/labels.ts';
+} from '../../model/text/labels.ts';
 import {
   crosses,
   computeCuts,

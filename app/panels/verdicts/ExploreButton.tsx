@@ -1,6 +1,6 @@
 /** Buttons that open the Explore page. */
 import { explore } from '../../session/visit.ts';
-import controls from '../../style/controls.module.css';
+import controls from '../../ui/style/controls.module.css';
 
 export function ExploreButton() {
   return (

@@ -4,12 +4,12 @@ import {
   isVacuous,
   type Coverage,
 } from '../../../sim-core/lesson/coverage.ts';
-import { UntestedIcon } from '../../controls/icons.tsx';
-import type { OpenRun } from '../../run/open-run.ts';
-import controls from '../../style/controls.module.css';
-import { formatClaimName } from '../../text/claim-text.ts';
-import { describeCheckedClaim } from '../../text/coverage-text.ts';
-import type { DisplayVerdict } from '../../text/tone.ts';
+import { UntestedIcon } from '../../ui/controls/icons.tsx';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import controls from '../../ui/style/controls.module.css';
+import { formatClaimName } from '../../model/text/claim-text.ts';
+import { describeCheckedClaim } from '../../model/text/coverage-text.ts';
+import type { DisplayVerdict } from '../../model/text/tone.ts';
 import { CoverageIcon } from './CoverageIcon.tsx';
 import styles from './nevers.module.css';
 import { useCoverage } from './use-coverage.ts';

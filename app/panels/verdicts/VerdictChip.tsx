@@ -3,9 +3,9 @@
  * Clicking it shows the witness.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import { describeSolution, splitVerdict, describeVerdict } from '../../text/claim-text.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import type { Tone } from '../../text/tone.ts';
+import { describeSolution, splitVerdict, describeVerdict } from '../../model/text/claim-text.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import type { Tone } from '../../model/text/tone.ts';
 import {
   AbsentIcon,
   HoldsIcon,
@@ -14,7 +14,7 @@ import {
   UnknownIcon,
   UntestedIcon,
   ViolatedIcon,
-} from '../../controls/icons.tsx';
+} from '../../ui/controls/icons.tsx';
 import { showVerdict } from '../../session/navigate.ts';
 import styles from './verdict-chip.module.css';
 

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { CoverageByClaim } from '../../../sim-core/run/claim-coverage.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { useReportError } from '../../failures/Section.tsx';
+import { useReportError } from '../../ui/failures/Section.tsx';
 import { requestCoverage } from '../../session/client.ts';
 
 /** Returns an empty record until the response arrives. */

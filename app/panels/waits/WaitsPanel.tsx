@@ -2,11 +2,11 @@
 import { useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { jumpTo } from '../../session/navigate.ts';
 import { currentEvent, player } from '../../session/player.ts';
-import { findInputRange } from '../../trace-index/changes.ts';
-import { formatDuration } from '../../text/labels.ts';
+import { findInputRange } from '../../model/trace-index/changes.ts';
+import { formatDuration } from '../../model/text/labels.ts';
 import {
   getBoxSize,
   arrowPath,
@@ -23,9 +23,9 @@ import {
   type Arrow,
   type WaitVertex,
   type WaitsView,
-} from '../../trace-index/waits/waits-at.ts';
-import { summarizeWaits, describeWaits } from '../../trace-index/waits/waits-text.ts';
-import beside from '../../style/beside.module.css';
+} from '../../model/trace-index/waits/waits-at.ts';
+import { summarizeWaits, describeWaits } from '../../model/trace-index/waits/waits-text.ts';
+import beside from '../../ui/style/beside.module.css';
 import styles from './waits.module.css';
 
 export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecording }) {

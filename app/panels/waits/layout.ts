@@ -3,8 +3,8 @@
  * is drawn as a loop. Positions are fixed during playback. Sizes are CSS pixels in a diagram that
  * is 342 wide.
  */
-import { findEdge } from '../../canvas/box-edge.ts';
-import type { Arrow, WaitVertex } from '../../trace-index/waits/waits-at.ts';
+import { findEdge } from '../../model/canvas/box-edge.ts';
+import type { Arrow, WaitVertex } from '../../model/trace-index/waits/waits-at.ts';
 
 export const WIDTH = 342;
 export const HEIGHT = 236;

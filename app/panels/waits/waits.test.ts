@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { getBoxSize, placeVertices, HEIGHT, WIDTH } from './layout.ts';
-import { listVertices, computeWaits } from '../../trace-index/waits/waits-at.ts';
-import { summarizeWaits, describeWaits } from '../../trace-index/waits/waits-text.ts';
+import { listVertices, computeWaits } from '../../model/trace-index/waits/waits-at.ts';
+import { summarizeWaits, describeWaits } from '../../model/trace-index/waits/waits-text.ts';
 
 const describeAt = ({ trace }, event = trace.length - 1) => {
   const waits = computeWaits(trace, event);

@@ -3,8 +3,8 @@
  * click. Code counts only once it has given a run, so code that hangs or crashes the tab does not
  * restart by itself. The code itself is stored, because a short hash could be matched on purpose.
  */
-import { StoredValue } from '../../page/storage.ts';
-import { createTabFlag } from '../../page/tab-flag.ts';
+import { StoredValue } from '../../ui/page/storage.ts';
+import { createTabFlag } from '../../ui/page/tab-flag.ts';
 
 /** The oldest code is forgotten when the total length exceeds this. */
 const MAX_STORED_LENGTH = 200_000;

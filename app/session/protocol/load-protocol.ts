@@ -2,14 +2,14 @@
 import type { Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
-import { hasSpec, type OpenRun } from '../../run/open-run.ts';
+import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
 import {
   closeSpareFrame,
   loadEngine,
   prepareSpareFrame,
   type EngineKind,
-} from '../../sandbox/frame.ts';
-import { Sandbox } from '../../sandbox/sandbox.ts';
+} from '../../worker/sandbox/frame.ts';
+import { Sandbox } from '../../worker/sandbox/sandbox.ts';
 import { registerSandbox } from '../../worker/start-worker.ts';
 import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../client.ts';
 import { current, type SessionState } from '../current.ts';

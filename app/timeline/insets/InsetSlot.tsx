@@ -1,7 +1,7 @@
 /** The space below the lanes. It has the inset's height before the inset's code has loaded. */
 import { lazy, Suspense } from 'react';
-import { OverlayBoundary } from '../../failures/Section.tsx';
-import { load } from '../../page/loads.ts';
+import { OverlayBoundary } from '../../ui/failures/Section.tsx';
+import { load } from '../../ui/page/loads.ts';
 import { getInsetHeight, type Inset } from './inset.ts';
 import type { InsetViewProps } from './InsetView.tsx';
 

@@ -1,10 +1,10 @@
 /** An inset on the page: a canvas, with a button over each of its regions. */
 import { memo, useCallback, useMemo, useSyncExternalStore } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { Brush } from '../../canvas/brush.ts';
-import { Layer } from '../../canvas/Layer.tsx';
-import { onPalette, palette } from '../../canvas/palette.ts';
-import { leaveFocus } from '../../page/leave-focus.ts';
+import type { Brush } from '../../model/canvas/brush.ts';
+import { Layer } from '../../model/canvas/Layer.tsx';
+import { onPalette, palette } from '../../model/canvas/palette.ts';
+import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import { getInsetHeight, type Inset } from './inset.ts';
 import { layOutInset } from './layout.ts';
 import styles from './inset.module.css';

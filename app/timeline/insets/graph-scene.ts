@@ -4,8 +4,8 @@
  * edges to the left arc below them, which keeps opposite edges apart.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { between, boxAround, type Point } from '../../canvas/geometry.ts';
-import { memoize } from '../../page/memoize.ts';
+import { between, boxAround, type Point } from '../../model/canvas/geometry.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import { findCycleEdges, readGraph, type Edge, type Graph, type Vertex } from './drawn-graph.ts';
 import { arrangeGraph, type GraphGrid } from './graph-grid.ts';
 import type { InsetScene } from './inset-scene.ts';

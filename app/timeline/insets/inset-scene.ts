@@ -1,7 +1,7 @@
 /** A laid-out inset, which the page and exported images draw alike. */
-import type { Brush } from '../../canvas/brush.ts';
-import type { Box } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import type { Brush } from '../../model/canvas/brush.ts';
+import type { Box } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 
 export interface InsetScene {
   readonly title: string;

@@ -3,10 +3,10 @@
  * that the page can reserve the space before the code that draws the inset has loaded.
  */
 import { readDrawing } from '../../../sim-core/trace/drawings.ts';
-import { listSteps, type Step } from '../../figure/steps.ts';
-import { memoize } from '../../page/memoize.ts';
-import { hasSpec, type OpenRecording } from '../../run/open-run.ts';
-import { countLogs } from '../../trace-index/logs/log-parts.ts';
+import { listSteps, type Step } from '../../model/figure/steps.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { countLogs } from '../../model/trace-index/logs/log-parts.ts';
 
 export type Inset = LogsInset | DeadlockInset | GraphInset;
 

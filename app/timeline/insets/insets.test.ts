@@ -1,7 +1,7 @@
 /** Insets of real runs: the logs of Figure 8, and the cycles of the deadlock lessons. */
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import type { OpenRun } from '../../run/open-run.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import type { InsetScene } from './inset-scene.ts';
 import { getInset, getInsetHeight } from './inset.ts';

@@ -3,7 +3,11 @@
  * and Ousterhout, 2014). Each grid has a row per server and a column per log index.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { describeStepLogs, readStepLogs, type StepLogs } from '../../trace-index/logs/step-logs.ts';
+import {
+  describeStepLogs,
+  readStepLogs,
+  type StepLogs,
+} from '../../model/trace-index/logs/step-logs.ts';
 import type { InsetScene } from './inset-scene.ts';
 import { GRID, tileGrids, type LogsInset } from './inset.ts';
 import { paintGrid, paintKey, type LogGrid } from './paint-log-grids.ts';

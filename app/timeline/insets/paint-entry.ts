@@ -1,7 +1,7 @@
 /** A log entry on a canvas: its term's colour, with a solid outline if it is committed. */
-import { fillBox, strokeBox, type Brush } from '../../canvas/brush.ts';
-import type { Box } from '../../canvas/geometry.ts';
-import { termColors, type Palette } from '../../canvas/palette.ts';
+import { fillBox, strokeBox, type Brush } from '../../model/canvas/brush.ts';
+import type { Box } from '../../model/canvas/geometry.ts';
+import { termColors, type Palette } from '../../model/canvas/palette.ts';
 import { measure, write } from './text.ts';
 
 export interface EntryLook {

@@ -1,7 +1,7 @@
 /** Painter of a drawn graph's vertices and edges. */
-import { fillBox, fillPath, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
-import type { Box, Point } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import { fillBox, fillPath, strokeBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import type { Box, Point } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { VertexStyle } from './drawn-graph.ts';
 import { write } from './text.ts';
 

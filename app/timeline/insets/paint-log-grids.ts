@@ -1,9 +1,9 @@
 /** Painter of the log grids and their key. */
-import { fillBox, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
-import { boxAround, line, type Box, type Point } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import type { Step } from '../../figure/steps.ts';
-import type { ServerLog, StepLogs } from '../../trace-index/logs/step-logs.ts';
+import { fillBox, strokeBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import { boxAround, line, type Box, type Point } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import type { Step } from '../../model/figure/steps.ts';
+import type { ServerLog, StepLogs } from '../../model/trace-index/logs/step-logs.ts';
 import { steps } from '../marks/steps.ts';
 import { ENTRY_RADIUS, paintEntry } from './paint-entry.ts';
 import { GRID } from './inset.ts';

@@ -1,6 +1,6 @@
 /** Text of insets and exported logs. It has fixed sizes, because their space is reserved. */
-import type { Brush } from '../../canvas/brush.ts';
-import type { LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Brush } from '../../model/canvas/brush.ts';
+import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
 
 /** Each font with its character width in CSS pixels: exact for code, an average for words. */
 const FONTS = {

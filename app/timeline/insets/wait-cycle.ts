@@ -6,13 +6,13 @@
  *     [lock1] ◀──waits for── (B)
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { findEdge } from '../../canvas/box-edge.ts';
-import { fillBox, fillPath, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
-import { between, boxAround, towards, type Point } from '../../canvas/geometry.ts';
-import type { LabelAnchor } from '../../canvas/label-placer.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import type { Size } from '../../page/use-size.ts';
-import { findDeadlockCycle, type CycleLink } from '../../trace-index/waits/deadlock-cycle.ts';
+import { findEdge } from '../../model/canvas/box-edge.ts';
+import { fillBox, fillPath, strokeBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import { between, boxAround, towards, type Point } from '../../model/canvas/geometry.ts';
+import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import type { Size } from '../../ui/page/use-size.ts';
+import { findDeadlockCycle, type CycleLink } from '../../model/trace-index/waits/deadlock-cycle.ts';
 import type { InsetScene } from './inset-scene.ts';
 import { isNarrow, type DeadlockInset } from './inset.ts';
 import { LINE, measure, wrap, write, writeLines } from './text.ts';

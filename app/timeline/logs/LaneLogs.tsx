@@ -1,9 +1,9 @@
 /** Each server's replicated log at the playhead, drawn at the right end of its lane. */
 import { memo, useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { logStepAt, type LogCell } from '../../trace-index/logs/log-table.ts';
-import type { LogLoss } from '../../trace-index/logs/losses.ts';
-import { snapshotName, describeSnapshot } from '../../trace-index/logs/snapshots.ts';
+import { logStepAt, type LogCell } from '../../model/trace-index/logs/log-table.ts';
+import type { LogLoss } from '../../model/trace-index/logs/losses.ts';
+import { snapshotName, describeSnapshot } from '../../model/trace-index/logs/snapshots.ts';
 import {
   layOutLaneLogs,
   placeLaneLogs,
@@ -13,8 +13,8 @@ import {
 } from './lane-logs.ts';
 import type { Row } from '../plot/row-layout.ts';
 import styles from './lane-logs.module.css';
-import controls from '../../style/controls.module.css';
-import terms from '../../style/terms.module.css';
+import controls from '../../ui/style/controls.module.css';
+import terms from '../../ui/style/terms.module.css';
 
 export interface LaneLogsProps {
   /** The diagram's rows. */

@@ -3,14 +3,14 @@
  * last entry that any server has.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getLogLosses, type LogLoss } from '../../trace-index/logs/losses.ts';
+import { getLogLosses, type LogLoss } from '../../model/trace-index/logs/losses.ts';
 import {
   logTableAt,
   type LogCell,
   type LogRow,
   type RowSnapshot,
-} from '../../trace-index/logs/log-table.ts';
-import { snapshotName } from '../../trace-index/logs/snapshots.ts';
+} from '../../model/trace-index/logs/log-table.ts';
+import { snapshotName } from '../../model/trace-index/logs/snapshots.ts';
 import type { Row } from '../plot/row-layout.ts';
 
 export interface LaneLogs {

@@ -1,8 +1,8 @@
 /** The logs beside the lanes, painted for an exported image. The page draws them as elements. */
-import { fillBox, strokePath, type Brush } from '../../canvas/brush.ts';
-import { line, type Box } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { snapshotName } from '../../trace-index/logs/snapshots.ts';
+import { fillBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import { line, type Box } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { snapshotName } from '../../model/trace-index/logs/snapshots.ts';
 import { measure, write } from '../insets/text.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { GAP, LEFT_MARGIN, placeLaneLogs, type LaneLogs } from './lane-logs.ts';

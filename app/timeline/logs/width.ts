@@ -1,6 +1,6 @@
 /** Width reserved for the lane logs. The component itself is loaded only if a run has logs. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { hasCommands } from '../../trace-index/logs/log-parts.ts';
+import { hasCommands } from '../../model/trace-index/logs/log-parts.ts';
 import type { Inset } from '../insets/inset.ts';
 
 /**

@@ -4,12 +4,18 @@
  * has a clear place, so that a long label never costs a neighbour its own.
  */
 import { getContent } from '../../../sim-core/trace/annotations.ts';
-import { between, boxAround, crossesBox, distance, longestSegment } from '../../canvas/geometry.ts';
-import type { Label, Point, Polyline } from '../../canvas/geometry.ts';
-import { findFirst, FONT_SIZE, labelBox, textWidth } from '../../canvas/label-placer.ts';
-import type { LabelAnchor } from '../../canvas/label-placer.ts';
-import { getDelayLabel, getLossLabel } from '../../text/labels.ts';
-import { getLabelsOfMessage } from '../../figure/message-labels.ts';
+import {
+  between,
+  boxAround,
+  crossesBox,
+  distance,
+  longestSegment,
+} from '../../model/canvas/geometry.ts';
+import type { Label, Point, Polyline } from '../../model/canvas/geometry.ts';
+import { findFirst, FONT_SIZE, labelBox, textWidth } from '../../model/canvas/label-placer.ts';
+import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
+import { getDelayLabel, getLossLabel } from '../../model/text/labels.ts';
+import { getLabelsOfMessage } from '../../model/figure/message-labels.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 

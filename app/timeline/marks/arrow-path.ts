@@ -4,8 +4,8 @@
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { clipX, distance, line, pointAtX, towards } from '../../canvas/geometry.ts';
-import type { Polyline, Point } from '../../canvas/geometry.ts';
+import { clipX, distance, line, pointAtX, towards } from '../../model/canvas/geometry.ts';
+import type { Polyline, Point } from '../../model/canvas/geometry.ts';
 import { findStripBetween, type PartitionStrip } from './partitions.ts';
 import { findEventY } from './deferred.ts';
 

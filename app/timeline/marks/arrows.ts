@@ -3,11 +3,11 @@
  * delivered message has a head, a lost one ends in a cross, and a delayed one has a kink. A message
  * may also still be in flight when the run ends.
  */
-import type { Brush } from '../../canvas/brush.ts';
-import { distance, distanceTo, type Point } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { memoize } from '../../page/memoize.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import type { Brush } from '../../model/canvas/brush.ts';
+import { distance, distanceTo, type Point } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';

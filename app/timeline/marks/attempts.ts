@@ -2,11 +2,15 @@
  * Attempt counts for the selected request, shown beside the client's lane. The label says how often
  * the request was sent, executed and replied to.
  */
-import { drawLabel, type Brush } from '../../canvas/brush.ts';
-import type { Label } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
-import { countAttempts, summariseAttempts, describeAttempts } from '../../trace-index/attempts.ts';
+import { drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import type { Label } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, LINE_HEIGHT, textWidth } from '../../model/canvas/label-placer.ts';
+import {
+  countAttempts,
+  summariseAttempts,
+  describeAttempts,
+} from '../../model/trace-index/attempts.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';

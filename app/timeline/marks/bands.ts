@@ -1,16 +1,19 @@
 /** State bands: intervals of a lane during which a node is in one state, or is blocked. */
-import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { getThreadActivity, type BlockedInterval } from '../../trace-index/thread-activity.ts';
+import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import {
+  getThreadActivity,
+  type BlockedInterval,
+} from '../../model/trace-index/thread-activity.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import type { Box, Label } from '../../canvas/geometry.ts';
-import { getLaneValues } from '../../trace-index/lane-values.ts';
-import type { Intervals } from '../../axis/intervals.ts';
+import type { Box, Label } from '../../model/canvas/geometry.ts';
+import { getLaneValues } from '../../model/trace-index/lane-values.ts';
+import type { Intervals } from '../../model/axis/intervals.ts';
 import { BAR, boxPath, type LegendEntry } from '../plot/legend-entry.ts';
-import { termColors, type Palette } from '../../canvas/palette.ts';
-import { findFirst, LINE_HEIGHT, FONT_SIZE, textWidth } from '../../canvas/label-placer.ts';
+import { termColors, type Palette } from '../../model/canvas/palette.ts';
+import { findFirst, LINE_HEIGHT, FONT_SIZE, textWidth } from '../../model/canvas/label-placer.ts';
 import type { Row } from '../plot/row-layout.ts';
-import type { StateInterval } from '../../trace-index/state-intervals.ts';
-import type { ElectionRole } from '../../trace-index/terms.ts';
+import type { StateInterval } from '../../model/trace-index/state-intervals.ts';
+import type { ElectionRole } from '../../model/trace-index/terms.ts';
 
 export interface BandMark extends Box {
   readonly tone: 'busy' | 'waiting' | 'blocked';

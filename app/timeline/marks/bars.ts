@@ -4,8 +4,14 @@
  */
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
-import { getCornerRadius, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import { drawLabel, type Brush } from '../../canvas/brush.ts';
+import {
+  getCornerRadius,
+  fillBox,
+  fillPath,
+  strokeBox,
+  strokePath,
+} from '../../model/canvas/brush.ts';
+import { drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import { getIntervalEmphasis, type Drawing } from '../plot/drawing.ts';
 import {
   contains,
@@ -13,20 +19,20 @@ import {
   type Label,
   type Polyline,
   type Point,
-} from '../../canvas/geometry.ts';
-import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
+} from '../../model/canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
 import { findDiscsIn } from './steps.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../canvas/label-placer.ts';
-import type { LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../model/canvas/label-placer.ts';
+import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
 import { barBox, getBarLevel } from '../plot/row-layout.ts';
-import { hasOwnStoryScale } from '../../axis/story.ts';
-import { getBarLabels } from '../../figure/bar-labels.ts';
-import { memoize } from '../../page/memoize.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { hasOwnStoryScale } from '../../model/axis/story.ts';
+import { getBarLabels } from '../../model/figure/bar-labels.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 
 export interface BarMark extends Box {
   readonly operation: number;

@@ -7,10 +7,10 @@
  *     ─────●────●─────●───────────────────   the lane on which they arrived
  */
 import type { Operation } from '../../../sim-core/trace/spans.ts';
-import { fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
-import type { Point, Polyline } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { getBatches, type Batch } from '../../trace-index/batches.ts';
+import { fillDisc, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import type { Point, Polyline } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { getBatches, type Batch } from '../../model/trace-index/batches.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { barBox, getBarLevel } from '../plot/row-layout.ts';

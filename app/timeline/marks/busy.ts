@@ -1,11 +1,11 @@
 /** Busy intervals: a thread processes one input, from dequeuing it until its step. */
 import { intervalBox, placeBandLabel, findVisibleIntervals } from './bands.ts';
-import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { getThreadActivity, type BusyInterval } from '../../trace-index/thread-activity.ts';
+import { fillBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import { getThreadActivity, type BusyInterval } from '../../model/trace-index/thread-activity.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { line, type Box, type Label } from '../../canvas/geometry.ts';
+import { line, type Box, type Label } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 
 export interface BusyMark extends Box {
   /** The `take` event. */

@@ -3,11 +3,11 @@
  * the earliest cause found to the original event.
  */
 import { arrowHead } from './arrow-path.ts';
-import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { between, clipX, type Polyline, type Point } from '../../canvas/geometry.ts';
+import { between, clipX, type Polyline, type Point } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import { isGuessedCause } from '../../../sim-core/trace/relatives.ts';
 import { findEventY } from './deferred.ts';
 

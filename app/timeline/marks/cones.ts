@@ -2,12 +2,12 @@
  * The light cone, drawn as two tinted regions: the causal past and the causal future of the
  * selected event. Each region's edge connects its frontier events from lane to lane.
  */
-import { fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { fillPath, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import type { Point, Label } from '../../canvas/geometry.ts';
+import type { Point, Label } from '../../model/canvas/geometry.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst } from '../../model/canvas/label-placer.ts';
 
 export interface ConeMark {
   readonly side: 'past' | 'future';

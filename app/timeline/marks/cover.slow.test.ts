@@ -1,14 +1,14 @@
 /** The cover of every lesson's question, which must not cut or hide a label. */
 import { expect, it } from 'vitest';
 import { CATALOGUE } from '../../../scenarios/catalogue.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
-import { textWidth } from '../../canvas/label-placer.ts';
-import { getDiagramSettings } from '../../run/diagram-settings.ts';
-import { openRun } from '../../run/open-run.ts';
-import { truncateRun, viewForQuestion } from '../../run/question-state.ts';
-import { getOpeningAxis } from '../../run/story-view.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { textWidth } from '../../model/canvas/label-placer.ts';
+import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
+import { openRun } from '../../model/run/open-run.ts';
+import { truncateRun, viewForQuestion } from '../../model/run/question-state.ts';
+import { getOpeningAxis } from '../../model/run/story-view.ts';
 import { SAMPLE, shownSample } from '../../testing/sample-run.ts';
-import { getTraceIndex } from '../../trace-index/trace-index.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { computeLayout } from '../layout.ts';
 import { LAYERS } from '../paint.ts';
 import { DEFAULT_DISPLAY } from '../plot/drawing.ts';

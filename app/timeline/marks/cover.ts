@@ -7,10 +7,10 @@
  *                 ╲ ┃· · · (?)▒
  *     B  ───────────┃▒▒▒▒▒▒▒▒▒▒
  */
-import { fillBox, fillDisc, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { clipX, line, type Box, type Point, type Polyline } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, textWidth } from '../../canvas/label-placer.ts';
+import { fillBox, fillDisc, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import { clipX, line, type Box, type Point, type Polyline } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, textWidth } from '../../model/canvas/label-placer.ts';
 import type { Plot } from '../plot/plot.ts';
 import type { Arrows } from './arrows.ts';
 

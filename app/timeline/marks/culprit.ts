@@ -1,10 +1,10 @@
 /** The culprit of the open verdict: a frame around its bar, and a callout with the verdict. */
-import { drawLabel, fillBox, fillPath, strokeBox, type Brush } from '../../canvas/brush.ts';
-import { boxAround, type Box, type Label, type Point } from '../../canvas/geometry.ts';
-import { textWidth } from '../../canvas/label-placer.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { formatMarkLabel } from '../../text/claim-text.ts';
-import { shorten } from '../../text/recorded-sentences.ts';
+import { drawLabel, fillBox, fillPath, strokeBox, type Brush } from '../../model/canvas/brush.ts';
+import { boxAround, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
+import { textWidth } from '../../model/canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { formatMarkLabel } from '../../model/text/claim-text.ts';
+import { shorten } from '../../model/text/recorded-sentences.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getBars } from './bars.ts';
 

@@ -1,8 +1,8 @@
 /** The deciding event, marked after the user has predicted a run's outcome. */
-import { fillDisc, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { line, type Label, type Point } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst } from '../../canvas/label-placer.ts';
+import { fillDisc, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import { line, type Label, type Point } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst } from '../../model/canvas/label-placer.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 

@@ -1,12 +1,12 @@
 /** Divergence flag: marks the first event that differs from the compared run. */
-import { isShown } from '../../axis/steps.ts';
-import { fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { isShown } from '../../model/axis/steps.ts';
+import { fillPath, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import type { Dots } from './dots.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { line, type Label, type Point } from '../../canvas/geometry.ts';
+import { line, type Label, type Point } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, type LabelAnchor } from '../../model/canvas/label-placer.ts';
 import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';
 

@@ -1,18 +1,18 @@
 /** Events, drawn as dots or glyphs on their lanes. */
-import { memoize } from '../../page/memoize.ts';
-import { fillDisc, fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { fillDisc, fillPath, strokePath, type Brush } from '../../model/canvas/brush.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
-import { boxAround, diamond, distance, type Box, type Point } from '../../canvas/geometry.ts';
+import { boxAround, diamond, distance, type Box, type Point } from '../../model/canvas/geometry.ts';
 import { paintGlyph, type DotShape } from './glyphs.ts';
-import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
-import { before } from '../../axis/intervals.ts';
-import { getBackground } from '../../trace-index/background.ts';
+import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
+import { before } from '../../model/axis/intervals.ts';
+import { getBackground } from '../../model/trace-index/background.ts';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { nearest } from '../plot/nearest.ts';
 import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getFocus } from '../plot/focus.ts';

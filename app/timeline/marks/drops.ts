@@ -6,12 +6,12 @@
  *     ──●────●────●──  P
  *       │    ☒    ☒ 12 dropped: queue full
  */
-import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { boxAround, distance, line, type Label, type Point } from '../../canvas/geometry.ts';
-import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
-import { getDrops, type Drop } from '../../trace-index/drops.ts';
+import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import { boxAround, distance, line, type Label, type Point } from '../../model/canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, type LabelAnchor } from '../../model/canvas/label-placer.ts';
+import { getDrops, type Drop } from '../../model/trace-index/drops.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';

@@ -3,19 +3,25 @@
  * cached reply. The selected request also has a tag for its first execution.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import { drawLabel, type Brush } from '../../canvas/brush.ts';
+import { fillBox, fillPath, strokeBox, strokePath } from '../../model/canvas/brush.ts';
+import { drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
-import { getExecutions, type Execution } from '../../trace-index/executions.ts';
-import { boxAround, distance, type Box, type Label, type Point } from '../../canvas/geometry.ts';
-import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
+import { getExecutions, type Execution } from '../../model/trace-index/executions.ts';
+import {
+  boxAround,
+  distance,
+  type Box,
+  type Label,
+  type Point,
+} from '../../model/canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { nearest } from '../plot/nearest.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, type LabelAnchor } from '../../model/canvas/label-placer.ts';
 import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';
-import { findMessageBehind } from '../../figure/key-messages.ts';
+import { findMessageBehind } from '../../model/figure/key-messages.ts';
 import { isMessageHidden } from './arrow-layout.ts';
 import { findDiscsIn } from './steps.ts';
 

@@ -4,16 +4,16 @@
  *     ▐ clogged S1 → S2 ▌
  *     S1  ────────────────────────────
  */
-import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { fillBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import type { FaultSpan } from '../../trace-index/outages.ts';
-import { contains, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
+import type { FaultSpan } from '../../model/trace-index/outages.ts';
+import { contains, line, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, textWidth, type LabelAnchor } from '../../model/canvas/label-placer.ts';
 import type { MinimapFault } from '../plot/footer.ts';
 import { FAULT_ROW } from '../plot/row-layout.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 
 export interface FaultMark extends Box {
   readonly event: number;

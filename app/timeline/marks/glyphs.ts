@@ -1,7 +1,7 @@
 /** Event glyphs: a dot for an ordinary event, and other shapes for faults and lifecycle events. */
-import { fillBox, fillDisc, fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
-import { line, type Polyline, type Point } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import { fillBox, fillDisc, fillPath, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import { line, type Polyline, type Point } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 
 export type DotShape =
   | 'event'

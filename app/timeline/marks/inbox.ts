@@ -6,17 +6,17 @@
  *          ▭▭▭▭▭▭▭▭▭▭▭▭
  *                 ▭▭▭▭▭▭▭▭  +12
  */
-import { fillBox, strokeBox, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { getThreadActivity } from '../../trace-index/thread-activity.ts';
+import { fillBox, strokeBox, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import { getThreadActivity } from '../../model/trace-index/thread-activity.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
-import type { Box, Label, Point } from '../../canvas/geometry.ts';
-import { OPACITY, type Emphasis } from '../../canvas/emphasis.ts';
+import type { Box, Label, Point } from '../../model/canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { nearest } from '../plot/nearest.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { labelBox } from '../../canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { labelBox } from '../../model/canvas/label-placer.ts';
 import type { Row } from '../plot/row-layout.ts';
-import type { Wait } from '../../trace-index/waits.ts';
+import type { Wait } from '../../model/trace-index/waits.ts';
 import { isMessageHidden } from './arrow-layout.ts';
 
 export interface InboxMark {

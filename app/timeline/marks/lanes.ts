@@ -1,9 +1,9 @@
 /** Lanes. Each row is a band that spans the run, with gaps while its node is down. */
-import { fillBox, type Brush } from '../../canvas/brush.ts';
+import { fillBox, type Brush } from '../../model/canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import type { Box } from '../../canvas/geometry.ts';
+import type { Box } from '../../model/canvas/geometry.ts';
 import { findLaneGaps } from './outages.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { Row } from '../plot/row-layout.ts';
 
 export interface LaneMark extends Row {

@@ -4,11 +4,15 @@
  *     ──▐ A ▌▐ R1 R2 ▌───▐ B ▌──   the lane of the lock
  *           B waits ▨▨▨▨▨
  */
-import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../canvas/brush.ts';
-import type { Box, Label } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, textWidth } from '../../canvas/label-placer.ts';
-import { getResources, type HoldInterval, type WaitInterval } from '../../trace-index/resources.ts';
+import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import type { Box, Label } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, textWidth } from '../../model/canvas/label-placer.ts';
+import {
+  getResources,
+  type HoldInterval,
+  type WaitInterval,
+} from '../../model/trace-index/resources.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { BAR, boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Row } from '../plot/row-layout.ts';

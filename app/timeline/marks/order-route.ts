@@ -16,13 +16,13 @@
  * run backwards.
  */
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
-import { memoize } from '../../page/memoize.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import type { Box } from '../../canvas/geometry.ts';
-import { after, before } from '../../axis/intervals.ts';
+import type { Box } from '../../model/canvas/geometry.ts';
+import { after, before } from '../../model/axis/intervals.ts';
 import type { Plot } from '../plot/plot.ts';
 import { barBox, getBarLevel } from '../plot/row-layout.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 
 /** The visible steps of an order, plus one beyond each edge. */
 export interface Route {

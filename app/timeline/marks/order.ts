@@ -4,22 +4,27 @@
  * there is one.
  */
 import type { StuckOperation } from '../../../sim-core/checkers/evidence.ts';
-import { memoize } from '../../page/memoize.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import {
   getCornerRadius,
   strokeBox,
   strokePath,
   drawLabel,
   type Brush,
-} from '../../canvas/brush.ts';
+} from '../../model/canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { boxAround, line } from '../../canvas/geometry.ts';
-import type { Box, Label, Polyline, Point } from '../../canvas/geometry.ts';
+import { boxAround, line } from '../../model/canvas/geometry.ts';
+import type { Box, Label, Polyline, Point } from '../../model/canvas/geometry.ts';
 import { getRoute, type RouteStop } from './order-route.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import { toneColor, type Palette } from '../../canvas/palette.ts';
-import { findFirst, LINE_HEIGHT, textWidth, type LabelAnchor } from '../../canvas/label-placer.ts';
-import type { Tone } from '../../text/tone.ts';
+import { toneColor, type Palette } from '../../model/canvas/palette.ts';
+import {
+  findFirst,
+  LINE_HEIGHT,
+  textWidth,
+  type LabelAnchor,
+} from '../../model/canvas/label-placer.ts';
+import type { Tone } from '../../model/text/tone.ts';
 
 export interface OrderMark {
   /** The line from tick to tick, drawn behind the bars. */

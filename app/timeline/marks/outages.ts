@@ -1,14 +1,14 @@
 /** Outages. A crashed process has a gap in its lane, and a paused process has a faded interval. */
-import { fillBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
+import { fillBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import { eventsOfKind } from './dots.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import type { Outage } from '../../trace-index/outages.ts';
-import { line, type Box, type Label } from '../../canvas/geometry.ts';
+import type { Outage } from '../../model/trace-index/outages.ts';
+import { line, type Box, type Label } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { findFirst, textWidth } from '../../canvas/label-placer.ts';
-import { formatDuration } from '../../text/labels.ts';
-import { formatTraceDuration } from '../../text/trace-time.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { findFirst, textWidth } from '../../model/canvas/label-placer.ts';
+import { formatDuration } from '../../model/text/labels.ts';
+import { formatTraceDuration } from '../../model/text/trace-time.ts';
 
 export interface OutageMark extends Box {
   readonly kind: Outage['kind'];

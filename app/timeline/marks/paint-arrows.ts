@@ -1,10 +1,10 @@
 /** Arrow painter: the line, its end, its label and the reason for a loss or delay. */
-import { drawLabel, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
-import type { Brush, Pen } from '../../canvas/brush.ts';
-import { OPACITY } from '../../canvas/emphasis.ts';
-import { between, distance, line, type Label, type Point } from '../../canvas/geometry.ts';
-import { labelBox } from '../../canvas/label-placer.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import { drawLabel, fillBox, fillPath, strokeBox, strokePath } from '../../model/canvas/brush.ts';
+import type { Brush, Pen } from '../../model/canvas/brush.ts';
+import { OPACITY } from '../../model/canvas/emphasis.ts';
+import { between, distance, line, type Label, type Point } from '../../model/canvas/geometry.ts';
+import { labelBox } from '../../model/canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { ArrowMark } from './arrow-layout.ts';
 import { arrowHead } from './arrow-path.ts';
 

@@ -2,7 +2,7 @@
  * The playhead: a line, a veil over the future, and moving dots for in-flight messages. It is
  * painted on its own layer, so that playback repaints nothing else.
  */
-import { fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
+import { fillBox, fillDisc, strokePath, type Brush } from '../../model/canvas/brush.ts';
 import {
   boxAround,
   line,
@@ -10,9 +10,9 @@ import {
   type Box,
   type Polyline,
   type Point,
-} from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { labelBox } from '../../canvas/label-placer.ts';
+} from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { labelBox } from '../../model/canvas/label-placer.ts';
 import type { Arrows } from './arrows.ts';
 import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches.ts';
 import type { LassoMark } from './axis/lasso.ts';

@@ -4,19 +4,19 @@
  * not hit-tested.
  */
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
-import { memoize } from '../../page/memoize.ts';
-import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { getTraceIndex, type TraceIndex } from '../../model/trace-index/trace-index.ts';
 import { arrowHead, type ArrowPath } from './arrow-path.ts';
-import { fillPath, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
+import { fillPath, strokeBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
 import type { Drawing, PreviousRun } from '../plot/drawing.ts';
-import { clipX, line, towards } from '../../canvas/geometry.ts';
-import type { Box, Polyline, Point } from '../../canvas/geometry.ts';
-import { after, before } from '../../axis/intervals.ts';
+import { clipX, line, towards } from '../../model/canvas/geometry.ts';
+import type { Box, Polyline, Point } from '../../model/canvas/geometry.ts';
+import { after, before } from '../../model/axis/intervals.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { Plot } from '../plot/plot.ts';
 import { barBox, type Row } from '../plot/row-layout.ts';
-import { findStrand } from '../../trace-index/strands.ts';
+import { findStrand } from '../../model/trace-index/strands.ts';
 
 export interface PreviousRunMark {
   readonly arrows: readonly Pick<ArrowPath, 'points' | 'end'>[];

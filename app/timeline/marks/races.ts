@@ -6,9 +6,15 @@
  *     ─────◆──────◆──────◆──────◆───
  *                 └─────(b)─────┘
  */
-import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { boxAround, diamond, distance, type Label, type Point } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import {
+  boxAround,
+  diamond,
+  distance,
+  type Label,
+  type Point,
+} from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { Drawing, DiagramRace } from '../plot/drawing.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Plot } from '../plot/plot.ts';

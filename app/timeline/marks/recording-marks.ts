@@ -1,5 +1,5 @@
 /** The marks that only recordings have. The diagram reaches them through `deferred.ts`. */
-import { getSpanTree } from '../../trace-index/spans/span-tree.ts';
+import { getSpanTree } from '../../model/trace-index/spans/span-tree.ts';
 import { spanTrees } from '../plot/rows.ts';
 import { culprit } from './culprit.ts';
 import { installed } from './deferred.ts';

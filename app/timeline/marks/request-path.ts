@@ -6,11 +6,11 @@
  *            ╲╲      ╲╲    ╱╱
  *     S1  ────●═══════●═══●────     executes, sends the cached reply
  */
-import { strokePath, type Brush } from '../../canvas/brush.ts';
+import { strokePath, type Brush } from '../../model/canvas/brush.ts';
 import { findHighlightedRequest, type Drawing } from '../plot/drawing.ts';
-import { line, type Polyline } from '../../canvas/geometry.ts';
+import { line, type Polyline } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { arrows } from './arrows.ts';
 

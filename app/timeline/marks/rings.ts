@@ -1,11 +1,11 @@
 /** Rings around the selected event and around each witness event of the open verdict. */
 import { arrows } from './arrows.ts';
-import type { Brush } from '../../canvas/brush.ts';
+import type { Brush } from '../../model/canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import type { Point } from '../../canvas/geometry.ts';
+import type { Point } from '../../model/canvas/geometry.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
-import { toneColor, type Palette } from '../../canvas/palette.ts';
-import type { Tone } from '../../text/tone.ts';
+import { toneColor, type Palette } from '../../model/canvas/palette.ts';
+import type { Tone } from '../../model/text/tone.ts';
 import { findEventY } from './deferred.ts';
 
 export interface RingMark extends Point {

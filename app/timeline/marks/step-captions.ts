@@ -1,9 +1,9 @@
 /** Step captions: a few words on a card beside each step's number, joined to it by a line. */
-import { drawLabel, fillBox, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
-import { boxAround, crossesBox, distance, overlaps, towards } from '../../canvas/geometry.ts';
-import type { Box, Label, Point, Polyline } from '../../canvas/geometry.ts';
-import { FONT_SIZE, measureEms } from '../../canvas/label-placer.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import { drawLabel, fillBox, strokeBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import { boxAround, crossesBox, distance, overlaps, towards } from '../../model/canvas/geometry.ts';
+import type { Box, Label, Point, Polyline } from '../../model/canvas/geometry.ts';
+import { FONT_SIZE, measureEms } from '../../model/canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getArrowLayout } from './arrow-layout.ts';
 import { STEP_RADIUS, steps, type StepMark } from './steps.ts';

@@ -1,12 +1,12 @@
 /** Story steps, drawn as numbered discs. A step at which a claim is violated is a red square. */
-import { drawLabel, fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
-import { boxAround, distance, overlaps, towards } from '../../canvas/geometry.ts';
-import type { Box, Point, Polyline } from '../../canvas/geometry.ts';
-import { findFirst } from '../../canvas/label-placer.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { getFigure } from '../../figure/figure.ts';
-import type { Step } from '../../figure/steps.ts';
-import { memoize } from '../../page/memoize.ts';
+import { drawLabel, fillBox, fillDisc, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import { boxAround, distance, overlaps, towards } from '../../model/canvas/geometry.ts';
+import type { Box, Point, Polyline } from '../../model/canvas/geometry.ts';
+import { findFirst } from '../../model/canvas/label-placer.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import type { Step } from '../../model/figure/steps.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';

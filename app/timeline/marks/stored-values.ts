@@ -6,17 +6,17 @@
  * Equal values have the same tint on all lanes. Lanes that are coloured by term get only edges and
  * labels.
  */
-import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../canvas/brush.ts';
-import { crossesBox, line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
-import type { Palette } from '../../canvas/palette.ts';
+import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import { crossesBox, line, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import {
   findFirst,
   fitFontSize,
   labelBox,
   LINE_HEIGHT,
   textWidth,
-} from '../../canvas/label-placer.ts';
-import { getLaneValues, type ValueInterval } from '../../trace-index/lane-values.ts';
+} from '../../model/canvas/label-placer.ts';
+import { getLaneValues, type ValueInterval } from '../../model/trace-index/lane-values.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Row } from '../plot/row-layout.ts';

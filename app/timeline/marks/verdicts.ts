@@ -6,17 +6,17 @@
  *     ──────────────▲● store is linearizable ──── axis
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { formatMarkLabel } from '../../text/claim-text.ts';
-import { isMarked, type Tone, type DisplayVerdict } from '../../text/tone.ts';
+import { formatMarkLabel } from '../../model/text/claim-text.ts';
+import { isMarked, type Tone, type DisplayVerdict } from '../../model/text/tone.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { boxAround, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import { boxAround, distance, type Label, type Point } from '../../model/canvas/geometry.ts';
 import {
   findFirst,
   labelBox,
   LabelPlacer,
   textWidth,
   type LabelAnchor,
-} from '../../canvas/label-placer.ts';
+} from '../../model/canvas/label-placer.ts';
 import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { VerdictMark } from '../plot/footer.ts';
 

@@ -1,6 +1,6 @@
 /** Each lane's operations and troubles as sorted events, for overviews of a busy run. */
-import { memoize } from '../../page/memoize.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 
 /** The outcomes that an overview marks on top of the density. The last is painted last. */
 export const TROUBLES = ['fail', 'info', 'lost'] as const;

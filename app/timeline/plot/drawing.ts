@@ -2,23 +2,23 @@
  * Layout context for one drawing: the display state, the plot, the free space for labels and the
  * omitted marks. Results that several marks need are cached per drawing.
  */
-import { memoize } from '../../page/memoize.ts';
-import type { Tone, DisplayVerdict } from '../../text/tone.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import type { Tone, DisplayVerdict } from '../../model/text/tone.ts';
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import { relation, type LightCone } from '../../../sim-core/trace/causality.ts';
-import { getExecutions } from '../../trace-index/executions.ts';
-import { requestEvents } from '../../trace-index/requests.ts';
-import { LabelPlacer } from '../../canvas/label-placer.ts';
-import { getBackground } from '../../trace-index/background.ts';
-import { hasOwnStoryScale } from '../../axis/story.ts';
-import { getFigure } from '../../figure/figure.ts';
-import { getCalls } from '../../trace-index/calls.ts';
+import { getExecutions } from '../../model/trace-index/executions.ts';
+import { requestEvents } from '../../model/trace-index/requests.ts';
+import { LabelPlacer } from '../../model/canvas/label-placer.ts';
+import { getBackground } from '../../model/trace-index/background.ts';
+import { hasOwnStoryScale } from '../../model/axis/story.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import { getCalls } from '../../model/trace-index/calls.ts';
 import { chooseFontSize } from './font-size.ts';
 import { Omissions } from './omissions.ts';
 import type { PlotDetail, Plot } from './plot.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import type { Emphasis } from '../../canvas/emphasis.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
+import type { Emphasis } from '../../model/canvas/emphasis.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 

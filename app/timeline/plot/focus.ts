@@ -3,10 +3,10 @@
  * message that there would be time to draw, and "Show all" undoes that.
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
-import { getFigure } from '../../figure/figure.ts';
-import type { Figure } from '../../figure/plan.ts';
-import { memoize } from '../../page/memoize.ts';
-import { getBackground } from '../../trace-index/background.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import type { Figure } from '../../model/figure/plan.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { getBackground } from '../../model/trace-index/background.ts';
 import type { Drawing } from './drawing.ts';
 
 export interface Focus {

@@ -1,5 +1,5 @@
 /** Label size. Type grows when the plot has few arrows for its area. */
-import { FONT_SIZE } from '../../canvas/label-placer.ts';
+import { FONT_SIZE } from '../../model/canvas/label-placer.ts';
 import type { Plot } from './plot.ts';
 
 /** Font sizes, each with the plot area in square pixels that it needs per arrow. */

@@ -1,6 +1,6 @@
 /** Footer types: the axis with its ticks, breaks and verdicts, and the minimap. */
-import type { Box, Label, Point } from '../../canvas/geometry.ts';
-import type { Tone } from '../../text/tone.ts';
+import type { Box, Label, Point } from '../../model/canvas/geometry.ts';
+import type { Tone } from '../../model/text/tone.ts';
 import type { Trouble } from './activity.ts';
 import type { Plot } from './plot.ts';
 

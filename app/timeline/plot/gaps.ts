@@ -1,5 +1,5 @@
 /** Relative heights of the gaps between rows. A gap between two ordinary lanes has weight 1. */
-import type { Figure } from '../../figure/plan.ts';
+import type { Figure } from '../../model/figure/plan.ts';
 import type { RowAssignment, RowSpec } from './rows.ts';
 
 const FOLDED_WEIGHT = 0.45;

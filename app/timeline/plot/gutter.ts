@@ -1,9 +1,9 @@
 /** Gutter: the space for lane names on the left of the diagram. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { measureEms } from '../../canvas/label-placer.ts';
-import { memoize } from '../../page/memoize.ts';
-import { defaultArrangement, type Arrangement } from '../../run/arrangement.ts';
-import { getSockets } from '../../trace-index/sockets.ts';
+import { measureEms } from '../../model/canvas/label-placer.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { defaultArrangement, type Arrangement } from '../../model/run/arrangement.ts';
+import { getSockets } from '../../model/trace-index/sockets.ts';
 import { measureName, shortenLaneNames } from './lane-names.ts';
 
 /**

@@ -3,7 +3,7 @@
  * that they share, and then their middle.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { measureEms } from '../../canvas/label-placer.ts';
+import { measureEms } from '../../model/canvas/label-placer.ts';
 import type { RowSpec } from './rows.ts';
 
 /** Returns the name of the row's node, or a name such as "25 clients" for a folded group. */

@@ -1,6 +1,6 @@
 /** The second line of a lane's name, on the page and in an exported image. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getSocketLabel } from '../../trace-index/socket-states.ts';
+import { getSocketLabel } from '../../model/trace-index/socket-states.ts';
 import type { Row } from './row-layout.ts';
 
 /** Height of a name with its group below it. */

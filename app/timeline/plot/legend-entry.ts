@@ -1,8 +1,8 @@
 /** Legend entries. Each mark supplies a label, a swatch and a way to find its events. */
-import type { Palette } from '../../canvas/palette.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 import type { DisplayState } from './drawing.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import type { Tone } from '../../text/tone.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
+import type { Tone } from '../../model/text/tone.ts';
 
 /** `Part` is the part of the scene that the entry needs. */
 export interface LegendEntry<Part> {

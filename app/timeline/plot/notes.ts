@@ -1,6 +1,6 @@
 /** Notes of a recording, by lane. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { memoize } from '../../page/memoize.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 
 const cache = new WeakMap<Trace, readonly Uint32Array[]>();
 

@@ -10,10 +10,10 @@
  * Only the canvas layer uses device pixels.
  */
 import { findEntry } from '../../../sim-core/trace/relatives.ts';
-import type { Arrangement } from '../../run/arrangement.ts';
-import type { Box } from '../../canvas/geometry.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
-import { getFigure } from '../../figure/figure.ts';
+import type { Arrangement } from '../../model/run/arrangement.ts';
+import type { Box } from '../../model/canvas/geometry.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { getFigure } from '../../model/figure/figure.ts';
 import { weighGaps } from './gaps.ts';
 import { getRowAssignment, type RowAssignment } from './rows.ts';
 import {
@@ -28,9 +28,9 @@ import {
   type Row,
   type RowLayout,
 } from './row-layout.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import type { TimeView } from '../../axis/view.ts';
-import type { Axis, TimeScale } from '../../axis/axis.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
+import type { TimeView } from '../../model/axis/view.ts';
+import type { Axis, TimeScale } from '../../model/axis/axis.ts';
 
 export interface Plot extends RowLayout {
   readonly width: number;

@@ -2,11 +2,11 @@
  * Density by row and time, for views with too much to draw individually. The cost depends on the
  * number of rows and columns, and only logarithmically on the number of events.
  */
-import { addHistogram, before } from '../../axis/intervals.ts';
+import { addHistogram, before } from '../../model/axis/intervals.ts';
 import type { Activity, Trouble } from './activity.ts';
-import type { TimeScale } from '../../axis/axis.ts';
-import type { TimeView } from '../../axis/view.ts';
-import type { Box } from '../../canvas/geometry.ts';
+import type { TimeScale } from '../../model/axis/axis.ts';
+import type { TimeView } from '../../model/axis/view.ts';
+import type { Box } from '../../model/canvas/geometry.ts';
 import { COLUMN_WIDTH } from './footer.ts';
 
 /** Divides a view into the columns of a box. Returns the first event of each, and one more. */

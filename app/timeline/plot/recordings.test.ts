@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { AXES } from '../../axis/axis.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
-import { fit } from '../../axis/view.ts';
-import { overlaps } from '../../canvas/geometry.ts';
-import { labelBox } from '../../canvas/label-placer.ts';
-import { arrangeAround, defaultArrangement } from '../../run/arrangement.ts';
+import { AXES } from '../../model/axis/axis.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { fit } from '../../model/axis/view.ts';
+import { overlaps } from '../../model/canvas/geometry.ts';
+import { labelBox } from '../../model/canvas/label-placer.ts';
+import { arrangeAround, defaultArrangement } from '../../model/run/arrangement.ts';
 import { listGroupEdits } from '../arranging.ts';
 import { hitTest } from '../hit.ts';
 import { computeLayout } from '../layout.ts';

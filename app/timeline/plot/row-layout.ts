@@ -1,6 +1,6 @@
 /** The vertical layout of a plot: where its rows and their bars are, in CSS pixels. */
-import type { Box } from '../../canvas/geometry.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import type { Box } from '../../model/canvas/geometry.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import { rowWeight } from './gaps.ts';
 import type { RowSpec } from './rows.ts';
 import { measureStack } from './stack.ts';

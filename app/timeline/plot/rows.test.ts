@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { readArrangement } from '../../run/arrangement.ts';
+import { readArrangement } from '../../model/run/arrangement.ts';
 import { computeLayout } from '../layout.ts';
 import { computeMinHeight, createPlot } from './plot.ts';
 import { buildTrace, buildIndex, type EventSpec } from '../testing/build-trace.ts';
 import { formatScene } from '../testing/sketch.ts';
-import { fit } from '../../axis/view.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
+import { fit } from '../../model/axis/view.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
 
 const traceIndex = buildIndex(talk());
 const PLOT = {

@@ -10,11 +10,15 @@
  *     merged      25 clients       one row for the merged lanes of a group
  *     hidden                       no row: its messages are stubs
  */
-import { memoize } from '../../page/memoize.ts';
-import { defaultArrangement, type ArrangedLane, type Arrangement } from '../../run/arrangement.ts';
-import { getStrands } from '../../trace-index/strands.ts';
-import type { TraceIndex, Track } from '../../trace-index/trace-index.ts';
-import type { SpanTree } from '../../trace-index/spans/span-tree.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import {
+  defaultArrangement,
+  type ArrangedLane,
+  type Arrangement,
+} from '../../model/run/arrangement.ts';
+import { getStrands } from '../../model/trace-index/strands.ts';
+import type { TraceIndex, Track } from '../../model/trace-index/trace-index.ts';
+import type { SpanTree } from '../../model/trace-index/spans/span-tree.ts';
 
 /** A row before it is positioned. */
 export interface RowSpec {

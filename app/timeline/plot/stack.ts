@@ -4,7 +4,7 @@
  * that do not fit overflow the plot area, and scroll behind the axis.
  */
 import { getContent } from '../../../sim-core/trace/annotations.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import type { RowSpec } from './rows.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** A brush that records one line of text per stroke, for the painter's golden files. */
-import type { Brush } from '../../canvas/brush.ts';
+import type { Brush } from '../../model/canvas/brush.ts';
 
 export interface RecordingBrush {
   readonly brush: Brush;

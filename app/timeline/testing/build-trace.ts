@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { recordTrace } from '../../../sim-core/trace/record.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
-import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts';
+import { getTraceIndex, type TraceIndex } from '../../model/trace-index/trace-index.ts';
 import { installRecordingMarks } from '../marks/recording-marks.ts';
 
 installRecordingMarks();

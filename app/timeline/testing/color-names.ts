@@ -1,5 +1,5 @@
 /** A palette whose colours are their own names, for golden text files. */
-import type { Palette } from '../../canvas/palette.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
 
 export function colorNames(): Palette {
   return new Proxy({}, { get: (_, name) => String(name) }) as Palette;

@@ -2,7 +2,7 @@
  * A fake element for gesture tests without a browser. It dispatches events in the order that
  * browsers do, and reports whether each was cancelled.
  */
-import type { Point } from '../../canvas/geometry.ts';
+import type { Point } from '../../model/canvas/geometry.ts';
 
 /** `held` means that the event's default action was prevented. */
 export type DispatchResult = 'held' | 'left to the page';

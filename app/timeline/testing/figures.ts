@@ -1,7 +1,7 @@
 /** Fixtures for the figure: numbered steps with captions, on the Story axis. */
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { attachFigure } from '../../figure/figure.ts';
+import { attachFigure } from '../../model/figure/figure.ts';
 import { buildTrace } from './build-trace.ts';
 import type { Fixture } from './fixtures.ts';
 

@@ -3,14 +3,14 @@
  * them.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { Arrangement } from '../../run/arrangement.ts';
+import type { Arrangement } from '../../model/run/arrangement.ts';
 import { DEFAULT_DISPLAY, type DisplayState } from '../plot/drawing.ts';
 import { computeLayout } from '../layout.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
 import type { Scene } from '../scene.ts';
-import { fit, type TimeView } from '../../axis/view.ts';
+import { fit, type TimeView } from '../../model/axis/view.ts';
 import { highlightFixtures } from './highlights.ts';
-import type { Axis } from '../../axis/axis.ts';
+import type { Axis } from '../../model/axis/axis.ts';
 import { drawingFixtures } from './drawings.ts';
 import { figureFixtures } from './figures.ts';
 import { faultFixtures } from './faults.ts';

@@ -7,7 +7,7 @@
  */
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
 import { buildTrace, buildIndex, type EventSpec } from './build-trace.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 
 /** A call with its start and end in milliseconds. `info` marks an unknown outcome. */
 export type CallSpec = readonly [

@@ -1,5 +1,5 @@
 /** Fixtures for messages and their delivery outcomes. */
-import { readArrangement } from '../../run/arrangement.ts';
+import { readArrangement } from '../../model/run/arrangement.ts';
 import type { Fixture } from './fixtures.ts';
 import { buildTrace, type EventSpec } from './build-trace.ts';
 

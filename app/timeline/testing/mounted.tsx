@@ -7,10 +7,10 @@ import { createRoot, type Root } from 'react-dom/client';
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { Section } from '../../failures/Section.tsx';
+import { Section } from '../../ui/failures/Section.tsx';
 import { Timeline } from '../Timeline.tsx';
-import type { Axis } from '../../axis/axis.ts';
-import type { TimeView } from '../../axis/view.ts';
+import type { Axis } from '../../model/axis/axis.ts';
+import type { TimeView } from '../../model/axis/view.ts';
 import type { TimelineProps } from '../props.ts';
 
 export interface MountedRun {

@@ -1,5 +1,5 @@
 /** Formats a scene as text, one mark per line, so that a layout change gives a readable diff. */
-import type { Box, Point, Label } from '../../canvas/geometry.ts';
+import type { Box, Point, Label } from '../../model/canvas/geometry.ts';
 import type { PreviousRunMark } from '../marks/previous-run.ts';
 import type { OrderMark } from '../marks/order.ts';
 import type { Scene } from '../scene.ts';

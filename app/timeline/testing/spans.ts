@@ -4,7 +4,7 @@ import { buildRecording } from '../../../sim-core/imports/build-recording.ts';
 import { ALL_PARTS } from '../../../sim-core/imports/source.ts';
 import { readSpans } from '../../../sim-core/imports/spans/read.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
-import { defaultArrangement, type Arrangement } from '../../run/arrangement.ts';
+import { defaultArrangement, type Arrangement } from '../../model/run/arrangement.ts';
 import type { Fixture } from './fixtures.ts';
 
 const ORIGIN = 1_000_000;

@@ -1,5 +1,5 @@
 /** Fixtures for marks on a lane: states, terms, busy intervals, queues, operations and density. */
-import { readArrangement } from '../../run/arrangement.ts';
+import { readArrangement } from '../../model/run/arrangement.ts';
 import type { Fixture } from './fixtures.ts';
 import { xorshiftRng } from './xorshift.ts';
 import { buildTrace, type EventSpec } from './build-trace.ts';

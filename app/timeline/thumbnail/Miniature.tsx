@@ -1,10 +1,10 @@
 /** Thumbnail of a run's figure, without labels or interaction. */
 import { useCallback, useMemo, useRef, useSyncExternalStore } from 'react';
-import type { Brush } from '../../canvas/brush.ts';
-import { Layer } from '../../canvas/Layer.tsx';
-import { onPalette, palette } from '../../canvas/palette.ts';
-import { useSize, type Size } from '../../page/use-size.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
+import type { Brush } from '../../model/canvas/brush.ts';
+import { Layer } from '../../model/canvas/Layer.tsx';
+import { onPalette, palette } from '../../model/canvas/palette.ts';
+import { useSize, type Size } from '../../ui/page/use-size.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { paint } from '../paint.ts';
 import { layOutThumbnail, paintOutline } from './thumbnail.ts';
 import styles from '../timeline.module.css';

@@ -1,7 +1,7 @@
 /** The outline of every lesson's thumbnail, which must not give the answer away. */
 import { expect, it } from 'vitest';
 import { CATALOGUE } from '../../../scenarios/catalogue.ts';
-import { getFigure } from '../../figure/figure.ts';
+import { getFigure } from '../../model/figure/figure.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { createRecordingBrush } from '../testing/brush.ts';
 import { colorNames } from '../testing/color-names.ts';

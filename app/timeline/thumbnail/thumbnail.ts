@@ -2,15 +2,15 @@
  * Thumbnail of a run's figure. Its outline shows who talks to whom, and not how the run ends: it
  * has no text and no operations, and every message is the same plain line.
  */
-import { fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
-import type { Palette } from '../../canvas/palette.ts';
-import { getTimeScale } from '../../axis/time-scale.ts';
-import { fit } from '../../axis/view.ts';
-import type { Size } from '../../page/use-size.ts';
-import { getDiagramSettings } from '../../run/diagram-settings.ts';
-import type { OpenRecording } from '../../run/open-run.ts';
-import { findStoryView } from '../../run/story-view.ts';
-import { getTraceIndex } from '../../trace-index/trace-index.ts';
+import { fillDisc, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { fit } from '../../model/axis/view.ts';
+import type { Size } from '../../ui/page/use-size.ts';
+import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { findStoryView } from '../../model/run/story-view.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { computeLayout } from '../layout.ts';
 import { isInFront } from '../marks/arrow-layout.ts';
 import { DEFAULT_DISPLAY } from '../plot/drawing.ts';

@@ -1,7 +1,7 @@
 /** Every lesson opens as a legible figure, and every variant has a sound one with any seed. */
 import { describe, expect, test } from 'vitest';
-import { getFigure } from '../../../app/figure/figure.ts';
-import { getLabelsOfMessage } from '../../../app/figure/message-labels.ts';
+import { getFigure } from '../../../app/model/figure/figure.ts';
+import { getLabelsOfMessage } from '../../../app/model/figure/message-labels.ts';
 import { sampleRun } from '../../../app/testing/sample-run.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { measureLegibility } from './measure.ts';

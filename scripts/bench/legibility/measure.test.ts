@@ -1,6 +1,6 @@
 /** The legibility measure accepts a clean diagram, and reports each defect that is put into it. */
 import { expect, test } from 'vitest';
-import { line, type Label } from '../../../app/canvas/geometry.ts';
+import { line, type Label } from '../../../app/model/canvas/geometry.ts';
 import { sampleRun } from '../../../app/testing/sample-run.ts';
 import type { ArrowMark } from '../../../app/timeline/marks/arrow-layout.ts';
 import { roundFigure } from '../figure.ts';

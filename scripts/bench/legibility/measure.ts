@@ -6,8 +6,8 @@
  *             label serves all messages of a type that one event causes, such as a broadcast.
  *   legible   It is labelled and not steep.
  */
-import { boxAround, crossesBox, type Label } from '../../../app/canvas/geometry.ts';
-import type { OpenRun } from '../../../app/run/open-run.ts';
+import { boxAround, crossesBox, type Label } from '../../../app/model/canvas/geometry.ts';
+import type { OpenRun } from '../../../app/model/run/open-run.ts';
 import type { ArrowMark } from '../../../app/timeline/marks/arrow-layout.ts';
 import type { Scene } from '../../../app/timeline/scene.ts';
 import { findRequiredMessages, listStepEvents } from './messages.ts';

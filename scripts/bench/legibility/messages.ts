@@ -2,9 +2,9 @@
  * The messages that a reader must be able to follow. They depend only on the run, and not on the
  * diagram's own choice, so a diagram gains nothing by hiding a message.
  */
-import type { OpenRun } from '../../../app/run/open-run.ts';
-import { isMarked } from '../../../app/text/tone.ts';
-import { getTraceIndex, type TraceIndex } from '../../../app/trace-index/trace-index.ts';
+import type { OpenRun } from '../../../app/model/run/open-run.ts';
+import { isMarked } from '../../../app/model/text/tone.ts';
+import { getTraceIndex, type TraceIndex } from '../../../app/model/trace-index/trace-index.ts';
 
 /** Messages are indices into `spans.messages`. */
 export interface RequiredMessages {

@@ -1,5 +1,5 @@
 /** The run with which a lesson opens: its first variant, with the lesson's seed. */
-import { openRun, type OpenRun } from '../../../app/run/open-run.ts';
+import { openRun, type OpenRun } from '../../../app/model/run/open-run.ts';
 import { buildRunPayload } from '../../../app/worker/run-payload.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { assert } from '../../../sim-core/base/assert.ts';

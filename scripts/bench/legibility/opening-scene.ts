@@ -1,8 +1,8 @@
 /** The scene with which a run opens, put together as in `Diagram.tsx` and `Timeline.tsx`. */
-import { getTimeScale } from '../../../app/axis/time-scale.ts';
-import { fit } from '../../../app/axis/view.ts';
-import { getDiagramSettings } from '../../../app/run/diagram-settings.ts';
-import type { OpenRun } from '../../../app/run/open-run.ts';
+import { getTimeScale } from '../../../app/model/axis/time-scale.ts';
+import { fit } from '../../../app/model/axis/view.ts';
+import { getDiagramSettings } from '../../../app/model/run/diagram-settings.ts';
+import type { OpenRun } from '../../../app/model/run/open-run.ts';
 import { arriveByLink } from '../../../app/session/arrive.ts';
 import { computeGutter } from '../../../app/timeline/plot/gutter.ts';
 import { getInset } from '../../../app/timeline/insets/inset.ts';
@@ -11,7 +11,7 @@ import { logsWidth } from '../../../app/timeline/logs/width.ts';
 import { DEFAULT_DISPLAY } from '../../../app/timeline/plot/drawing.ts';
 import type { PlotOptions } from '../../../app/timeline/plot/plot.ts';
 import type { Scene } from '../../../app/timeline/scene.ts';
-import { getTraceIndex } from '../../../app/trace-index/trace-index.ts';
+import { getTraceIndex } from '../../../app/model/trace-index/trace-index.ts';
 import type { DiagramSize } from './size.ts';
 
 export function layOutOpeningScene(run: OpenRun, { width, height }: DiagramSize): Scene {

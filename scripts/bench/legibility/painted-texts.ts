@@ -1,7 +1,7 @@
 /** The texts that the painter draws, as rotated boxes. They do not depend on the label placer. */
-import type { Brush } from '../../../app/canvas/brush.ts';
-import { distance, type Label, type Point } from '../../../app/canvas/geometry.ts';
-import type { Palette } from '../../../app/canvas/palette.ts';
+import type { Brush } from '../../../app/model/canvas/brush.ts';
+import { distance, type Label, type Point } from '../../../app/model/canvas/geometry.ts';
+import type { Palette } from '../../../app/model/canvas/palette.ts';
 import { paint } from '../../../app/timeline/paint.ts';
 import type { Scene } from '../../../app/timeline/scene.ts';
 import { assert } from '../../../sim-core/base/assert.ts';

@@ -10,11 +10,11 @@ import {
   mapSpanTargets,
 } from '../../../../sim-core/trace/relatives.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { OpenRecording } from '../../../run/open-run.ts';
-import { formatValue } from '../../../text/format-data.ts';
-import { formatRawValue, shorten } from '../../../text/recorded-sentences.ts';
-import { describeEvent } from '../../../text/sentences.ts';
-import { formatTraceTime, getKnownDuration } from '../../../text/trace-time.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { formatValue } from '../../../model/text/format-data.ts';
+import { formatRawValue, shorten } from '../../../model/text/recorded-sentences.ts';
+import { describeEvent } from '../../../model/text/sentences.ts';
+import { formatTraceTime, getKnownDuration } from '../../../model/text/trace-time.ts';
 import { getEventDetails, row, type DetailGroup, type DetailRow } from './rows.ts';
 
 /** Returns the details of any event. An event without annotations has those of a simulated run. */

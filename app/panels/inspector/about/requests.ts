@@ -3,8 +3,8 @@
  * once per trace.
  */
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { memoize } from '../../../page/memoize.ts';
-import { getFields } from '../../../text/format-data.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import { getFields } from '../../../model/text/format-data.ts';
 
 export interface RequestThread {
   /** Send events, including retries. */

@@ -8,11 +8,11 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { MessageSpan, Operation, TimerSpan } from '../../../../sim-core/trace/spans.ts';
 import { displayValues } from '../../../../sim-core/trace/display-message.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { OpenRecording } from '../../../run/open-run.ts';
-import { countAttempts, describeAttempts } from '../../../trace-index/attempts.ts';
-import { requestEvents } from '../../../trace-index/requests.ts';
-import { findSpanByEvent } from '../../../trace-index/trace-index.ts';
-import { describeReason, getSubject } from '../../../text/sentences.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { countAttempts, describeAttempts } from '../../../model/trace-index/attempts.ts';
+import { requestEvents } from '../../../model/trace-index/requests.ts';
+import { findSpanByEvent } from '../../../model/trace-index/trace-index.ts';
+import { describeReason, getSubject } from '../../../model/text/sentences.ts';
 import {
   formatResult,
   displayOperation,
@@ -20,14 +20,14 @@ import {
   getFields,
   formatFields,
   formatTimerName,
-} from '../../../text/format-data.ts';
+} from '../../../model/text/format-data.ts';
 import { findThread } from './requests.ts';
-import { formatRawFields, formatRecordedResult } from '../../../text/recorded-sentences.ts';
+import { formatRawFields, formatRecordedResult } from '../../../model/text/recorded-sentences.ts';
 import {
   formatTraceDuration,
   formatTraceTime,
   getKnownDuration,
-} from '../../../text/trace-time.ts';
+} from '../../../model/text/trace-time.ts';
 
 export interface DetailRow {
   readonly name: string;

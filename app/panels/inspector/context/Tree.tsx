@@ -3,10 +3,10 @@
  */
 import { useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import type { DifferenceBranch } from '../../../trace-index/difference.ts';
+import type { DifferenceBranch } from '../../../model/trace-index/difference.ts';
 import { buildRows, type ListLengths, type ExpandedPaths, type ContextRow } from './rows.ts';
 import styles from './tree.module.css';
-import controls from '../../../style/controls.module.css';
+import controls from '../../../ui/style/controls.module.css';
 
 export interface TreeProps {
   readonly label: string;

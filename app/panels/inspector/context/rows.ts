@@ -3,8 +3,8 @@
  * and its changed items. The cost therefore depends on what is visible, not on the size of the
  * context.
  */
-import type { DifferenceBranch } from '../../../trace-index/difference.ts';
-import { formatData } from '../../../text/format-data.ts';
+import type { DifferenceBranch } from '../../../model/trace-index/difference.ts';
+import { formatData } from '../../../model/text/format-data.ts';
 
 export interface ContextRow {
   /** Names from the root, each preceded by a slash. */

@@ -1,12 +1,12 @@
 /** Dialog with the full state machine, including guards and actions, as a diagram and as text. */
 import { Dialog } from 'radix-ui';
 import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
-import { Window } from '../../../controls/Window.tsx';
+import { Window } from '../../../ui/controls/Window.tsx';
 import { formatMachine } from './machine-text.ts';
 import { MachineWindow } from './MachineWindow.tsx';
 import type { Highlights } from './highlights.ts';
 import styles from './machine.module.css';
-import controls from '../../../style/controls.module.css';
+import controls from '../../../ui/style/controls.module.css';
 
 export interface MachineDialogProps {
   readonly diagram: StateDiagram;

@@ -1,5 +1,5 @@
 /** Placeholder that is shown while a state machine loads. */
-import { PendingLoad } from '../../../page/PendingLoad.tsx';
+import { PendingLoad } from '../../../ui/page/PendingLoad.tsx';
 import styles from './placeholder.module.css';
 
 export function MachinePlaceholder() {

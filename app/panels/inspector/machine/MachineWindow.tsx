@@ -1,8 +1,8 @@
 /** State machine viewport. Supports pan and zoom by pointer, buttons and keys. */
 import { useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
-import { capturePointer } from '../../../page/capture-pointer.ts';
-import { useSize } from '../../../page/use-size.ts';
+import { capturePointer } from '../../../ui/page/capture-pointer.ts';
+import { useSize } from '../../../ui/page/use-size.ts';
 import { MachinePlaceholder } from './MachinePlaceholder.tsx';
 import { Drawing } from './Drawing.tsx';
 import type { MachineScene } from './graph.ts';
@@ -19,7 +19,7 @@ import {
   type Viewport,
 } from './viewport.ts';
 import styles from './machine.module.css';
-import controls from '../../../style/controls.module.css';
+import controls from '../../../ui/style/controls.module.css';
 
 export interface MachineWindowProps {
   readonly diagram: StateDiagram;

@@ -6,11 +6,11 @@ import type {
   Microstep,
   ExplainedStep,
 } from '../../../../sim-core/run/inspect-machines.ts';
-import { formatState } from '../../../trace-index/changes.ts';
+import { formatState } from '../../../model/trace-index/changes.ts';
 import type { RuleUse } from '../source/find-rule.ts';
 import { formatAction, findState, formatTrigger } from './machine-text.ts';
 import styles from './machine.module.css';
-import controls from '../../../style/controls.module.css';
+import controls from '../../../ui/style/controls.module.css';
 
 export interface TransitionsProps {
   readonly diagram: StateDiagram;

@@ -5,7 +5,7 @@
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { findInputRange } from '../../../trace-index/changes.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
 import type { MachineScene, PlacedArrow, PlacedBox, Rectangle } from './graph.ts';
 import { HEAD, CHAR_WIDTH, LINE, wrapLabels } from './graph.ts';
 import { READABLE_SCALE, type ViewportSize, type Viewport } from './viewport.ts';

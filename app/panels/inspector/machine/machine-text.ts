@@ -6,7 +6,7 @@ import type {
   DiagramTransition,
 } from '../../../../sim-core/run/inspect-machines.ts';
 import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
-import { formatTimerName } from '../../../text/format-data.ts';
+import { formatTimerName } from '../../../model/text/format-data.ts';
 
 /** Returns a state machine whose triggers and actions use the display names of timers. */
 export function withTimerNames(diagram: StateDiagram, words?: DisplayNames): StateDiagram {

@@ -5,7 +5,7 @@
 import { useEffect, useReducer } from 'react';
 import type { NodeMachine, ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
-import { useReportError } from '../../../failures/Section.tsx';
+import { useReportError } from '../../../ui/failures/Section.tsx';
 import { requestMachines, requestSteps, type PendingRequest } from '../../../session/client.ts';
 
 /** Returns the state machines of every node, or null while loading. */

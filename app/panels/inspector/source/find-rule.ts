@@ -5,7 +5,7 @@
  * searches the file's imports, nearest first.
  */
 import type { StateDiagram, DiagramState } from '../../../../sim-core/run/inspect-machines.ts';
-import { memoize } from '../../../page/memoize.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
 
 /** File contents by path, relative to the protocols folder. */
 export type Files = ReadonlyMap<string, string>;

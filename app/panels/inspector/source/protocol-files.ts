@@ -5,7 +5,7 @@
  * `Function.toString` would return compiled code without comments, types or line numbers. The
  * function is therefore found by name in the original file (`find-rule.ts`).
  */
-import { memoize } from '../../../page/memoize.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
 
 const texts = import.meta.glob<string>(
   [

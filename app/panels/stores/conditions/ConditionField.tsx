@@ -4,12 +4,12 @@
  */
 import { useId, useMemo, useState } from 'react';
 import { dryRun } from '../../../../sim-core/conditions/dry-run.ts';
-import { hasSpec, type OpenRecording } from '../../../run/open-run.ts';
+import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
 import { setText } from '../../../session/change-run.ts';
 import type { PushedMessage, TableView } from './conditions-at.ts';
 import { listSenders, describeNoFiring } from './conditions-text.ts';
-import controls from '../../../style/controls.module.css';
+import controls from '../../../ui/style/controls.module.css';
 import styles from './conditions.module.css';
 
 /** Name of the lesson's text parameter that holds the condition. */

@@ -5,15 +5,15 @@
  */
 import { useMemo } from 'react';
 import type { StateTableSpec } from '../../../../sim-core/trace/guide.ts';
-import type { OpenRecording } from '../../../run/open-run.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { findInputRange } from '../../../trace-index/changes.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
 import { ConditionField } from './ConditionField.tsx';
 import { computeTables, type EventView, type TableView } from './conditions-at.ts';
 import type { ConditionView, UnitView } from './conditions-at.ts';
 import { describeCap, summarizeTable, formatTimes } from './conditions-text.ts';
 import { Tokens, type Senders } from './Tokens.tsx';
-import beside from '../../../style/beside.module.css';
+import beside from '../../../ui/style/beside.module.css';
 import styles from './conditions.module.css';
 
 export interface ConditionsPanelProps {

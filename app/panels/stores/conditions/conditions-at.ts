@@ -19,11 +19,11 @@ import {
 } from '../../../../sim-core/conditions/register-table.ts';
 import { formatEvent } from '../../../../sim-core/conditions/parse-event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { memoize } from '../../../page/memoize.ts';
-import type { OpenRecording } from '../../../run/open-run.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { findStorageLanes } from '../../../session/tabs.ts';
-import { findArrival, getBatches } from '../../../trace-index/batches.ts';
-import { getFields } from '../../../text/format-data.ts';
+import { findArrival, getBatches } from '../../../model/trace-index/batches.ts';
+import { getFields } from '../../../model/text/format-data.ts';
 
 interface Message extends TableMessage {
   readonly message_id: string;

@@ -1,6 +1,6 @@
 /** Register table panel: units, queues, batches and the title. */
 import { expect, it } from 'vitest';
-import { findInputRange } from '../../../trace-index/changes.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { computeTables } from './conditions-at.ts';
 import { describeBatch, summarizeTable, listSenders } from './conditions-text.ts';

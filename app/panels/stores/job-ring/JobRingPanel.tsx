@@ -4,10 +4,10 @@
  */
 import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { OpenRecording } from '../../../run/open-run.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { findInputRange } from '../../../trace-index/changes.ts';
-import { findLastChange } from '../../../trace-index/field-steps.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
+import { findLastChange } from '../../../model/trace-index/field-steps.ts';
 import type { CirclePoint } from '../circle/circle.ts';
 import { BAND, DIAL, layOutDial, getJobState, type Dial, type JobState } from './dial.ts';
 import { computeJobRing, type JobRing, type MemberView, type RingParts } from './job-ring.ts';
@@ -18,7 +18,7 @@ import {
   describeMember,
   formatStatus,
 } from './ring-text.ts';
-import beside from '../../../style/beside.module.css';
+import beside from '../../../ui/style/beside.module.css';
 import styles from './job-ring.module.css';
 
 export interface JobRingPanelProps {

@@ -1,8 +1,8 @@
 /** Job ring panel: ownership, layout and the title. */
 import { describe, expect, it } from 'vitest';
 import { findOwner, TWELVE_HOURS } from '../../../../sim-core/protocols/ring/clock.ts';
-import type { OpenRun } from '../../../run/open-run.ts';
-import { findInputRange } from '../../../trace-index/changes.ts';
+import type { OpenRun } from '../../../model/run/open-run.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { layOutDial, getJobState } from './dial.ts';
 import { computeJobRing, type Job, type JobRing } from './job-ring.ts';

@@ -9,9 +9,9 @@ import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getExecutions } from '../../../trace-index/executions.ts';
-import { getFieldChanges } from '../../../trace-index/field-steps.ts';
-import type { DataFields } from '../../../text/format-data.ts';
+import { getExecutions } from '../../../model/trace-index/executions.ts';
+import { getFieldChanges } from '../../../model/trace-index/field-steps.ts';
+import type { DataFields } from '../../../model/text/format-data.ts';
 
 export interface JobRing {
   readonly hours: number;

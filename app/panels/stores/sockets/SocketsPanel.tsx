@@ -4,13 +4,18 @@
  */
 import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { OpenRecording } from '../../../run/open-run.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { findInputRange } from '../../../trace-index/changes.ts';
-import { findLastChange } from '../../../trace-index/field-steps.ts';
-import { findLastQueueChange } from '../../../trace-index/socket-steps.ts';
-import { isFilled, socketsAt, type Queue, type SocketLink } from '../../../trace-index/sockets.ts';
-import type { SocketState, SocketsSnapshot } from '../../../trace-index/sockets.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
+import { findLastChange } from '../../../model/trace-index/field-steps.ts';
+import { findLastQueueChange } from '../../../model/trace-index/socket-steps.ts';
+import {
+  isFilled,
+  socketsAt,
+  type Queue,
+  type SocketLink,
+} from '../../../model/trace-index/sockets.ts';
+import type { SocketState, SocketsSnapshot } from '../../../model/trace-index/sockets.ts';
 import { computeCells, type Cell } from './cells.ts';
 import { summarizeSockets } from './summary.ts';
 import { formatCaption, describeQueue, describeSocket, formatLinkStatus } from './socket-text.ts';

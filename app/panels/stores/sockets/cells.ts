@@ -4,7 +4,7 @@
  *     small queue      ▯▯□□□▨■■▫    to be sent, free, in flight, to be read, read but not reported
  *     large queue      ▯▯ ─ ▨ ─ ■■  the messages, and a line for the free space
  */
-import type { Queue, QueuedMessage } from '../../../trace-index/sockets.ts';
+import type { Queue, QueuedMessage } from '../../../model/trace-index/sockets.ts';
 
 export type Cell = QueuedMessage['stage'] | 'free' | 'read';
 

@@ -1,7 +1,7 @@
 /** Captions and screen reader text for the sockets panel. */
 import { count } from '../../../../sim-core/base/format.ts';
-import { isFilled, type Queue, type QueuedMessage } from '../../../trace-index/sockets.ts';
-import type { SocketLink, SocketState } from '../../../trace-index/sockets.ts';
+import { isFilled, type Queue, type QueuedMessage } from '../../../model/trace-index/sockets.ts';
+import type { SocketLink, SocketState } from '../../../model/trace-index/sockets.ts';
 
 const STAGES: readonly QueuedMessage['stage'][] = ['to be sent', 'underway', 'to be read'];
 

@@ -1,11 +1,11 @@
 /** Sockets panel: the title and the queue cells. */
 import { describe, expect, it } from 'vitest';
-import type { OpenRun } from '../../../run/open-run.ts';
-import { findInputRange } from '../../../trace-index/changes.ts';
+import type { OpenRun } from '../../../model/run/open-run.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { findLastChange } from '../../../trace-index/field-steps.ts';
-import { findLastQueueChange } from '../../../trace-index/socket-steps.ts';
-import { socketsAt, type Queue, type QueuedMessage } from '../../../trace-index/sockets.ts';
+import { findLastChange } from '../../../model/trace-index/field-steps.ts';
+import { findLastQueueChange } from '../../../model/trace-index/socket-steps.ts';
+import { socketsAt, type Queue, type QueuedMessage } from '../../../model/trace-index/sockets.ts';
 import { computeCells, MAX_CELLS } from './cells.ts';
 import { summarizeSockets } from './summary.ts';
 

@@ -1,9 +1,13 @@
 /** Title of the sockets panel: the most serious finding at one moment. */
 import { count } from '../../../../sim-core/base/format.ts';
 import type { Names } from '../../../../sim-core/trace/guide.ts';
-import type { Drop } from '../../../trace-index/drops.ts';
-import { isFilled, type QueuedMessage, type SocketState } from '../../../trace-index/sockets.ts';
-import type { SocketsSnapshot } from '../../../trace-index/sockets.ts';
+import type { Drop } from '../../../model/trace-index/drops.ts';
+import {
+  isFilled,
+  type QueuedMessage,
+  type SocketState,
+} from '../../../model/trace-index/sockets.ts';
+import type { SocketsSnapshot } from '../../../model/trace-index/sockets.ts';
 
 /** @param names display names of messages */
 export function summarizeSockets(now: SocketsSnapshot, names: Names = {}): string {

@@ -6,14 +6,14 @@ import { useMemo, type CSSProperties } from 'react';
 import type { StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { formatTime } from '../../../../sim-core/base/time.ts';
-import type { OpenRecording } from '../../../run/open-run.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
-import { findInputRange } from '../../../trace-index/changes.ts';
-import { formatDuration } from '../../../text/labels.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
+import { formatDuration } from '../../../model/text/labels.ts';
 import { layOutBoxes, layOutLines, HEIGHT, WIDTH, type Box } from './layout.ts';
 import { computeStates, type Slots, type StatesView, type ItemView } from './states-at.ts';
 import { summarizeStates, formatSlots } from './states-text.ts';
-import beside from '../../../style/beside.module.css';
+import beside from '../../../ui/style/beside.module.css';
 import styles from './states.module.css';
 
 export interface StatesPanelProps {

@@ -5,11 +5,11 @@
 import { readFact } from '../../../../sim-core/checkers/stated.ts';
 import type { SlotsSpec, StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import type { OpenRecording } from '../../../run/open-run.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { findStorageLanes } from '../../../session/tabs.ts';
-import { buildWaitGraph } from '../../../trace-index/wait-graph.ts';
-import { getFields } from '../../../text/format-data.ts';
-import { storeFacts } from '../../../trace-index/store-facts.ts';
+import { buildWaitGraph } from '../../../model/trace-index/wait-graph.ts';
+import { getFields } from '../../../model/text/format-data.ts';
+import { storeFacts } from '../../../model/trace-index/store-facts.ts';
 
 /** All times in this file are in microseconds. */
 export interface ItemView {

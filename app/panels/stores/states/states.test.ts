@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { FAMILY } from '../../../../scenarios/queries/family.ts';
 import { TRANSITIONS } from '../../../../sim-core/protocols/flowkit/query-state.ts';
-import type { OpenRun } from '../../../run/open-run.ts';
-import { findInputRange } from '../../../trace-index/changes.ts';
+import type { OpenRun } from '../../../model/run/open-run.ts';
+import { findInputRange } from '../../../model/trace-index/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { layOutBoxes, layOutLines, HEIGHT, WIDTH } from './layout.ts';
 import { computeStates } from './states-at.ts';

@@ -1,5 +1,5 @@
 /** Formats a scene as text, for golden files. */
-import type { Point } from '../../../canvas/geometry.ts';
+import type { Point } from '../../../model/canvas/geometry.ts';
 import { describeNode, getNodeCaption } from '../node-text.ts';
 import { computeGround, computeTraffic, type Stage } from '../scene.ts';
 

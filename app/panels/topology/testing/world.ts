@@ -1,6 +1,6 @@
 /** Test helpers that lay out a moment of a real run, as the topology panel does. */
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
-import type { OpenRun } from '../../../run/open-run.ts';
+import type { OpenRun } from '../../../model/run/open-run.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { layOutNodes, chooseShape, type StageSize } from '../layout.ts';
 import type { Stage } from '../scene.ts';

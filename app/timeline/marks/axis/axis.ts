@@ -3,13 +3,13 @@ import { formatNumber } from '../../../../sim-core/base/format.ts';
 import { hasLogicalTime, STEP } from '../../../../sim-core/trace/annotations.ts';
 import { tickStep } from 'd3-array';
 import type { Drawing } from '../../plot/drawing.ts';
-import { textWidth } from '../../../canvas/label-placer.ts';
+import { textWidth } from '../../../model/canvas/label-placer.ts';
 import type { BreakMark, Tick } from '../../plot/footer.ts';
 import type { Plot } from '../../plot/plot.ts';
-import type { TimeView } from '../../../axis/view.ts';
-import { formatDuration } from '../../../text/labels.ts';
-import { formatTraceDuration, formatTraceTime } from '../../../text/trace-time.ts';
-import type { TimeScale } from '../../../axis/axis.ts';
+import type { TimeView } from '../../../model/axis/view.ts';
+import { formatDuration } from '../../../model/text/labels.ts';
+import { formatTraceDuration, formatTraceTime } from '../../../model/text/trace-time.ts';
+import type { TimeScale } from '../../../model/axis/axis.ts';
 import { compressions } from './compressions.ts';
 
 /** Width needed per tick label. */

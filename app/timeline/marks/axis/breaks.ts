@@ -1,9 +1,9 @@
 /** Axis breaks, drawn as a torn strip across all lanes. */
 import { layOutBreaks } from './axis.ts';
-import { fillPath, strokePath, type Brush } from '../../../canvas/brush.ts';
+import { fillPath, strokePath, type Brush } from '../../../model/canvas/brush.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import type { Polyline } from '../../../canvas/geometry.ts';
-import type { Palette } from '../../../canvas/palette.ts';
+import type { Polyline } from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import type { BreakMark } from '../../plot/footer.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
 import type { Plot } from '../../plot/plot.ts';

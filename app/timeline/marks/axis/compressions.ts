@@ -1,11 +1,11 @@
 /** Compressed periods of the Story axis, each drawn as a spring in the axis with its duration. */
 import { hasLogicalTime } from '../../../../sim-core/trace/annotations.ts';
-import { drawLabel, strokePath, type Brush } from '../../../canvas/brush.ts';
-import { line } from '../../../canvas/geometry.ts';
-import { LabelPlacer } from '../../../canvas/label-placer.ts';
-import type { Palette } from '../../../canvas/palette.ts';
-import { memoize } from '../../../page/memoize.ts';
-import { formatDuration } from '../../../text/labels.ts';
+import { drawLabel, strokePath, type Brush } from '../../../model/canvas/brush.ts';
+import { line } from '../../../model/canvas/geometry.ts';
+import { LabelPlacer } from '../../../model/canvas/label-placer.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import { formatDuration } from '../../../model/text/labels.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { AxisScene, BreakMark } from '../../plot/footer.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';

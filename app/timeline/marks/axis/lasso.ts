@@ -5,10 +5,16 @@
  *               ▼                                  │
  *     P1  ──────┊──────────────────────────────────┊
  */
-import { drawLabel, fillBox, fillPath, strokePath, type Brush } from '../../../canvas/brush.ts';
-import { line, type Box, type Label } from '../../../canvas/geometry.ts';
-import { findFirst, labelBox, textWidth } from '../../../canvas/label-placer.ts';
-import type { Palette } from '../../../canvas/palette.ts';
+import {
+  drawLabel,
+  fillBox,
+  fillPath,
+  strokePath,
+  type Brush,
+} from '../../../model/canvas/brush.ts';
+import { line, type Box, type Label } from '../../../model/canvas/geometry.ts';
+import { findFirst, labelBox, textWidth } from '../../../model/canvas/label-placer.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
 

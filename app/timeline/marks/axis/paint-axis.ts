@@ -1,8 +1,14 @@
 /** Axis painter: the axis line, tick labels and verdict marks. */
-import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../../canvas/brush.ts';
-import { line } from '../../../canvas/geometry.ts';
-import type { Tone } from '../../../text/tone.ts';
-import { toneColor, type Palette } from '../../../canvas/palette.ts';
+import {
+  fillDisc,
+  fillPath,
+  strokePath,
+  drawLabel,
+  type Brush,
+} from '../../../model/canvas/brush.ts';
+import { line } from '../../../model/canvas/geometry.ts';
+import type { Tone } from '../../../model/text/tone.ts';
+import { toneColor, type Palette } from '../../../model/canvas/palette.ts';
 import type { AxisScene as Scene, VerdictMark } from '../../plot/footer.ts';
 import { compressions } from './compressions.ts';
 

@@ -1,9 +1,9 @@
 /** Axis ticks, each with a grid line through the lanes. */
 import { computeTicks } from './axis.ts';
-import { strokePath, type Brush } from '../../../canvas/brush.ts';
+import { strokePath, type Brush } from '../../../model/canvas/brush.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import { line } from '../../../canvas/geometry.ts';
-import type { Palette } from '../../../canvas/palette.ts';
+import { line } from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import type { Tick } from '../../plot/footer.ts';
 import type { Plot } from '../../plot/plot.ts';
 

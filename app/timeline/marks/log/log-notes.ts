@@ -3,12 +3,24 @@
  * lane, with its text where there is room. Notes that are too close are folded into one mark with
  * their number. Folding uses binary searches, so its cost does not depend on the log's length.
  */
-import { before } from '../../../axis/intervals.ts';
-import { drawLabel, fillBox, fillDisc, strokePath, type Brush } from '../../../canvas/brush.ts';
-import { OPACITY, type Emphasis } from '../../../canvas/emphasis.ts';
-import { boxAround, line, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
-import { textWidth } from '../../../canvas/label-placer.ts';
-import type { Palette } from '../../../canvas/palette.ts';
+import { before } from '../../../model/axis/intervals.ts';
+import {
+  drawLabel,
+  fillBox,
+  fillDisc,
+  strokePath,
+  type Brush,
+} from '../../../model/canvas/brush.ts';
+import { OPACITY, type Emphasis } from '../../../model/canvas/emphasis.ts';
+import {
+  boxAround,
+  line,
+  type Box,
+  type Label,
+  type Point,
+} from '../../../model/canvas/geometry.ts';
+import { textWidth } from '../../../model/canvas/label-placer.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import { getNotes } from '../../plot/notes.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import { boxPath, discPath, type LegendEntry } from '../../plot/legend-entry.ts';

@@ -2,10 +2,10 @@
  * Texts of notes. A text is wrapped into the space between its neighbours. Where a lane has room
  * on both sides, the texts alternate between them, which doubles their width.
  */
-import { before } from '../../../axis/intervals.ts';
-import type { Label } from '../../../canvas/geometry.ts';
-import { LINE_HEIGHT, textWidth } from '../../../canvas/label-placer.ts';
-import { shorten } from '../../../text/recorded-sentences.ts';
+import { before } from '../../../model/axis/intervals.ts';
+import type { Label } from '../../../model/canvas/geometry.ts';
+import { LINE_HEIGHT, textWidth } from '../../../model/canvas/label-placer.ts';
+import { shorten } from '../../../model/text/recorded-sentences.ts';
 import { getNotes } from '../../plot/notes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';

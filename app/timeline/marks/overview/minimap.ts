@@ -1,9 +1,9 @@
 /** Minimap layout: event density, faults and verdicts for the whole run, and the visible range. */
-import { isMarked, type DisplayVerdict } from '../../../text/tone.ts';
+import { isMarked, type DisplayVerdict } from '../../../model/text/tone.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { layOutMinimapFaults } from '../faults.ts';
 import { findMarkedEvent } from '../verdicts.ts';
-import type { Box } from '../../../canvas/geometry.ts';
+import type { Box } from '../../../model/canvas/geometry.ts';
 import {
   countEvents,
   countOperations,
@@ -13,9 +13,9 @@ import {
 } from '../../plot/profile.ts';
 import { getActivity, TROUBLES } from '../../plot/activity.ts';
 import type { MinimapBackground, MinimapMark } from '../../plot/footer.ts';
-import type { TraceIndex } from '../../../trace-index/trace-index.ts';
-import { fit, isWhole, createFullScale } from '../../../axis/view.ts';
-import type { TimeScale } from '../../../axis/axis.ts';
+import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
+import { fit, isWhole, createFullScale } from '../../../model/axis/view.ts';
+import type { TimeScale } from '../../../model/axis/axis.ts';
 
 export function layOutMinimap({ traceIndex, plot, verdicts }: Drawing): MinimapMark | null {
   const { minimap, view, timeScale } = plot;

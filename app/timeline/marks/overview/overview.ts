@@ -2,8 +2,8 @@
  * The overview of operations and messages that are too many to draw one by one: the density of the
  * operations in place of their bars, and on top of it every failure, unknown outcome and loss.
  */
-import type { Brush } from '../../../canvas/brush.ts';
-import type { Palette } from '../../../canvas/palette.ts';
+import type { Brush } from '../../../model/canvas/brush.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import { getActivity, TROUBLES, type Trouble } from '../../plot/activity.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { COLUMN_WIDTH, type TroubleMark } from '../../plot/footer.ts';

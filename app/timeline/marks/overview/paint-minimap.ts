@@ -9,9 +9,9 @@ import {
   strokeBox,
   strokePath,
   type Brush,
-} from '../../../canvas/brush.ts';
-import { line } from '../../../canvas/geometry.ts';
-import { toneColor, type Palette } from '../../../canvas/palette.ts';
+} from '../../../model/canvas/brush.ts';
+import { line } from '../../../model/canvas/geometry.ts';
+import { toneColor, type Palette } from '../../../model/canvas/palette.ts';
 import {
   COLUMN_WIDTH,
   type MinimapFault,

@@ -1,9 +1,9 @@
 /** Density profiles, which replace dots when too many events are visible. */
-import type { Brush } from '../../../canvas/brush.ts';
+import type { Brush } from '../../../model/canvas/brush.ts';
 import { countIfTooDense } from '../dots.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
-import type { Palette } from '../../../canvas/palette.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import { countEvents, divideView, toHeights } from '../../plot/profile.ts';
 import { COLUMN_WIDTH } from '../../plot/footer.ts';
 

@@ -1,6 +1,6 @@
 /** The appearance and the legend text of each kind of annotation. */
-import type { FontFace } from '../../../canvas/label-placer.ts';
-import type { Palette } from '../../../canvas/palette.ts';
+import type { FontFace } from '../../../model/canvas/label-placer.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import { BAR, boxPath } from '../../plot/legend-entry.ts';
 import type { AnnotationKind } from './annotation.ts';
 

@@ -1,8 +1,13 @@
 /** Annotations: the lines, boxes and text of one drawing, and the placement of that text. */
 import { shorten } from '../../../../sim-core/base/packed.ts';
-import { crossesBox, line } from '../../../canvas/geometry.ts';
-import type { Box, Label, Point, Polyline } from '../../../canvas/geometry.ts';
-import { findFirst, FONT_SIZE, labelBox, type FontFace } from '../../../canvas/label-placer.ts';
+import { crossesBox, line } from '../../../model/canvas/geometry.ts';
+import type { Box, Label, Point, Polyline } from '../../../model/canvas/geometry.ts';
+import {
+  findFirst,
+  FONT_SIZE,
+  labelBox,
+  type FontFace,
+} from '../../../model/canvas/label-placer.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Plot } from '../../plot/plot.ts';
 import type { Row } from '../../plot/row-layout.ts';

@@ -1,11 +1,17 @@
 /** Annotations: what a protocol draws on the diagram with `me.draw`. */
-import { drawLabel, fillBox, strokeBox, strokePath, type Brush } from '../../../canvas/brush.ts';
-import { OPACITY, type Emphasis } from '../../../canvas/emphasis.ts';
-import { contains, distanceTo, type Point } from '../../../canvas/geometry.ts';
-import { labelBox } from '../../../canvas/label-placer.ts';
-import type { Palette } from '../../../canvas/palette.ts';
-import { findCrossing, getDrawings, type DrawnItem } from '../../../figure/drawings.ts';
-import type { TraceIndex } from '../../../trace-index/trace-index.ts';
+import {
+  drawLabel,
+  fillBox,
+  strokeBox,
+  strokePath,
+  type Brush,
+} from '../../../model/canvas/brush.ts';
+import { OPACITY, type Emphasis } from '../../../model/canvas/emphasis.ts';
+import { contains, distanceTo, type Point } from '../../../model/canvas/geometry.ts';
+import { labelBox } from '../../../model/canvas/label-placer.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { findCrossing, getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
+import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
 import { STYLES } from './annotation-styles.ts';

@@ -1,9 +1,9 @@
 /** Layout of the drawings that belong to one lane: values, flags, spans, clocks and traitors. */
 import type { Drawing as Drawn } from '../../../../sim-core/trace/drawings.ts';
-import { line, type Box, type Label } from '../../../canvas/geometry.ts';
-import { labelBox, LINE_HEIGHT, textWidth } from '../../../canvas/label-placer.ts';
-import { formatDuration } from '../../../text/labels.ts';
-import { getDrawings, type DrawnItem } from '../../../figure/drawings.ts';
+import { line, type Box, type Label } from '../../../model/canvas/geometry.ts';
+import { labelBox, LINE_HEIGHT, textWidth } from '../../../model/canvas/label-placer.ts';
+import { formatDuration } from '../../../model/text/labels.ts';
+import { getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import { clampX, getSpanSide, getStem, placeNear, type Annotation } from './annotation.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getTimeScale } from '../../../axis/time-scale.ts';
-import { fit, type TimeView } from '../../../axis/view.ts';
-import { overlaps } from '../../../canvas/geometry.ts';
+import { getTimeScale } from '../../../model/axis/time-scale.ts';
+import { fit, type TimeView } from '../../../model/axis/view.ts';
+import { overlaps } from '../../../model/canvas/geometry.ts';
 import { hitTest } from '../../hit.ts';
 import { computeLayout } from '../../layout.ts';
 import { DEFAULT_DISPLAY } from '../../plot/drawing.ts';

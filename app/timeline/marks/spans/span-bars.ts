@@ -1,10 +1,16 @@
 /** The spans of a distributed trace, drawn as nested bars. They replace the operations' bars. */
-import { drawLabel, fillBox, fillPath, strokeBox, type Brush } from '../../../canvas/brush.ts';
-import { OPACITY, type Emphasis } from '../../../canvas/emphasis.ts';
-import { contains, type Label, type Point } from '../../../canvas/geometry.ts';
-import type { Palette } from '../../../canvas/palette.ts';
-import { getSpanTree, hasFailed } from '../../../trace-index/spans/span-tree.ts';
-import type { TraceIndex } from '../../../trace-index/trace-index.ts';
+import {
+  drawLabel,
+  fillBox,
+  fillPath,
+  strokeBox,
+  type Brush,
+} from '../../../model/canvas/brush.ts';
+import { OPACITY, type Emphasis } from '../../../model/canvas/emphasis.ts';
+import { contains, type Label, type Point } from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { getSpanTree, hasFailed } from '../../../model/trace-index/spans/span-tree.ts';
+import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { getIntervalEmphasis, type Drawing } from '../../plot/drawing.ts';
 import { COLUMN_WIDTH } from '../../plot/footer.ts';
 import { boxPath, type LegendEntry } from '../../plot/legend-entry.ts';

@@ -2,13 +2,13 @@
  * Span labels. A bar has its name and duration inside it, or else beside it. Neighbours that have
  * one name and no room share a label, such as "13 × GetDriver".
  */
-import { getKnownDuration } from '../../../text/trace-time.ts';
-import type { Box, Label } from '../../../canvas/geometry.ts';
-import { findFirst, FONT_SIZE, measureEms, textWidth } from '../../../canvas/label-placer.ts';
-import type { LabelAnchor } from '../../../canvas/label-placer.ts';
-import { formatDuration } from '../../../text/labels.ts';
-import { shorten } from '../../../text/recorded-sentences.ts';
-import { hasFailed } from '../../../trace-index/spans/span-tree.ts';
+import { getKnownDuration } from '../../../model/text/trace-time.ts';
+import type { Box, Label } from '../../../model/canvas/geometry.ts';
+import { findFirst, FONT_SIZE, measureEms, textWidth } from '../../../model/canvas/label-placer.ts';
+import type { LabelAnchor } from '../../../model/canvas/label-placer.ts';
+import { formatDuration } from '../../../model/text/labels.ts';
+import { shorten } from '../../../model/text/recorded-sentences.ts';
+import { hasFailed } from '../../../model/trace-index/spans/span-tree.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { PITCH, type SpanBox } from './span-rows.ts';
 

@@ -5,15 +5,15 @@
  */
 import { SPAN_KINDS } from '../../../../sim-core/trace/annotations.ts';
 import { findOwningSpan } from '../../../../sim-core/trace/relatives.ts';
-import type { Box } from '../../../canvas/geometry.ts';
-import { memoize } from '../../../page/memoize.ts';
+import type { Box } from '../../../model/canvas/geometry.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
 import {
   getSpanTree,
   hasFailed,
   MAX_LEVELS,
   nestSpans,
-} from '../../../trace-index/spans/span-tree.ts';
-import type { SpanLane, SpanTree } from '../../../trace-index/spans/span-tree.ts';
+} from '../../../model/trace-index/spans/span-tree.ts';
+import type { SpanLane, SpanTree } from '../../../model/trace-index/spans/span-tree.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { COLUMN_WIDTH } from '../../plot/footer.ts';
 import type { Row } from '../../plot/row-layout.ts';

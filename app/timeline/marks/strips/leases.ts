@@ -7,10 +7,10 @@
  *     S2 ────────────▐ leader · term 2 ▌──
  *                    ▭▭▭▭▭▭▭▭▭▭ lease
  */
-import { fillBox, strokeBox, type Brush } from '../../../canvas/brush.ts';
-import type { Point } from '../../../canvas/geometry.ts';
-import type { Palette } from '../../../canvas/palette.ts';
-import { getLeases } from '../../../trace-index/logs/leases.ts';
+import { fillBox, strokeBox, type Brush } from '../../../model/canvas/brush.ts';
+import type { Point } from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { getLeases } from '../../../model/trace-index/logs/leases.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
 import { findVisibleIntervals } from '../bands.ts';

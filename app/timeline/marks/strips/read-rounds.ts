@@ -5,10 +5,10 @@
  *     S1 ──▐ leader · term 1                 ▌──
  *            ▮ round 1    ┌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌┐ round 2: no majority
  */
-import { fillBox, strokeBox, type Brush } from '../../../canvas/brush.ts';
-import type { Point } from '../../../canvas/geometry.ts';
-import type { Palette } from '../../../canvas/palette.ts';
-import { getReadRounds } from '../../../trace-index/logs/read-rounds.ts';
+import { fillBox, strokeBox, type Brush } from '../../../model/canvas/brush.ts';
+import type { Point } from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { getReadRounds } from '../../../model/trace-index/logs/read-rounds.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
 import { findStripEvent, layOutStrip, paintStripLabels, type Strip } from './strip.ts';

@@ -1,7 +1,7 @@
 /** A thin labelled strip below a leader's lane, for a lease or a read round. */
-import { drawLabel, type Brush } from '../../../canvas/brush.ts';
-import { contains, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
-import type { Palette } from '../../../canvas/palette.ts';
+import { drawLabel, type Brush } from '../../../model/canvas/brush.ts';
+import { contains, type Box, type Label, type Point } from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { intervalBox } from '../bands.ts';
 

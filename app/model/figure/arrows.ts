@@ -1,0 +1,101 @@
+/** The arrows that a figure makes room for: the lesson's messages, and calls between threads. */
+import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { Intervals } from '../axis/intervals.ts';
+import type { TimeView } from '../axis/view.ts';
+import { getBackground, isBackgroundCall } from '../trace-index/background.ts';
+import { getCalls } from '../trace-index/calls.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
+import { hasThreadLanes } from './key-messages.ts';
+
+/** A message or call, with the times at which the Story axis draws its ends. */
+export interface TimedArrow extends TimeView {
+  readonly span: MessageSpan;
+  /** The tracks of the sender and the receiver. */
+  readonly tracks: readonly [from: number, to: number];
+  /** True if no other arrow is in flight when this one leaves. */
+  readonly startsExchange: boolean;
+}
+
+/** Maximum number of messages, and of calls, that get room. It bounds the cost of planning. */
+const MAX_ARROWS = 300;
+
+/** Returns the number of messages that the lesson is about, in the whole run. */
+export function countMessages(traceIndex: TraceIndex, options: DiagramOptions | null): number {
+  return getSignificant(traceIndex, options).count(0, traceIndex.trace.ends);
+}
+
+/** Returns the lesson's arrows: all of them, or in a long run those around `range`. */
+export function listArrowSpans(
+  traceIndex: TraceIndex,
+  options: DiagramOptions | null,
+  range: TimeView,
+): MessageSpan[] {
+  const { trace, spans } = traceIndex;
+  const select = (intervals: Intervals, all: readonly MessageSpan[]): MessageSpan[] => {
+    const isLong = intervals.count(0, trace.ends) > MAX_ARROWS;
+    const numbers = intervals.longest(isLong ? range : { from: 0, until: trace.ends }, MAX_ARROWS);
+    return numbers.flatMap((number) => all[number] ?? []);
+  };
+  const messages = select(getSignificant(traceIndex, options), spans.messages);
+  if (!trace.data.guide?.unfolds) return messages;
+  const calls = getCalls(traceIndex);
+  const visibleCalls = select(calls.intervals, calls.spans).filter(({ sent }) => {
+    return hasThreadLanes(traceIndex, sent) && !isBackgroundCall(trace, options, sent);
+  });
+  return [...messages, ...visibleCalls];
+}
+
+/** The calls of one instant are spread over this many microseconds. */
+const SPREAD = 0.5;
+
+/**
+ * Returns drawing times for the events of each instant in which an arrow both leaves and arrives.
+ * The order of events does not change. An instant is spread backwards, except at time 0.
+ */
+export function spreadInstants(trace: Trace, spans: readonly MessageSpan[]): Map<number, number> {
+  const instant = spans.filter(({ sent, until, fate }) => {
+    return fate === 'delivered' && trace.at(sent) === trace.at(until);
+  });
+  const sentByArrival = new Map(instant.map(({ sent, until }) => [until, sent]));
+  const times = new Map<number, number>();
+  for (const at of new Set(instant.map(({ sent }) => trace.at(sent)))) {
+    const levels = new Map<number, number>();
+    let level = 0;
+    for (let event = trace.lastBefore(at - 1) + 1; event <= trace.lastBefore(at); event++) {
+      if (levels.get(sentByArrival.get(event) ?? -1) === level) level++;
+      levels.set(event, level);
+    }
+    // Nothing is drawn before the run starts, so its first instant is spread forwards.
+    const start = at === 0 ? 0 : at - SPREAD;
+    for (const [event, own] of levels) times.set(event, start + (SPREAD * own) / level);
+  }
+  return times;
+}
+
+/** Returns the arrows in the order in which they leave. */
+export function timeArrows(
+  { trace, trackByPlace }: TraceIndex,
+  spans: readonly MessageSpan[],
+  getTime: (event: number) => number,
+): TimedArrow[] {
+  const { place, peer } = trace.data;
+  let lastArrival = -Infinity;
+  return spans
+    .toSorted((a, b) => a.sent - b.sent)
+    .map((span) => {
+      const from = getTime(span.sent);
+      const until = span.until < 0 ? trace.ends : getTime(span.until);
+      const startsExchange = from > lastArrival;
+      lastArrival = Math.max(lastArrival, until);
+      const [sender = 0, receiver = 0] = [place, peer].map((places) => {
+        return trackByPlace[places[span.sent] ?? 0];
+      });
+      return { span, from, until, startsExchange, tracks: [sender, receiver] };
+    });
+}
+
+function getSignificant(traceIndex: TraceIndex, options: DiagramOptions | null): Intervals {
+  return getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
+}

@@ -1,0 +1,93 @@
+/** The figure of each open run. It is planned once, when it is first needed. */
+import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
+import type { Spans } from '../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { setStoryPlan } from '../axis/story.ts';
+import { isMarked, type DisplayVerdict } from '../text/tone.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
+import type { LocatedBeat } from '../../worker/messages.ts';
+import { listArrowSpans } from './arrows.ts';
+import { findKeyMessages, findNearMessages } from './key-messages.ts';
+import { planFigure, type Figure } from './plan.ts';
+import { listSteps } from './steps.ts';
+
+/** The parts of a run that determine its figure. */
+export interface FigureSource {
+  readonly trace: Trace;
+  readonly spans: Spans;
+  readonly beats: readonly LocatedBeat[];
+  /** Most severe first. */
+  readonly verdicts: readonly DisplayVerdict[];
+}
+
+const figures = new WeakMap<Trace, () => Figure | null>();
+
+/** Returns null if the run has no figure. */
+export function getFigure(trace: Trace): Figure | null {
+  return figures.get(trace)?.() ?? null;
+}
+
+/** Gives a run its figure and its Story axis. */
+export function attachFigure(run: FigureSource, options: DiagramOptions | null): void {
+  const { trace, spans } = run;
+  setFigure(trace, () => {
+    const events = [...findWitness(run), ...findEdits(run)];
+    return planFigure(getTraceIndex(trace, spans), { steps: listSteps(run), events, options });
+  });
+}
+
+/**
+ * Gives a truncated run the axis of the whole run, so that the rest continues the same figure.
+ * Its figure has no steps, and its key messages depend only on what has happened, because the whole
+ * run's would point at the answer.
+ */
+export function shareFigure(
+  truncated: FigureSource,
+  whole: Trace,
+  options: DiagramOptions | null,
+): void {
+  const { trace, spans, beats } = truncated;
+  setFigure(trace, () => {
+    const figure = getFigure(whole);
+    if (!figure) return null;
+    const traceIndex = getTraceIndex(trace, spans);
+    const arrows = listArrowSpans(traceIndex, options, figure.window);
+    const named = beats
+      .flatMap(({ messages = [] }) => messages)
+      .filter((one) => one < trace.length);
+    const events = [...beats.map(({ event }) => event), ...named, trace.length - 1];
+    const known = events.flatMap((event) => findKeyMessages(traceIndex, event));
+    const inFlight = spans.messages.filter(({ sent, until }, number) => {
+      const isHandshake = trace.data.guide?.transport?.includes(trace.type(sent)) ?? false;
+      return until < 0 && !isHandshake && traceIndex.idle.messages[number] === 0;
+    });
+    const key = new Set([...known, ...inFlight].map(({ sent }) => sent));
+    return { ...figure, steps: [], key, near: findNearMessages(traceIndex, key, arrows) };
+  });
+}
+
+function setFigure(trace: Trace, plan: () => Figure | null): void {
+  let figure: Figure | null | undefined;
+  const get = (): Figure | null => (figure === undefined ? (figure = plan()) : figure);
+  figures.set(trace, get);
+  setStoryPlan(trace, get);
+}
+
+/** Maximum number of witness events, and of edits, that a figure must show. The last are kept. */
+const MAX_EVENTS = 60;
+
+function findWitness({ verdicts: [verdict] }: FigureSource): readonly number[] {
+  const isShown = verdict !== undefined && verdict.tone !== 'holds' && isMarked(verdict);
+  return isShown ? verdict.witness.slice(-MAX_EVENTS) : [];
+}
+
+/** Returns the events at which the user dropped, delayed or duplicated a message. */
+function findEdits({ trace, spans }: FigureSource): readonly number[] {
+  const edits: number[] = [];
+  for (const { sent, from, until, why, delays } of spans.messages) {
+    if (why === 'you') edits.push(until);
+    if (from !== sent && trace.why(from) === 'you') edits.push(from);
+    for (const delay of delays) if (trace.why(delay) === 'you') edits.push(delay);
+  }
+  return edits.slice(-MAX_EVENTS);
+}

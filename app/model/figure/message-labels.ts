@@ -1,0 +1,76 @@
+/** The alternative labels of each message and call. They are the same in every frame, so cached. */
+import type { Json } from '../../../sim-core/base/json.ts';
+import { displayValues } from '../../../sim-core/trace/display-message.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { fillTemplates } from '../text/label-templates.ts';
+import { getLiteralLabels, getMessageLabels, isErrorReply } from '../text/labels.ts';
+
+export interface MessageLabels {
+  /** From longest to shortest. */
+  readonly texts: readonly string[];
+  readonly isError: boolean;
+}
+
+const cache = new WeakMap<Trace, Map<number, MessageLabels>>();
+
+/** @param sent a `send` or `call` event */
+export function getLabelsOfMessage(trace: Trace, sent: number): MessageLabels {
+  const byEvent = memoize(cache, trace, () => new Map<number, MessageLabels>());
+  return memoize(byEvent, sent, () => {
+    const event = trace.event(sent);
+    const custom = fillMessageTemplates(trace, sent);
+    if (event.said?.isLiteral) {
+      const texts = custom.length > 0 ? custom : getLiteralLabels(event.type, event.said.data);
+      return { texts, isError: false };
+    }
+    const { type, data, short } = event.said ?? { ...event, short: undefined };
+    const texts = custom.length > 0 ? custom : getMessageLabels(type, data, short);
+    return { texts, isError: isErrorReply(type, data) };
+  });
+}
+
+function fillMessageTemplates(trace: Trace, sent: number): string[] {
+  const templates = trace.data.guide?.labels?.messages;
+  if (!templates || !Object.hasOwn(templates, trace.type(sent))) return [];
+  const request = findRequest(trace, sent);
+  const aboutRequest = request < 0 ? [] : listSources(trace, request);
+  const sources = [...listSources(trace, sent), ...aboutRequest.map((data) => ({ request: data }))];
+  return fillTemplates(templates, trace.type(sent), sources);
+}
+
+/** Returns a message's displayed fields, its raw fields, and its type and ends. */
+function listSources(trace: Trace, sent: number): Json[] {
+  const { said, data, type, node, peer, threads } = trace.event(sent);
+  const raw = displayValues(data, trace.data.guide?.words);
+  const ends = trace.kind(sent) === 'call' && threads;
+  const [sender, receiver] = ends ? [ends.own, ends.other] : [node, peer];
+  return [said?.data ?? null, raw, { type, sender, receiver, payload: raw }];
+}
+
+/** Number of earlier events in which to look for a request. */
+const MAX_SEARCH = 5000;
+
+/**
+ * Returns the message that this one answers: the receiver's latest message to the sender, with the
+ * same request id if there is one. Returns -1 if there is none.
+ */
+function findRequest(trace: Trace, reply: number): number {
+  const { place, peer } = trace.data;
+  const isCall = trace.kind(reply) === 'call';
+  const id = trace.requestNumber(reply);
+  const isRequest = (event: number): boolean =>
+    trace.kind(event) === trace.kind(reply) &&
+    (isCall
+      ? place[event] === peer[reply] && peer[event] === place[reply]
+      : trace.lane(event) === trace.peerLane(reply) && trace.peerLane(event) === trace.lane(reply));
+  // A direct cause is certain. Otherwise the reply was deferred, for example until a lock was free.
+  const start = Math.max(0, reply - MAX_SEARCH);
+  const matches = (event: number): boolean =>
+    isRequest(event) && (id === 0 || trace.requestNumber(event) === id);
+  for (let event = reply; event >= start; event = trace.cause(event)) {
+    if (matches(event)) return event;
+  }
+  for (let event = reply; event >= start; event--) if (matches(event)) return event;
+  return -1;
+}

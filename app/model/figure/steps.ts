@@ -1,0 +1,35 @@
+/** Numbered steps. The story, the diagram and Present all number a run's beats in this way. */
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
+import type { LocatedBeat } from '../../worker/messages.ts';
+
+export interface Step extends LocatedBeat {
+  /** From 1, in the order of events. */
+  readonly number: number;
+  /** True if the step shows the harm: a violated claim's witness ends at its event. */
+  readonly isViolation: boolean;
+}
+
+/** Returns the beats that occur in the run. Beats at one event keep the lesson's order. */
+export function listSteps(run: {
+  readonly trace: Trace;
+  readonly beats: readonly LocatedBeat[];
+  readonly verdicts: readonly DisplayVerdict[];
+}): readonly Step[] {
+  const violations = run.verdicts
+    .filter(({ tone }) => tone === 'violated')
+    .flatMap(({ witness }) => witness.slice(-1))
+    // A witness may end where a partition heals, which is not the harm.
+    .filter((event) => run.trace.lane(event) >= 0);
+  return run.beats
+    .filter(({ event }) => event >= 0)
+    .sort((a, b) => a.event - b.event)
+    .map((beat, i, all) => {
+      const next = all[i + 1];
+      // A witness may also end at the cause: the first step, or a fault.
+      const isFault = run.trace.kind(beat.event) === 'crash';
+      const isCause = !beat.isAboutClaim && next !== undefined && (i === 0 || isFault);
+      const isViolation = violations.includes(beat.event) && next?.event !== beat.event && !isCause;
+      return { ...beat, number: i + 1, isViolation };
+    });
+}

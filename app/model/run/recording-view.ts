@@ -1,0 +1,210 @@
+/** The view that a recording opens with: its failure, or else a readable start. */
+import { getContent, hasLogicalTime, STEP } from '../../../sim-core/trace/annotations.ts';
+import type { Operation } from '../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { Axis } from '../axis/axis.ts';
+import { hasOwnStoryScale } from '../axis/story.ts';
+import { getTimeScale } from '../axis/time-scale.ts';
+import { clamp, getViewEnd, isWhole, type TimeView } from '../axis/view.ts';
+import { listKeys } from '../figure/bar-labels.ts';
+import { createExcerpt, type Excerpt, type Filter } from '../figure/recording/excerpt.ts';
+import { isPhone } from '../../ui/page/phone.ts';
+import { arrangeAround, type Arrangement } from './arrangement.ts';
+import type { OpenRecording } from './open-run.ts';
+import type { DisplayVerdict } from '../text/tone.ts';
+import { findStoryView, getOpeningAxis, revealEvents } from './story-view.ts';
+
+/** The fields of the view state (`session/player.ts`) that these functions choose. */
+interface RecordingView {
+  readonly axis: Axis;
+  readonly view: TimeView | null;
+  readonly at: number;
+  readonly excerpt?: Excerpt | null;
+  readonly lanes?: Arrangement | null;
+  readonly claim?: string | null;
+  readonly order?: number;
+  readonly selected?: number | null;
+  readonly stepped?: number | null;
+  readonly causes?: readonly number[];
+  readonly isInspecting?: boolean;
+  readonly playing?: boolean;
+}
+
+type ViewChange = (before: RecordingView) => RecordingView;
+
+/** Pixels after the end of the culprit, and before the start of the run. */
+const MARGIN = { after: 36, before: 12 } as const;
+/** Number of operations to show before the culprit. */
+const CONTEXT = 12;
+/** Pixels per axis unit, if there is room to spare. */
+const MAX_ZOOM = 1.8;
+/** A log opens on this many steps, or entries if it has times. A little more is shown whole. */
+const LOG_START = { steps: 16, entries: 40, onPhone: 0.4, whole: 1.25 } as const;
+/** More servers may not fit on the screen, so those of the witness go first. */
+const MAX_SERVERS_IN_ORDER = 8;
+
+export function arriveAtRecording(run: OpenRecording): RecordingView {
+  const failure = run.verdicts.find(({ culprit }) => culprit !== undefined);
+  const { axis, view } = findStart(run);
+  const start = { axis, view, at: getViewEnd(view, run.trace) };
+  return failure ? showFailure(run, failure)(start) : start;
+}
+
+/** Opens a verdict at its culprit, with the culprit's key and the operations just before it. */
+export function showFailure(run: OpenRecording, verdict: DisplayVerdict): ViewChange {
+  return ({ axis, view: shown }) => {
+    const { claim, witness, culprit = 0 } = verdict;
+    if (hasOwnStoryScale(run.trace)) return frameFailure(run, verdict, chooseExcerpt(run, verdict));
+    const view = revealEvents(run.trace, [...witness, culprit], {
+      view: shown,
+      axis,
+      isNarrow: isPhone(),
+    });
+    return { ...selectCulprit(run, verdict), claim, axis, view };
+  };
+}
+
+/** Changes the filter. If a verdict is about the new excerpt, the view goes to its culprit. */
+export function setFilter(run: OpenRecording, filter: Filter | null): ViewChange {
+  return (before) => {
+    const excerpt = filter && createExcerpt(run, filter);
+    const failure = run.verdicts.find((verdict) => {
+      if (verdict.culprit === undefined) return false;
+      if (filter?.by === 'key') return findCulprit(run, verdict)?.key === filter.name;
+      return verdict.claim === (filter?.name ?? before.claim);
+    });
+    if (failure) return frameFailure(run, failure, excerpt);
+    const { trace } = excerpt ?? run;
+    const view = frame(trace, getTimeScale(trace, 'story').toAxis(before.at) + MARGIN.after);
+    const lanes = excerpt && arrangeLanes(run, excerpt, view, []);
+    const cleared = { claim: null, selected: null, stepped: null, causes: [], playing: false };
+    return { ...cleared, excerpt, axis: 'story', view, lanes, at: getViewEnd(view, trace) };
+  };
+}
+
+function findStart(run: OpenRecording): Pick<RecordingView, 'axis' | 'view'> {
+  const { trace } = run;
+  if (hasOwnStoryScale(trace)) return { axis: 'story', view: frame(trace, 0) };
+  const content = getContent(trace.data);
+  if (content === 'log') return { axis: 'physical', view: findLogStart(trace) };
+  if (content === 'spans') return { axis: 'physical', view: null };
+  const axis = getOpeningAxis(run);
+  return { axis, view: findStoryView(run, axis) };
+}
+
+function findLogStart(trace: Trace): TimeView | null {
+  const share = isPhone() ? LOG_START.onPhone : 1;
+  let until = LOG_START.steps * share * STEP;
+  if (!hasLogicalTime(trace.data)) {
+    for (let event = 0, notes = 0; event < trace.length; event++) {
+      until = trace.at(event);
+      if (trace.kind(event) === 'note' && ++notes >= LOG_START.entries * share) break;
+    }
+  }
+  if (until * LOG_START.whole >= trace.ends) return null;
+  return clamp({ from: -until / 50, until }, getTimeScale(trace));
+}
+
+/**
+ * The operations just before the culprit explain a wrong state. Any other witness, such as that of
+ * a lost broadcast, is shown alone if it does not fit, because its events may be seconds apart.
+ */
+function chooseExcerpt(run: OpenRecording, verdict: DisplayVerdict): Excerpt | null {
+  const key = findCulprit(run, verdict)?.key ?? '';
+  const hasOtherKeys = key !== '' && listKeys(run.spans).length > 1;
+  const ofKey = hasOtherKeys ? createExcerpt(run, { by: 'key', name: key }) : null;
+  const isAboutState = key !== '' || getContent(run.trace.data) === 'history';
+  const hasLoss = verdict.witness.some((event) => run.trace.kind(event) === 'lose');
+  if (verdict.evidence || (isAboutState && !hasLoss)) return ofKey;
+  const { position } = getTimeScale((ofKey ?? run).trace, 'story');
+  const end = position(findLastEvent(run, verdict));
+  const fits = verdict.witness.every((event) => end - position(event) < measurePlot() / 2);
+  return fits ? ofKey : createExcerpt(run, { by: 'witness', name: verdict.claim });
+}
+
+function frameFailure(
+  run: OpenRecording,
+  verdict: DisplayVerdict,
+  excerpt: Excerpt | null,
+): RecordingView {
+  const { claim, witness, culprit = 0 } = verdict;
+  const { trace, spans } = excerpt ?? run;
+  const { position } = getTimeScale(trace, 'story');
+  const end = position(findLastEvent(run, verdict)) + MARGIN.after;
+  const earlier = spans.operations.filter(({ begun }) => begun < culprit).slice(-CONTEXT);
+  const first = witness.reduce((a, b) => Math.min(a, b), earlier[0]?.begun ?? culprit);
+  const view = frame(trace, end, end - position(first) + MARGIN.before);
+  const lanes = arrangeLanes(run, excerpt ?? run, view, [culprit, ...witness.toReversed()]);
+  return { ...selectCulprit(run, verdict), claim, excerpt, axis: 'story', view, lanes };
+}
+
+/** The playhead goes to the culprit's end, at which the failure is known. */
+function selectCulprit(
+  run: OpenRecording,
+  verdict: DisplayVerdict,
+): Omit<RecordingView, 'axis' | 'view'> {
+  const stepped = findLastEvent(run, verdict);
+  const selection = { selected: verdict.culprit ?? null, isInspecting: true, causes: [], order: 0 };
+  return { ...selection, stepped, at: run.trace.at(stepped), playing: false };
+}
+
+/**
+ * Returns a view that ends at this position, or starts with the run. It shows the wanted width if
+ * every label then fits.
+ */
+function frame(trace: Trace, end: number, wanted = Infinity): TimeView | null {
+  const scale = getTimeScale(trace, 'story');
+  const width = Math.min(measurePlot(), Math.max(wanted, measurePlot() / MAX_ZOOM));
+  const from = Math.max(-MARGIN.before, end - width);
+  const view = clamp({ from: scale.at(from), until: scale.at(from + width) }, scale);
+  return isWhole(view, scale) ? null : view;
+}
+
+/**
+ * Orders the lanes: the clients of these events, the servers if there are messages, and the clients
+ * with an operation in view, nearest first. Hides the clients without an operation in the excerpt.
+ * @param events the culprit, then the witness
+ */
+function arrangeLanes(
+  run: OpenRecording,
+  { trace, spans }: Pick<Excerpt, 'trace' | 'spans'>,
+  view: TimeView | null,
+  events: readonly number[],
+): Arrangement {
+  const { from = 0, until = trace.ends } = view ?? {};
+  const clients = new Set(run.spans.operations.map(({ lane }) => lane));
+  const marked = events.filter((event, i) => i === 0 || trace.at(event) >= from);
+  const involved = marked.flatMap((event) => [trace.lane(event), trace.peerLane(event)]);
+  const servers = [...trace.nodes.keys()].filter((lane) => !clients.has(lane));
+  const visible = spans.operations.filter(({ begun, ended }) => {
+    return trace.at(begun) <= until && (ended < 0 || trace.at(ended) >= from);
+  });
+  const earlier = visible.filter(({ begun }) => begun < (events[0] ?? 0)).toReversed();
+  const { lanes } = arrangeAround(trace, [
+    ...involved.filter((lane) => clients.has(lane) || servers.length > MAX_SERVERS_IN_ORDER),
+    ...(spans.messages.length > 0 ? servers : []),
+    ...[...earlier, ...visible].map(({ lane }) => lane),
+  ]);
+  const active = new Set([...spans.operations.map(({ lane }) => lane), ...involved]);
+  return {
+    lanes: lanes.map((one) => ({ ...one, hidden: clients.has(one.lane) && !active.has(one.lane) })),
+  };
+}
+
+function findCulprit({ spans }: OpenRecording, { culprit }: DisplayVerdict): Operation | undefined {
+  return spans.operations.find(({ begun }) => begun === culprit);
+}
+
+function findLastEvent(run: OpenRecording, verdict: DisplayVerdict): number {
+  return Math.max(verdict.culprit ?? 0, findCulprit(run, verdict)?.ended ?? 0);
+}
+
+/**
+ * Estimates the plot's width, because the view is chosen before the diagram is laid out. The lanes'
+ * names and, on a wide screen, the inspector take the rest.
+ */
+function measurePlot(): number {
+  const screen = typeof innerWidth === 'number' ? innerWidth : 1440;
+  const inspector = screen < 1080 ? 0 : Math.max(260, Math.min(360, screen / 5));
+  return screen - inspector - (isPhone() ? 116 : 125);
+}

@@ -1,0 +1,309 @@
+/**
+ * Diagram labels. Functions return alternatives from longest to shortest, so that a mark can use
+ * the first that fits.
+ */
+import { getFields, isObject, type Fields } from '../../../sim-core/base/fields.ts';
+import type { Json } from '../../../sim-core/base/json.ts';
+import { formatShortData } from '../../../sim-core/base/packed.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import type { Guide } from '../../../sim-core/trace/guide.ts';
+import type { Operation } from '../../../sim-core/trace/spans.ts';
+import {
+  formatMembershipChange,
+  displayOperation,
+  formatEntryName,
+  isAmount,
+} from './format-data.ts';
+import { fillTemplates } from './label-templates.ts';
+
+/** Longer values are truncated. The table and the inspector show them in full. */
+const MAX_VALUE_LENGTH = 22;
+const MAX_SUMMARY_LENGTH = 30;
+const MAX_LITERAL_LENGTH = 48;
+
+/**
+ * Returns an operation's labels: `put car=roadster  ok`, `put roadster  ok`, `put  ok` and `ok`.
+ * The guide's templates take precedence.
+ */
+export function getOperationLabels(raw: Operation, guide: Guide = {}): string[] {
+  const operation = displayOperation(raw, guide.words);
+  const { name, args, key, value, error, ended } = operation;
+  const fields = { key, result: value, error, outcome: ended < 0 ? 'pending' : operation.outcome };
+  const custom = fillTemplates(guide.labels?.operations, raw.name, [args, raw.args, fields]);
+  if (custom.length > 0) return custom;
+  const isLiteral = guide.words?.isLiteral;
+  const hasResult = isLiteral && operation.outcome === 'ok' && value !== null;
+  const outcome = hasResult
+    ? `→ ${formatShortData(value, MAX_VALUE_LENGTH)}`
+    : formatOutcome(operation);
+  // An arrow needs only one space.
+  const gap = outcome.startsWith('→') ? ' ' : '  ';
+  const names = isLiteral
+    ? getLiteralLabels(name, { ...(key !== '' && { key }), ...args })
+    : getCallLabels(name, args);
+  const calls = names.map((call) => `${call}${gap}${outcome}`);
+  return [...calls, outcome];
+}
+
+/**
+ * Returns a message's labels: `put car=roadster`, `put roadster` and `put`. A reply is labelled
+ * with its value.
+ *
+ * @param short the message's summary, if the guide defines one
+ */
+export function getMessageLabels(type: string, data: Json, short?: string): string[] {
+  if (short !== undefined) return [truncate(short, MAX_SUMMARY_LENGTH)];
+  if (type === 'reply') return [formatReply(data)];
+  if (isResponse(type)) return getResponseLabels(type, data);
+  const fields = isObject(data) ? data : {};
+  return getConsensusLabels(type, fields) ?? [...new Set(getCallLabels(type, fields))];
+}
+
+/** Labels a message or call of a user's protocol: `write token=2 value=1`, `write 2 1`, `write`. */
+export function getLiteralLabels(type: string, body: Json): string[] {
+  const fields = Object.entries(getFields(body)).map(
+    ([field, value]) => [field, formatShortData(value, MAX_VALUE_LENGTH)] as const,
+  );
+  const forms = [fields.map((pair) => pair.join('=')), fields.map(([, value]) => value), []];
+  return [
+    ...new Set(forms.map((words) => truncate([type, ...words].join(' '), MAX_LITERAL_LENGTH))),
+  ];
+}
+
+/** True for reply types named as in Flux: `kvs.lookup response`. */
+function isResponse(type: string): boolean {
+  return type.endsWith(' response');
+}
+
+/**
+ * Returns a response's labels. The short one is only the value, which suffices near the request's
+ * arrow.
+ */
+function getResponseLabels(type: string, pieces: Json): string[] {
+  const answer = isObject(pieces) ? (formatIfPresent(pieces['error']) ?? formatValues(pieces)) : '';
+  return answer === '' ? [type, 'ok'] : [`${type} ${answer}`, answer];
+}
+
+/**
+ * Labels a consensus message with its request or result: `AppendEntries term 3, 2 entries`, then
+ * the entry names `a b`. The inspector shows the other fields. Returns null for other messages.
+ */
+function getConsensusLabels(type: string, fields: Fields): string[] | null {
+  const { term, entries, clientId, command, status, response } = fields;
+  if (term === undefined && clientId === undefined && status === undefined) return null;
+  const carried = Array.isArray(entries) ? (entries as readonly Json[]) : [];
+  const pieces = [
+    term === undefined ? '' : `term ${formatValue(term)}`,
+    carried.length > 0 ? formatEntryCount(carried.length) : '',
+    formatYesNo(fields['voteGranted'] ?? fields['success']),
+    isObject(command ?? null) ? formatCommand(command as Fields) : '',
+    formatIfPresent(status) ?? '',
+    formatIfPresent(response) ?? '',
+  ].filter((words) => words !== '');
+  const short = formatEntryNames(carried) ?? type;
+  return [...new Set([`${type} ${pieces.join(', ')}`.trim(), short])];
+}
+
+/** Formats the operation and then its arguments: `write x`. */
+function formatCommand({ op, ...args }: Fields): string {
+  return [op, ...Object.values(args)]
+    .flatMap((fieldValue) => formatIfPresent(fieldValue) ?? [])
+    .join(' ');
+}
+
+function formatEntryCount(count: number): string {
+  return count === 1 ? '1 entry' : `${count} entries`;
+}
+
+/** Number of entries that are named. The rest are counted. */
+const MAX_NAMED = 3;
+
+/** Returns null if there are no entries or they are not commands. */
+function formatEntryNames(entries: readonly Json[]): string | null {
+  const names = entries.slice(0, MAX_NAMED).flatMap((entry) => {
+    const fields = isObject(entry) ? entry : {};
+    const { command } = fields;
+    return command === undefined
+      ? []
+      : [formatMembershipChange(fields) ?? formatEntryName(command)];
+  });
+  if (names.length === 0) return null;
+  const more = entries.length > MAX_NAMED ? [`+${entries.length - MAX_NAMED}`] : [];
+  return truncate([...names, ...more].join(' '), MAX_VALUE_LENGTH);
+}
+
+function formatYesNo(yes: Json | undefined): string {
+  return yes === undefined ? '' : yes === true ? 'yes' : 'no';
+}
+
+/** True if the message is an error reply. */
+export function isErrorReply(type: string, data: Json): boolean {
+  const pieces = isResponse(type) || type === 'reply' ? data : null;
+  const error = isObject(pieces) ? (pieces['error'] ?? null) : null;
+  // ENODATA marks the normal end of a stream.
+  return error !== null && error !== 'ENODATA';
+}
+
+/** Returns the label next to a lost message's ✕. */
+export function getLossLabel(why: string): string {
+  switch (why) {
+    case 'loss':
+      return 'lost';
+    case 'partition':
+      return 'lost: partition';
+    case 'you':
+      return 'dropped by you';
+    case 'reset':
+      return 'lost: connection reset';
+    case 'down':
+      return 'lost: node down';
+    case 'full':
+      return 'lost: link full';
+    case 'closed':
+      return 'lost: closed';
+    default:
+      return why === '' ? 'lost' : `lost: ${why}`;
+  }
+}
+
+/** Returns the label of a delayed message. */
+export function getDelayLabel(why: string): string {
+  switch (why) {
+    case 'retransmission':
+      return 'resent';
+    case 'partition':
+      return 'held: partition';
+    case 'clog':
+      return 'held: clogged';
+    case 'you':
+      return 'delayed by you';
+    default:
+      return 'delayed';
+  }
+}
+
+/** Returns a call in full, without its key, and as its name only. */
+function getCallLabels(name: string, fields: Fields): string[] {
+  const { alias, key, number, ...args } = fields;
+  const requestNumber = formatIfPresent(number) ?? '';
+  const subject = formatIfPresent(alias) ?? formatIfPresent(key) ?? requestNumber;
+  const value = formatValues(args);
+  const separator = subject === '' || value === '' ? '' : isPlainWrite(args) ? '=' : ' ';
+  const pieces = [`${subject}${separator}${value}`, value || requestNumber, ''];
+  return pieces.map((words) => `${name} ${words}`.trim());
+}
+
+/** Formats the written value (`free→roadster` for a swap), then the other arguments. */
+function formatValues({ content, value, comparand, ...others }: Fields): string {
+  const written = formatIfPresent(content) ?? formatIfPresent(value);
+  const before = formatIfPresent(comparand);
+  const swap = before === null ? written : `${before}→${written ?? ''}`;
+  const rest = Object.entries(others).map(([field, fieldValue]) => {
+    const words = formatIfPresent(fieldValue);
+    // A flag that is set: `NX`.
+    if (fieldValue === true) return field;
+    // The field name is redundant in `RemoveServer S2` and `add 1`.
+    if (field.endsWith('Server') || isAmount(field, fieldValue)) return words;
+    if (isRecordList(fieldValue))
+      return count(fieldValue.length, field.replace(/ies$/, 'y').replace(/s$/, ''));
+    return words === null ? null : `${field} ${words}`;
+  });
+  return [swap, ...rest].filter((words) => words !== null).join(' ');
+}
+
+function isSwap({ comparand }: Fields): boolean {
+  return formatIfPresent(comparand) !== null;
+}
+
+function isPlainWrite(args: Fields): boolean {
+  return !isSwap(args) && formatIfPresent(args['content'] ?? args['value']) !== null;
+}
+
+function formatIfPresent(value: Json | undefined): string | null {
+  return value === undefined || value === null ? null : formatValue(value);
+}
+
+/**
+ * Formats an operation's outcome. A swap shows only `ok`, because its label already has the old
+ * value. A write shows the previous value, and a read shows the current one.
+ */
+function formatOutcome({ name, outcome, error, value, args, ended }: Operation): string {
+  // The run was stopped before the operation ended.
+  if (ended < 0) return '';
+  if (error === 'still open at the end of the run') return 'unfinished';
+  if (outcome === 'info') return error === '' ? 'unknown' : `unknown: ${error}`;
+  if (outcome === 'fail') return error === '' ? 'failed' : error;
+  const isEcho = name === 'write' && value === args['value'];
+  if (value === null || isSwap(args) || isEcho) return 'ok';
+  // For numbered requests, show which request the reply belongs to.
+  const answers = isObject(value) && 'number' in args ? formatIfPresent(value['number']) : null;
+  if (answers !== null) return `→ reply ${answers}`;
+  if (isRecordList(value)) return `→ ${count(value.length, 'result')}`;
+  const writes = formatIfPresent(args['content']) !== null;
+  return writes ? `was ${formatValue(value)}` : `→ ${formatValue(value)}`;
+}
+
+/** Formats a reply's value, or its request number if requests are numbered. */
+function formatReply(data: Json): string {
+  const number = isObject(data) ? formatIfPresent(data['number']) : null;
+  return number === null ? formatReplyValue(data) : `reply ${number}`;
+}
+
+function formatReplyValue(data: Json): string {
+  if (!isObject(data)) return data === null ? 'ok' : formatValue(data);
+  const { error, content, value } = data;
+  if (error !== undefined && error !== null) return formatValue(error);
+  const answer = content ?? value;
+  return answer === undefined || answer === null ? 'ok' : formatValue(answer);
+}
+
+function formatValue(value: Json): string {
+  const text = isObject(value)
+    ? formatRecord(value)
+    : typeof value === 'string'
+      ? value
+      : isStringList(value)
+        ? value.join(' ')
+        : JSON.stringify(value);
+  return truncate(text, MAX_VALUE_LENGTH);
+}
+
+function truncate(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
+}
+
+/** True for a list of strings, which is shown without quotes: `queued accepted`. */
+function isStringList(value: Json): value is readonly string[] {
+  return Array.isArray(value) && value.length > 0 && typeof value[0] === 'string';
+}
+
+/** Formats the fields that fit: `granted true, owner A`. Long ones, such as hashes, are omitted. */
+function formatRecord(record: Fields): string {
+  const formatted = Object.entries(record).flatMap(([field, fieldValue]) =>
+    formatField(field, fieldValue),
+  );
+  let room = MAX_VALUE_LENGTH;
+  const fitting = new Set<string>();
+  for (const words of formatted.toSorted((a, b) => a.length - b.length)) {
+    if (fitting.size > 0 && words.length > room) break;
+    fitting.add(words);
+    room -= words.length + 2;
+  }
+  return formatted.filter((words) => fitting.has(words)).join(', ');
+}
+
+function formatField(field: string, fieldValue: Json): string[] {
+  const words = formatIfPresent(fieldValue);
+  return words === null ? [] : [`${field} ${words}`];
+}
+
+/** True for a list of records. They do not fit on the diagram, so they are only counted. */
+function isRecordList(value: Json): value is readonly Json[] {
+  return Array.isArray(value) && isObject((value as readonly Json[])[0] ?? null);
+}
+
+/** Formats a duration to three significant digits. */
+export function formatDuration(micros: number): string {
+  if (micros >= 1_000_000) return `${Number((micros / 1_000_000).toPrecision(3))} s`;
+  return `${Number((micros / 1000).toPrecision(3))} ms`;
+}

@@ -1,0 +1,240 @@
+/**
+ * Event sentences: the text equivalent of the diagram, for table rows, titles and announcements.
+ */
+import type { Json } from '../../../sim-core/base/json.ts';
+import { formatData, formatWithFields } from '../../../sim-core/base/packed.ts';
+import { describeSkipped, describeUserFact } from '../../../sim-core/trace/user-events.ts';
+import { describeUserTimeout, formatUserCall } from '../../../sim-core/trace/user-events.ts';
+import { formatTime } from '../../../sim-core/base/time.ts';
+import type { Fault } from '../../../sim-core/spec/spec.ts';
+import { describeFault } from '../../../sim-core/lesson/describe-fault.ts';
+import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
+import { describeFact } from './fact-sentences.ts';
+import {
+  formatResult,
+  getFields,
+  formatFields,
+  formatArguments,
+  formatTimerName,
+  formatValue,
+} from './format-data.ts';
+import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
+import { toStep } from '../../../sim-core/trace/annotations.ts';
+import { describeRecordedEvent } from './recorded-sentences.ts';
+
+/** Returns a sentence without a full stop: "put from A to server was lost: partition". */
+export function describeEvent(event: DisplayEvent): string {
+  const recorded = describeRecordedEvent(event);
+  if (recorded !== null) return recorded;
+  if (!event.said?.isLiteral) return SENTENCES[event.kind](withThreadAsSubject(event));
+  // A node of a user's protocol has one part, which needs no name.
+  return (USER_SENTENCES[event.kind] ?? SENTENCES[event.kind])({ ...event, part: '' });
+}
+
+/** Makes the thread the subject if the node's threads have separate lanes. */
+function withThreadAsSubject(event: DisplayEvent): DisplayEvent {
+  const { threads } = event;
+  if (!threads) return event;
+  return { ...event, node: threads.own, part: '', peer: threads.other || event.peer };
+}
+
+/** Returns the event's subject: a node or one of its threads. */
+export function getSubject({ node, threads }: DisplayEvent): string {
+  return threads?.own ?? node;
+}
+
+/** Returns the time and the sentence, for screen readers: "12.4 ms, A crashes". */
+export function describeTimedEvent(event: DisplayEvent): string {
+  return `${formatEventTime(event)}, ${describeEvent(event)}`;
+}
+
+/** Returns the time and the sentence with a full stop, for use on its own. */
+export function describeEventFully(event: DisplayEvent): string {
+  return `${formatEventTime(event)}: ${describeEvent(event)}.`;
+}
+
+function formatEventTime({ at, recorded }: DisplayEvent): string {
+  return recorded?.isLogical ? `step ${toStep(at)}` : formatTime(at);
+}
+
+/** Returns the name and summary of a sent or delivered message. */
+export function summariseMessage(event: DisplayEvent): string {
+  return nameMessage(event);
+}
+
+/** Describes why a message was lost or delayed. */
+export function describeReason(why: string): string {
+  return REASONS.get(why) ?? (why === '' ? 'reason unknown' : why);
+}
+
+const REASONS: ReadonlyMap<string, string> = new Map([
+  ['loss', 'the link dropped it'],
+  ['you', 'your edit'],
+  ['retransmission', 'it must be retransmitted'],
+  ['clog', 'the link is clogged'],
+  ['reset', 'the connection was reset'],
+  ['down', 'the recipient was down'],
+  ['full', 'the link was full'],
+  ['closed', 'the recipient was closed'],
+]);
+
+const SENTENCES: Readonly<Record<EventKind, (event: DisplayEvent) => string>> = {
+  start: ({ node }) => `${node} starts`,
+  crash: ({ node, data }) => `${node} ${describeCrash(data)}`,
+  restart: ({ node, data }) => {
+    const isEmpty = getFields(data)['disk'] === 'empty';
+    return `${node} restarts with ${isEmpty ? 'an empty disk' : 'its disk intact'}`;
+  },
+  pause: ({ node }) => `${node} is paused`,
+  resume: ({ node }) => `${node} resumes`,
+  take: (event) => `${describePart(event)} starts processing ${event.type}`,
+  step: (event) => `${describePart(event)} handles ${event.type}`,
+  call: (event) => `${describePart(event)} passes ${event.type} to its ${event.peerPart}`,
+  send: (event) => `${event.node} sent ${describeMessage(event)} to ${event.peer}`,
+  // A message between parts of one node has no remote sender to name.
+  deliver: (event) =>
+    event.peer === event.node
+      ? `${describePart(event)} received ${describeMessage(event)}`
+      : `${event.node} received ${describeMessage(event)} from ${event.peer}`,
+  lose: (event) => `${describeRoute(event)} was lost: ${describeReason(event.why)}`,
+  duplicate: (event) => `${describeRoute(event)} was duplicated${byYou(event.why)}`,
+  delay: (event) => `${describeRoute(event)} is delayed: ${describeReason(event.why)}`,
+  timerSet: (event) =>
+    `${event.node} set its “${nameTimer(event)}” timer${describeLength(event.data)}`,
+  timerFired: (event) => `${event.node}’s “${nameTimer(event)}” timer fired`,
+  timerCancelled: (event) => `${event.node} cancelled its “${nameTimer(event)}” timer`,
+  persist: (event) => `${describePart(event)} writes to disk`,
+  synced: (event) => `${describePart(event)} is synced to disk`,
+  open: ({ node, peerPart }) => `${node} opens its ${peerPart}`,
+  close: ({ node, peerPart }) => `${node} closes its ${peerPart}`,
+  begin: (event) =>
+    `${event.node} calls ${event.type}${describeArguments((event.said ?? event).data)}`,
+  end: (event) => `${event.node}’s ${event.type} ${describeOutcome(event)}`,
+  fact: ({ node, type, data }) => describeFact(node, type, data),
+  note: ({ node, data }) => `${node}: ${formatValue(data)}`,
+  partition: ({ data }) => describePartition(data, 'start'),
+  heal: ({ data }) => (data === null ? 'all partitions heal' : describePartition(data, 'heal')),
+  clog: ({ data }) => describeFaultEvent('clog', data),
+  unclog: ({ data }) => describeFaultEvent('unclog', data),
+  linkDown: ({ node, peer }) => `${node} loses its connection to ${peer}`,
+  linkUp: ({ node, peer }) => `${node} reconnects to ${peer}`,
+  weather: ({ data }) => describeFaultEvent('weather', { rules: [], ...getFields(data) }),
+  clock: ({ node, data }) => describeClock(node, data),
+  slowSync: ({ node, data }) => describeSlowSync(node, data),
+  liveness: ({ data }) => describeFaultEvent('liveness', { core: [], ...getFields(data) }),
+  blocked: (event) =>
+    `${describePart(event)} blocks: its thread handles only the input that it awaits`,
+  unblocked: (event) => `${describePart(event)} is unblocked`,
+  bound: ({ why }) => `the run is cut off: it reached its limit on ${why}`,
+};
+
+const USER_SENTENCES: Partial<typeof SENTENCES> = {
+  crash: ({ node, data }) =>
+    'exit' in getFields(data)
+      ? `${node} stops after its error`
+      : `${node} crashes${describeSkipped(data)}`,
+  timerFired: describeUserTimeout,
+  synced: ({ node }) => `${node}’s write is synced to disk`,
+  begin: ({ node, type, data }) => `${node} calls ${formatUserCall(type, data)}`,
+  end: (event) => {
+    const { value } = getFields(event.data);
+    const outcome = value === undefined ? describeOutcome(event) : `returned ${formatData(value)}`;
+    return `${event.node}’s ${event.type} ${outcome}`;
+  },
+  fact: ({ node, type, data }) => `${node} ${describeUserFact(type, data)}`,
+};
+
+/** Returns "server’s store", or only the node if the event names no part. */
+function describePart({ node, part }: TraceEvent): string {
+  return part === '' ? node : `${node}’s ${part}`;
+}
+
+/** "put from A to server" */
+function describeRoute(event: DisplayEvent): string {
+  const what = event.kind === 'duplicate' ? event.type : nameMessage(event);
+  return `${what} from ${event.peer} to ${event.node}`;
+}
+
+/** Describes a crash: its cause, its position in the step, and any torn write. */
+function describeCrash(data: Json): string {
+  const { after, exit, unsynced } = getFields(data);
+  if (exit !== undefined) return `exits with code ${String(exit)}`;
+  const { part, effect } = getFields(after ?? null);
+  const where =
+    after === undefined ? '' : ` just after the ${String(effect)} of its ${String(part)}`;
+  return `crashes${where}${unsynced === 'torn' ? ', in the middle of a write' : ''}`;
+}
+
+/** The data of a fault event has the same fields as the fault. */
+function describeFaultEvent(type: Fault['type'], data: Json): string {
+  return describeFault({ type, ...getFields(data) } as unknown as Fault);
+}
+
+function describePartition(data: Json, verb: 'start' | 'heal'): string {
+  const { type } = getFields(data);
+  if (type === undefined) return `a partition ${verb}s`;
+  const partition = describeFault({ type: 'partition', wall: data } as unknown as Fault);
+  return partition.replace('partition', `partition ${verb}s`);
+}
+
+function describeClock(node: string, data: Json): string {
+  const { by, ppm } = getFields(data);
+  if (typeof ppm === 'number') return describeFaultEvent('clockDrift', { node, ppm });
+  return describeFaultEvent('clockStep', { node, by: by ?? 0 });
+}
+
+function describeSlowSync(node: string, data: Json): string {
+  return describeFaultEvent('slowSync', { node, range: { low: 0, high: 0, ...getFields(data) } });
+}
+
+/** `put (alias car)`, `RequestVoteReply (vote: no, term 3)`. */
+function describeMessage(event: DisplayEvent): string {
+  if (event.said?.isLiteral)
+    return formatWithFields(nameMessage(event), getFields(event.said.data));
+  const fields = formatFields((event.said ?? event).data).replace(/^value /, 'value: ');
+  const words = nameMessage(event);
+  if (fields === '') return words;
+  return words.endsWith(')') ? `${words.slice(0, -1)}, ${fields})` : `${words} (${fields})`;
+}
+
+/** Returns the message's name and summary: `RequestVoteReply (vote: no)`. */
+function nameMessage(event: DisplayEvent): string {
+  const { type, short = type } = event.said ?? { type: event.type };
+  const words = short.startsWith(type) ? short : `${type} (${short})`;
+  return event.copy === 0 ? words : `a duplicate ${words}`;
+}
+
+function nameTimer({ said, type }: DisplayEvent): string {
+  return said?.type ?? formatTimerName(type);
+}
+
+function byYou(why: string): string {
+  return why === 'you' ? ' by you' : '';
+}
+
+function describeLength(data: Json): string {
+  const { length } = getFields(data);
+  return typeof length === 'number' ? ` for ${formatTime(length)}` : '';
+}
+
+function describeArguments(data: Json): string {
+  const words = formatArguments(getFields(data)['args'] ?? null);
+  return words === '' ? '' : ` (${words})`;
+}
+
+function describeOutcome({ why, data, said }: DisplayEvent): string {
+  const { value, error } = getFields(said?.data ?? data);
+  const returned = value === undefined || value === null ? '' : formatResult(value);
+  switch (why) {
+    case 'ok':
+      if (returned === '') return 'succeeded';
+      // Without parentheses, several fields would read as prose: "returned number 1, result 1".
+      return formatFields(value ?? null).includes(', ')
+        ? `returned (${returned})`
+        : `returned ${returned}`;
+    case 'fail':
+      return `failed: ${formatValue(error ?? 'no reason given')}`;
+    default:
+      return `ended with an unknown outcome: ${formatValue(error ?? 'no reply')}`;
+  }
+}

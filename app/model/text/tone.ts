@@ -1,0 +1,143 @@
+/**
+ * Verdict tones. A tone says what an outcome means in the lesson. Rejected and noticed conflicts
+ * have their own tones. The absence of an optional event is not shown as a failure. An unexercised
+ * claim never counts as holding.
+ */
+import { isExercised, type Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
+import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
+import type { Guide } from '../../../sim-core/trace/guide.ts';
+
+export type Tone =
+  | 'violated'
+  | 'unknown'
+  | 'noticed'
+  | 'refused'
+  | 'observed'
+  | 'holds'
+  | 'absent'
+  | 'untested';
+
+export interface DisplayVerdict extends Verdict {
+  readonly tone: Tone;
+  /** In a recording, the event that fails. For an operation, its `begin`. */
+  readonly culprit?: number;
+  /** A recording's or a lasso's own headline for the verdict. It is shown as it was written. */
+  readonly title?: string;
+  /** The claim is not a safety property of this variant. */
+  readonly isObservation?: boolean;
+  /** The family's description of a violation. */
+  readonly happened?: string | undefined;
+  /** The family's description of a `never` claim that holds. */
+  readonly didNotHappen?: string | undefined;
+  /** The family's display name for the claim. */
+  readonly words?: string | undefined;
+  /** True for a claim of a user's protocol. Its name is shown as it was written. */
+  readonly isLiteral?: boolean;
+}
+
+/** Tones from most to least severe. */
+const ORDER: readonly Tone[] = [
+  'violated',
+  'unknown',
+  'noticed',
+  'refused',
+  'observed',
+  'holds',
+  'absent',
+  'untested',
+];
+
+/**
+ * Adds tones and display text to verdicts. Sorts by severity, then in the lesson's order.
+ * @param guide the trace's guide, for the display text
+ */
+export function annotateVerdicts(
+  verdicts: readonly Verdict[],
+  lesson: Pick<Lesson, 'claims'>,
+  variant: Pick<Variant, 'expect'>,
+  guide: Pick<Guide, 'happened' | 'didNotHappen' | 'claims' | 'words'> = {},
+): readonly DisplayVerdict[] {
+  const isLiteral = guide.words?.isLiteral;
+  return sortBySeverity(
+    verdicts.map((verdict) => ({
+      ...verdict,
+      // The `never` claims of a user's protocol are possibilities, which need not occur in a run.
+      tone:
+        isLiteral && verdict.kind === 'never' && verdict.outcome === 'holds'
+          ? 'absent'
+          : getTone(verdict, lesson, variant, isLiteral),
+      ...(isLiteral && { isLiteral }),
+      ...(verdict.lasso && { title: verdict.lasso.title }),
+      isObservation: isObservationIn(lesson, variant, verdict.claim),
+      happened: guide.happened?.[verdict.claim],
+      didNotHappen: guide.didNotHappen?.[verdict.claim],
+      words: guide.claims?.[verdict.claim],
+    })),
+  );
+}
+
+export function sortBySeverity(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
+  return verdicts.toSorted((a, b) => getRank(a) - getRank(b));
+}
+
+/** The id of the claim that a user's code throws no error. */
+export const NO_ERRORS = 'no-errors';
+
+/** In a user's protocol, observations and `no-errors` rank just below a claim that holds. */
+function getRank({ tone, claim, isLiteral }: DisplayVerdict): number {
+  const isQuiet = isLiteral && (tone === 'observed' || (tone === 'holds' && claim === NO_ERRORS));
+  return isQuiet ? ORDER.indexOf('holds') + (tone === 'holds' ? 0.3 : 0.6) : ORDER.indexOf(tone);
+}
+
+/**
+ * True if the verdict gets a mark on the axis. Violated, unknown and observed verdicts always do.
+ * Conflict outcomes and `always` claims do if they have a witness.
+ */
+export function isMarked({ tone, kind, witness }: DisplayVerdict): boolean {
+  if (tone === 'violated' || tone === 'unknown' || tone === 'observed') return true;
+  return witness.length > 0 && (tone === 'noticed' || tone === 'refused' || kind === 'always');
+}
+
+/** Returns the outcome as a short label: "happened" for `never`, "holds" for `always`. */
+export function formatOutcome({
+  tone,
+  kind,
+  isLiteral,
+}: Pick<DisplayVerdict, 'tone' | 'kind' | 'isLiteral'>): string {
+  const words = OUTCOMES[tone];
+  return typeof words === 'string'
+    ? words
+    : words[isLiteral && kind === 'eventually' ? 'always' : kind];
+}
+
+const OUTCOMES = {
+  violated: { never: 'happened', always: 'violated', eventually: 'did not happen' },
+  holds: { never: 'did not happen', always: 'holds', eventually: 'happened' },
+  noticed: 'noticed',
+  refused: 'rejected',
+  unknown: 'unknown',
+  observed: 'observed',
+  absent: 'did not occur',
+  untested: 'not exercised',
+} as const;
+
+function getTone(
+  { claim, kind, outcome, premises, lasso }: Verdict,
+  lesson: Pick<Lesson, 'claims'>,
+  variant: Pick<Variant, 'expect'>,
+  isLiteral = false,
+): Tone {
+  if (lasso) return outcome;
+  const conflict = lesson.claims.find(({ name }) => name === claim)?.conflict;
+  const shown = conflict?.when === outcome && premises > 0 ? conflict.is : null;
+  if (shown === 'noticed' || shown === 'refused') return shown;
+  if (!isExercised({ outcome, premises })) return 'untested';
+  if (outcome === 'violated' && isObservationIn(lesson, variant, claim)) {
+    return kind === 'eventually' ? 'absent' : 'observed';
+  }
+  // An event is optional only if some runs have it. If no run has it, its absence stays a
+  // violation.
+  const isOptional = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
+  return outcome === 'violated' && isOptional && !isLiteral ? 'absent' : outcome;
+}

@@ -1,0 +1,67 @@
+/**
+ * Heartbeat rounds that reads waited for (Ongaro's thesis, section 6.4). A round lasts from the
+ * step that sends its heartbeats until a majority has acknowledged them or the leader gives up.
+ */
+import type { Json } from '../../../../sim-core/base/json.ts';
+import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
+import type { Intervals } from '../../axis/intervals.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import { getFields } from '../../text/format-data.ts';
+import { indexByTime } from '../resources.ts';
+import type { TraceIndex } from '../trace-index.ts';
+
+interface ReadRound {
+  /** The step that started the round. */
+  readonly event: number;
+  readonly round: number;
+  /** In microseconds. */
+  readonly from: number;
+  readonly until: number;
+  /** True if a majority replied. False if the leader stepped down, crashed or is still waiting. */
+  readonly isAcknowledged: boolean;
+}
+
+export interface ReadRounds {
+  readonly rounds: readonly ReadRound[];
+  readonly intervals: Intervals;
+}
+
+const cache = new WeakMap<TraceIndex, ReadRounds>();
+
+export function getReadRounds(traceIndex: TraceIndex): ReadRounds {
+  return memoize(cache, traceIndex, () => {
+    const rounds = traceIndex.trace.data.states.fields.some(isReading)
+      ? computeRounds(traceIndex)
+      : [];
+    return { rounds, intervals: indexByTime(rounds) };
+  });
+}
+
+/** Returns the rounds that a leader's pending reads wait for. Round 0 means no round. */
+export function getAwaitedRounds(reading: Json): readonly number[] {
+  const { waiting } = getFields(reading);
+  const reads = Array.isArray(waiting) ? (waiting as readonly Json[]) : [];
+  return reads.map((read) => Number(getFields(read)['round'])).filter(Boolean);
+}
+
+function isReading(field: string): boolean {
+  return field.endsWith('reading');
+}
+
+/** Reports only the oldest round if a leader waits for several at once. */
+function computeRounds({ trace }: TraceIndex): readonly ReadRound[] {
+  const rounds: ReadRound[] = [];
+  const open = new Map<number, ReadRound>();
+  for (const { step, lane, field, value } of listMachineChanges(trace.data, new Set(['reading']))) {
+    const isDown = field !== 'reading' && value === null;
+    if (field !== 'reading' && !isDown) continue;
+    const [at, before, [round]] = [trace.at(step), open.get(lane), getAwaitedRounds(value)];
+    if (before?.round === round) continue;
+    // The round counter resets when a leader steps down.
+    const isAnswered = Number(getFields(value)['round']) > 0;
+    if (before) rounds.push({ ...before, until: at, isAcknowledged: isAnswered });
+    if (round === undefined) open.delete(lane);
+    else open.set(lane, { event: step, round, from: at, until: trace.ends, isAcknowledged: false });
+  }
+  return [...rounds, ...open.values()];
+}

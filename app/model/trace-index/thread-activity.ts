@@ -1,0 +1,100 @@
+/**
+ * Thread activity: when each thread was busy or blocked, and which inputs were queued meanwhile.
+ * Computed once per run.
+ */
+import type { Json } from '../../../sim-core/base/json.ts';
+import type { StatusInterval } from '../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { indexIntervals, type Intervals } from '../axis/intervals.ts';
+import type { TraceIndex } from './trace-index.ts';
+import { findWaits, type Wait } from './waits.ts';
+
+export interface ThreadActivity {
+  readonly busy: readonly BusyInterval[];
+  readonly busyIntervals: Intervals;
+  readonly blocks: readonly BlockedInterval[];
+  readonly blockIntervals: Intervals;
+  readonly waits: readonly Wait[];
+  readonly waitIntervals: Intervals;
+}
+
+/** An interval in which a thread processed an input. All times in this file are in microseconds. */
+export interface BusyInterval {
+  /** The event at which the thread took the input. */
+  readonly event: number;
+  readonly from: number;
+  readonly until: number;
+  /** Type of the input. */
+  readonly type: string;
+}
+
+/** An interval in which a thread accepted only the input that its state was waiting for. */
+export interface BlockedInterval {
+  readonly event: number;
+  readonly from: number;
+  readonly until: number;
+  /** The blocking state, or '' if the thread is waiting for capacity on a link. */
+  readonly state: string;
+  /** True if `state` is a display name from the guide and needs no further explanation. */
+  readonly isNamed: boolean;
+}
+
+const cache = new WeakMap<TraceIndex, ThreadActivity>();
+
+export function getThreadActivity(traceIndex: TraceIndex): ThreadActivity {
+  return memoize(cache, traceIndex, () => computeThreadActivity(traceIndex));
+}
+
+function computeThreadActivity({ trace, spans }: TraceIndex): ThreadActivity {
+  const withKind = (kind: StatusInterval['kind']) =>
+    spans.intervals.filter((one) => one.kind === kind);
+  const works = withKind('busy').map((one) => ({
+    ...getTimes(trace, one),
+    type: trace.type(one.from),
+  }));
+  const names = trace.data.guide?.words?.states ?? {};
+  const blocks = withKind('blocked').map((one) => {
+    const state = getStateName(trace.event(one.from).data);
+    const name = names[state];
+    return { ...getTimes(trace, one), state: name ?? state, isNamed: name !== undefined };
+  });
+  // A service is not one thread, so it has no inbox.
+  const waits = trace.data.annotations?.content === 'spans' ? [] : findWaits(trace, spans);
+  return {
+    busy: works,
+    blocks,
+    waits,
+    busyIntervals: indexByTime(works),
+    blockIntervals: indexByTime(blocks),
+    waitIntervals: indexByTime(waits),
+  };
+}
+
+function getTimes(
+  trace: Trace,
+  { from, until }: StatusInterval,
+): Omit<BlockedInterval, 'state' | 'isNamed'> {
+  return { event: from, from: trace.at(from), until: until < 0 ? trace.ends : trace.at(until) };
+}
+
+interface TimeRange {
+  readonly from: number;
+  readonly until: number;
+}
+
+function indexByTime(ranges: readonly TimeRange[]): Intervals {
+  const start = Float64Array.from(ranges, ({ from }) => from);
+  return indexIntervals(
+    start,
+    Float64Array.from(ranges, ({ until }) => until),
+  );
+}
+
+/**
+ * Returns the state that the kernel recorded. Nested states are omitted because they are too long.
+ */
+function getStateName(data: Json): string {
+  const { state } = (data ?? {}) as { readonly state?: Json };
+  return typeof state === 'string' ? state : '';
+}

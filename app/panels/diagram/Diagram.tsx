@@ -1,0 +1,190 @@
+/**
+ * The diagram, connected to the player store. It passes the view state to `Timeline` and writes the
+ * user's navigation back to the store.
+ *
+ * A lesson names the messages and values that matter. Those values are drawn on the lanes. All
+ * other messages are dimmed or hidden until the user turns on "Show all".
+ */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { usePreviousRun } from '../editing/previous-run.ts';
+import { getSelectedToolEdit, handlePointer } from '../editing/apply-edit.ts';
+import { editorStore } from '../editing/editor-state.ts';
+import type { EditTarget } from '../editing/offers/edit-context.ts';
+import { findTool } from '../editing/tools.ts';
+import { arrange, clearSelection, goTo, setView, player, seek } from '../../session/player.ts';
+import { current } from '../../session/current.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { computeHighlights } from '../../model/run/highlights.ts';
+import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
+import { ShowAllToggle } from './ShowAllToggle.tsx';
+import { useEventSentences } from './use-event-sentences.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { isDefaultArrangement, type Arrangement } from '../../model/run/arrangement.ts';
+import { describeValueChange } from '../../model/trace-index/lane-values.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
+import { getInset } from '../../timeline/insets/inset.ts';
+import { Timeline } from '../../timeline/Timeline.tsx';
+import type { TimeView } from '../../model/axis/view.ts';
+import { showVerdict } from '../../session/navigate.ts';
+import type { TimeScale, TimedRun } from '../../model/axis/axis.ts';
+import type { ClientPoint, TimelineProps } from '../../timeline/props.ts';
+
+const NO_EVENTS: readonly number[] = [];
+const NO_VERDICTS: OpenRecording['verdicts'] = [];
+
+export interface DiagramProps {
+  readonly run: OpenRecording;
+  /** Set if this diagram is one of two compared runs. */
+  readonly half?: ComparedDiagram | null;
+}
+
+export interface ComparedDiagram {
+  readonly selected: number | null;
+  readonly view: TimeView | null;
+  readonly onView: (view: TimeView | null) => void;
+  readonly differs: Uint8Array | null;
+  /** This run's scale on the shared axis. */
+  readonly pace: TimeScale;
+  /** The combined time span of both runs. */
+  readonly span: TimedRun;
+  /** True for the active run, whose light cone is shown. */
+  readonly isActive: boolean;
+  readonly above: NonNullable<TimelineProps['above']>;
+  /** Makes this run the active one. Called before any other action. */
+  readonly activate: () => void;
+}
+
+export function Diagram({ run, half = null }: DiagramProps) {
+  const { trace, spans, verdicts } = useStore(player, (state) => state.excerpt) ?? run;
+  const at = useStore(player, (state) => state.at);
+  const stepped = useStore(player, (state) => state.stepped);
+  const view = useStore(player, (state) => (half ? half.view : state.view));
+  const selected = useStore(player, (state) =>
+    validEvent(half ? half.selected : state.selected, trace.length),
+  );
+  const cone = useStore(player, (state) => state.cone && (half?.isActive ?? true));
+  const causes = useStore(player, (state) => (half?.isActive === false ? NO_EVENTS : state.causes));
+  const claim = useStore(player, (state) => state.claim);
+  const order = useStore(player, (state) => state.order);
+  const axis = useStore(player, (state) => state.axis);
+  const showAll = useStore(player, (state) => state.all);
+  const lanes = useStore(player, (state) => state.lanes);
+  const highlights = useMemo(
+    () => computeHighlights(run, { selected, claim, order, cone }),
+    [run, selected, claim, order, cone],
+  );
+  const handlers = useHandlers(run, half);
+  const before = usePreviousRun(half || !hasSpec(run) ? null : run);
+  const { covered, decided, pace: timeScale } = usePrediction(run);
+  const aim = useStore(editorStore, (state) => findTool(state.tool)?.aim ?? null);
+  return (
+    <Timeline
+      trace={trace}
+      spans={spans}
+      view={view}
+      playhead={at}
+      stepped={half && !half.isActive ? null : stepped}
+      selection={selected}
+      // Verdicts would give away the outcome.
+      verdicts={covered ? NO_VERDICTS : verdicts}
+      {...highlights}
+      axis={axis}
+      timeScale={half?.pace ?? timeScale}
+      covered={covered}
+      inset={covered || half ? null : getInset(run)}
+      decided={decided}
+      arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
+      previousRun={before?.previousRun ?? null}
+      options={getDiagramSettings(run, showAll)}
+      showsSteps={covered === null}
+      showsAll={showAll}
+      differs={half?.differs ?? before?.comparison.differsB ?? null}
+      causes={causes}
+      aim={aim}
+      {...(half && { above: half.above })}
+      {...handlers}
+    >
+      <ShowAllToggle />
+    </Timeline>
+  );
+}
+
+function useHandlers(run: OpenRecording, half: ComparedDiagram | null) {
+  const sentences = useEventSentences();
+  return useMemo(() => {
+    const describe = (event: number): string => {
+      if (!sentences) return '';
+      const traceIndex = getTraceIndex(run.trace, run.spans);
+      const now = describeValueChange(traceIndex, getDiagramSettings(run, false), event);
+      return `${sentences.describeTimedEvent(run.trace.event(event))}${now}`;
+    };
+    return { ...createHandlers(run, half), describe };
+  }, [run, half, sentences]);
+}
+
+function createHandlers(run: OpenRecording, half: ComparedDiagram | null) {
+  const { trace, verdicts } = run;
+  return {
+    onSelect: (event: number | null) => {
+      half?.activate();
+      player.setState(event === null ? clearSelection() : goTo(event, trace));
+    },
+    onView: half?.onView ?? ((view: TimeView | null) => player.setState(setView(view))),
+    onSeek: (at: number) => player.setState(seek(at, half?.span ?? trace)),
+    onVerdict: (claim: string) => {
+      half?.activate();
+      const verdict = verdicts.find((candidate) => candidate.claim === claim);
+      if (verdict) showVerdict(verdict);
+    },
+    onArrange: (lanes: Arrangement) =>
+      player.setState(arrange(isDefaultArrangement(lanes, trace) ? null : lanes)),
+    onTools: (target: EditTarget, at: ClientPoint) => {
+      half?.activate();
+      handlePointer(run, target, at);
+    },
+    describeEdit: (target: EditTarget) =>
+      getSelectedToolEdit(run, target)?.title ?? 'Nothing to do here.',
+  };
+}
+
+/**
+ * Returns the prediction state: whether the rest of the run is hidden and, once the answer is
+ * revealed, the deciding event.
+ */
+function usePrediction(run: OpenRecording) {
+  const asking = useStore(current, (state) => (state.place === 'lab' ? state.asking : null));
+  const axis = useStore(player, (state) => state.axis);
+  return useMemo(() => {
+    if (!asking) return { covered: null, decided: null, pace: null };
+    const { given, isRevealed } = asking;
+    const { whole, question } = asking.example ?? asking;
+    const { decides = null, label = '' } = question?.answer ?? {};
+    const covered = isRevealed ? null : given ? ('played' as const) : ('asked' as const);
+    return {
+      covered,
+      decided:
+        isRevealed && decides !== null && !hasCaption(whole, decides)
+          ? { event: decides, words: label }
+          : null,
+      // Use the whole run's scale, so that nothing moves when the rest is revealed.
+      pace: run.trace === whole.trace ? null : getTimeScale(whole.trace, axis),
+    };
+  }, [asking, axis, run]);
+}
+
+/** True if a step's caption already names what happens on the event's lane at that moment. */
+function hasCaption({ beats, trace }: OpenRecording, event: number): boolean {
+  return beats.some(({ label, event: own }) => {
+    return (
+      label &&
+      own >= 0 &&
+      trace.at(own) === trace.at(event) &&
+      trace.lane(own) === trace.lane(event)
+    );
+  });
+}
+
+function validEvent(event: number | null, length: number): number | null {
+  return event !== null && event < length ? event : null;
+}

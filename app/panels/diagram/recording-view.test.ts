@@ -1,0 +1,172 @@
+import { describe, expect, it } from 'vitest';
+import { readRecording } from '../../../sim-core/exchange/recording/read.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { fit } from '../../model/axis/view.ts';
+import { computeHighlights } from '../../model/run/highlights.ts';
+import { openRecording } from '../../model/run/open-recording.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { computeLayout } from '../../timeline/layout.ts';
+import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
+import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
+import type { Scene } from '../../timeline/scene.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
+import { goTo, START, type Player } from '../../session/player.ts';
+import { arriveAtRecording, setFilter, showFailure } from '../../model/run/recording-view.ts';
+
+installRecordingMarks();
+
+/** Operation n has the id `bn`, the label `w n`, and one of 50 clients and two keys. */
+function listOperations(count: number): object[] {
+  return Array.from({ length: count }, (_, n) => {
+    const [node, at, key] = [`p${n % 50}`, 1000 * n, 'ab'[n % 2]];
+    const outcome = n === 100 ? 'fail' : n === 200 ? 'info' : 'ok';
+    return [
+      { at, kind: 'begin', node, type: 'write', key, id: `b${n}`, label: `w ${n}` },
+      { at: at + 3, kind: 'end', node, outcome, cause: `b${n}`, id: `e${n}` },
+    ];
+  }).flat();
+}
+
+function violate(claim: string, witness: string[], fields: object = {}): object {
+  return { claim, outcome: 'violated', sentence: 'It failed.', witness, ...fields };
+}
+
+function open(
+  events: readonly object[],
+  verdicts: readonly object[] = [],
+  nodes?: readonly object[],
+): OpenRecording {
+  const file = { format: 'lightcone-recording', version: 1, nodes, events, verdicts };
+  const read = readRecording(JSON.stringify(file));
+  if (!read.ok) throw new Error(read.error);
+  return openRecording(read.value, 'test');
+}
+
+function arrive(run: OpenRecording): Player {
+  return { ...START, ...arriveAtRecording(run) };
+}
+
+/** Lays out the diagram of a window that is 1440 pixels wide. */
+function draw(run: OpenRecording, state: Player, height = 600): Scene {
+  const { trace, spans, verdicts } = state.excerpt ?? run;
+  const { axis, lanes: arrangement, selected: selection } = state;
+  const view = state.view ?? fit(getTimeScale(trace, axis));
+  return computeLayout(
+    getTraceIndex(trace, spans),
+    { width: 1152, height, gutter: 109, furniture: 'whole', view, axis, arrangement },
+    { ...DEFAULT_DISPLAY, ...computeHighlights(run, state), selection, verdicts },
+  );
+}
+
+function listLabels({ bars, plot: { area } }: Scene): (string | undefined)[] {
+  return bars
+    .filter(({ left, right, bottom }) => {
+      return left >= area.left && right <= area.right && bottom <= area.bottom;
+    })
+    .map(({ label }) => label?.text);
+}
+
+describe('a history with two failing keys', () => {
+  const run = open(listOperations(1600), [
+    violate('key-b', ['b839', 'e841'], { culprit: 'b841', title: 'Key b is not linearizable' }),
+    violate('key-a', ['b1298', 'e1300'], { culprit: 'b1300' }),
+  ]);
+  const opened = arrive(run);
+
+  it('opens at the culprit, after a dozen labelled operations on its key', () => {
+    const scene = draw(run, opened);
+    const wanted = Array.from({ length: 13 }, (_, i) => `w ${817 + 2 * i}`);
+    expect(listLabels(scene)).toEqual(expect.arrayContaining(wanted));
+    expect(listLabels(scene)).not.toContain('w 840');
+    expect(scene.culprit?.label.text).toBe('Key b is not linearizable');
+    expect(scene.culprit?.callout.top).toBeGreaterThanOrEqual(0);
+    expect(scene.plot.rows.slice(0, 2).map(({ name }) => name)).toEqual(['p41', 'p39']);
+    expect(scene.plot.hidden).toHaveLength(25);
+    expect(opened).toMatchObject({ claim: 'key-b', selected: 2 * 841 });
+  });
+
+  it('goes to the other culprit by its verdict or by its key', () => {
+    const changes = [showFailure(run, run.verdicts[1]!), setFilter(run, { by: 'key', name: 'a' })];
+    for (const change of changes) {
+      const state = { ...opened, ...change(opened) };
+      expect(state).toMatchObject({ claim: 'key-a', selected: 2 * 1300 });
+      expect(listLabels(draw(run, state))).toEqual(expect.arrayContaining(['w 1298', 'w 1300']));
+    }
+  });
+
+  it('puts the key in front of each label when all keys are shown', () => {
+    const scene = draw(run, { ...opened, ...setFilter(run, null)(opened) });
+    expect(listLabels(scene)).toEqual(expect.arrayContaining(['a: w 840', 'b: w 841']));
+    expect(scene.plot.hidden).toEqual([]);
+  });
+
+  it('removes the filter only for an event that it hides', () => {
+    expect(goTo(2 * 839 + 1, run.trace)(opened)).not.toHaveProperty('excerpt');
+    expect(goTo(2 * 840 + 1, run.trace)(opened)).toMatchObject({ excerpt: null, lanes: null });
+  });
+
+  it('zoomed out, keeps the witness and marks every busy column and trouble', () => {
+    const whole: Player = { ...opened, excerpt: null, lanes: null, view: null, axis: 'physical' };
+    const { bars, overview, minimap, plot } = draw(run, whole, 1600);
+    expect(bars.length).toBeLessThan(200);
+    expect(bars.map(({ begun }) => begun / 2)).toEqual(expect.arrayContaining([839, 841]));
+    const toColumn = (event: number) => Math.floor((plot.xOf(event) - plot.area.left) / 2);
+    const rows = overview?.densities.map(({ heights }) => heights.filter(Boolean).length);
+    expect(rows).toHaveLength(50);
+    expect(Math.min(...rows!)).toBeGreaterThanOrEqual(1600 / 50);
+    for (const troubles of [overview?.troubles, minimap?.background.troubles]) {
+      expect(troubles?.map(({ kind, columns }) => [kind, columns.length])).toEqual([
+        ['fail', 1],
+        ['info', 1],
+      ]);
+      expect(Math.abs(troubles![0]!.columns[0]! - toColumn(201))).toBeLessThanOrEqual(1);
+    }
+    expect(minimap?.background.rows.every((row) => row.some(Boolean))).toBe(true);
+  });
+});
+
+it('shows a witness alone if its events are far apart, with its lost message', () => {
+  const message = { node: 'n1', peer: 'n2', type: 'gossip', kind: 'send' };
+  const events = [
+    ...listOperations(400),
+    { ...message, at: 10_100, id: 'sent' },
+    { at: 10_200, kind: 'lose', node: 'n2', cause: 'sent', id: 'lost' },
+    { ...message, at: 200_100, id: 'other' },
+    { at: 200_200, kind: 'deliver', node: 'n2', cause: 'other' },
+  ];
+  const run = open(events, [violate('no-loss', ['b10', 'lost', 'e390'], { culprit: 'b390' })]);
+  const scene = draw(run, arrive(run));
+  expect(listLabels(scene)).toEqual(['w 10', 'w 390']);
+  expect(scene.arrows.map(({ end }) => end)).toEqual(['lost']);
+  expect(scene.dots.flatMap((dot) => dot.events).map(run.trace.at)).not.toContain(200_100);
+});
+
+it('draws the messages of the operations among too many others', () => {
+  const send = (at: number, node: string, id: string, latency: number): object[] => [
+    { at, kind: 'send', node, peer: 'n2', type: id, id },
+    { at: at + latency, kind: 'deliver', node: 'n2', cause: id },
+  ];
+  const gossip = Array.from({ length: 450 }, (_, n) => send(n, 'n1', `gossip${n}`, 900));
+  const nodes = ['p0', 'p1', 'n1', 'n2'].map((name) => ({ name, group: name[0] }));
+  const run = open(
+    [...listOperations(2), ...send(1, 'p0', 'write', 1), ...gossip.flat()],
+    [],
+    nodes,
+  );
+  const { arrows } = draw(run, arrive(run));
+  expect(arrows.length).toBeLessThan(450);
+  expect(arrows.map(({ sent }) => run.trace.type(sent))).toContain('write');
+});
+
+it('takes the witness’s last operation as the culprit if the file names none', () => {
+  const run = open(listOperations(40), [violate('old', ['e28', 'e30'])]);
+  expect(arrive(run).selected).toBe(2 * 30);
+});
+
+it('opens a short history whole, and a long one on its labelled start', () => {
+  expect(arrive(open(listOperations(4))).view).toBeNull();
+  const run = open(listOperations(400));
+  const labels = listLabels(draw(run, arrive(run)));
+  expect(labels.length).toBeGreaterThan(11);
+  expect(labels).toEqual(labels.map((_, n) => `${'ab'[n % 2]}: w ${n}`));
+});

@@ -1,0 +1,66 @@
+/** Screen reader announcements of an edit and its effect on the run. */
+import type { LinkKind } from '../../../sim-core/spec/spec.ts';
+import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
+import type { Interventions } from '../../session/undo/history.ts';
+import { describeSolution, describeVerdict } from '../../model/text/claim-text.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { findChangedVerdicts } from './previous-run.ts';
+import { formatIntervention, interventionKey } from './offers/interventions.ts';
+
+/**
+ * Describes an edit and its effect: "Dropped put 1 from A to server. Now: The store is not
+ * linearizable."
+ */
+export function describeEdit(before: OpenRun, now: OpenRun): string {
+  const listChange = describeListChange(
+    before.spec.interventions,
+    now.spec.interventions,
+    now.links,
+    now.trace.data.guide?.words,
+  );
+  const solved = before.solved === null ? describeSolution(now) : null;
+  return [listChange, describeRunChange(before, now), solved].filter(Boolean).join(' ');
+}
+
+/** Describes the interventions that were added, or else those that were removed. */
+export function describeListChange(
+  before: Interventions,
+  now: Interventions,
+  links: LinkKind,
+  words?: DisplayNames,
+): string {
+  const added = missingFrom(before, now).map((intervention) =>
+    toPastTense(formatIntervention(intervention, links, words)),
+  );
+  const removed = missingFrom(now, before).map((intervention) =>
+    formatIntervention(intervention, links, words),
+  );
+  if (added.length > 0) return `${added.join('. ')}.`;
+  return removed.length > 0 ? `Removed: ${removed.join('; ')}.` : '';
+}
+
+function describeRunChange(before: OpenRun, now: OpenRun): string {
+  if (before.fingerprint === now.fingerprint) return 'The run did not change.';
+  const changed = findChangedVerdicts(before, now).map((verdict) => {
+    const nowHolds = verdict.outcome === 'holds' && verdict.kind === 'always';
+    return `${nowHolds ? 'Now holds' : 'Now'}: ${describeVerdict(verdict)}.`;
+  });
+  return changed.length > 0 ? changed.join(' ') : 'No verdict changed.';
+}
+
+const PAST_TENSES: readonly (readonly [RegExp, string])[] = [
+  [/^Drop /, 'Dropped '],
+  [/^Delay /, 'Delayed '],
+  [/^Duplicate /, 'Duplicated '],
+  [/^Deliver /, 'Delivered '],
+];
+
+function toPastTense(words: string): string {
+  const rule = PAST_TENSES.find(([imperative]) => imperative.test(words));
+  return rule ? words.replace(...rule) : words;
+}
+
+function missingFrom(list: Interventions, others: Interventions): Interventions {
+  const present = new Set(list.map(interventionKey));
+  return others.filter((intervention) => !present.has(interventionKey(intervention)));
+}

@@ -1,0 +1,130 @@
+/** Edit dispatch. Applies edits, uses the selected tool, and opens the edit menu. */
+import { current } from '../../session/current.ts';
+import { type OpenRecording, isEditable } from '../../model/run/open-run.ts';
+import { intervene } from '../../session/change-run.ts';
+import { goTo, inspectedEvent, player } from '../../session/player.ts';
+import type { Arrangement } from '../../model/run/arrangement.ts';
+import type { Edit } from './offers/edit.ts';
+import { editorStore, openMenu } from './editor-state.ts';
+import { withIntervention } from './offers/interventions.ts';
+import { messageAt } from './offers/message.ts';
+import type * as Offers from './offers/offers.ts';
+import { reportPageError } from '../../ui/failures/page-error.ts';
+import { load } from '../../ui/page/loads.ts';
+import type { EditTarget } from './offers/edit-context.ts';
+import { findTool } from './tools.ts';
+import type { ClientPoint } from '../../timeline/props.ts';
+
+/** The offers are loaded when a tool is first selected, or an edit's key is first pressed. */
+const loadOffers = load(() => import('./offers/offers.ts'));
+let offers: typeof Offers | null = null;
+
+editorStore.subscribe(({ tool }) => tool !== null && withOffers(() => undefined));
+
+function withOffers(act: (loaded: typeof Offers) => void): void {
+  if (offers) return act(offers);
+  loadOffers()
+    .then((loaded) => act((offers = loaded)))
+    .catch(reportPageError);
+}
+
+export function applyEdit({ interventions }: Edit): void {
+  void intervene((before) => interventions.reduce(withIntervention, before));
+}
+
+/** Applies the selected tool to the target. Without a tool, opens the edit menu. */
+export function handlePointer(run: OpenRecording, target: EditTarget, at: ClientPoint): void {
+  if (!isEditable(run)) return;
+  if (editorStore.getState().tool === null) return editorStore.setState(openMenu(run, target, at));
+  withOffers(() => {
+    const edit = getSelectedToolEdit(run, target);
+    if (edit) applyEdit(edit);
+  });
+}
+
+/** Handles a click on an event in a list. Applies the selected tool, or else jumps to the event. */
+export function chooseEvent(run: OpenRecording, event: number): void {
+  const edit = getSelectedToolEdit(run, { on: 'event', event });
+  if (edit) applyEdit(edit);
+  else player.setState(goTo(event, run.trace));
+}
+
+/** Returns the edit that the selected tool would make on the target, or null. */
+export function getSelectedToolEdit(run: OpenRecording, target: EditTarget): Edit | null {
+  const tool = findTool(editorStore.getState().tool);
+  if (!tool || !offers || !isEditable(run)) return null;
+  return offers.toolEdit(run, tool, target, laneOrder(run));
+}
+
+/**
+ * Applies the first of these edits that the inspected target allows.
+ * @param otherwise called if there is none
+ */
+export function editInspected(
+  run: OpenRecording,
+  edits: readonly string[],
+  otherwise?: () => void,
+): void {
+  if (!isEditable(run)) return;
+  const target = inspectedTarget(run);
+  withOffers(({ toolEdit }) => {
+    const edit = toolEdit(run, { edits }, target);
+    if (edit) applyEdit(edit);
+    else otherwise?.();
+  });
+}
+
+/** Returns the inspected event as a target, or its node if the playhead has left the event. */
+export function inspectedTarget(run: OpenRecording): EditTarget {
+  const { trace } = run;
+  const state = player.getState();
+  const event = inspectedEvent(state, trace);
+  const at = Math.floor(state.at);
+  if (event < 0) return { on: 'network', at };
+  const isAtEvent = trace.at(event) === at || messageAt(trace, event) !== null;
+  if (isAtEvent) return { on: 'event', event, now: at };
+  const lane = trace.lane(event);
+  return lane < 0 ? { on: 'network', at } : { on: 'lane', lane, at };
+}
+
+/**
+ * Adds the playhead's time to an event target, so that a message in flight can be delivered at that
+ * time.
+ */
+export function withPlayhead(target: EditTarget): EditTarget {
+  return target.on === 'event' ? { ...target, now: Math.floor(player.getState().at) } : target;
+}
+
+/** Returns the whole network at the playhead as a target. */
+export function networkTarget(): EditTarget {
+  return { on: 'network', at: Math.floor(player.getState().at) };
+}
+
+/** Opens the edit menu for the inspected target, at `at` or beside the focused element. */
+export function openInspectedMenu(at?: ClientPoint): void {
+  const { run, place } = current.getState();
+  if (!run || !isEditable(run) || place !== 'lab') return;
+  editorStore.setState(openMenu(run, inspectedTarget(run), at ?? pointNearFocus()));
+}
+
+/** Returns the point below a button at which its menu opens. */
+export function pointBelow({ currentTarget }: { readonly currentTarget: Element }): ClientPoint {
+  const { left, bottom } = currentTarget.getBoundingClientRect();
+  return { x: left, y: bottom };
+}
+
+/** Returns the lanes in drawing order, from the top. */
+export function laneOrder({ trace }: OpenRecording): readonly number[] {
+  const arrangement: Arrangement | null = player.getState().lanes;
+  const lanes = arrangement?.lanes ?? trace.nodes.map((_node, lane) => ({ lane, pinned: false }));
+  const pinned = lanes.filter((one) => one.pinned);
+  return [...pinned, ...lanes.filter((one) => !one.pinned)].map(({ lane }) => lane);
+}
+
+/** Returns a point inside the focused element or, for a table, inside its active row. */
+function pointNearFocus(): ClientPoint {
+  const focused = document.activeElement;
+  const row = document.getElementById(focused?.getAttribute('aria-activedescendant') ?? '');
+  const box = (row ?? focused ?? document.body).getBoundingClientRect();
+  return { x: box.left + Math.min(box.width / 3, 240), y: box.top + Math.min(box.height / 2, 200) };
+}

@@ -1,0 +1,139 @@
+/** Effect lookup. Finds the first event of a run that shows an intervention's effect. */
+import { canonical, type Json } from '../../../sim-core/base/json.ts';
+import { unreachable } from '../../../sim-core/base/assert.ts';
+import type { Fault, MessageName, TimerName } from '../../../sim-core/spec/spec.ts';
+import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { Intervention } from '../../session/undo/history.ts';
+
+/**
+ * Returns null if the intervention matched nothing, or is a targeted fault that only reordered
+ * events.
+ */
+export function findEffectEvent(trace: Trace, intervention: Intervention): number | null {
+  const matcher = createMatcher(intervention);
+  for (let index = 0; index < trace.length; index++) {
+    if (matcher.kinds.includes(trace.kind(index)) && matcher.is(trace.event(index))) return index;
+  }
+  return null;
+}
+
+interface EventMatcher {
+  readonly kinds: readonly EventKind[];
+  is(event: TraceEvent): boolean;
+}
+
+function createMatcher(intervention: Intervention): EventMatcher {
+  switch (intervention.do) {
+    case 'drop':
+      return matchMessage(
+        intervention,
+        ['lose', 'linkDown'],
+        ({ why }) => why === 'you' || why === 'reset',
+      );
+    case 'delay':
+    case 'last':
+      return matchMessage(intervention, ['delay', 'deliver', 'lose']);
+    case 'duplicate':
+      return matchMessage({ ...intervention, copy: -1 }, ['duplicate']);
+    case 'deliver':
+      return matchMessage(intervention, ['deliver', 'lose'], ({ at }) => at === intervention.at);
+    case 'loseReplies':
+      return {
+        kinds: ['lose'],
+        is: ({ at, why, node }) =>
+          why === 'you' &&
+          intervention.from <= at &&
+          at < intervention.until &&
+          (intervention.to ?? node) === node,
+      };
+    case 'hurry':
+      return matchTimer(intervention, ({ at }) => at === intervention.at);
+    case 'collide':
+      return matchTimer(intervention.timers[0], () => true);
+    case 'fault':
+      return {
+        kinds: [FAULT_EVENT_KINDS[intervention.fault.type]],
+        is: matchFault(intervention.fault, intervention.at),
+      };
+    case 'when':
+      return { kinds: [FAULT_EVENT_KINDS[intervention.fault.type]], is: ({ cause }) => cause >= 0 };
+    case 'crashAfter':
+      return { kinds: ['crash'], is: ({ data }) => isCrashAfter(data, intervention.crashAfter) };
+    case 'swarm':
+      return {
+        kinds: [...new Set(Object.values(FAULT_EVENT_KINDS))],
+        is: ({ cause }) => cause < 0,
+      };
+    case 'steps':
+      return { kinds: [], is: () => false };
+    default:
+      return unreachable(intervention);
+  }
+}
+
+/** The event kind that records each fault. */
+const FAULT_EVENT_KINDS: Readonly<Record<Fault['type'], EventKind>> = {
+  partition: 'partition',
+  heal: 'heal',
+  clog: 'clog',
+  unclog: 'unclog',
+  swizzle: 'clog',
+  reset: 'linkDown',
+  weather: 'weather',
+  crash: 'crash',
+  restart: 'restart',
+  pause: 'pause',
+  resume: 'resume',
+  clockStep: 'clock',
+  clockDrift: 'clock',
+  slowSync: 'slowSync',
+  liveness: 'liveness',
+};
+
+function matchFault(fault: Fault, at: number): EventMatcher['is'] {
+  // The first clog of a swizzle starts slightly after the fault.
+  if (fault.type === 'swizzle') return (event) => event.at >= at;
+  const node = 'node' in fault ? fault.node : null;
+  return (event) => event.at === at && (node === null || event.node === node);
+}
+
+function matchMessage(
+  { from, to, type, n, copy }: MessageName,
+  kinds: readonly EventKind[],
+  is: EventMatcher['is'] = () => true,
+): EventMatcher {
+  return {
+    kinds,
+    is: (event) =>
+      event.node === to &&
+      event.peer === from &&
+      (event.kind === 'linkDown' ||
+        (event.type === type && event.n === n && (copy < 0 || event.copy === copy))) &&
+      is(event),
+  };
+}
+
+function matchTimer({ node, part, timer, key }: TimerName, is: EventMatcher['is']): EventMatcher {
+  return {
+    kinds: ['timerFired'],
+    is: (event) =>
+      event.node === node &&
+      event.part === part &&
+      event.type === timer &&
+      event.peerPart === key &&
+      is(event),
+  };
+}
+
+/**
+ * True if a crash event's data names this crash point: the part and effect that the crash followed.
+ */
+function isCrashAfter(
+  data: Json,
+  crashPoint: { part: string; effect: string; n: number },
+): boolean {
+  const { part, effect, n } = crashPoint;
+  const after = (data as { readonly after?: Json } | null)?.after;
+  return after !== undefined && canonical(after) === canonical({ part, effect, n });
+}

@@ -1,0 +1,74 @@
+/** Intervention list. Adds, removes and describes the user's interventions. */
+import { canonical, type Json } from '../../../../sim-core/base/json.ts';
+import { ms } from '../../../../sim-core/base/time.ts';
+import type { LinkKind, MessageIntervention, MessageName } from '../../../../sim-core/spec/spec.ts';
+import { capitalise, describeIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
+import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
+import type { Intervention, Interventions } from '../../../session/undo/history.ts';
+
+/** Delay that one click on "Delay" adds to a message. */
+export const DELAY = ms(10);
+
+/**
+ * Adds an intervention. The kernel applies each intervention once and in order, so this function
+ * removes any earlier edit of the same message.
+ */
+export function withIntervention(before: Interventions, next: Intervention): Interventions {
+  const others = before.filter((existing) => !supersedes(next, existing));
+  const repeats =
+    before.length === others.length + 1 && before.some((existing) => isSame(existing, next));
+  return repeats ? before : [...others, next];
+}
+
+export function withoutIntervention(before: Interventions, next: Intervention): Interventions {
+  return before.filter((existing) => !isSame(existing, next));
+}
+
+/** Returns the delay that the user has added to a message. */
+export function getDelay(interventions: Interventions, message: MessageName): number {
+  const before = interventions.findLast((existing) => isForMessage(existing, message));
+  return before?.do === 'delay' ? before.by : 0;
+}
+
+/** Describes an intervention: "Drop put 1 from A to server". Messages are numbered from 1. */
+export function formatIntervention(
+  intervention: Intervention,
+  links: LinkKind,
+  words?: DisplayNames,
+): string {
+  const text = capitalise(describeIntervention(intervention, words));
+  return links === 'ordered' && intervention.do === 'drop' ? `${text} (connection reset)` : text;
+}
+
+/** True if `next` repeats `existing` or edits the same message. */
+function supersedes(next: Intervention, existing: Intervention): boolean {
+  return isSame(next, existing) || (isMessageIntervention(next) && isForMessage(existing, next));
+}
+
+function isSame(a: Intervention, b: Intervention): boolean {
+  return interventionKey(a) === interventionKey(b);
+}
+
+/** Returns a canonical key. Equal interventions have equal keys. */
+export function interventionKey(next: Intervention): string {
+  // Every intervention is plain JSON.
+  return canonical(next as unknown as Json);
+}
+
+export function isForMessage(
+  existing: Intervention,
+  { from, to, type, n, copy }: MessageName,
+): boolean {
+  return (
+    isMessageIntervention(existing) &&
+    existing.from === from &&
+    existing.to === to &&
+    existing.type === type &&
+    existing.n === n &&
+    existing.copy === copy
+  );
+}
+
+function isMessageIntervention(next: Intervention): next is MessageIntervention {
+  return 'copy' in next;
+}

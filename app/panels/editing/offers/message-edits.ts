@@ -1,0 +1,61 @@
+/** Edits of one message. */
+import { ms, formatTime } from '../../../../sim-core/base/time.ts';
+import type { MessageName } from '../../../../sim-core/spec/spec.ts';
+import { edit, type Edit, type EditGroup } from './edit.ts';
+import { DELAY, getDelay, formatIntervention, isForMessage } from './interventions.ts';
+import type { TargetMessage, EditContext } from './edit-context.ts';
+
+export function messageGroup(context: EditContext): EditGroup | null {
+  const { message } = context;
+  if (!message) return null;
+  const { type, n, copy, from, to } = message.name;
+  const ordinal = copy === 0 ? `${n + 1}` : `${n + 1}, copy ${copy}`;
+  return {
+    about: 'message',
+    name: `${type} ${ordinal}, ${from} → ${to}`,
+    sections: [commonEdits(context, message), timeEdits(context, message)],
+  };
+}
+
+function commonEdits({ run, at }: EditContext, { name, span }: TargetMessage): readonly Edit[] {
+  const { links, spec } = run;
+  const drop = { do: 'drop', ...name } as const;
+  const ordered = links === 'ordered';
+  const dropped = span?.fate === 'lost' && span.why === 'you';
+  const hasDrop = spec.interventions.some((one) => one.do === 'drop' && isForMessage(one, name));
+  const short = ordered ? 'Drop (resets the connection)' : 'Drop';
+  const drops = edit('drop', short, drop, formatIntervention(drop, links));
+  const canDrop = !hasDrop && !dropped && (ordered || span?.fate !== 'lost');
+  return [...(canDrop ? [drops] : []), delayEdit({ run, at }, name), duplicateEdit(name)];
+}
+
+/** Offers a delay. Each use adds to the message's previous delay. */
+function delayEdit({ run }: Pick<EditContext, 'run' | 'at'>, name: MessageName): Edit {
+  const before = getDelay(run.spec.interventions, name);
+  const more = before > 0 ? ' more' : '';
+  const by = before + DELAY;
+  return edit('delay', `Delay by ${formatTime(DELAY)}${more}`, { do: 'delay', by, ...name });
+}
+
+function duplicateEdit(name: MessageName): Edit {
+  return edit('duplicate', 'Duplicate', { do: 'duplicate', ...name });
+}
+
+/**
+ * Offers delivery at the playhead if the message is in flight, and otherwise just after its send.
+ */
+function timeEdits(
+  { run: { trace }, now }: EditContext,
+  { name, span }: TargetMessage,
+): readonly Edit[] {
+  const sent = span ? trace.at(span.sent) : 0;
+  const ends = span && span.until >= 0 ? trace.at(span.until) : trace.ends;
+  const isInFlight = sent < now && now < ends;
+  const when = isInFlight ? now : sent + 1;
+  const short = isInFlight ? 'Deliver now' : 'Deliver as soon as it is sent';
+  return [
+    edit('deliver', `${short}, at ${formatTime(when)}`, { do: 'deliver', at: when, ...name }),
+    edit('last', 'Deliver last', { do: 'last', ...name }),
+    edit('delay long', 'Delay by 100 ms', { do: 'delay', by: ms(100), ...name }),
+  ];
+}

@@ -1,0 +1,127 @@
+/**
+ * Embed tab of the Share dialog. Builds an iframe snippet with a size, theme and start position.
+ */
+import { useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { writeLink, type LinkView } from '../../../sim-core/spec/link.ts';
+import { player } from '../../session/player.ts';
+import { current } from '../../session/current.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { hasStory } from '../../model/run/race.ts';
+import { useSize } from '../../ui/page/use-size.ts';
+import { Choice } from './Choice.tsx';
+import { CopyField } from './CopyField.tsx';
+import { toFullUrl, buildLink } from '../../session/build-link.ts';
+
+import { getInset } from '../../timeline/insets/inset.ts';
+import styles from './share.module.css';
+
+/**
+ * Frame sizes in CSS pixels. `both` is the height for two compared runs, which are stacked.
+ * `question` fits the longest question above its diagram.
+ */
+const SIZES = {
+  small: { width: 480, height: 320, both: 680, question: 940 },
+  medium: { width: 720, height: 420, both: 680, question: 800 },
+  large: { width: 960, height: 560, both: 820, question: 820 },
+} as const;
+type Size = keyof typeof SIZES | 'fill';
+
+const SIZE_LABELS = { small: 'Small', medium: 'Medium', large: 'Large', fill: 'Fill' } as const;
+const THEME_LABELS = { auto: 'Automatic', light: 'Light', dark: 'Dark' } as const;
+const START_LABELS = {
+  here: 'At the playhead',
+  beginning: 'From the beginning',
+  asking: 'With its question',
+} as const;
+
+export function EmbedTab({ run }: { readonly run: OpenRun }) {
+  const [size, setSize] = useState<Size>('medium');
+  const [theme, setTheme] = useState<keyof typeof THEME_LABELS>('auto');
+  const [start, setStart] = useState<keyof typeof START_LABELS>('here');
+  const paired = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  // The Fill size is previewed as Medium. An inset needs the height of two diagrams.
+  const { width, height, both, question } = SIZES[size === 'fill' ? 'medium' : size];
+  const runHeight = paired || getInset(run) !== null ? both : height;
+  const dimensions = { width, height: start === 'asking' ? question : runHeight };
+  const src = toFullUrl(buildEmbedHash(run, theme, start));
+  // A user's protocol has no question.
+  const { asking: _, ...plainStarts } = START_LABELS;
+  const starts = hasStory(run.lesson) ? START_LABELS : (plainStarts as typeof START_LABELS);
+  const title = `Lightcone: ${run.title}`;
+  return (
+    <>
+      <div className={styles['choices']}>
+        <Choice name="Size" words={SIZE_LABELS} value={size} onChange={setSize} />
+        <Choice name="Theme" words={THEME_LABELS} value={theme} onChange={setTheme} />
+        <Choice name="Start" words={starts} value={start} onChange={setStart} />
+      </div>
+      <CopyField
+        name="Embed"
+        text={buildSnippet(src, title, size === 'fill' ? null : dimensions)}
+        hint="For slides, web pages and courses."
+        rows={4}
+      />
+      <Preview src={src} size={dimensions} />
+    </>
+  );
+}
+
+interface PreviewProps {
+  readonly src: string;
+  readonly size: Dimensions;
+}
+
+/** Live preview of the frame, scaled down to fit. */
+function Preview({ src, size: { width, height } }: PreviewProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const room = useSize(box)?.width ?? 0;
+  const scale = Math.min(1, room / width);
+  return (
+    <div ref={box} className={styles['preview']} style={{ height: height * scale }}>
+      <iframe key={src} src={src} title="Preview" style={{ width, height, scale }} />
+    </div>
+  );
+}
+
+function buildEmbedHash(
+  run: OpenRun,
+  theme: keyof typeof THEME_LABELS,
+  start: keyof typeof START_LABELS,
+): string {
+  const { view, ...link } = buildLink(run, player.getState(), true);
+  const { at: _at, time: _time, theme: _theme, ...elsewhere } = view;
+  const starts = { here: view, beginning: { ...elsewhere, time: 0 }, asking: ASKING };
+  const from: LinkView = starts[start];
+  const { theme: _fixed, ...unfixed } = from;
+  return writeLink({ ...link, view: theme === 'auto' ? unfixed : { ...from, theme } });
+}
+
+/**
+ * View fields that start an embed with its question. An edited run has no question, so it is shown
+ * directly.
+ */
+const ASKING: LinkView = { embed: true, ask: true };
+
+interface Dimensions {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** @param dimensions null if the frame fills its container */
+function buildSnippet(address: string, title: string, dimensions: Dimensions | null): string {
+  const [src, name] = [escapeAttribute(address), escapeAttribute(title)];
+  const attributes = dimensions
+    ? `width="${dimensions.width}" height="${dimensions.height}" style="border:0;max-width:100%"`
+    : `style="border:0;width:100%;height:100%;min-height:320px"`;
+  return `<iframe src="${src}" title="${name}" ${attributes}></iframe>`;
+}
+
+/** Escapes text for an HTML attribute. */
+function escapeAttribute(text: string): string {
+  return text
+    .replaceAll('&', '&amp;')
+    .replaceAll('"', '&quot;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;');
+}

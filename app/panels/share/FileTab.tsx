@@ -1,0 +1,33 @@
+/** File tab of the Share dialog. Exports and opens run files. */
+import { writeRunFile } from '../../../sim-core/spec/write-run-file.ts';
+import { player } from '../../session/player.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { CopyField } from './CopyField.tsx';
+import { buildLink } from '../../session/build-link.ts';
+import { RecordingFile } from './RecordingFile.tsx';
+import { OpenFile } from './OpenFile.tsx';
+import { save } from '../../ui/page/save.ts';
+import styles from './share.module.css';
+import controls from '../../ui/style/controls.module.css';
+
+export function FileTab({ run }: { readonly run: OpenRun }) {
+  const text = writeRunFile(buildLink(run, player.getState()), run.title);
+  const download = () => save('lightcone-run.json', new Blob([text], { type: 'application/json' }));
+  return (
+    <>
+      <CopyField
+        name="File"
+        text={text}
+        hint="The link’s contents as a file to save, edit or submit."
+        rows={10}
+      />
+      <div className={styles['choices']}>
+        <button type="button" className={controls['button']} onClick={download}>
+          Download lightcone-run.json
+        </button>
+        <OpenFile />
+      </div>
+      <RecordingFile run={run} />
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+/** Tabs of the Share dialog: link, embed, image, transcript, other tools' formats and file. */
+import { Tabs } from 'radix-ui';
+import { lazy, Suspense, type ReactNode } from 'react';
+import { getMaxLinkLength, writeLink } from '../../../sim-core/spec/link.ts';
+import { getContent } from '../../../sim-core/trace/annotations.ts';
+import { transcript } from '../../../sim-core/trace/transcript.ts';
+import { player } from '../../session/player.ts';
+import { hasSpec, type OpenRun, type OpenRecording } from '../../model/run/open-run.ts';
+import { hasStory } from '../../model/run/race.ts';
+import { CopyField } from './CopyField.tsx';
+import { EmbedTab } from './EmbedTab.tsx';
+import { FileTab } from './FileTab.tsx';
+import { RecordingFile } from './RecordingFile.tsx';
+import { toFullUrl, buildHash } from '../../session/build-link.ts';
+import { ImageTab } from './ImageTab.tsx';
+import { TextExport } from './TextExport.tsx';
+import { Fetching } from '../../ui/controls/Fetching.tsx';
+import { load } from '../../ui/page/loads.ts';
+import styles from './share.module.css';
+
+const ExportTab = lazy(load(() => import('./ExportTabs.tsx')));
+
+interface RunTabProps {
+  readonly run: OpenRun;
+}
+
+interface RecordingTabProps {
+  readonly run: OpenRecording;
+}
+
+interface ShareMethod {
+  readonly title: string;
+  readonly content: ReactNode;
+}
+
+/** An imported recording has no link or embed, because only its file can restore it. */
+function listShareMethods(run: OpenRecording): readonly ShareMethod[] {
+  const hasHistory = run.spans.operations.length > 0 && getContent(run.trace.data) !== 'spans';
+  const exportMethods = [
+    { title: 'Image', content: <ImageTab run={run} /> },
+    { title: 'Transcript', content: <TranscriptTab run={run} /> },
+    { title: 'Mermaid', content: <ExportTab run={run} format="mermaid" /> },
+    ...(hasHistory ? [{ title: 'Jepsen', content: <ExportTab run={run} format="edn" /> }] : []),
+  ];
+  if (!hasSpec(run))
+    return [{ title: 'File', content: <RecordingFile run={run} /> }, ...exportMethods];
+  return [
+    { title: 'Link', content: <LinkTab run={run} /> },
+    { title: 'Embed', content: <EmbedTab run={run} /> },
+    ...exportMethods,
+    { title: 'File', content: <FileTab run={run} /> },
+  ];
+}
+
+export default function ShareTabs({ run }: RecordingTabProps) {
+  const methods = listShareMethods(run);
+  return (
+    <Tabs.Root defaultValue={methods[0]?.title ?? ''}>
+      <Tabs.List className={styles['tabs'] ?? ''} aria-label="Ways to share">
+        {methods.map(({ title }) => (
+          <Tabs.Trigger key={title} value={title}>
+            {title}
+          </Tabs.Trigger>
+        ))}
+      </Tabs.List>
+      {methods.map(({ title, content }) => (
+        <Tabs.Content key={title} value={title} className={styles['way'] ?? ''} tabIndex={-1}>
+          <Suspense fallback={<Fetching />}>{content}</Suspense>
+        </Tabs.Content>
+      ))}
+    </Tabs.Root>
+  );
+}
+
+function LinkTab({ run }: RunTabProps) {
+  const link = toFullUrl(buildHash(run, player.getState()));
+  return (
+    <>
+      <CopyField
+        name="Link"
+        text={link}
+        hint="Restores exactly this view and verifies the replay."
+      />
+      {link.length > getMaxLinkLength(link) && (
+        <p role="alert" className={styles['long']}>
+          This link is too long to open. Remove some edits.
+        </p>
+      )}
+      {run.spec.interventions.length === 0 && hasStory(run.lesson) && (
+        <CopyField
+          name="Question"
+          text={toFullUrl(writeLink({ spec: run.spec, view: { ask: true } }))}
+          hint="The same run, but the reader first predicts its outcome."
+        />
+      )}
+      <CopyField
+        name="Terminal"
+        text={`node lightcone replay "${link}"`}
+        hint="Replays the run without a browser. Run it in Lightcone’s folder."
+        rows={2}
+      />
+    </>
+  );
+}
+
+function TranscriptTab({ run }: RecordingTabProps) {
+  const hint = 'The run as text, one event per line.';
+  return (
+    <TextExport
+      run={run}
+      name="Transcript"
+      text={transcript(run.trace)}
+      hint={hint}
+      extension="txt"
+    />
+  );
+}

@@ -1,0 +1,239 @@
+/**
+ * Exported image of a run: the diagram with lane names, and an optional title, list of steps and
+ * legend. It uses the page's layout and painter, and can be drawn with any brush.
+ */
+import { getDiagramSettings as lessonPicture } from '../../model/run/diagram-settings.ts';
+import type { Player } from '../../session/player.ts';
+import { computeHighlights } from '../../model/run/highlights.ts';
+import { describeVerdict } from '../../model/text/claim-text.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { drawLabel, fillBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
+import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
+import { computeLayout } from '../../timeline/layout.ts';
+import { buildLegend } from '../../timeline/legend.ts';
+import { hasOwnStoryScale } from '../../model/axis/story.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { paint } from '../../timeline/paint.ts';
+import type { Palette } from '../../model/canvas/palette.ts';
+import { paintPlayhead, layOutPlayhead } from '../../timeline/marks/playhead.ts';
+import type { Scene } from '../../timeline/scene.ts';
+import { computeMinHeight } from '../../timeline/plot/plot.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
+import { fit, type TimeView } from '../../model/axis/view.ts';
+import { getInset } from '../../timeline/insets/inset.ts';
+import { logsWidth } from '../../timeline/logs/width.ts';
+import { layOutExtras } from './image-extras.ts';
+import { layOutStepList } from './image-steps.ts';
+import { line } from '../../model/canvas/geometry.ts';
+import { listSteps } from '../../model/figure/steps.ts';
+import { findStoryView } from '../../model/run/story-view.ts';
+import { PARTING_LABEL } from '../../model/run/parting.ts';
+import { computeGutter, fitLaneNames } from '../../timeline/plot/gutter.ts';
+import { getRowTitle } from '../../timeline/plot/lane-names.ts';
+import { getLaneSubtitle } from '../../timeline/plot/lane-subtitle.ts';
+import { withOffset } from './offset.ts';
+import { legendHeight, paintLegend, placeLegend } from './swatches.ts';
+import type { TimeScale } from '../../model/axis/axis.ts';
+
+export interface ImageOptions {
+  /** The run's figure, the whole run, or the visible range with the playhead. */
+  readonly of: 'figure' | 'run' | 'screen';
+  readonly steps: boolean;
+  readonly title: boolean;
+  readonly legend: boolean;
+}
+
+export interface RunImage {
+  readonly width: number;
+  readonly height: number;
+  /** Text description of the image. */
+  readonly title: string;
+  draw(brush: Brush, palette: Palette): void;
+}
+
+const WIDTH = 1280;
+const EDGE = 16;
+const HEAD = 52;
+/** Height of the line that says what the diagram leaves out. */
+const NOTE = 20;
+/** Height of the strip that labels the parting of two runs' outcomes. */
+const PARTING = 18;
+/** Minimum height of a diagram. With a title and a few steps, one diagram fills a 16:9 slide. */
+const HEIGHT = { single: 480, half: 400 } as const;
+const TITLE_FONT = '600 16px "Inter Variable", sans-serif';
+const NAME_FONT = '600 13px "Inter Variable", sans-serif';
+const SMALL_FONT = '12px "Inter Variable", sans-serif';
+
+/** What one of two compared runs shares with the other. */
+export interface ComparisonHalf {
+  readonly timeScale: TimeScale;
+  readonly differs: Uint8Array | null;
+  /** The view of both runs' figures. */
+  readonly figure: TimeView | null;
+  /** The time at which the outcomes part, or null if they do not. */
+  readonly parting: number | null;
+}
+
+export function createImage(
+  run: OpenRecording,
+  state: Player,
+  choice: ImageOptions,
+  half: ComparisonHalf | null = null,
+): RunImage {
+  const scene = layOutScene(run, state, choice, half);
+  const playhead = choice.of === 'screen' ? state : null;
+  const parting = half?.parting ?? null;
+  const extras = layOutExtras(run, scene, playhead, WIDTH);
+  const steps = layOutStepList(choice.steps ? listSteps(run) : [], WIDTH - 2 * EDGE);
+  const legend = choice.legend ? placeLegend(buildLegend(scene), WIDTH - 2 * EDGE) : [];
+  const diagramTop = (choice.title ? HEAD : 0) + (parting === null ? 0 : PARTING);
+  const noteTop = diagramTop + scene.plot.height + extras.height;
+  const stepsTop = noteTop + (scene.leftOut === '' ? 0 : NOTE);
+  const legendTop = stepsTop + steps.height;
+  const height = legendTop + (legend.length > 0 ? legendHeight(legend) + EDGE : 0);
+  return {
+    width: WIDTH,
+    height,
+    title: run.title,
+    draw(brush, palette) {
+      fillBox(brush, { left: 0, right: WIDTH, top: 0, bottom: height }, palette.paper);
+      if (choice.title) paintTitle(brush, run, palette);
+      withOffset(brush, 0, diagramTop, () => {
+        if (parting !== null) paintParting(brush, scene, parting, palette);
+        paint(brush, scene, palette);
+        paintNames(brush, scene, listNames(run, scene, playhead), palette);
+        extras.paint(brush, palette);
+        if (playhead) paintPlayhead(brush, layOutPlayhead(scene, playhead.at), palette);
+      });
+      const note = { x: EDGE, y: noteTop + NOTE / 2, text: scene.leftOut, font: SMALL_FONT };
+      writeAt(brush, note, palette.soft);
+      withOffset(brush, EDGE, stepsTop, () => steps.paint(brush, palette));
+      withOffset(brush, EDGE, legendTop + 4, () => paintLegend(brush, legend, palette));
+    },
+  };
+}
+
+function layOutScene(
+  run: OpenRecording,
+  state: Player,
+  { of }: ImageOptions,
+  half: ComparisonHalf | null,
+): Scene {
+  const { trace, spans } = state.excerpt ?? run;
+  const { lanes: arrangement } = state;
+  const index = getTraceIndex(trace, spans);
+  const timeScale = half?.timeScale ?? getTimeScale(trace, state.axis);
+  // A history has no figure, and its labels fit only at the zoom of the screen.
+  const own = hasOwnStoryScale(trace) ? state.view : findStoryView(run, state.axis);
+  const figure = half ? half.figure : own;
+  const view = { figure, screen: state.view, run: null }[of] ?? fit(timeScale);
+  const least = half ? HEIGHT.half : HEIGHT.single;
+  const height = Math.max(least, Math.round(computeMinHeight(index, arrangement) * 1.6));
+  const frame = {
+    width: WIDTH - logsWidth(trace, WIDTH, getInset(run)),
+    height,
+    view,
+    furniture: 'whole',
+    timeScale,
+    arrangement,
+  } as const;
+  const highlights = {
+    selection: state.selected,
+    verdicts: (state.excerpt ?? run).verdicts,
+    ...computeHighlights(run, state),
+  };
+  const options = lessonPicture(run, state.all);
+  const shown = {
+    ...DEFAULT_DISPLAY,
+    ...highlights,
+    differs: half?.differs ?? null,
+    options,
+    showsSteps: true,
+    showsAll: state.all,
+  };
+  return computeLayout(
+    index,
+    { ...frame, gutter: computeGutter(trace, WIDTH, arrangement) },
+    shown,
+  );
+}
+
+/** Returns each row's name, and its second line at the playhead or else at the end of the view. */
+function listNames({ trace }: OpenRecording, { plot }: Scene, playhead: Player | null) {
+  const event = playhead?.stepped ?? trace.lastBefore(playhead?.at ?? plot.view.until);
+  const room = plot.area.left - EDGE - 6;
+  return plot.rows.map((row) => {
+    const isFitted = trace.data.annotations && row.members.length === 1;
+    const title = isFitted
+      ? (fitLaneNames(trace, WIDTH)[row.lane] ?? '')
+      : shorten(getRowTitle(row), room / CHARACTER_WIDTH.name);
+    const text = shorten(
+      getLaneSubtitle(trace, plot.rows, row, event),
+      room / CHARACTER_WIDTH.subtitle,
+    );
+    return { title: row.first ? title : '', text };
+  });
+}
+
+const CHARACTER_WIDTH = { name: 7.5, subtitle: 6 } as const;
+
+/** A thread's name is level with its lane, below its node's name. A group is below the name. */
+function paintNames(
+  brush: Brush,
+  { plot }: Scene,
+  names: readonly { readonly title: string; readonly text: string }[],
+  { ink, soft }: Palette,
+): void {
+  plot.rows.forEach(({ y, strand }, row) => {
+    const { title = '', text = '' } = names[row] ?? {};
+    const isThread = strand !== null;
+    writeAt(brush, { x: EDGE, y: isThread ? y - 18 : y, text: title, font: NAME_FONT }, ink);
+    const spot = isThread ? { x: EDGE + 6, y } : { x: EDGE, y: y + 15 };
+    writeAt(brush, { ...spot, text, font: SMALL_FONT }, isThread ? ink : soft);
+  });
+}
+
+function shorten(text: string, length: number): string {
+  return text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
+}
+
+function paintParting(brush: Brush, { plot }: Scene, at: number, { accent }: Palette): void {
+  const x = plot.x(at);
+  const { left, right, bottom } = plot.area;
+  if (x < left || x > right) return;
+  const pen = { color: accent, width: 1.5, dash: [5, 4] };
+  strokePath(brush, line(x, -PARTING, x, plot.axis ?? bottom), pen);
+  const isLate = x > (left + right) / 2;
+  const side = isLate
+    ? ({ x: x - 6, align: 'right' } as const)
+    : ({ x: x + 6, align: 'left' } as const);
+  const label = { ...side, y: -PARTING / 2, text: PARTING_LABEL, size: 13 };
+  drawLabel(brush, label, { face: 'words', color: accent });
+}
+
+function paintTitle(brush: Brush, run: OpenRecording, { ink, soft }: Palette): void {
+  const worst = run.verdicts[0];
+  const verdict = worst ? describeVerdict(worst) : '';
+  const below = hasSpec(run)
+    ? [`seed ${run.spec.seed}`, verdict, `fingerprint ${run.fingerprint}`]
+    : [verdict];
+  const details = below.filter((one) => one !== '').join('  ·  ');
+  writeAt(brush, { x: EDGE, y: 20, text: run.title, font: TITLE_FONT }, ink);
+  writeAt(brush, { x: EDGE, y: 41, text: details, font: SMALL_FONT }, soft);
+}
+
+interface Label {
+  readonly x: number;
+  readonly y: number;
+  readonly text: string;
+  readonly font: string;
+}
+
+function writeAt(brush: Brush, { x, y, text, font }: Label, color: string): void {
+  if (text === '') return;
+  brush.font = font;
+  brush.textAlign = 'left';
+  brush.textBaseline = 'middle';
+  brush.fillStyle = color;
+  brush.fillText(text, x, y);
+}

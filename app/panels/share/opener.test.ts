@@ -1,0 +1,39 @@
+/** File import: navigation and errors. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { current, dismissProblem } from '../../session/current.ts';
+import { openByFormat } from './opener.ts';
+
+beforeEach(() => void vi.stubGlobal('location', { hash: '' }));
+afterEach(() => {
+  vi.unstubAllGlobals();
+  current.setState(dismissProblem());
+});
+
+test('a file with only a lesson shows its run, and asks only on request', async () => {
+  const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter' } };
+  expect(await opened(JSON.stringify(run))).toBe('#/store/counter?show');
+  expect(await opened(JSON.stringify({ ...run, view: { ask: true } }))).toBe('#/store/counter?ask');
+  const seed = { ...run, spec: { ...run.spec, seed: 7 } };
+  expect(await opened(JSON.stringify(seed))).toBe('#/store/counter?seed=7');
+});
+
+test.each([
+  ['pack', 'a pack may have at most 200000'],
+  ['answers', 'an answers file may have at most 500000'],
+  ['run', 'a run may have at most 100000'],
+])('a 2 MB file of kind %s is rejected as too large', async (kind, limit) => {
+  const head = { format: `lightcone-${kind}`, version: 1 };
+  for (const fields of [
+    { ...head, text: 'a'.repeat(2_000_000) },
+    { text: 'a'.repeat(2_000_000), ...head },
+  ]) {
+    expect(await opened(JSON.stringify(fields))).toBe('');
+    expect(current.getState().problem?.sentence).toMatch(/too large: it has 20000\d\d bytes, and/);
+    expect(current.getState().problem?.sentence).toContain(`${limit} characters`);
+  }
+});
+
+async function opened(text: string): Promise<string> {
+  await openByFormat([new File([text], 'a.json')], {});
+  return location.hash;
+}

@@ -1,0 +1,109 @@
+/**
+ * Opens a run, a course or a student's answers. Recordings and other tools' files go to the worker
+ * that reads them.
+ */
+import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
+import { startsWithQuestion, writeLink, type ParsedLink } from '../../../sim-core/spec/link.ts';
+import { MAX_RUN_FILE_SIZE } from '../../../sim-core/spec/write-run-file.ts';
+import { err, type Result } from '../../../sim-core/base/result.ts';
+import type { ImportOptions } from '../../../sim-core/imports/source.ts';
+import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
+import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';
+import { load } from '../../ui/page/loads.ts';
+import { current, reportRunFailure, showProblem } from '../../session/current.ts';
+import { showRecording } from '../../session/show-recording.ts';
+import { followFile } from '../../session/visit.ts';
+import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
+
+export { prepareImport } from '../../session/recording/import-client.ts';
+
+/** Opens the files' content, or shows an error. */
+export async function openByFormat(files: readonly File[], options: ImportOptions): Promise<void> {
+  installRecordingMarks();
+  const [first] = files;
+  const isSmall = first !== undefined && files.length === 1 && first.size <= 2 * MAX_READ_BYTES;
+  const file = isSmall ? await toUtf8(first) : first;
+  const handler = file && files.length === 1 ? await chooseHandler(file) : null;
+  if (!file || !handler) return showRecording(files, options);
+  const opened = await handler(file);
+  if (opened.ok) return;
+  const gallery = { title: 'See all lessons', href: '#/' };
+  current.setState(showProblem({ sentence: opened.error, links: [gallery] }));
+}
+
+/** Converts UTF-16, which some programs write, to the UTF-8 that the parsers expect. */
+async function toUtf8(file: File): Promise<File> {
+  const encoding = detectBomEncoding(new Uint8Array(await file.slice(0, 2).arrayBuffer()));
+  if (encoding === 'utf-8') return file;
+  return new File([new TextDecoder(encoding).decode(await file.arrayBuffer())], file.name);
+}
+
+type Handler = (file: File) => Promise<Result<unknown>>;
+
+/** Chooses a handler by the format name in the file. Returns null for all other files. */
+async function chooseHandler(file: File): Promise<Handler | null> {
+  const isLarge = file.size > MAX_READ_BYTES;
+  const text = await (isLarge ? sliceEnds(file) : file).text();
+  const format = /"format"\s*:\s*"\s*lightcone-(\w+)\s*"/i.exec(text)?.[1]?.toLowerCase();
+  if (format === 'pack' || format === 'answers' || format === 'run') {
+    if (isLarge) return async () => err(tooLarge(format, file.size));
+    return format === 'run' ? followRun : followCourse;
+  }
+  // The reader of run files explains a missing or misspelt format.
+  const isRun = format !== 'recording' && /"spec"\s*:\s*\{[^{}]*"scenario"/.test(text);
+  return isRun && file.size <= MAX_RUN_FILE_SIZE ? followRun : null;
+}
+
+/** Size limit in bytes for files other than recordings, at three bytes per character. */
+const MAX_READ_BYTES = 1_500_000;
+
+function tooLarge(kind: 'pack' | 'answers' | 'run', bytes: number): string {
+  const [name, max] = {
+    pack: ['a pack', MAX_PACK_SIZE],
+    answers: ['an answers file', MAX_SUBMISSION_SIZE],
+    run: ['a run', MAX_RUN_FILE_SIZE],
+  }[kind];
+  const limit = `${name} may have at most ${max} characters`;
+  return `This file is too large: it has ${bytes} bytes, and ${limit}.`;
+}
+
+/**
+ * Returns the start and end of a file, where its format name is. Avoids reading a recording twice.
+ */
+function sliceEnds(file: File): Blob {
+  return new Blob([file.slice(0, END_BYTES), file.slice(-END_BYTES)]);
+}
+
+const END_BYTES = 10_000;
+
+/** Passes the file in the URL to the courses page, which stores it and removes it from the URL. */
+async function followCourse(file: File): Promise<Result<unknown>> {
+  const { fileToLink } = await fetchTeaching();
+  const link = fileToLink(await file.text());
+  if (link.ok) location.hash = link.value;
+  return link;
+}
+
+const fetchTeaching = load(() => import('../../../sim-core/teaching/file-to-link.ts'));
+
+async function followRun(file: File): Promise<Result<null>> {
+  try {
+    const { readRunFile } = await fetchReader();
+    const read = readRunFile(await file.text());
+    if (!read.ok) return read;
+    followFile(writeLink(withoutQuestion(read.value)), read.value.notices);
+  } catch (error) {
+    reportRunFailure(error);
+  }
+  return { ok: true, value: null };
+}
+
+/** A run file skips the lesson's question unless the file asks for it. */
+function withoutQuestion(link: ParsedLink): ParsedLink {
+  const { view } = link;
+  return startsWithQuestion(link) && view.ask === undefined
+    ? { ...link, view: { ask: false } }
+    : link;
+}
+
+const fetchReader = load(() => import('../../../sim-core/spec/run-file.ts'));

@@ -1,0 +1,48 @@
+/** Renders an image as SVG, as PNG or on a canvas. */
+import type { Palette } from '../../model/canvas/palette.ts';
+import type { RunImage } from './image.ts';
+import { svgBrush } from './svg-brush.ts';
+
+/** Labels for the PNG scale, in image pixels per CSS pixel. */
+export const SCALES = { once: '1×', twice: '2×', thrice: '3×' } as const;
+export type Scale = keyof typeof SCALES;
+
+const FACTORS: Readonly<Record<Scale, number>> = { once: 1, twice: 2, thrice: 3 };
+
+export function renderSvg(image: RunImage, colors: Palette): string {
+  const { brush, finish } = svgBrush(image);
+  image.draw(brush, colors);
+  return finish(image.title);
+}
+
+/** Resolves to null if the image exceeds the browser's canvas size limit. */
+export function renderPng(image: RunImage, colors: Palette, scale: Scale): Promise<Blob | null> {
+  const canvas = document.createElement('canvas');
+  drawOn(canvas, image, colors, FACTORS[scale]);
+  return new Promise((done) => canvas.toBlob(done, 'image/png'));
+}
+
+/** Returns true if the image was copied to the clipboard. */
+export async function copyPng(image: RunImage, colors: Palette, scale: Scale): Promise<boolean> {
+  try {
+    const png = renderPng(image, colors, scale).then((blob) => blob ?? new Blob());
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+export function drawOn(
+  canvas: HTMLCanvasElement,
+  image: RunImage,
+  colors: Palette,
+  scale: number,
+): void {
+  canvas.width = Math.round(image.width * scale);
+  canvas.height = Math.round(image.height * scale);
+  const brush = canvas.getContext('2d');
+  if (!brush) return;
+  brush.scale(scale, scale);
+  image.draw(brush, colors);
+}

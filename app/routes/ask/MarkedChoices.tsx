@@ -1,0 +1,89 @@
+/** An answered question's choices. A possible outcome opens a run, and the others say why not. */
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import { describeCoverageLimits, type Coverage } from '../../../sim-core/lesson/coverage.ts';
+import { listCorrectChoices } from '../../../sim-core/lesson/question.ts';
+import { CloseIcon, HoldsIcon } from '../../ui/controls/icons.tsx';
+import { Prose } from '../../panels/story/Prose.tsx';
+import type { QuestionState } from '../../model/run/question-state.ts';
+import { stripMarkup } from '../../model/text/strip-markup.ts';
+import controls from '../../ui/style/controls.module.css';
+import styles from './answer.module.css';
+import { showOutcome } from './examples.ts';
+
+export function MarkedChoices({ asking }: { readonly asking: QuestionState }) {
+  const { question, given } = asking;
+  const correct = listCorrectChoices(question);
+  return (
+    <ol className={styles['choices']} aria-label="Choices">
+      {question.order.map((choice, position) => {
+        const isTrue = correct.includes(choice);
+        const isPicked = given?.picked.includes(choice) ?? false;
+        const remark = given?.picked.length ? describePick(asking, isPicked, isTrue) : null;
+        return (
+          <li key={choice} data-true={isTrue || undefined}>
+            {isTrue ? <HoldsIcon /> : <CloseIcon />}
+            <strong data-number={position + 1}>
+              <Prose text={question.choices[choice]?.text ?? ''} />
+            </strong>
+            <small>
+              <Evidence asking={asking} choice={choice} />{' '}
+              {remark && <b data-mistake={isPicked !== isTrue || undefined}>{remark}</b>}
+            </small>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+function describePick(
+  { question }: QuestionState,
+  isPicked: boolean,
+  isTrue: boolean,
+): string | null {
+  if (!question.possibilities) return isPicked ? 'You chose this.' : null;
+  if (isPicked) return 'You ticked this.';
+  return isTrue ? 'You missed this.' : null;
+}
+
+function Evidence({ asking, choice }: { readonly asking: QuestionState; readonly choice: number }) {
+  const { question } = asking;
+  const possibility = question.possibilities?.[choice];
+  const { text = '', whyNot = '' } = question.choices[choice] ?? {};
+  if (!possibility) return choice === question.answer.right ? <span>This happened.</span> : null;
+  if (!possibility.isPossible) {
+    return (
+      <>
+        Cannot happen. <Prose text={whyNot} />{' '}
+        <i title={describeCoverageLimits(possibility.coverage)}>
+          {describeCoverage(possibility.coverage)}
+        </i>
+      </>
+    );
+  }
+  const isShown = (asking.example ?? asking).whole.spec.seed === possibility.seed;
+  const label = isShown ? 'Shown below' : 'Show a run';
+  return (
+    <>
+      Can happen.{' '}
+      <button
+        type="button"
+        className={controls['link']}
+        aria-label={`${label}: ${stripMarkup(text)}`}
+        aria-pressed={isShown}
+        onClick={() => showOutcome(asking, possibility.seed)}
+      >
+        {label}
+      </button>
+    </>
+  );
+}
+
+function describeCoverage(coverage: Coverage): string {
+  if (coverage.on === 'seeds') return `Sampled: 0 of ${formatNumber(coverage.seeds)} runs.`;
+  const extent =
+    coverage.on === 'depth'
+      ? `to depth ${coverage.depth}`
+      : `all ${formatNumber(coverage.states)} states`;
+  return `Model-checked: ${extent} of a minimal model.`;
+}

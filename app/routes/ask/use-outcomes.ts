@@ -1,0 +1,60 @@
+/** Hook that collects the outcomes of many runs as they arrive. */
+import { useEffect, useRef, useState } from 'react';
+import type { SeedOutcome } from '../../../sim-core/explore/outcome-rates.ts';
+import { runSeeds, type WorkerPool, type SeedJob } from '../../session/worker-pool.ts';
+
+export interface Outcomes {
+  /** Outcomes received so far for each request, sorted by seed. */
+  readonly found: readonly (readonly SeedOutcome[])[];
+  /** Number of completed runs. `of` is the number requested. */
+  readonly done: number;
+  readonly of: number;
+  readonly isRunning: boolean;
+  readonly trouble: string | null;
+  readonly stop: () => void;
+}
+
+const INITIAL = { found: [], isRunning: true, trouble: null } as const;
+
+interface State extends Omit<Outcomes, 'done' | 'of' | 'stop'> {
+  /** The request that this state belongs to. */
+  readonly wanted: readonly SeedJob[];
+}
+
+/** @param jobs a new list cancels the pending runs and starts again */
+export function useOutcomes(jobs: readonly SeedJob[]): Outcomes {
+  const [state, setState] = useState<State>({ wanted: jobs, ...INITIAL });
+  if (state.wanted !== jobs) setState({ wanted: jobs, ...INITIAL });
+  const pool = useRef<WorkerPool>(null);
+  useEffect(() => {
+    const started = runSeeds('outcomes', jobs, {
+      onResult: (index, { outcomes }) => {
+        setState((before) => ({ ...before, found: addOutcomes(before.found, index, outcomes) }));
+      },
+      onDone: (trouble) => setState((before) => ({ ...before, isRunning: false, trouble })),
+    });
+    pool.current = started;
+    return started.stop;
+  }, [jobs]);
+  return {
+    ...state,
+    done: state.found.reduce((sum, outcomes) => sum + (outcomes?.length ?? 0), 0),
+    of: jobs.reduce((sum, { seeds }) => sum + seeds, 0),
+    stop: () => {
+      pool.current?.stop();
+      setState((before) => ({ ...before, isRunning: false }));
+    },
+  };
+}
+
+type OutcomeLists = Outcomes['found'];
+
+function addOutcomes(
+  found: OutcomeLists,
+  index: number,
+  more: readonly SeedOutcome[],
+): OutcomeLists {
+  const next = [...found];
+  next[index] = [...(found[index] ?? []), ...more].sort((a, b) => a.seed - b.seed);
+  return next;
+}

@@ -1,0 +1,134 @@
+/** One assignment: its task, the editor, the result and the ways to hand it in. */
+import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { AssignmentCard } from '../../../scenarios/assignments/all.ts';
+import { assert } from '../../../sim-core/base/assert.ts';
+import { packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { ShortRunView } from '../explore/counterexample/ShortRunView.tsx';
+import { copyText } from '../../ui/page/clipboard.ts';
+import { save } from '../../ui/page/save.ts';
+import { CodeEditor } from '../playground/editor/code-editor.ts';
+import { startLanguageService } from '../playground/language/client.ts';
+import controls from '../../ui/style/controls.module.css';
+import type { Grading, GradingRequest } from '../../worker/assignment-messages.ts';
+import styles from './assignments.module.css';
+import { DRAFTS, getStarter } from './drafts.ts';
+import { useGrading } from './use-grading.ts';
+
+const ALL_HOLD = 'Every claim holds in the seeded runs and in a complete search.';
+
+export function Assignment({ card }: { readonly card: AssignmentCard }) {
+  const { id, title, task, role } = card;
+  const draft = DRAFTS.get(id);
+  assert(draft !== undefined, 'every assignment has a draft');
+  const source = useStore(draft);
+  const { problem } = useStore(draft.status);
+  const [request, setRequest] = useState<GradingRequest | null>(null);
+  const grading = useGrading(request);
+  const host = useRef<HTMLDivElement>(null);
+  const [editor] = useState(
+    () =>
+      new CodeEditor({
+        onEdit: (text) => draft.update(() => text),
+        onRun: () => setRequest({ card, source: draft.getState() }),
+        onFocus: startLanguageService,
+        onDropFile: (file) => void file.text().then((text) => draft.update(() => text)),
+      }),
+  );
+  useEffect(() => (host.current ? editor.mount(host.current) : undefined), [editor]);
+  useEffect(() => {
+    if (source !== editor.getText()) editor.open(source);
+  }, [editor, source]);
+  const isWorking = grading?.status === 'working';
+  const reset = (): void => {
+    if (confirm('Replace your code with the starter file?')) draft.update(() => getStarter(id));
+  };
+  return (
+    <>
+      <h1>{title}</h1>
+      <p>{task}</p>
+      <p>
+        Edit the code of <code>{role}</code> at “Your code”. It may not use clocks, timers or
+        choices. The rule is from {card.source}. See <a href={`#/classics/${id}`}>the lesson</a>.
+      </p>
+      <div ref={host} className={styles['editor']} />
+      {problem && (
+        <p role="alert">This browser cannot store your code. Save the file before you leave.</p>
+      )}
+      <div className={styles['actions']}>
+        <button
+          type="button"
+          className={controls['primary']}
+          onClick={() => setRequest(isWorking ? null : { card, source })}
+        >
+          {isWorking ? 'Stop' : 'Grade'}
+        </button>
+        <button type="button" className={controls['button']} onClick={reset}>
+          Start again
+        </button>
+        {isWorking && <span>{grading.text}</span>}
+      </div>
+      <Result grading={grading} isOutdated={request !== null && request.source !== source} />
+      <HandIn id={id} source={source} />
+    </>
+  );
+}
+
+function Result({
+  grading,
+  isOutdated,
+}: {
+  readonly grading: Grading | null;
+  readonly isOutdated: boolean;
+}) {
+  const done = grading?.status === 'done' ? grading : null;
+  return (
+    <>
+      <p role="status">
+        <strong>{grading && summarise(grading)}</strong>
+        {done && !done.short && ` ${done.failure?.sentence ?? ALL_HOLD}`}
+        {done && ' This result is advisory: your teacher grades the code that you hand in.'}
+        {done && isOutdated && ' You have edited the code since.'}
+      </p>
+      {done?.short && <ShortRunView short={done.short} caption={done.failure?.shorter} />}
+    </>
+  );
+}
+
+function summarise(grading: Grading): string {
+  if (grading.status === 'done') return grading.failure ? 'Your code fails.' : 'Your code passes.';
+  return grading.status === 'working' ? 'Grading …' : `The grader stopped. ${grading.text}`;
+}
+
+function HandIn({ id, source }: { readonly id: string; readonly source: string }) {
+  const [copy, setCopy] = useState<{ source: string; isCopied: boolean } | null>(null);
+  const copyLink = async (): Promise<void> => {
+    const link = new URL(`#/${PROTOCOL_ID}?code=${packCode(source)}&seed=1`, location.href);
+    setCopy({ source, isCopied: await copyText(link.href) });
+  };
+  return (
+    <>
+      <h2>Hand in</h2>
+      <p>
+        Send your teacher the file or the link. <code>lightcone grade --assignment {id}</code> reads
+        both.
+      </p>
+      <div className={styles['actions']}>
+        <button
+          type="button"
+          className={controls['button']}
+          onClick={() => save(`${id}.ts`, source)}
+        >
+          Save the file
+        </button>
+        <button type="button" className={controls['button']} onClick={() => void copyLink()}>
+          Copy the link
+        </button>
+        <span aria-live="polite">
+          {copy?.source === source &&
+            (copy.isCopied ? 'Copied.' : 'The link could not be copied. Save the file.')}
+        </span>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,73 @@
+/** The automation API's `run` and `check`. They are loaded on first use. */
+import type { Result } from '../../../sim-core/base/result.ts';
+import type { Measurement } from '../../../sim-core/checkers/measure.ts';
+import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
+import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
+import { findLesson, resolveSpec } from '../../../sim-core/lesson/resolve.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { parseSpec, type PartialSpec } from '../../../sim-core/spec/schema.ts';
+import { flagVerdict, type VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
+import { hasSpec } from '../../model/run/open-run.ts';
+import { requestCheck, requestRun } from '../../session/client.ts';
+import { loadCardsFor } from '../../model/run/load-cards.ts';
+import { current } from '../../session/current.ts';
+
+export type RunRequest = Partial<PartialSpec> & { readonly scenario: string };
+
+export interface RunSummary {
+  readonly fingerprint: string;
+  readonly events: number;
+  readonly verdicts: readonly (Verdict & VerdictFlags)[];
+  /** Measurements of the run, for lessons about cost. */
+  readonly measured: readonly Measurement[];
+}
+
+export interface CheckOptions {
+  readonly variant?: string;
+  readonly seeds?: number;
+}
+
+export async function run(request: RunRequest): Promise<RunSummary> {
+  const loose = unwrap(parseSpec(request));
+  const lesson =
+    loose.scenario === PROTOCOL_ID
+      ? getOpenProtocol(loose.code)
+      : unwrap(findLesson(loose.scenario, await loadCardsFor(loose.scenario)));
+  const result = unwrap(await requestRun(unwrap(resolveSpec(loose, lesson))).answer);
+  const { fingerprint, trace, measured, spec } = result;
+  const verdicts = result.verdicts.map((verdict) => ({
+    ...verdict,
+    ...flagVerdict(verdict, result.lesson, spec.variant),
+  }));
+  return { fingerprint, events: trace.length, verdicts, measured };
+}
+
+export async function check(
+  scenario: string,
+  options: CheckOptions = {},
+): Promise<readonly CheckRow[]> {
+  const { variant, seeds = 200 } = options;
+  const { code } = scenario === PROTOCOL_ID ? getOpenProtocol() : {};
+  const request = {
+    scenario,
+    seeds,
+    ...(code !== undefined && { code }),
+    ...(variant === undefined ? {} : { variant }),
+  };
+  return unwrap(await requestCheck(request).answer);
+}
+
+/** A script cannot start new code this way, because it may pass on code from anywhere. */
+function getOpenProtocol(code?: string): LessonCard {
+  const { run: shown } = current.getState();
+  const lesson = shown && hasSpec(shown) ? shown.lesson : null;
+  if (lesson?.code !== undefined && lesson.code === (code ?? lesson.code)) return lesson;
+  throw new Error('This protocol is not open. Call open(link, { trust: true }) first.');
+}
+
+/** Unwraps a result. Throws the error message that a user would see. */
+function unwrap<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
+}

@@ -1,0 +1,37 @@
+/** Challenges page. Shows the list of challenges by level, or the selected challenge. */
+import { useStore } from 'zustand';
+import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
+import { Logo } from '../../ui/controls/icons.tsx';
+import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
+import { Banners } from '../../panels/notices/Banners.tsx';
+import { notebook } from '../../session/notebook.ts';
+import controls from '../../ui/style/controls.module.css';
+import styles from './challenges.module.css';
+import { List } from './List.tsx';
+import { Play } from './Play.tsx';
+import { totalPoints } from './progress.ts';
+
+export interface ChallengesProps {
+  /** Query string of the URL, without the `?`. */
+  readonly query: string;
+}
+
+export function Challenges({ query }: ChallengesProps) {
+  const requestedId = new URLSearchParams(query).get('play');
+  const card = CHALLENGES.find(({ id }) => id === requestedId);
+  const points = useStore(notebook, totalPoints);
+  return (
+    <div className={styles['page']}>
+      <header className={styles['top']}>
+        <a href="#/" className={controls['brand']}>
+          <Logo /> <span>Lightcone</span>
+        </a>
+        <a href="#/challenges">Challenges</a>
+        <span className={styles['points']}>{`${points} points`}</span>
+        <ThemeSwitch />
+      </header>
+      <Banners />
+      <main>{card ? <Play key={card.id} card={card} /> : <List missing={requestedId} />}</main>
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+/** The diagram of a whole run as a figure in an Explore section, without playback or edits. */
+import { useState } from 'react';
+import { defaultArrangement, type Arrangement } from '../../model/run/arrangement.ts';
+import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { describeTimedEvent } from '../../model/text/sentences.ts';
+import { computeMinHeight } from '../../timeline/plot/plot.ts';
+import type { TimelineProps } from '../../timeline/props.ts';
+import { Timeline } from '../../timeline/Timeline.tsx';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
+
+export interface RunFigureProps
+  extends
+    Pick<TimelineProps, 'verdicts' | 'axis' | 'view' | 'selection' | 'showsSteps' | 'races'>,
+    Pick<TimelineProps, 'above' | 'onView' | 'onSelect' | 'onVerdict' | 'onRace'> {
+  readonly run: OpenRun;
+  readonly className: string | undefined;
+  /** Height in CSS pixels beyond the minimum that the lanes need. */
+  readonly extraHeight: number;
+}
+
+const NO_EVENTS: readonly number[] = [];
+
+export function RunFigure({ run, className, extraHeight, ...props }: RunFigureProps) {
+  const { trace, spans } = run;
+  const [arrangement, arrange] = useState<Arrangement>(() => defaultArrangement(trace));
+  const height = computeMinHeight(getTraceIndex(trace, spans), arrangement) + extraHeight;
+  return (
+    <div className={className} style={{ height }}>
+      <Timeline
+        {...props}
+        trace={trace}
+        spans={spans}
+        arrangement={arrangement}
+        cone={null}
+        tone={null}
+        order={null}
+        previousRun={null}
+        differs={null}
+        aim={null}
+        isInset
+        showsAll
+        playhead={trace.ends}
+        witness={NO_EVENTS}
+        options={getDiagramSettings(run, true)}
+        onArrange={arrange}
+        onSeek={() => undefined}
+        onTools={() => undefined}
+        describeEdit={() => ''}
+        describe={(event) => describeTimedEvent(trace.event(event))}
+      />
+    </div>
+  );
+}

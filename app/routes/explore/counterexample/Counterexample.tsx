@@ -1,0 +1,143 @@
+/**
+ * Minimal counterexample section. Shrinks a failing run and reports whether the result is minimal.
+ */
+import { useEffect, useRef, useState } from 'react';
+import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
+import type { MinimizeReport as Report } from '../../../../sim-core/explore/minimize.ts';
+import controls from '../../../ui/style/controls.module.css';
+import type { SearchRequest } from '../../../worker/search-messages.ts';
+import type { ExploreTarget } from '../target.ts';
+import { Finding, Progress } from '../Finding.tsx';
+import { oneOf, useLinkFields } from '../link/fields.ts';
+import { LinkErrors } from '../link/LinkErrors.tsx';
+import { enqueueTask } from '../task-queue.ts';
+import { NoFailure } from './NoFailure.tsx';
+import styles from './counterexample.module.css';
+import {
+  describeHighlights,
+  describeLengths,
+  getProgress,
+  describeMinimality,
+} from './counterexample-text.ts';
+import { ShortRunView } from './ShortRunView.tsx';
+import { Strips } from './Strips.tsx';
+import { useSearch } from './use-search.ts';
+
+const NAME = 'The shortest run';
+const FIELDS = { search: oneOf('further') };
+
+export function Shortest({ run, verdict }: ExploreTarget) {
+  if (verdict.isObservation && verdict.kind === 'eventually') {
+    return (
+      <Finding name={NAME} title="This claim is an observation, so it has no counterexample">
+        <p>A run is correct whether or not it happens.</p>
+      </Finding>
+    );
+  }
+  if (verdict.outcome === 'violated') return <Counterexample run={run} verdict={verdict} />;
+  const title =
+    verdict.isLiteral && verdict.isObservation
+      ? 'It does not happen in this run, so there is no example to shrink'
+      : 'This run does not violate the claim, so there is no counterexample to shrink';
+  return (
+    <Finding name={NAME} title={title}>
+      <NoFailure run={run} verdict={verdict} />
+    </Finding>
+  );
+}
+
+function Counterexample({ run, verdict }: ExploreTarget) {
+  const { claim } = verdict;
+  const link = useLinkFields('shortest', FIELDS);
+  const [search, setSearch] = useState<SearchRequest<'shortest'>>(() => {
+    return { for: 'shortest', spec: run.spec, claim, isThorough: 'search' in link.values };
+  });
+  const restart = (isThorough: boolean): void => {
+    setSearch({ ...search, isThorough });
+    link.update({ search: isThorough ? 'further' : null });
+  };
+  const { found, is, trouble, stop } = useSearch<'shortest'>(search);
+  const { report, short } = found;
+  const isRunning = is === 'running';
+  // Block the task queue until this section has a run to show.
+  const blocksQueue = isRunning && short === undefined;
+  useEffect(() => (blocksQueue ? enqueueTask(() => () => undefined) : undefined), [blocksQueue]);
+  const controlsBox = useRef<HTMLDivElement>(null);
+  const keepingFocus = (act: () => void) => () => {
+    act();
+    controlsBox.current?.focus({ preventScroll: true });
+  };
+  const title = describeLengths(
+    nameRun(verdict),
+    run.trace.length,
+    short?.steps.length ?? null,
+    report?.before.steps,
+  );
+  const hasMore = is === 'stopped' || (report?.isGivenUp === true && !search.isThorough);
+  return (
+    <Finding name={NAME} title={title}>
+      <LinkErrors errors={link.errors} />
+      {trouble !== null && <p>{trouble}</p>}
+      {report && short && (
+        <ShortRunView
+          short={short}
+          caption={<Minimality verdict={verdict} report={report} isRunning={isRunning} />}
+        >
+          <OriginalRun run={run} verdict={verdict} report={report} />
+        </ShortRunView>
+      )}
+      <div ref={controlsBox} className={styles['further']} tabIndex={-1}>
+        {isRunning && <Progress {...getProgress(report)} onStop={keepingFocus(stop)} />}
+        {hasMore && (
+          <button
+            type="button"
+            className={controls['button']}
+            onClick={keepingFocus(() => restart(is !== 'stopped'))}
+          >
+            {is === 'stopped' ? 'Start over' : 'Search further for a shorter run'}
+          </button>
+        )}
+      </div>
+      <p role="status" className={controls['hidden']}>
+        {report && short && !isRunning ? title : ''}
+      </p>
+    </Finding>
+  );
+}
+
+/** Returns a name for the run. A run that only shows an observation is not called failing. */
+function nameRun({ isObservation }: ExploreTarget['verdict']): string {
+  return isObservation ? 'This run' : 'The failing run';
+}
+
+interface MinimalityProps extends Pick<ExploreTarget, 'verdict'> {
+  readonly report: Report;
+  readonly isRunning: boolean;
+}
+
+function Minimality({ verdict, report, isRunning }: MinimalityProps) {
+  const noun = verdict.isObservation ? 'example' : 'counterexample';
+  return (
+    <>
+      <strong>{report.isProven ? `Minimal ${noun}.` : `Shortest ${noun} found.`}</strong>{' '}
+      {describeMinimality(report, isRunning)}
+    </>
+  );
+}
+
+function OriginalRun({ run, verdict, report }: ExploreTarget & { readonly report: Report }) {
+  const marked = report.keptEvents.length > 0 ? report.keptEvents : verdict.witness;
+  const { trace, spec } = run;
+  const label =
+    `${nameRun(verdict)}: ${formatNumber(trace.length)} ` + 'events, as ticks on their lanes.';
+  return (
+    <figure className={styles['whole']}>
+      <Strips trace={trace} marked={marked} label={label} />
+      <figcaption>
+        <strong>{`${nameRun(verdict)},`}</strong>
+        {` ${formatTime(trace.ends)}. ${describeHighlights(report, spec.seed)}`}
+      </figcaption>
+    </figure>
+  );
+}

@@ -1,0 +1,45 @@
+/** A lasso: its diagram, its verdict, and a link to its run. */
+import { useMemo, useState } from 'react';
+import { writeLink } from '../../../../sim-core/spec/link.ts';
+import { ENGINE_FORMAT } from '../../../../sim-core/trace/fingerprint.ts';
+import type { TimeView } from '../../../model/axis/view.ts';
+import { openRun } from '../../../model/run/open-run.ts';
+import controls from '../../../ui/style/controls.module.css';
+import type { LassoRun } from '../../../worker/search-messages.ts';
+import { RunFigure } from '../RunFigure.tsx';
+import styles from './liveness.module.css';
+
+/** Height in CSS pixels beyond the minimum, for the labels and the legend. */
+const EXTRA_HEIGHT = 280;
+
+export function LassoView({ claim, run: payload }: LassoRun) {
+  const run = useMemo(() => openRun(payload), [payload]);
+  const { spec, fingerprint } = run;
+  const verdicts = useMemo(() => run.verdicts.filter((one) => one.claim === claim), [run, claim]);
+  const [view, setView] = useState<TimeView | null>(null);
+  const [selected, select] = useState<number | null>(null);
+  return (
+    <div className={styles['lasso']}>
+      <RunFigure
+        run={run}
+        className={styles['diagram']}
+        extraHeight={EXTRA_HEIGHT}
+        verdicts={verdicts}
+        axis="story"
+        showsSteps
+        view={view}
+        selection={selected}
+        onView={setView}
+        onSelect={select}
+        onVerdict={() => select(verdicts[0]?.lasso?.from ?? null)}
+      />
+      <p>{verdicts[0]?.sentence}</p>
+      <a
+        className={controls['primary']}
+        href={writeLink({ spec, fingerprint, format: ENGINE_FORMAT, view: {} })}
+      >
+        Open the lasso as a run
+      </a>
+    </div>
+  );
+}

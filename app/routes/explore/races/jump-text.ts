@@ -1,0 +1,75 @@
+/** Descriptions of the random choices at which the probability jumps. */
+import type { ProbabilityCurve, Jump } from '../../../../sim-core/explore/probability.ts';
+import type { DisplayEvent } from '../../../../sim-core/trace/trace.ts';
+import type { OpenRun } from '../../../model/run/open-run.ts';
+import { describeEvent, summariseMessage } from '../../../model/text/sentences.ts';
+import type { DisplayVerdict } from '../../../model/text/tone.ts';
+import { formatDuration } from '../../../model/text/labels.ts';
+
+type Run = Pick<OpenRun, 'trace' | 'spans'>;
+
+export function formatCurveTitle(
+  verdict: DisplayVerdict,
+  chances: ProbabilityCurve | null,
+): string {
+  if (chances?.isExercised === false) return 'Not exercised in these runs';
+  if (!verdict.isObservation) return 'Probability of a violation from this point';
+  return (
+    `Probability that it ${verdict.kind === 'never' ? 'happens' : 'does not happen'}, from this ` +
+    'point'
+  );
+}
+
+/** "S1 sent vote to S2, and it was in flight for 7.3 ms." */
+export function describeJump(run: Run, { event, drawn }: Jump): string {
+  const traceEvent = run.trace.event(event);
+  const sentence =
+    traceEvent.kind === 'send' ? describeSend(run, traceEvent) : describeEvent(traceEvent);
+  const hidden = new Set(drawn.flatMap((domain) => describeHiddenChoice(traceEvent, domain) ?? []));
+  return [`${sentence}.`, ...hidden].join(' ');
+}
+
+/** Returns a short label for the curve: "S1 sends vote". */
+export function formatJumpLabel({ trace }: Run, { event, drawn }: Jump): string {
+  if (drawn.includes('when')) return 'a possible fault';
+  if (drawn.includes('fault')) return 'the faults are chosen';
+  if (drawn.includes('crash point')) return 'a possible crash';
+  const traceEvent = trace.event(event);
+  if (drawn.includes('choice')) return `${traceEvent.node} chooses`;
+  if (traceEvent.kind === 'send') return `${traceEvent.node} sends ${traceEvent.type}`;
+  if (traceEvent.kind === 'lose') return `${traceEvent.type} is lost`;
+  if (traceEvent.kind === 'deliver') return `${traceEvent.node} receives ${traceEvent.type}`;
+  return traceEvent.kind === 'timerSet'
+    ? `${traceEvent.node} sets a timer`
+    : describeEvent(traceEvent);
+}
+
+function describeSend({ trace, spans }: Run, event: DisplayEvent): string {
+  const sent = `${event.node} sent ${summariseMessage(event)} to ${event.peer}`;
+  const span = spans.messages.find(({ from }) => from === event.index);
+  if (!span || span.until < 0) return sent;
+  return `${sent}, and it was in flight for ${formatDuration(trace.at(span.until) - event.at)}`;
+}
+
+/** Describes a random choice that the event's sentence does not mention. */
+function describeHiddenChoice({ kind }: DisplayEvent, domain: string): string | undefined {
+  if (domain === 'loss') return kind === 'deliver' ? 'It could have been lost.' : undefined;
+  return HIDDEN_CHOICES.get(domain);
+}
+
+const HIDDEN_CHOICES: ReadonlyMap<string, string> = new Map([
+  ['duplication', 'A random choice here decided whether it is duplicated.'],
+  ['luck', 'The node drew a random number.'],
+  ['random', 'The node drew a random number.'],
+  ['choice', 'The node made a random choice.'],
+  ['fault', 'The run’s faults and clock offsets were chosen at random here.'],
+  ['crash point', 'A random choice here decided whether the node crashes in the middle of a step.'],
+  ['tie', 'Simultaneous events were ordered at random.'],
+  ['when', 'A random choice here decided whether a fault is injected.'],
+  ['swarm', 'The upcoming faults were chosen at random here.'],
+  ['wall', 'The partition was chosen at random here.'],
+  ['torn', 'A random choice here decided which writes survive on disk.'],
+  ['sync', 'The duration was chosen at random here.'],
+  ['service', 'The duration was chosen at random here.'],
+  ['connect', 'The time to reconnect was chosen at random here.'],
+]);

@@ -1,0 +1,175 @@
+/**
+ * Model checking section: exhaustive search, depth-bounded search or sampling of a variant. The
+ * link holds the section's state (`check-link.ts`).
+ */
+import { useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { isSameData } from '../../../ui/page/merge.ts';
+import { current } from '../../../session/current.ts';
+import type { ModelSummary, SearchRequest } from '../../../worker/search-messages.ts';
+import type { ExploreTarget } from '../target.ts';
+import { Finding } from '../Finding.tsx';
+import { forgetSearch } from '../counterexample/use-search.ts';
+import { replaceFields, useLinkFields } from '../link/fields.ts';
+import { LinkErrors } from '../link/LinkErrors.tsx';
+import { createSwarmRequests, type SwarmRequests } from './swarm-requests.ts';
+import { SwarmResults } from './SwarmResults.tsx';
+import { VariantSelect } from '../VariantSelect.tsx';
+import { listCheckFields, NO_SEARCH, readSearchOptions, type CheckValues } from './check-link.ts';
+import { Published } from './Published.tsx';
+import type { CheckSubject } from './ResultView.tsx';
+import { SamplingResults } from './SamplingResults.tsx';
+import { SearchResults } from './SearchResults.tsx';
+import { Limits } from './Limits.tsx';
+import styles from './states.module.css';
+import { SEEDS } from './use-tallies.ts';
+
+export interface ModelCheckingProps extends ExploreTarget {
+  /** The model of each variant. Empty until the models have loaded. */
+  readonly models: readonly ModelSummary[];
+  /** The reason why the models cannot be listed, or null. */
+  readonly trouble: string | null;
+}
+
+export function ModelChecking({ run, verdict, models, trouble }: ModelCheckingProps) {
+  const linked = useStore(current, (state) => state.exploreFields['check.variant']);
+  const variant = run.lesson.variants.find(({ id }) => id === linked)?.id ?? run.spec.variant;
+  // Another variant has other limits, so the other fields are dropped.
+  const setVariant = (chosen: string): void =>
+    replaceFields('check', { variant: chosen === run.spec.variant ? null : chosen });
+  const spec = useMemo(() => ({ ...run.spec, variant, interventions: [] }), [run, variant]);
+  const configuration = models.find((one) => one.variant === variant);
+  return (
+    <Finding
+      name="All states"
+      title="Model checking: can it happen at all?"
+      note={
+        'A violation may be possible even if many runs pass. The model checker runs the same ' +
+        'code through every order of messages, timeouts and faults until it finds no new ' +
+        'state.'
+      }
+    >
+      <label className={styles['variant']}>
+        <span>Variant to check</span>
+        <VariantSelect variants={run.lesson.variants} chosen={variant} onChoose={setVariant} />
+      </label>
+      {trouble !== null && <p role="alert">{trouble}</p>}
+      {configuration && (
+        <CheckForm
+          key={variant}
+          run={run}
+          verdict={verdict}
+          spec={spec}
+          configuration={configuration}
+        />
+      )}
+    </Finding>
+  );
+}
+
+interface CheckFormProps extends ExploreTarget {
+  readonly spec: RunSpec;
+  readonly configuration: ModelSummary;
+}
+
+function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
+  const { values, errors, update, search } = useCheckLink({ run, spec, configuration });
+  const swarm = createSwarmRequests(spec, configuration, values, verdict.claim);
+  const { presses, start } = useStart(search, swarm, (kind) => update({ ...NO_SEARCH, run: kind }));
+  const startButton = useRef<HTMLButtonElement>(null);
+  // Move the focus, because the pressed button is about to be removed.
+  const onStop = (): void => startButton.current?.focus({ preventScroll: true });
+  const onStopped = (stop: number): void => update(stop > 0 ? { stop } : NO_SEARCH);
+  const onSeeds = (): void => {
+    start('seeds');
+    onStop();
+  };
+  const subject = getSubject({ run, verdict }, configuration);
+  // A link with an invalid field does not say which search it means.
+  const kind = errors.length > 0 ? undefined : values.run;
+  const shared = { subject, configuration, until: values.stop, onStop, onStopped };
+  return (
+    <>
+      <LinkErrors errors={errors} consequence="Check the limits, then start the search." />
+      <Limits
+        ref={startButton}
+        configuration={configuration}
+        words={subject.guide?.words}
+        lesson={run.lesson}
+        values={values}
+        onStates={() => start('states')}
+        claim={verdict.claim}
+        onSwarm={() => start('swarm')}
+        onSeeds={() => start('seeds')}
+        // Clear a search's result when the budgets change, because it no longer applies.
+        onChange={(changes) => update({ ...(kind !== 'seeds' && NO_SEARCH), ...changes })}
+      />
+      <Published configuration={configuration} spec={run.spec} />
+      {kind === 'states' && (
+        <SearchResults
+          key={presses}
+          {...shared}
+          search={search}
+          chosen={values.show ?? null}
+          onChoose={(show) => update({ show })}
+          onSeeds={onSeeds}
+        />
+      )}
+      {kind === 'swarm' && (
+        <SwarmResults key={JSON.stringify([presses, swarm])} {...shared} requests={swarm} />
+      )}
+      {kind === 'seeds' && (
+        <SamplingResults key={presses} {...shared} spec={spec} seeds={values.stop ?? SEEDS} />
+      )}
+    </>
+  );
+}
+
+type CheckKind = NonNullable<CheckValues['run']>;
+
+/** Each press of a button counts, so that an identical request still restarts the search. */
+function useStart(
+  { spec, options }: SearchRequest<'states'>,
+  swarm: SwarmRequests,
+  onStart: (kind: CheckKind) => void,
+) {
+  const [presses, setPresses] = useState(0);
+  const start = (kind: CheckKind): void => {
+    if (kind === 'states') forgetSearch({ for: 'states', spec, options });
+    if (kind === 'swarm') swarm.forEach(forgetSearch);
+    setPresses(presses + 1);
+    onStart(kind);
+  };
+  return { presses, start };
+}
+
+/** Reads the section's fields, and returns them with the search that they describe. */
+function useCheckLink({ run, spec, configuration }: Omit<CheckFormProps, 'verdict'>) {
+  const isSampling = useStore(current, (state) => state.exploreFields['check.run'] === 'seeds');
+  const variants = run.lesson.variants.map(({ id }) => id);
+  const link = useLinkFields('check', listCheckFields(configuration, variants, isSampling));
+  const until = link.values.stop;
+  const options = readSearchOptions(configuration, link.values);
+  const request = { for: 'states', spec, options, ...(until && { until }) } as const;
+  // A new object would restart the search, so an equal request keeps the old object.
+  const [search, setSearch] = useState<SearchRequest<'states'>>(request);
+  if (!isSameData(search, request)) setSearch(request);
+  return { ...link, search };
+}
+
+function getSubject({ run, verdict }: ExploreTarget, configuration: ModelSummary): CheckSubject {
+  const claims = [...configuration.claims, ...run.lesson.claims];
+  const { observations, doubts, leftOut } = configuration;
+  return {
+    claims,
+    observations,
+    possibilities: claims
+      .filter(({ kind }) => verdict.isLiteral && kind === 'never')
+      .map(({ name }) => name),
+    doubts,
+    leftOut,
+    claim: verdict.claim,
+    guide: run.trace.data.guide,
+  };
+}

@@ -1,0 +1,150 @@
+/** Progress and results of a state-space search. */
+import { count } from '../../../../sim-core/base/format.ts';
+import { MISSED_BY_SEARCH, type SearchReport } from '../../../../sim-core/explore/states/report.ts';
+import { describeModelBudgets } from '../../../../sim-core/lesson/budgets.ts';
+import controls from '../../../ui/style/controls.module.css';
+import type {
+  ModelSummary,
+  SearchRequest,
+  SearchUpdate,
+  CounterexampleRun,
+} from '../../../worker/search-messages.ts';
+import { Progress } from '../Finding.tsx';
+import { ShortRunView } from '../counterexample/ShortRunView.tsx';
+import { useSearch, useStopPoint } from '../counterexample/use-search.ts';
+import { getSearchResults, describeEnd, describeLimits } from './results.ts';
+import { markObservations, describeProgress } from './results.ts';
+import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
+import { Shape } from './Shape.tsx';
+import styles from './states.module.css';
+
+export interface SearchResultsProps {
+  readonly search: SearchRequest<'states'>;
+  readonly configuration: ModelSummary;
+  readonly subject: CheckSubject;
+  /** The claim whose counterexample the user has asked for. */
+  readonly chosen: string | null;
+  readonly onChoose: (claim: string) => void;
+  readonly onStop: () => void;
+  /** Called with the number of expanded states, once the search has stopped. */
+  readonly onStopped: (expanded: number) => void;
+  readonly onSeeds: () => void;
+}
+
+export function SearchResults(props: SearchResultsProps) {
+  const { search, configuration, subject, chosen, onChoose, onStop, onStopped, onSeeds } = props;
+  const state = useSearch<'states'>(search);
+  const { found, is, trouble, stop } = state;
+  useStopPoint(state, () => {
+    const until = found.expanded ?? 0;
+    return { search: { ...search, until }, write: () => onStopped(until) };
+  });
+  const { report, milliseconds = 0, violations = [] } = found;
+  const answers = markObservations(
+    report ? getSearchResults(report) : [],
+    subject.observations,
+    subject.possibilities,
+  );
+  const first = findSelectedResult(subject, answers);
+  const claim = chosen ?? (first && 'how' in first ? first.claim : null);
+  const shown = violations.find((one) => one.claim === claim);
+  const isRunning = is === 'running';
+  return (
+    <>
+      {isRunning && (
+        <Progress
+          label={report ? describeProgress(report, milliseconds) : 'Starting the search.'}
+          fraction={getFraction(search, found)}
+          onStop={() => {
+            stop();
+            onStop();
+          }}
+        />
+      )}
+      <p role="status" className={controls['hidden']}>
+        {isRunning ? '' : formatStatus(subject, answers)}
+      </p>
+      {trouble !== null && <p role="alert">{trouble}</p>}
+      {report && (
+        <ResultView
+          subject={subject}
+          answers={answers}
+          isRunning={isRunning}
+          shape={<Shape report={report} answer={first} isGrowing={isRunning} />}
+          caption={describeLimits(report, configuration)}
+          renderLink={(answer) => (
+            <button
+              type="button"
+              className={controls['link']}
+              aria-pressed={answer.claim === claim}
+              onClick={() => onChoose(answer.claim)}
+            >
+              {answer.is === 'possible' ? 'Minimal example' : 'Minimal counterexample'}
+            </button>
+          )}
+        />
+      )}
+      {report && !isRunning && <End report={report} onSeeds={onSeeds} />}
+      {report && shown && <Violation short={shown} report={report} configuration={configuration} />}
+    </>
+  );
+}
+
+/** A search that repeats a stopped one knows its end. Any other has at most an estimate. */
+function getFraction(
+  { until }: SearchRequest<'states'>,
+  { report, expanded = 0 }: SearchUpdate<'states'>,
+): number | null {
+  if (until !== undefined) return expanded / until;
+  return report?.expected ? Math.min(1, report.states / report.expected) : null;
+}
+
+const PLUS_SCRIPT = ', plus the scripted faults';
+
+/** Explains why the search ended, and offers sampling, which goes deeper and includes time. */
+function End({ report, onSeeds }: { readonly report: SearchReport; readonly onSeeds: () => void }) {
+  const { reach, findings } = report;
+  const isCut = reach !== 'all' && reach !== 'violation';
+  const words = describeEnd(report);
+  if (!isCut && findings.every(({ outcome }) => outcome !== 'not judged')) {
+    return words === '' ? null : <p className={styles['end']}>{words}</p>;
+  }
+  return (
+    <p className={styles['end']}>
+      {`${words} Sampling ${isCut ? 'goes deeper' : 'checks every claim'} but proves less. `}
+      <button type="button" className={controls['link']} onClick={onSeeds}>
+        Sample seeds
+      </button>
+    </p>
+  );
+}
+
+interface ViolationProps extends Pick<SearchResultsProps, 'configuration'> {
+  readonly short: CounterexampleRun;
+  readonly report: SearchReport;
+}
+
+/**
+ * Shows a counterexample and the conditions under which it is minimal. The full lesson may have a
+ * shorter one, because the lesson has other nodes and its runs need not terminate.
+ */
+function Violation({ short, report, configuration }: ViolationProps) {
+  const finding = report.findings.find(({ claim }) => claim === short.claim);
+  if (finding?.outcome === 'violated' && finding.missedBySearch) {
+    return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
+  }
+  const isExample = configuration.parameters && configuration.observations.includes(short.claim);
+  const noun = isExample ? 'example' : 'counterexample';
+  const of = configuration.isMinimalModel ? ' in the minimal model' : '';
+  const ends = finding?.outcome === 'violated' && finding.atRest ? ' among terminating runs' : '';
+  const budgets =
+    describeModelBudgets(report.budgets, configuration.disabled) +
+    (configuration.hasScript ? PLUS_SCRIPT : '');
+  const caption = (
+    <>
+      <strong>{`Minimal ${noun}${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
+      {` No shorter run exists within these budgets: ${budgets}.`}
+    </>
+  );
+  return <ShortRunView short={short} caption={caption} />;
+}

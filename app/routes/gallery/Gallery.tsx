@@ -1,0 +1,132 @@
+/** Gallery, the home page: the tour, the starter lessons, and every lesson by topic. */
+import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { CARDS, STARTERS } from '../../../scenarios/cards.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
+import { MODELS_ID } from '../../../sim-core/lesson/model-id.ts';
+import { Banners } from '../../panels/notices/Banners.tsx';
+import { OpenFile } from '../../panels/share/OpenFile.tsx';
+import { Logo, PlayIcon } from '../../ui/controls/icons.tsx';
+import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
+import { groupByTheme, type ThemeGroup } from '../../session/themes.ts';
+import {
+  galleryFilter,
+  hasSearchQuery,
+  isFiltering,
+  narrowLessons,
+} from '../../session/gallery-filter.ts';
+import { StarterCard } from './Card.tsx';
+import { handleCardKeys, listenForSearchKey } from './card-keys.ts';
+import { HeroFigure } from './HeroFigure.tsx';
+import { Filters } from './Filters.tsx';
+import { Models } from './Models.tsx';
+import { NoResults, SearchResults, useSearch } from './SearchResults.tsx';
+import { Topic } from './Topic.tsx';
+import { rememberScroll, useArrivalScroll } from './use-arrival-scroll.ts';
+import styles from './gallery.module.css';
+import controls from '../../ui/style/controls.module.css';
+
+export function Gallery() {
+  useEffect(listenForSearchKey, []);
+  return (
+    <div className={styles['gallery']} onKeyDown={handleCardKeys} onClick={rememberScroll}>
+      <header className={styles['top']}>
+        <span className={styles['brand']}>
+          <Logo /> Lightcone
+        </span>
+        <nav className={styles['ways']} aria-label="Places">
+          <a href="#/teach">Courses</a>
+          <a href="#/challenges">Challenges</a>
+          <a href="#/playground">Playground</a>
+        </nav>
+        <OpenFile />
+        <ThemeSwitch />
+      </header>
+      <Banners />
+      <main>
+        <Opening />
+        <Starters />
+        <Catalogue />
+      </main>
+    </div>
+  );
+}
+
+function Opening() {
+  return (
+    <div className={styles['opening']}>
+      <div>
+        <h1>A distributed systems simulator</h1>
+        <p className={styles['lead']}>
+          Lightcone runs Raft, key-value stores, RPC and locks in your browser, and draws every
+          message. Predict what happens, drop a message, and see why the protocol holds or breaks.
+        </p>
+        <p className={styles['begin']}>
+          <a className={controls['primary']} href="#/tour">
+            <PlayIcon /> Take the three-minute tour
+          </a>
+          <a className={controls['button']} href="#/playground">
+            Write your own protocol
+          </a>
+          <a href="#/teach?course=ninety-minutes">Or follow the 90-minute course</a>
+        </p>
+      </div>
+      <HeroFigure />
+    </div>
+  );
+}
+
+function Starters() {
+  const lessons = STARTERS.flatMap((starter) => CARDS.filter(({ id }) => id === starter));
+  return (
+    <section aria-labelledby="starters">
+      <div className={styles['heading']}>
+        <h2 id="starters">Start here</h2>
+        <p>Six classic problems, in order.</p>
+      </div>
+      <ol className={styles['starters']}>
+        {lessons.map((lesson) => (
+          <StarterCard key={lesson.id} lesson={lesson} />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function Catalogue() {
+  const section = useRef<HTMLElement>(null);
+  useArrivalScroll(section);
+  const filter = useStore(galleryFilter);
+  const lessons = narrowLessons(CARDS, filter);
+  const outcome = useSearch(lessons, filter.words);
+  const found = outcome?.found.length ?? lessons.length;
+  return (
+    <div className={styles['catalogue']}>
+      <section aria-labelledby="catalogue" ref={section}>
+        <div className={styles['heading']}>
+          <h2 id="catalogue">Lessons by topic</h2>
+          <p role="status">{filter.theme === MODELS_ID ? '' : count(found, 'lesson')}</p>
+        </div>
+        <Filters {...filter} />
+        {outcome && <SearchResults filter={filter} outcome={outcome} />}
+        {!outcome && lessons.length === 0 && (filter.theme !== MODELS_ID || filter.system) && (
+          <NoResults suggestions={[]}>This system has no lesson in this topic.</NoResults>
+        )}
+        {!hasSearchQuery(filter) &&
+          listTopics(lessons, filter.system).map((topic) => (
+            <Topic key={topic.theme} topic={topic} canFold={!isFiltering(filter)} />
+          ))}
+      </section>{' '}
+      {filter.system === null && (filter.theme ?? MODELS_ID) === MODELS_ID && (
+        <Models filter={filter} />
+      )}
+    </div>
+  );
+}
+
+/** For one system, its largest topic comes first: Raft starts with consensus. */
+function listTopics(lessons: readonly LessonCard[], system: string | null): readonly ThemeGroup[] {
+  const topics = groupByTheme(lessons);
+  return system === null ? topics : topics.toSorted((a, b) => b.lessons.length - a.lessons.length);
+}

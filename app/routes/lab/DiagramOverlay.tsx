@@ -1,0 +1,52 @@
+/** Diagram overlays: chips for the selected tool and the previous run, and context menus. */
+import { lazy, Suspense, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { load } from '../../ui/page/loads.ts';
+import { PendingLoad } from '../../ui/page/PendingLoad.tsx';
+import { OverlayBoundary } from '../../ui/failures/Section.tsx';
+import { player } from '../../session/player.ts';
+import { current } from '../../session/current.ts';
+import { hasSpec, isEditable, type OpenRecording } from '../../model/run/open-run.ts';
+import { PreviousRunChip } from '../../panels/editing/PreviousRunChip.tsx';
+import { ToolHint } from '../../panels/editing/ToolHint.tsx';
+import { editorStore, getOpenMenu, showCommands } from '../../panels/editing/editor-state.ts';
+import styles from './over-diagram.module.css';
+
+const EditMenu = lazy(load(() => import('../../panels/editing/EditMenu.tsx')));
+const Commands = lazy(load(() => import('./keys/Commands.tsx')));
+
+export interface DiagramOverlayProps {
+  readonly run: OpenRecording;
+  readonly children: ReactNode;
+}
+
+export function DiagramOverlay({ run, children }: DiagramOverlayProps) {
+  const showsTimeline = useStore(player, ({ show }) => show === 'timeline');
+  const isSingleRun = useStore(current, ({ comparedSpec }) => comparedSpec === null);
+  return (
+    <div className={styles['over']}>
+      <div className={styles['chips']}>
+        {isEditable(run) && <ToolHint />}
+        {showsTimeline && isSingleRun && hasSpec(run) && <PreviousRunChip run={run} />}
+      </div>
+      {children}
+    </div>
+  );
+}
+
+/** Renders the context menu and the command palette, wherever in the lab they were opened. */
+export function EditMenus({ run }: { readonly run: OpenRecording }) {
+  const menu = useStore(editorStore, (state) => (isEditable(run) ? getOpenMenu(state, run) : null));
+  const commands = useStore(editorStore, (state) => state.commands);
+  return (
+    <OverlayBoundary
+      about={menu ?? commands}
+      onFail={() => editorStore.setState(showCommands(false))}
+    >
+      <Suspense fallback={<PendingLoad />}>
+        {menu && <EditMenu key={`${menu.at.x} ${menu.at.y}`} menu={menu} />}
+        {commands && <Commands run={run} />}
+      </Suspense>
+    </OverlayBoundary>
+  );
+}

@@ -1,0 +1,81 @@
+/** Lab footer: the playback controls, and the tables, which open on request. */
+import { useRef } from 'react';
+import { useStore } from 'zustand';
+import { Section } from '../../ui/failures/Section.tsx';
+import { player } from '../../session/player.ts';
+import { findStoredData, getActiveTab, tabTitle } from '../../session/tabs.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { ChevronIcon } from '../../ui/controls/icons.tsx';
+import { useSize } from '../../ui/page/use-size.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { LessonButtons } from './LessonButtons.tsx';
+import { openPanel, useIsPanelOpen } from './keys/panels.ts';
+import { Splitter } from './Splitter.tsx';
+import { AfterDiagram } from '../../ui/controls/AfterDiagram.tsx';
+import { Transport } from './Transport.tsx';
+import { PHONE, ROOMY, useMedia } from '../../ui/page/use-media.ts';
+import styles from './foot.module.css';
+import controls from '../../ui/style/controls.module.css';
+
+const Tables = lazyComponent(async () => (await import('../../panels/tables/Tables.tsx')).Tables);
+
+const TALL: ReadonlySet<string> = new Set(['waits', 'majorities']);
+const GRAPHICAL_SHAPES: ReadonlySet<string> = new Set(['ring', 'states', 'conditions']);
+
+export function Footer({ run }: { readonly run: OpenRecording }) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const open = useIsPanelOpen('tables');
+  // Graphical tabs need more height: a ring, a wait-for graph or a state machine.
+  const tall = useStore(player, (state) => {
+    const tab = getActiveTab(state, run.trace);
+    return (
+      TALL.has(tab) ||
+      (tab === 'store' && GRAPHICAL_SHAPES.has(findStoredData(run.trace)?.shape ?? ''))
+    );
+  });
+  return (
+    <footer className={styles['foot']}>
+      {open && <Splitter panel="tables" label="Height of the tables" box={box} size={size} />}
+      <div className={styles['row']}>
+        <Section name="The playback controls" about={run}>
+          <Transport run={run} />
+        </Section>
+        <div className={styles['buttons']}>
+          <LessonButtons run={run} />
+          <TablesToggle run={run} open={open} />
+        </div>
+      </div>
+      <div className={styles['tables']} hidden={!open} data-tall={tall || undefined} ref={box}>
+        <Section name="The tables" about={run}>
+          <AfterDiagram>
+            <Tables run={run} />
+          </AfterDiagram>
+        </Section>
+      </div>
+    </footer>
+  );
+}
+
+interface TablesToggleProps {
+  readonly run: OpenRecording;
+  readonly open: boolean;
+}
+
+/** The button names the run's own table, if it has one and the name fits: "Ring and Tables". */
+function TablesToggle({ run: { trace }, open }: TablesToggleProps) {
+  const [phone, roomy] = [useMedia(PHONE), useMedia(ROOMY)];
+  const tab = getActiveTab({ tab: null, find: '' }, trace);
+  return (
+    <button
+      type="button"
+      className={controls['button']}
+      aria-expanded={open}
+      title={`${open ? 'Hide' : 'Show'} the tables`}
+      onClick={() => openPanel('tables', !open)}
+    >
+      {roomy && tab !== 'events' ? `${tabTitle(tab, trace)} and Tables` : 'Tables'}
+      {!phone && <ChevronIcon down={open} />}
+    </button>
+  );
+}

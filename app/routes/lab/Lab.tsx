@@ -1,0 +1,211 @@
+/** Lab page for one run: story, diagram, inspector, playback controls and tables. */
+import { useEffect, type CSSProperties, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { Diagrams } from '../../panels/compare/Diagrams.tsx';
+import { Section } from '../../ui/failures/Section.tsx';
+import { DiagramOverlay } from './DiagramOverlay.tsx';
+import { player } from '../../session/player.ts';
+import { current } from '../../session/current.ts';
+import { hasSpec, type OpenRecording, type OpenRun } from '../../model/run/open-run.ts';
+import { Announcer } from '../../panels/notices/Announcer.tsx';
+import { Banners } from '../../panels/notices/Banners.tsx';
+import { Drawable } from './Drawable.tsx';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { Transport } from './Transport.tsx';
+import { presenting } from '../../session/presenting.ts';
+import { getInset } from '../../timeline/insets/inset.ts';
+import { Magnified } from './Magnified.tsx';
+import { Footer } from './Footer.tsx';
+import { Header } from './header/Header.tsx';
+import { Diagram } from '../../panels/diagram/Diagram.tsx';
+import { startKeys } from './keys/keys.ts';
+import { PANELS, panels, useIsPanelOpen, type Panels } from './keys/panels.ts';
+import { DiagramToolbar } from './DiagramToolbar.tsx';
+import { InspectorOverlay } from './InspectorOverlay.tsx';
+import { EditorSide, PanelButton, Side, SideButton, SideSheet } from './Side.tsx';
+import { Skeleton } from './Skeleton.tsx';
+import { NARROW, PHONE, useMedia } from '../../ui/page/use-media.ts';
+import styles from './lab.module.css';
+
+export function Lab({ run }: { readonly run: OpenRecording }) {
+  const asking = useStore(current, (state) => state.asking);
+  const large = useStore(presenting, ({ on }) => on);
+  if (!hasSpec(run)) return <FullLab run={run} />;
+  const transport = <Transport run={run} />;
+  const question = asking && (
+    <QuestionView
+      key={asking.whole.fingerprint}
+      run={run}
+      asking={asking}
+      transport={transport}
+      mode={large ? 'large' : 'whole'}
+    />
+  );
+  if (!large) return question ?? <FullLab run={run} />;
+  return (
+    <Magnified hasInset={getInset(run) !== null}>{question ?? <Presented run={run} />}</Magnified>
+  );
+}
+
+function FullLab({ run }: { readonly run: OpenRecording }) {
+  const [narrow, phone] = [useMedia(NARROW), useMedia(PHONE)];
+  useEffect(startKeys, []);
+  const story = hasSpec(run) && (
+    <Section name="The story" about={run}>
+      <Story run={run} />
+    </Section>
+  );
+  const inspector = (
+    <Section name="The inspector" about={run}>
+      <Inspector run={run} />
+    </Section>
+  );
+  const isProtocol = hasSpec(run) && run.spec.code !== undefined;
+  const hasStoryColumn = hasSpec(run) && !isProtocol;
+  const inspectorButton = <SideButton side="inspector">{inspector}</SideButton>;
+  return (
+    <PanelLayout>
+      <div className={styles['top']}>
+        <Section name="The header" about={run}>
+          {hasSpec(run) ? <Header run={run} /> : <RecordingHeader recording={run} />}
+        </Section>
+        <Busy />
+        <Banners />
+        <ChallengeBanner run={run} />
+        <FileSummary run={run} />
+      </div>
+      <main className={styles['main']}>
+        {hasStoryColumn && <Side side="story">{story}</Side>}
+        {isProtocol && <Editor run={run} />}
+        {!narrow && <InspectorOverlay hasStory={hasStoryColumn}>{inspector}</InspectorOverlay>}
+        <div className={styles['picture']}>
+          {phone && hasStoryColumn && <p className={styles['question']}>{run.lesson.question}</p>}
+          <Section name="The toolbar" about={run}>
+            <DiagramToolbar
+              run={run}
+              start={
+                <>
+                  {hasStoryColumn && <SideButton side="story">{story}</SideButton>}
+                  {isProtocol && <PanelButton side="editor" />}
+                  {isProtocol && <SideSheet side="story">{story}</SideSheet>}
+                  {narrow && inspectorButton}
+                </>
+              }
+              end={!narrow && inspectorButton}
+            />
+          </Section>
+          <DiagramOverlay run={run}>
+            <MainView run={run} />
+          </DiagramOverlay>
+        </div>
+        <Side side="inspector">{inspector}</Side>
+      </main>
+      <Footer run={run} />
+      <Section name="The screen reader announcements" about={run}>
+        <Announcer run={run} />
+      </Section>
+    </PanelLayout>
+  );
+}
+
+/** A user's protocol has the editor in place of the story column. */
+function Editor({ run }: { readonly run: OpenRun }) {
+  if (!useIsPanelOpen('editor')) return null;
+  return (
+    <EditorSide>
+      <Section name="The editor">
+        <EditorPanel run={run} />
+      </Section>
+    </EditorSide>
+  );
+}
+
+function FileSummary({ run }: { readonly run: OpenRecording }) {
+  if (!run.recorded) return null;
+  return (
+    <Section name="The file’s summary" about={run}>
+      <ImportBar run={run} />
+    </Section>
+  );
+}
+
+/** Shows the goal of the active challenge, if there is one. */
+function ChallengeBanner({ run }: { readonly run: OpenRecording }) {
+  const challenge = useStore(current, (state) => state.challenge);
+  if (challenge === null || !hasSpec(run)) return null;
+  return (
+    <Section name="The challenge" about={run}>
+      <Strip run={run} challenge={challenge} />
+    </Section>
+  );
+}
+
+/** Passes the user's panel sizes to CSS as custom properties. Other sizes use the CSS defaults. */
+function PanelLayout({ children }: { readonly children: ReactNode }) {
+  const sizes = useStore(panels);
+  return (
+    <div className={styles['lab']} style={toSizeProperties(sizes)}>
+      {children}
+    </div>
+  );
+}
+
+function toSizeProperties(sizes: Panels): CSSProperties {
+  const chosen = PANELS.flatMap((name) => {
+    const { size } = sizes[name];
+    return size === null ? [] : [[`--${name}`, `${size}px`]];
+  });
+  return Object.fromEntries(chosen) as CSSProperties;
+}
+
+const RecordingHeader = lazyComponent(
+  async () => (await import('./header/RecordingHeader.tsx')).RecordingHeader,
+  null,
+);
+const ImportBar = lazyComponent(
+  async () => (await import('../../panels/importing/ImportBar.tsx')).ImportBar,
+  null,
+);
+const QuestionView = lazyComponent(
+  async () => (await import('../ask/PredictionView.tsx')).PredictionView,
+  <Skeleton />,
+);
+const Strip = lazyComponent(async () => (await import('../challenges/Strip.tsx')).Strip, null);
+const Presented = lazyComponent(async () => (await import('./Presentation.tsx')).Presentation);
+const Story = lazyComponent(async () => (await import('../../panels/story/Story.tsx')).Story);
+const EditorPanel = lazyComponent(
+  async () => (await import('../playground/EditorPanel.tsx')).EditorPanel,
+);
+const Inspector = lazyComponent(
+  async () => (await import('../../panels/inspector/Inspector.tsx')).Inspector,
+);
+const Topology = lazyComponent(
+  async () => (await import('../../panels/topology/Topology.tsx')).default,
+);
+
+function MainView({ run }: { readonly run: OpenRecording }) {
+  const show = useStore(player, (state) => state.show);
+  if (show === 'timeline') {
+    return (
+      <Drawable>
+        <Section name="The diagram" about={run}>
+          {hasSpec(run) ? <Diagrams run={run} /> : <Diagram run={run} />}
+        </Section>
+      </Drawable>
+    );
+  }
+  return (
+    <Section name="The topology" about={run}>
+      <Topology run={run} />
+    </Section>
+  );
+}
+
+/** Progress bar that appears when a run takes longer than a moment. */
+function Busy() {
+  const pending = useStore(current, ({ pending: request, comparedSpec, against }) => {
+    return request !== null || (comparedSpec !== null && against === null);
+  });
+  if (!pending) return null;
+  return <div role="progressbar" aria-label="Running" className={styles['busy']} />;
+}

@@ -1,0 +1,103 @@
+/** Lane menu: controls for each lane and a reset button. Loaded on first use. */
+import { useStore } from 'zustand';
+import { arrange, player } from '../../session/player.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import {
+  defaultArrangement,
+  isDefaultArrangement,
+  type Arrangement,
+} from '../../model/run/arrangement.ts';
+import {
+  showAllLanes,
+  listGroupEdits,
+  listLaneEdits,
+  type LaneEdit,
+} from '../../timeline/arranging.ts';
+import styles from './lanes-list.module.css';
+import controls from '../../ui/style/controls.module.css';
+
+export default function LanesList({ run: { trace } }: { readonly run: OpenRecording }) {
+  const lanes = useStore(player, (state) => state.lanes) ?? defaultArrangement(trace);
+  const hidden = lanes.lanes.some((lane) => lane.hidden);
+  return (
+    <>
+      <ul className={styles['lanes']}>
+        {lanes.lanes.map(({ lane, hidden: isHidden, pinned, folded, unfolded }) => (
+          <li key={lane} className={styles['lane']} data-hidden={isHidden || undefined}>
+            <span className={styles['name']}>{trace.nodes[lane]?.name}</span>
+            {listLaneEdits(lanes, lane, trace).map((edit) => (
+              <Edit
+                key={edit.id}
+                edit={edit}
+                trace={trace}
+                name={trace.nodes[lane]?.name ?? ''}
+                pressed={{ fold: folded, unfold: unfolded, pin: pinned, hide: isHidden }}
+              />
+            ))}
+          </li>
+        ))}
+      </ul>
+      <div className={styles['foot']}>
+        {listGroupEdits(lanes, trace).map(({ group, label, next }) => (
+          <button
+            key={group}
+            type="button"
+            className={controls['button']}
+            onClick={() => set(next, trace)}
+          >
+            {label}
+          </button>
+        ))}
+        <button
+          type="button"
+          className={controls['button']}
+          disabled={!hidden}
+          onClick={() => set(showAllLanes(lanes), trace)}
+        >
+          Show all
+        </button>
+        <button
+          type="button"
+          className={controls['button']}
+          disabled={isDefaultArrangement(lanes, trace)}
+          onClick={() => player.setState(arrange(null))}
+        >
+          Reset
+        </button>
+      </div>
+    </>
+  );
+}
+
+/** Toggle labels, which are the same in both states. */
+const TOGGLES = { fold: 'Collapse', unfold: 'Split', pin: 'Pin', hide: 'Hide' } as const;
+const ARROWS = { up: '↑', down: '↓' } as const;
+
+interface EditProps {
+  readonly edit: LaneEdit;
+  readonly trace: Trace;
+  readonly name: string;
+  readonly pressed: Readonly<Record<keyof typeof TOGGLES, boolean>>;
+}
+
+function Edit({ edit: { id, label, next }, trace, name, pressed }: EditProps) {
+  const moves = id === 'up' || id === 'down';
+  const toggleLabel = moves ? label : TOGGLES[id];
+  return (
+    <button
+      type="button"
+      className={styles['edit']}
+      disabled={next === null}
+      aria-label={`${toggleLabel} ${name}`}
+      aria-pressed={moves ? undefined : pressed[id]}
+      onClick={() => next && set(next, trace)}
+    >
+      {moves ? ARROWS[id] : toggleLabel}
+    </button>
+  );
+}
+
+function set(lanes: Arrangement, trace: Trace): void {
+  player.setState(arrange(isDefaultArrangement(lanes, trace) ? null : lanes));
+}

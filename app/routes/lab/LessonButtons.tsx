@@ -1,0 +1,42 @@
+/** Buttons beside the playback controls: Explore, the next story step and presentation mode. */
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { hasSpec } from '../../model/run/open-run.ts';
+import { present } from '../../session/presenting.ts';
+import { beginStory, stepInStory, getStorySteps } from '../../session/story-steps.ts';
+import { NextStepIcon, ScreenIcon } from '../../ui/controls/icons.tsx';
+import { CRAMPED, useMedia } from '../../ui/page/use-media.ts';
+import { ExploreButton } from '../../panels/verdicts/ExploreButton.tsx';
+import controls from '../../ui/style/controls.module.css';
+
+export function LessonButtons({ run }: { readonly run: OpenRecording }) {
+  const cramped = useMedia(CRAMPED);
+  if (!hasSpec(run)) return null;
+  return (
+    <>
+      {!cramped && <ExploreButton />}
+      {getStorySteps(run).length > 0 && (
+        <button
+          type="button"
+          className={controls['icon']}
+          aria-label="Next step of the story"
+          title="Next step of the story (N)"
+          onClick={() => stepInStory(1)}
+        >
+          <NextStepIcon />
+        </button>
+      )}
+      <button
+        type="button"
+        className={controls['icon']}
+        aria-label="Present"
+        title="Present on a projector"
+        onClick={() => {
+          present(true);
+          beginStory();
+        }}
+      >
+        <ScreenIcon />
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+/**
+ * Zoom for presentation mode. The smallest text is scaled to 1/45 of the screen height, so that the
+ * back row can read it.
+ */
+import { useLayoutEffect, useSyncExternalStore, type ReactNode } from 'react';
+import { magnify } from '../../ui/page/magnified.ts';
+import styles from './presented.module.css';
+
+/** Screen height divided by the height of the smallest text. */
+const LINES = 45;
+/** The same for a figure with an inset, which needs the height of two. */
+const LINES_WITH_INSET = 60;
+/** The page's smallest font size, in pixels. */
+const MIN_FONT_SIZE = 11;
+
+export interface MagnifiedProps {
+  readonly hasInset: boolean;
+  readonly children: ReactNode;
+}
+
+export function Magnified({ hasInset, children }: MagnifiedProps) {
+  const lines = hasInset ? LINES_WITH_INSET : LINES;
+  // On an upright screen, a zoom by the height would leave the diagram no width.
+  const height = useSyncExternalStore(onResize, () => Math.min(innerHeight, innerWidth));
+  const zoom = Math.max(1, Math.round((100 * height) / (lines * MIN_FONT_SIZE)) / 100);
+  useLayoutEffect(() => {
+    magnify(zoom);
+    return () => magnify(1);
+  }, [zoom]);
+  const style = { zoom, '--zoom': zoom } as const;
+  return (
+    <div className={styles['magnified']} style={style}>
+      {children}
+    </div>
+  );
+}
+
+function onResize(changed: () => void): () => void {
+  addEventListener('resize', changed);
+  return () => removeEventListener('resize', changed);
+}

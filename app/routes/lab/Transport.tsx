@@ -1,0 +1,109 @@
+/** Playback controls: step, play, scrub and speed. */
+import { useStore } from 'zustand';
+import { useSpan } from '../../session/span.ts';
+import { isAtEnd, player, setSpeed, SPEEDS } from '../../session/player.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import {
+  BackIcon,
+  ForwardIcon,
+  PauseIcon,
+  PlayIcon,
+  ToEndIcon,
+  ToStartIcon,
+} from '../../ui/controls/icons.tsx';
+import { step, toEnd, togglePlay, toStart } from '../../session/navigate.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { formatPosition } from './position.ts';
+import { hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
+import styles from './transport.module.css';
+import controls from '../../ui/style/controls.module.css';
+
+/** Loaded lazily, so that it does not delay the diagram. */
+const Scrubber = lazyComponent(
+  async () => (await import('./Scrubber.tsx')).Scrubber,
+  <div className={styles['scrubber']} />,
+);
+
+export function Transport({ run }: { readonly run: OpenRecording }) {
+  return (
+    <div role="group" aria-label="Playback" className={styles['transport']}>
+      <div className={styles['buttons']}>
+        <Button name="To start" keys="Home" onClick={toStart} icon={<ToStartIcon />} />
+        <Button name="Step back" keys="←" onClick={() => step(-1)} icon={<BackIcon />} />
+        <Play run={run} />
+        <Button name="Step forward" keys="→" onClick={() => step(1)} icon={<ForwardIcon />} />
+        <Button name="To end" keys="End" onClick={toEnd} icon={<ToEndIcon />} />
+      </div>
+      <Position run={run} />
+      <Scrubber run={run} />
+      <Speed />
+    </div>
+  );
+}
+
+interface ButtonProps {
+  readonly name: string;
+  readonly keys: string;
+  readonly icon: React.ReactNode;
+  readonly onClick: () => void;
+}
+
+function Button({ name, keys, icon, onClick }: ButtonProps) {
+  return (
+    <button
+      type="button"
+      className={controls['icon']}
+      aria-label={name}
+      title={`${name} (${keys})`}
+      onClick={onClick}
+    >
+      {icon}
+    </button>
+  );
+}
+
+function Play({ run }: { readonly run: OpenRecording }) {
+  const playing = useStore(player, (state) => state.playing);
+  const span = useSpan(run);
+  const isFinished = useStore(player, (state) => isAtEnd(state, span));
+  const name = playing ? 'Pause' : isFinished ? 'Play again' : 'Play';
+  return (
+    <button
+      type="button"
+      className={styles['play']}
+      aria-label={name}
+      title={`${name} (Space)`}
+      onClick={togglePlay}
+    >
+      {playing ? <PauseIcon /> : <PlayIcon />}
+    </button>
+  );
+}
+
+function Position({ run }: { readonly run: OpenRecording }) {
+  const { ends } = useSpan(run);
+  const text = useStore(player, ({ at }) =>
+    formatPosition(at, ends, hasLogicalTime(run.trace.data)),
+  );
+  return <span className={styles['position']}>{text}</span>;
+}
+
+function Speed() {
+  const speed = useStore(player, (state) => state.speed);
+  return (
+    <select
+      className={styles['speed']}
+      aria-label="Speed"
+      value={speed}
+      onChange={({ target }) => player.setState(setSpeed(Number(target.value)))}
+    >
+      {[...new Set([...SPEEDS, speed])]
+        .sort((a, b) => a - b)
+        .map((option) => (
+          <option key={option} value={option}>
+            {option}×
+          </option>
+        ))}
+    </select>
+  );
+}

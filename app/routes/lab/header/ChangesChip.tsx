@@ -1,0 +1,46 @@
+/** Header chip that shows that the run was edited, with a button to undo the edits. */
+import { useStore } from 'zustand';
+import { count as counted } from '../../../../sim-core/base/format.ts';
+import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { current } from '../../../session/current.ts';
+import type { OpenRun } from '../../../model/run/open-run.ts';
+import { intervene, undo } from '../../../session/change-run.ts';
+import { NARROW, useMedia } from '../../../ui/page/use-media.ts';
+import { openPanel } from '../keys/panels.ts';
+import styles from './changes-chip.module.css';
+import controls from '../../../ui/style/controls.module.css';
+
+export function ChangesChip({ run }: { readonly run: OpenRun }) {
+  const { length } = run.spec.interventions;
+  const canUndo = useStore(current, (state) => state.history.before.length > 0);
+  const narrow = useMedia(NARROW);
+  if (length === 0) return null;
+  const steps = findSteps(run.spec)?.steps;
+  const changes = `${counted(length, 'change')} ${canUndo ? 'by you' : 'in the link'}`;
+  const summary = steps ? `follows ${counted(steps.length, 'step')}` : changes;
+  // Edits that came with the link are not in the undo history, so the button clears them.
+  return (
+    <span className={styles['changes']}>
+      {narrow ? (
+        summary
+      ) : (
+        <button
+          type="button"
+          className={controls['link']}
+          title="List the edits in the inspector"
+          onClick={() => openPanel('inspector')}
+        >
+          {summary}
+        </button>
+      )}
+      <span aria-hidden="true"> · </span>
+      <button
+        type="button"
+        className={controls['link']}
+        onClick={() => void (canUndo ? undo() : intervene(() => []))}
+      >
+        {canUndo ? 'Undo' : 'Clear'}
+      </button>
+    </span>
+  );
+}

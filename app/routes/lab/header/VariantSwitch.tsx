@@ -1,0 +1,49 @@
+/** Variant switch. Switching keeps the seed, so that designs can be compared. */
+import { RadioGroup } from 'radix-ui';
+import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
+import { leaveFocus } from '../../../ui/page/leave-focus.ts';
+import { vary } from '../../../session/change-run.ts';
+import styles from './header.module.css';
+
+export interface VariantSwitchProps {
+  readonly lesson: Lesson;
+  readonly variant: string;
+  /** True if the buttons do not fit side by side. A select is shown instead. */
+  readonly folded: boolean;
+}
+
+export function VariantSwitch({ lesson, variant, folded }: VariantSwitchProps) {
+  if (lesson.variants.length < 2) return null;
+  const choose = (chosen: string) => void vary(() => ({ variant: chosen }));
+  if (folded) {
+    return (
+      <select
+        className={styles['variant']}
+        aria-label="Variant"
+        value={variant}
+        onChange={({ target }) => choose(target.value)}
+      >
+        {lesson.variants.map(({ id, title }) => (
+          <option key={id} value={id}>
+            {title}
+          </option>
+        ))}
+      </select>
+    );
+  }
+  return (
+    <RadioGroup.Root
+      className={styles['variants'] ?? ''}
+      aria-label="Variant"
+      orientation="horizontal"
+      value={variant}
+      onValueChange={choose}
+    >
+      {lesson.variants.map(({ id, title, ends }) => (
+        <RadioGroup.Item key={id} value={id} title={`Outcome: ${ends}`} onMouseDown={leaveFocus}>
+          {title}
+        </RadioGroup.Item>
+      ))}
+    </RadioGroup.Root>
+  );
+}

@@ -1,0 +1,70 @@
+/** The playground while it has no run: before the first one, or while a link waits for a click. */
+import { useEffect, type CSSProperties } from 'react';
+import { useStore } from 'zustand';
+import { Breadcrumb } from '../../ui/controls/Breadcrumb.tsx';
+import { PlayIcon } from '../../ui/controls/icons.tsx';
+import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
+import { panels } from '../lab/keys/panels.ts';
+import { Banners } from '../../panels/notices/Banners.tsx';
+import { protocolStore, type ProtocolState } from '../../session/protocol-store.ts';
+import { IS_WATCHING } from '../../session/watching.ts';
+import { EditorPanel } from './EditorPanel.tsx';
+import { runWatchedFile } from './watch.ts';
+import { openLatest, runText } from './workspace.ts';
+import styles from './playground.module.css';
+import controls from '../../ui/style/controls.module.css';
+
+export function Playground() {
+  const status = useStore(protocolStore, (state) => state.status);
+  const width = useStore(panels, ({ editor }) => editor.size);
+  // The editor stays on the screen when the run arrives, even if it was collapsed earlier.
+  useEffect(() => panels.update((all) => ({ ...all, editor: { ...all.editor, open: null } })), []);
+  useEffect(() => {
+    if (status === 'none') (IS_WATCHING ? runWatchedFile : openLatest)();
+  }, [status]);
+  return (
+    <div className={styles['page']} style={{ '--editor': width && `${width}px` } as CSSProperties}>
+      <header>
+        <Breadcrumb>
+          <a href="#/">Lessons</a>
+        </Breadcrumb>
+        <h1>Playground</h1>
+        <ThemeSwitch />
+      </header>
+      <Banners />
+      <main>
+        <EditorPanel run={null} />
+        <section className={styles['message']} aria-label="Run">
+          <Message status={status} />
+        </section>
+      </main>
+    </div>
+  );
+}
+
+function Message({ status }: Pick<ProtocolState, 'status'>) {
+  if (status === 'failed') {
+    return (
+      <>
+        <h2>There is no run yet</h2>
+        <p>The error is listed below the code. The diagram appears here when the protocol runs.</p>
+      </>
+    );
+  }
+  if (status !== 'unconfirmed') return <p>{status === 'loading' && 'Running…'}</p>;
+  return (
+    <>
+      <h2>This link contains code</h2>
+      <p>
+        The link’s author wrote this protocol, and none of it has run yet. It will run in a sandbox,
+        without access to the network or to your drafts and answers.
+      </p>
+      <p>
+        The code can still slow down this tab, and it decides what the run and its verdicts say.
+      </p>
+      <button type="button" className={controls['primary']} onClick={runText}>
+        <PlayIcon /> Run this code
+      </button>
+    </>
+  );
+}

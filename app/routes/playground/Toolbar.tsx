@@ -1,0 +1,162 @@
+/** The editor's toolbar: new, examples, drafts, open and download. */
+import { useRef, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { CARDS } from '../../../scenarios/cards.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
+import { useReportError } from '../../ui/failures/Section.tsx';
+import { CLASSIC_IDS, loadClassicSource } from '../../panels/code/classic-source.ts';
+import { drafts, type Draft } from './drafts.ts';
+import { EXAMPLES, findTitle, STARTER } from './examples.ts';
+import { downloadText, openSourceFile } from './files.ts';
+import { discardDraft, openText, workspace } from './workspace.ts';
+import styles from './playground.module.css';
+import controls from '../../ui/style/controls.module.css';
+
+export function Toolbar() {
+  const picker = useRef<HTMLInputElement>(null);
+  return (
+    <div className={styles['bar']} role="group" aria-label="Files">
+      <button type="button" className={controls['button']} onClick={() => openText(STARTER)}>
+        New
+      </button>
+      <Menu name="Examples">
+        {(choose) => (
+          <ul>
+            {EXAMPLES.map((source) => (
+              <li key={source}>
+                <button type="button" className={styles['choice']} onClick={() => choose(source)}>
+                  {findTitle(source)} <small>{countLines(source)}</small>
+                </button>
+              </li>
+            ))}
+            <ClassicItems onChoose={choose} />
+          </ul>
+        )}
+      </Menu>
+      <Menu name="Drafts">{(choose) => <DraftList onChoose={choose} />}</Menu>
+      <span className={styles['space']} />
+      <button
+        type="button"
+        className={controls['button']}
+        title="Open a .ts file"
+        onClick={() => picker.current?.click()}
+      >
+        Open
+      </button>
+      <button
+        type="button"
+        className={controls['button']}
+        title="Download as a .ts file"
+        onClick={downloadText}
+      >
+        Download
+      </button>
+      <input
+        ref={picker}
+        type="file"
+        accept=".ts,.mts,.js,.mjs"
+        aria-label="Protocol file"
+        hidden
+        onChange={({ target }) => {
+          const [file] = target.files ?? [];
+          if (file) void openSourceFile(file);
+          // Reset, so that the same file can be chosen again.
+          target.value = '';
+        }}
+      />
+    </div>
+  );
+}
+
+type ChooseSource = (source: string) => void;
+
+interface MenuProps {
+  readonly name: string;
+  readonly children: (choose: ChooseSource) => ReactNode;
+}
+
+function Menu({ name, children }: MenuProps) {
+  const [open, setOpen] = useState(false);
+  return (
+    <PopupButton
+      button={{ className: controls['button'], children: name }}
+      open={open}
+      onOpenChange={setOpen}
+      className={styles['menu']}
+      aria-label={name}
+      align="start"
+    >
+      {children((source) => {
+        setOpen(false);
+        openText(source);
+      })}
+    </PopupButton>
+  );
+}
+
+function ClassicItems({ onChoose }: { readonly onChoose: ChooseSource }) {
+  const fail = useReportError();
+  return CLASSIC_IDS.map((id) => (
+    <li key={id}>
+      <button
+        type="button"
+        className={styles['choice']}
+        onClick={() => void loadClassicSource(id).then(onChoose).catch(fail)}
+      >
+        {CARDS.find((card) => card.id === id)?.title ?? id} <small>{id}</small>
+      </button>
+    </li>
+  ));
+}
+
+function DraftList({ onChoose }: { readonly onChoose: ChooseSource }) {
+  const all = useStore(drafts);
+  return (
+    <>
+      <ul>
+        {all.map((draft) => (
+          <DraftRow key={draft.id} draft={draft} onChoose={onChoose} />
+        ))}
+      </ul>
+      <p>
+        {all.length === 0 && 'You have no drafts yet. '}This browser saves each edit as you type.
+      </p>
+    </>
+  );
+}
+
+const TIME_FORMAT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+
+function DraftRow({ draft, onChoose }: { readonly draft: Draft; readonly onChoose: ChooseSource }) {
+  const { id, source, savedAt } = draft;
+  const isOpen = useStore(workspace, ({ draftId }) => draftId === id);
+  const [isConfirming, setConfirming] = useState(false);
+  const title = findTitle(source);
+  const action = isConfirming ? 'Really delete' : 'Delete';
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles['choice']}
+        aria-current={isOpen}
+        onClick={() => onChoose(source)}
+      >
+        {title} <small>{`${countLines(source)}, ${TIME_FORMAT.format(savedAt)}`}</small>
+      </button>
+      <button
+        type="button"
+        className={controls['button']}
+        aria-label={`${action} ${title}`}
+        onClick={() => (isConfirming ? discardDraft(id) : setConfirming(true))}
+        onBlur={() => setConfirming(false)}
+      >
+        {action}
+      </button>
+    </li>
+  );
+}
+
+function countLines(source: string): string {
+  return count(source.trimEnd().split('\n').length, 'line');
+}

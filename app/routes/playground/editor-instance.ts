@@ -1,0 +1,56 @@
+/** The page's one code editor, connected to the workspace and the language service. */
+import { createStore } from 'zustand/vanilla';
+import { protocolStore } from '../../session/protocol-store.ts';
+import { IS_WATCHING } from '../../session/watching.ts';
+import { CodeEditor } from './editor/code-editor.ts';
+import { openSourceFile } from './files.ts';
+import { askLanguageService, startLanguageService } from './language/client.ts';
+import type { TypeProblem } from './language/service.ts';
+import { editText, runText, workspace } from './workspace.ts';
+
+export const typeProblems = createStore<readonly TypeProblem[]>(() => []);
+
+export const editor = new CodeEditor({
+  onEdit: editText,
+  onRun: () => void (isReadOnly() || runText()),
+  onDropFile: (file) => void (IS_WATCHING || openSourceFile(file)),
+  onFocus() {
+    startLanguageService();
+    scheduleTypeCheck();
+  },
+});
+
+/** An edit would run a link's code, so the user must confirm the link first. */
+function isReadOnly(): boolean {
+  return IS_WATCHING || protocolStore.getState().status === 'unconfirmed';
+}
+
+/** In milliseconds. The run starts first, because the two compete for the processor. */
+const TYPE_CHECK_DELAY = 500;
+
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+function scheduleTypeCheck(): void {
+  clearTimeout(timer);
+  timer = setTimeout(() => void checkTypes(), TYPE_CHECK_DELAY);
+}
+
+async function checkTypes(): Promise<void> {
+  // The editor's own text, because offsets depend on its line ends.
+  const source = editor.getText();
+  const problems = await askLanguageService('check', { source });
+  if (source !== editor.getText()) return;
+  editor.underline(problems ?? []);
+  typeProblems.setState(problems ?? [], true);
+}
+
+editor.open(workspace.getState().text);
+editor.setReadOnly(isReadOnly());
+protocolStore.subscribe(() => editor.setReadOnly(isReadOnly()));
+workspace.subscribe(({ text }, before) => {
+  if (text === before.text) return;
+  scheduleTypeCheck();
+  if (text === editor.getText()) return;
+  editor.open(text);
+  typeProblems.setState([], true);
+});

@@ -1,0 +1,22 @@
+/** Opens and downloads a protocol as a TypeScript file. */
+import { MAX_SOURCE_BYTES } from '../../../sim-core/spec/protocol-code.ts';
+import { fileName, save } from '../../ui/page/save.ts';
+import { current } from '../../session/current.ts';
+import { findTitle } from './examples.ts';
+import { openText, workspace } from './workspace.ts';
+
+export function downloadText(): void {
+  const { text } = workspace.getState();
+  save(fileName([findTitle(text).toLowerCase()], 'ts'), text);
+}
+
+export async function openSourceFile(file: File): Promise<void> {
+  const refuse = (reason: string): void => {
+    current.setState({ problem: { sentence: `“${file.name}” ${reason}`, links: [] } });
+  };
+  if (!/\.m?[jt]s$/i.test(file.name)) return refuse('is not a protocol. Choose a .ts file.');
+  if (file.size > MAX_SOURCE_BYTES) return refuse('is larger than the limit of 100 kB.');
+  const text = await file.text().catch(() => null);
+  if (text === null) return refuse('could not be read. Choose the file again.');
+  openText(text);
+}

@@ -1,0 +1,111 @@
+/**
+ * The text in the editor. An edit is saved as a draft at once, and runs after a pause in typing.
+ * An example, a file or a link's code becomes a draft only when the user edits it.
+ */
+import { createStore } from 'zustand/vanilla';
+import { trackPending } from '../../ui/page/loads.ts';
+import { runSource } from '../../session/protocol/run-source.ts';
+import { protocolStore } from '../../session/protocol-store.ts';
+import { IS_WATCHING } from '../../session/watching.ts';
+import { deleteDraft, drafts, saveDraft } from './drafts.ts';
+import { STARTER } from './examples.ts';
+import { keepOverReload, readKeptText } from './reload.ts';
+
+export interface Workspace {
+  readonly text: string;
+  /** The draft that the next edit replaces. */
+  readonly draftId: string | null;
+  /** False until the first edit of this text in this tab. */
+  readonly isEdited: boolean;
+}
+
+export const workspace = createStore<Workspace>(() => ({
+  text: '',
+  draftId: null,
+  isEdited: false,
+}));
+
+export function editText(text: string): void {
+  const { draftId } = workspace.getState();
+  // The storage listener must not take this tab's save for another tab's.
+  workspace.setState({ draftId: null });
+  workspace.setState({ text, draftId: saveDraft(text, draftId), isEdited: true });
+  keptText = null;
+  cancelRun();
+  const timer = setTimeout(runText, TYPING_PAUSE);
+  const release = trackPending();
+  cancelRun = () => {
+    clearTimeout(timer);
+    release();
+  };
+}
+
+/** Runs the editor's text. Only the button that confirms a link may call this for a link's code. */
+export function runText(): void {
+  cancelRun();
+  submitted = workspace.getState().text;
+  void runSource(submitted);
+}
+
+export function openText(text: string): void {
+  keptText = null;
+  showText(text);
+  runText();
+}
+
+/** Opens the text from before a reload, or else the latest draft, or else the starter. */
+export function openLatest(): void {
+  openText(keptText ?? drafts.getState()[0]?.source ?? STARTER);
+}
+
+/** The text of a deleted draft stays in the editor. */
+export function discardDraft(id: string): void {
+  if (workspace.getState().draftId === id) workspace.setState({ draftId: null });
+  deleteDraft(id);
+}
+
+/** In milliseconds. */
+const TYPING_PAUSE = 300;
+
+let cancelRun: () => void = () => undefined;
+/** The last source that the editor and the session agreed on. */
+let submitted: string | null = null;
+let keptText = IS_WATCHING ? null : readKeptText();
+
+function showText(text: string): void {
+  cancelRun();
+  const draftId = drafts.getState().find(({ source }) => source === text)?.id ?? null;
+  workspace.setState({ text, draftId, isEdited: false });
+}
+
+/** Shows the code of a link, or of a save in a watched file. */
+function followSession(): void {
+  const { source, status } = protocolStore.getState();
+  if (source === null) cancelRun();
+  else if (source !== submitted || status === 'unconfirmed') showText(source);
+  // The kept text belongs to the first address only.
+  if (submitted !== null && source !== submitted) keptText = null;
+  submitted = source;
+  if (status !== 'running' || keptText === null) return;
+  const text = keptText;
+  keptText = null;
+  // The session is still reporting this status.
+  if (text !== source) queueMicrotask(() => openText(text));
+}
+
+followSession();
+protocolStore.subscribe(followSession);
+
+keepOverReload(() => {
+  const { status } = protocolStore.getState();
+  return status === 'none' || status === 'unconfirmed' ? null : workspace.getState().text;
+});
+
+// If another tab replaces the draft that this tab wrote, this tab's text becomes a draft again. A
+// shorter list means that the user deleted the draft.
+drafts.subscribe((now, before) => {
+  const { text, draftId, isEdited } = workspace.getState();
+  if (!isEdited || draftId === null || now.some(({ id }) => id === draftId)) return;
+  workspace.setState({ draftId: null });
+  if (now.length >= before.length) workspace.setState({ draftId: saveDraft(text, null) });
+});

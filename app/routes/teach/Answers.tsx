@@ -1,0 +1,100 @@
+/** View of a student's submission. Lists each answer with a link to its run. */
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { CARDS } from '../../../scenarios/cards.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import { writeLink } from '../../../sim-core/spec/link.ts';
+import type { LessonChoices, StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { readAnswersInLink } from '../../../sim-core/teaching/read-answers.ts';
+import { SafeText as Quoting } from '../../ui/controls/SafeText.tsx';
+import { findAnswer, note, notebook } from '../../session/notebook.ts';
+import { Courses } from './Courses.tsx';
+import { getStepTarget } from './progress.ts';
+import { hasConflict } from './restore-answers.ts';
+import { Restore } from './Restore.tsx';
+import controls from '../../ui/style/controls.module.css';
+import styles from './teach.module.css';
+
+export function Answers({ packed }: { readonly packed: string }) {
+  const read = useMemo(() => readAnswersInLink(packed), [packed]);
+  const [isRestored, setIsRestored] = useState(false);
+  if (!read.ok) return <Courses error={read.error} />;
+  const { name, answers } = read.value.handed;
+  return (
+    <>
+      <h1>{name ?? 'Anonymous answers'}</h1>
+      <p className={styles['lead']}>
+        {count(answers.length, 'answer')} submitted. To grade them, save the class’s files or links
+        in one folder and run this there: <code>lightcone grade *.json</code>
+      </p>
+      {read.value.notices.length > 0 && (
+        <p role="status" className={styles['notice']}>
+          <Quoting text={read.value.notices.join(' ')} />
+        </p>
+      )}
+      {answers.length > 0 && <Restore handed={read.value.handed} onChange={setIsRestored} />}
+      <h2 className={controls['hidden']}>Answers</h2>
+      <ol className={styles['steps']}>
+        {answers.map((answer, index) => (
+          <li key={index}>
+            <span className={styles['sign']}>{index + 1}</span>
+            <div>
+              <AnswerSummary answer={answer} />
+              {isRestored && <Conflict answer={answer} />}
+            </div>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+/** Marks an answer that was not restored. Free text is not a prediction, so it can be replaced. */
+function Conflict({ answer }: { readonly answer: StudentAnswer }) {
+  const { answers } = useStore(notebook);
+  if (!hasConflict(answers, answer)) return null;
+  const isText = 'question' in answer && answer.choice === undefined;
+  return (
+    <>
+      <p className={styles['soft']}>Not restored: this browser has another answer.</p>
+      {isText && (
+        <>
+          <p className={styles['own']}>{findAnswer(answers, answer)?.text}</p>
+          <button type="button" className={controls['button']} onClick={() => note(answer)}>
+            Replace it with the file’s text
+          </button>
+        </>
+      )}
+    </>
+  );
+}
+
+/** Gives no choice numbers, because a stored index is not the position on the screen. */
+function describeChoices(answer: LessonChoices): string {
+  if ('choice' in answer) return 'One outcome predicted';
+  const { length } = answer.possible;
+  return `${length} ${length === 1 ? 'outcome' : 'outcomes'} ticked`;
+}
+
+function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
+  if ('lesson' in answer) {
+    const { lesson: scenario, variant, seed, parameters, sure } = answer;
+    const spec = { scenario, variant, seed, parameters, interventions: [] };
+    const title = CARDS.find(({ id }) => id === scenario)?.title ?? scenario;
+    return (
+      <>
+        <h3>
+          <a href={writeLink({ spec, view: {} })}>{title}</a>
+        </h3>
+        <p className={styles['soft']}>{`${describeChoices(answer)}, ${sure}`}</p>
+      </>
+    );
+  }
+  if ('challenge' in answer) return <h3>{getStepTarget(answer)?.title}</h3>;
+  return (
+    <>
+      <h3>{answer.question.replace(/^.*\//, '')}</h3>
+      <p className={styles['own']}>{answer.text}</p>
+    </>
+  );
+}

@@ -1,0 +1,241 @@
+/** Course page. Lists the steps, marks the answered ones and links to the next. */
+import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { SEMESTER } from '../../../scenarios/courses/semester.ts';
+import type { Reading } from '../../../sim-core/lesson/lesson.ts';
+import type { Pack, Step } from '../../../sim-core/teaching/pack.ts';
+import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { course, enterCourse, leaveCourse } from '../../session/course.ts';
+import { notebook } from '../../session/notebook.ts';
+import { packToDraft, switchDraft } from './draft.ts';
+import { goTo } from './scrolling.ts';
+import { SubmitAnswers } from './SubmitAnswers.tsx';
+import { OwnQuestion } from './OwnQuestion.tsx';
+import { findSolvedCopy, storePack, packFiles, packs } from './packs.ts';
+import { PacksNotice } from './PacksNotice.tsx';
+import { getAnswerableSteps, isAnswered, getStepTarget } from './progress.ts';
+import { listReadings } from './readings.ts';
+import controls from '../../ui/style/controls.module.css';
+import styles from './teach.module.css';
+
+const MODEL_ANSWERS = new URL('../../../docs/semester.md', import.meta.url).href;
+const OWN_ROUTES = /(#\/tour|#\/assignments\?open=[a-z-]+)/;
+
+export interface CourseViewProps {
+  readonly pack: Pack;
+  /** Index of the step named in the URL. May not match any step. */
+  readonly step: number;
+}
+
+export function CourseView({ pack, step }: CourseViewProps) {
+  const { answers } = useStore(notebook);
+  // Viewing a course enters it, so that its lessons link to the next step.
+  useEffect(() => enterCourse(pack, getAnswerableSteps(pack)), [pack]);
+  const answerable = getAnswerableSteps(pack);
+  const done = answerable.filter((one) => isAnswered(one, pack, answers)).length;
+  const next = answerable.find((one) => !isAnswered(one, pack, answers));
+  return (
+    <>
+      <PacksNotice />
+      <IgnoredNotice pack={pack} />
+      <SolvedCopy pack={pack} />
+      <h1>{pack.title}</h1>
+      {pack.text && <p className={styles['own']}>{pack.text}</p>}
+      <p className={styles['progress']}>
+        <progress max={answerable.length} value={done} aria-label="Answered" />
+        <span>
+          {done} of {answerable.length} answered
+        </span>
+        {next && (
+          <ContinueButton step={next} index={pack.steps.indexOf(next)} hasStarted={done > 0} />
+        )}
+      </p>
+      <ol className={styles['steps']}>
+        {pack.steps.map((one, index) => (
+          <StepRow
+            key={index}
+            pack={pack}
+            step={one}
+            isNext={one === next}
+            isNamed={index === step}
+            isDone={isAnswered(one, pack, answers)}
+          />
+        ))}
+      </ol>
+      <SubmitAnswers pack={pack} />
+      <CourseActions pack={pack} />
+    </>
+  );
+}
+
+/** Warns about pack fields that this version cannot show, such as newer or hand-written ones. */
+function IgnoredNotice({ pack }: { readonly pack: Pack }) {
+  const { ignored } = useStore(packs);
+  if (ignored?.id !== pack.id || ignored.notices.length === 0) return null;
+  return (
+    <p role="status" className={styles['notice']}>
+      <SafeText text={ignored.notices.join(' ')} />
+    </p>
+  );
+}
+
+/** Lets a teacher who has opened the students' copy return to the copy with solutions. */
+function SolvedCopy({ pack }: { readonly pack: Pack }) {
+  const solved = useStore(packFiles, (files) => findSolvedCopy(pack, files));
+  if (!solved) return null;
+  return (
+    <p role="status" className={styles['notice']}>
+      This copy of the course lacks solutions. Your earlier copy has them and is still stored.{' '}
+      <button type="button" className={controls['button']} onClick={() => storePack(solved)}>
+        Use the copy with solutions
+      </button>
+    </p>
+  );
+}
+
+interface ContinueButtonProps {
+  readonly step: Step;
+  readonly index: number;
+  readonly hasStarted: boolean;
+}
+
+/** Links to the next step, or scrolls to it if it is a teacher's question on this page. */
+function ContinueButton({ step, index, hasStarted }: ContinueButtonProps) {
+  const label = hasStarted ? 'Continue' : 'Start';
+  const href = getStepTarget(step)?.href;
+  if (href) {
+    return (
+      <a href={href} className={controls['primary']}>
+        {label}
+      </a>
+    );
+  }
+  const show = () => document.getElementById(`step-${index + 1}`)?.scrollIntoView();
+  return (
+    <button type="button" className={controls['primary']} onClick={show}>
+      {label}
+    </button>
+  );
+}
+
+interface StepProps {
+  readonly pack: Pack;
+  readonly step: Step;
+  readonly isNext: boolean;
+  /** True if the URL names this step. */
+  readonly isNamed: boolean;
+  readonly isDone: boolean;
+}
+
+function StepRow({ pack, step, isNext, isNamed, isDone }: StepProps) {
+  const row = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    if (isNamed) row.current?.scrollIntoView({ block: 'center' });
+  }, [isNamed]);
+  const id = `step-${pack.steps.indexOf(step) + 1}`;
+  if ('heading' in step) {
+    return (
+      <li ref={row} id={id} className={styles['part']}>
+        <h2>{step.heading}</h2>
+        <TeacherNote step={step} />
+        <Readings readings={listReadings(pack.steps, step)} />
+      </li>
+    );
+  }
+  const target = getStepTarget(step);
+  return (
+    <li ref={row} id={id} data-done={isDone || undefined} data-next={isNext || undefined}>
+      <StatusMark isDone={isDone} isNext={isNext} />
+      <div>
+        {target && (
+          <h3>
+            {target.href === null ? target.title : <a href={target.href}>{target.title}</a>}
+            {target.note !== '' && <small>{target.note}</small>}
+          </h3>
+        )}
+        {'question' in step && <OwnQuestion pack={pack} question={step} />}
+        {target && target.question !== '' && <p className={styles['soft']}>{target.question}</p>}
+        <TeacherNote step={step} />
+      </div>
+    </li>
+  );
+}
+
+function Readings({ readings }: { readonly readings: readonly Reading[] }) {
+  if (readings.length === 0) return null;
+  return (
+    <details className={styles['readings']}>
+      <summary>{`Readings (${readings.length})`}</summary>
+      <ul>
+        {readings.map(({ title, url }) => (
+          <li key={url}>
+            <a href={url} target="_blank" rel="noreferrer">
+              {title}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** The teacher's note, shown verbatim. Only the routes of the tour and assignments become links. */
+function TeacherNote({ step: { text, minutes } }: { readonly step: Step }) {
+  if (text === undefined && minutes === undefined) return null;
+  // The pattern captures, so every second piece is a route.
+  const pieces = text?.split(OWN_ROUTES) ?? [];
+  return (
+    <p className={styles['own']}>
+      {pieces.map((piece, index) => (
+        <span key={index}>{index % 2 === 1 ? <a href={piece}>{piece}</a> : piece}</span>
+      ))}
+      {minutes !== undefined && <small>{minutes} min</small>}
+    </p>
+  );
+}
+
+/** Shows the status as a symbol and as text, so that colour is not the only signal. */
+function StatusMark({ isDone, isNext }: { readonly isDone: boolean; readonly isNext: boolean }) {
+  const label = isDone ? 'answered' : isNext ? 'next' : 'not answered';
+  return (
+    <span className={styles['sign']} title={label}>
+      <span aria-hidden="true">{isDone ? '✓' : isNext ? '→' : ''}</span>
+      <span className={controls['hidden']}>{label}</span>
+    </span>
+  );
+}
+
+function CourseActions({ pack }: { readonly pack: Pack }) {
+  const isOpen = useStore(course, ({ open }) => open?.id === pack.id);
+  // Only the author's copy of a course has the solutions.
+  const isMine = pack.solutions !== undefined;
+  const copy = () => {
+    const title = `${pack.title} (copy)`;
+    switchDraft(isMine ? packToDraft(pack, pack.id) : packToDraft({ ...pack, title }));
+    goTo('#/teach?make');
+  };
+  return (
+    <p className={styles['ways']}>
+      <button type="button" className={controls['button']} onClick={copy}>
+        {isMine ? 'Edit this course' : 'Copy and edit'}
+      </button>
+      {pack === SEMESTER && (
+        <a href={MODEL_ANSWERS} download="semester.md" className={controls['button']}>
+          For lecturers: model answers
+        </a>
+      )}
+      {isOpen && (
+        <button
+          type="button"
+          className={controls['button']}
+          onClick={() => {
+            leaveCourse();
+            goTo('#/teach');
+          }}
+        >
+          Leave the course
+        </button>
+      )}
+    </p>
+  );
+}

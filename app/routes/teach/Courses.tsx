@@ -1,0 +1,124 @@
+/** Course list. Shows the two built-in courses and those opened on this device. */
+import { useStore } from 'zustand';
+import { COURSES } from '../../../scenarios/courses/all.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import type { Pack } from '../../../sim-core/teaching/pack.ts';
+import { course, leaveCourse } from '../../session/course.ts';
+import { notebook } from '../../session/notebook.ts';
+import { SubmitAnswers } from './SubmitAnswers.tsx';
+import { findPack, packs, removePack, undoRemoval } from './packs.ts';
+import { PacksNotice } from './PacksNotice.tsx';
+import { getAnswerableSteps, isAnswered } from './progress.ts';
+import { ErrorNotice } from './ErrorNotice.tsx';
+import controls from '../../ui/style/controls.module.css';
+import styles from './teach.module.css';
+
+export interface CoursesProps {
+  readonly error: string | null;
+}
+
+export function Courses({ error }: CoursesProps) {
+  const { opened } = useStore(packs);
+  return (
+    <>
+      {error !== null && <ErrorNotice sentence={error} />}
+      <PacksNotice />
+      <MissingCourse />
+      <h1>Courses</h1>
+      <p className={styles['lead']}>
+        A course is a sequence of lessons that ask you to predict before they explain. Take one on
+        your own, or teach with it. There are also six{' '}
+        <a href="#/assignments">coding assignments</a>.
+      </p>
+      <ul className={styles['courses']}>
+        {[...opened, ...COURSES.filter(({ id }) => !opened.some((one) => one.id === id))].map(
+          (pack) => (
+            <CourseCard key={pack.id} pack={pack} />
+          ),
+        )}
+      </ul>
+      <RemovalNotice />
+      <section aria-labelledby="for-teachers">
+        <h2 id="for-teachers">For teachers</h2>
+        <p>
+          To make your own course, pick lessons, put them in order, and add your notes and
+          questions. Students open the course from a file or a link, and submit their answers the
+          same way.
+        </p>
+        <p>
+          A student who reads this page’s source can find the answers to the lessons’ questions.
+          Scores cannot be forged, though: <code>lightcone grade *.json</code> replays the run for
+          each answer.
+        </p>
+        <p>
+          <a href="#/teach?make" className={controls['primary']}>
+            Make a course
+          </a>
+        </p>
+      </section>
+      <SubmitAnswers pack={null} />
+    </>
+  );
+}
+
+/**
+ * Notice that lets the user leave the open course if its pack is missing. Such a course has no page
+ * of its own.
+ */
+function MissingCourse() {
+  const { open } = useStore(course);
+  const { opened } = useStore(packs);
+  if (!open || findPack(open.id, opened)) return null;
+  return (
+    <p role="status" className={styles['notice']}>
+      {`You are in the course “${open.title}”, but this browser does not have its file.`}{' '}
+      <button type="button" className={controls['button']} onClick={() => leaveCourse()}>
+        Leave the course
+      </button>
+    </p>
+  );
+}
+
+function CourseCard({ pack }: { readonly pack: Pack }) {
+  const { answers } = useStore(notebook);
+  const steps = getAnswerableSteps(pack);
+  const done = steps.filter((step) => isAnswered(step, pack, answers)).length;
+  const minutes = pack.steps.reduce((sum, step) => sum + (step.minutes ?? 0), 0);
+  const isOpened = packs.getState().opened.includes(pack);
+  return (
+    <li className={styles['course']}>
+      <h2>
+        <a href={`#/teach?course=${pack.id}`}>{pack.title}</a>
+      </h2>
+      {pack.text && <p className={styles['own']}>{pack.text}</p>}
+      <p className={styles['facts']}>
+        <span>{count(steps.length, 'step')}</span>
+        {minutes > 0 && <span>{minutes} minutes</span>}
+        {done > 0 && <span>{done} answered</span>}
+        {isOpened && (
+          <button type="button" className={controls['link']} onClick={() => removePack(pack)}>
+            Remove<span className={controls['hidden']}> {pack.title}</span>
+          </button>
+        )}
+      </p>
+    </li>
+  );
+}
+
+function RemovalNotice() {
+  const { removal } = useStore(packs);
+  return (
+    <p role="status" className={styles['undo']}>
+      {removal && (
+        <>
+          {removal.hasSolvedCopy
+            ? 'The copy without solutions was removed. Your copy with solutions is still stored.'
+            : 'The course was removed. Your answers are still stored.'}{' '}
+          <button type="button" className={controls['button']} onClick={undoRemoval}>
+            Undo
+          </button>
+        </>
+      )}
+    </p>
+  );
+}

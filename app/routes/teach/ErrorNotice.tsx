@@ -1,0 +1,11 @@
+/** Error message about invalid input, shown above the content that still works. */
+import { SafeText } from '../../ui/controls/SafeText.tsx';
+import styles from './teach.module.css';
+
+export function ErrorNotice({ sentence }: { readonly sentence: string }) {
+  return (
+    <p role="alert" className={styles['trouble']}>
+      <SafeText text={sentence} />
+    </p>
+  );
+}

@@ -1,0 +1,32 @@
+/** Warns a teacher who has added a link from before its lesson was corrected. */
+import { useEffect, useState } from 'react';
+import { CARDS } from '../../../scenarios/cards.ts';
+import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
+import { parseLink } from '../../../sim-core/spec/link.ts';
+import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
+import { reportPageError } from '../../ui/failures/page-error.ts';
+import { requestCorrection } from '../../session/client.ts';
+import styles from './teach.module.css';
+
+export function OutdatedRun({ link }: { readonly link: string }) {
+  const [correction, setCorrection] = useState<CorrectionReport | null>(null);
+  useEffect(() => {
+    const parsed = parseLink(link);
+    const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
+    if (!resolved.ok) return undefined;
+    const question = requestCorrection(resolved.value.link);
+    question.answer.then(
+      (answer) => setCorrection(answer.ok ? answer.value : null),
+      reportPageError,
+    );
+    return () => question.stop();
+  }, [link]);
+  if (!correction) return null;
+  const { advice, offer } = correction;
+  return (
+    <p role="status" className={styles['notice']}>
+      {`The step was added, but its lesson was corrected after the link was made. ${advice} `}
+      {offer && <a href={offer.link}>{`Open seed ${offer.seed}`}</a>}
+    </p>
+  );
+}

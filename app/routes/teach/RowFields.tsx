@@ -1,0 +1,239 @@
+/**
+ * Settings of a course step: its run, what it hides, the teacher's note and a question's solution.
+ */
+import { useState } from 'react';
+import { CARDS } from '../../../scenarios/cards.ts';
+import {
+  MAX_LENGTHS,
+  writeStepLink,
+  MAX_CHOICES,
+  type HiddenSection,
+  type LessonStep,
+  type CustomQuestion,
+  type Step,
+} from '../../../sim-core/teaching/pack.ts';
+import { updateDraft, replaceRow, type Row } from './draft.ts';
+import { getStepTarget } from './progress.ts';
+import controls from '../../ui/style/controls.module.css';
+import styles from './teach.module.css';
+
+export function getStepTitle(step: Step): string {
+  if ('heading' in step) return step.heading || 'A heading';
+  if ('question' in step) return step.ask || 'A question';
+  return getStepTarget(step)?.title ?? '';
+}
+
+export function RowFields({ row }: { readonly row: Row }) {
+  const { key, step } = row;
+  // A new, blank step starts expanded.
+  const [isNew] = useState(() => isBlank(step));
+  const set = (next: Step, field: string) => {
+    updateDraft((draft) => replaceRow(draft, { ...row, step: next }), `${key} ${field}`);
+  };
+  return (
+    <details open={isNew}>
+      <summary>Text and settings</summary>
+      <div className={styles['fields']}>
+        {'heading' in step && (
+          <TextField
+            name="Heading"
+            maxLength={MAX_LENGTHS.title}
+            value={step.heading}
+            onChange={(heading) => set({ ...step, heading }, 'heading')}
+          />
+        )}
+        {'lesson' in step && <RunFields step={step} set={set} />}
+        {'question' in step && <QuestionFields row={row} step={step} set={set} />}
+        <TextField
+          name="Your note"
+          maxLength={MAX_LENGTHS.text}
+          rows={2}
+          value={step.text ?? ''}
+          onChange={(text) => {
+            const { text: _, ...bare } = step;
+            set(text === '' ? bare : { ...step, text }, 'text');
+          }}
+        />
+      </div>
+    </details>
+  );
+}
+
+function isBlank(step: Step): boolean {
+  return ('heading' in step && step.heading === '') || ('question' in step && step.ask === '');
+}
+
+interface TextFieldProps {
+  readonly name: string;
+  readonly value: string;
+  readonly maxLength: number;
+  /** Omit for a single-line input. */
+  readonly rows?: number;
+  onChange(value: string): void;
+}
+
+function TextField({ name, value, maxLength, rows, onChange }: TextFieldProps) {
+  const field = { className: controls['field'], maxLength, value };
+  return (
+    <label>
+      <span>{name}</span>
+      {rows === undefined ? (
+        <input {...field} onChange={({ target }) => onChange(target.value)} />
+      ) : (
+        <textarea {...field} rows={rows} onChange={({ target }) => onChange(target.value)} />
+      )}
+    </label>
+  );
+}
+
+interface StepFieldsProps<Kind extends Step> {
+  readonly step: Kind;
+  set(next: Step, field: string): void;
+}
+
+const HIDE_LABELS: Readonly<Record<HiddenSection, string>> = {
+  text: 'Hide the lesson’s text',
+  verdicts: 'Hide the verdicts',
+};
+
+function RunFields({ step, set }: StepFieldsProps<LessonStep>) {
+  const variants = CARDS.find(({ id }) => id === step.lesson)?.variants ?? [];
+  const { hide = [] } = step;
+  const toggle = (section: HiddenSection) => {
+    const { hide: _, ...bare } = step;
+    const next = hide.includes(section)
+      ? hide.filter((one) => one !== section)
+      : [...hide, section];
+    set(next.length === 0 ? bare : { ...bare, hide: next }, `hide ${section}`);
+  };
+  const setVariant = (variant: string) => {
+    // The fingerprint does not apply to another variant.
+    const { fingerprint: _, variant: __, ...bare } = step;
+    set(variant === variants[0]?.id ? bare : { ...bare, variant }, 'variant');
+  };
+  return (
+    <div className={styles['choices']}>
+      <label>
+        <span>Variant</span>
+        <select
+          className={controls['field']}
+          value={step.variant ?? variants[0]?.id}
+          onChange={({ target }) => setVariant(target.value)}
+        >
+          {variants.map(({ id, title }) => (
+            <option key={id} value={id}>
+              {title}
+            </option>
+          ))}
+        </select>
+      </label>
+      {(['text', 'verdicts'] as const).map((section) => (
+        <label key={section} className={styles['check']}>
+          <input
+            type="checkbox"
+            checked={hide.includes(section)}
+            onChange={() => toggle(section)}
+          />{' '}
+          {HIDE_LABELS[section]}
+        </label>
+      ))}
+      <a href={writeStepLink(step)}>See the run</a>
+    </div>
+  );
+}
+
+interface QuestionFieldsProps extends StepFieldsProps<CustomQuestion> {
+  readonly row: Row;
+}
+
+function QuestionFields({ row, step, set }: QuestionFieldsProps) {
+  const { choices } = step;
+  const { solution = {} } = row;
+  const solve = (next: NonNullable<Row['solution']>, field: string) => {
+    updateDraft((draft) => replaceRow(draft, { ...row, solution: next }), `${row.key} ${field}`);
+  };
+  return (
+    <>
+      <TextField
+        name="Question"
+        maxLength={MAX_LENGTHS.ask}
+        rows={2}
+        value={step.ask}
+        onChange={(ask) => set({ ...step, ask }, 'ask')}
+      />
+      {choices && <ChoiceFields row={row} step={step} set={set} choices={choices} />}
+      <TextField
+        name={choices ? 'Explanation' : 'Model answer'}
+        maxLength={MAX_LENGTHS.text}
+        rows={2}
+        value={solution.text ?? ''}
+        onChange={(text) => {
+          const { text: _, ...bare } = solution;
+          solve(text === '' ? bare : { ...bare, text }, 'solution');
+        }}
+      />
+    </>
+  );
+}
+
+interface ChoiceFieldsProps extends QuestionFieldsProps {
+  readonly choices: readonly string[];
+}
+
+function ChoiceFields({ row, step, set, choices }: ChoiceFieldsProps) {
+  const correct = row.solution?.choice;
+  const choose = (choice: number) => {
+    updateDraft((draft) => replaceRow(draft, { ...row, solution: { ...row.solution, choice } }));
+  };
+  const remove = (index: number) => {
+    const { choice = -1, ...bare } = row.solution ?? {};
+    const remainingChoice =
+      choice < 0 || choice === index ? {} : { choice: choice - Number(choice > index) };
+    const next = { ...step, choices: choices.toSpliced(index, 1) };
+    updateDraft((draft) =>
+      replaceRow(draft, { ...row, step: next, solution: { ...bare, ...remainingChoice } }),
+    );
+  };
+  return (
+    <fieldset className={styles['question']}>
+      <legend>Choices (mark the correct one)</legend>
+      {choices.map((text, index) => (
+        <div key={index} className={styles['choice']}>
+          <input
+            type="radio"
+            name={`right ${row.key}`}
+            aria-label={`Choice ${index + 1} is correct`}
+            checked={correct === index}
+            onChange={() => choose(index)}
+          />
+          <input
+            className={controls['field']}
+            aria-label={`Choice ${index + 1}`}
+            maxLength={MAX_LENGTHS.choice}
+            value={text}
+            onChange={({ target }) => {
+              set({ ...step, choices: choices.with(index, target.value) }, `choice ${index}`);
+            }}
+          />
+          <button
+            type="button"
+            className={controls['icon']}
+            aria-label={`Remove choice ${index + 1}`}
+            disabled={choices.length <= 2}
+            onClick={() => remove(index)}
+          >
+            ✕
+          </button>
+        </div>
+      ))}
+      <button
+        type="button"
+        className={controls['button']}
+        disabled={choices.length >= MAX_CHOICES}
+        onClick={() => set({ ...step, choices: [...choices, ''] }, `more ${choices.length}`)}
+      >
+        Add a choice
+      </button>
+    </fieldset>
+  );
+}

@@ -1,0 +1,96 @@
+/** Course distribution: as two files, as a link if the course is small, or from a web server. */
+import { useMemo } from 'react';
+import type { Result } from '../../../sim-core/base/result.ts';
+import { MAX_PACKED_LENGTH, packText } from '../../../sim-core/teaching/packed-text.ts';
+import { writePack, writePackForLink, type Pack } from '../../../sim-core/teaching/pack.ts';
+import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
+import { fileName, saveJson } from '../../ui/page/save.ts';
+import { CopyField } from '../../panels/share/CopyField.tsx';
+import { draftToPack, type Draft } from './draft.ts';
+import { storePack } from './packs.ts';
+import { goTo } from './scrolling.ts';
+import controls from '../../ui/style/controls.module.css';
+import styles from './teach.module.css';
+
+export function ShareCourse({ draft }: { readonly draft: Draft }) {
+  // Reads the pack back, so that validation errors appear before it is distributed.
+  const read = useMemo(() => readPack(writePack(draftToPack(draft), 'with solutions')), [draft]);
+  return (
+    <section aria-labelledby="hand-out">
+      <h2 id="hand-out">Hand it out</h2>
+      {draft.rows.length === 0 ? (
+        <p className={styles['soft']}>Add a step first.</p>
+      ) : (
+        <ShareOptions read={read} />
+      )}
+    </section>
+  );
+}
+
+function ShareOptions({ read }: { readonly read: Result<ParsedPack> }) {
+  if (!read.ok) {
+    return (
+      <p role="status" className={styles['trouble']}>
+        Not ready yet. {read.error}
+      </p>
+    );
+  }
+  return <Files pack={read.value.pack} />;
+}
+
+function Files({ pack }: { readonly pack: Pack }) {
+  const name = fileName([pack.title.toLowerCase()], 'json');
+  const link = `#/teach?packed=${packText(writePackForLink(pack))}`;
+  const hasQuestions = pack.steps.some((step) => 'question' in step);
+  const show = () => {
+    storePack(pack);
+    goTo(`#/teach?course=${pack.id}`);
+  };
+  return (
+    <>
+      <p className={styles['ways']}>
+        <button
+          type="button"
+          className={controls['primary']}
+          onClick={() => saveJson(name, writePack(pack, 'without'))}
+        >
+          Save for students
+        </button>
+        {hasQuestions && (
+          <button
+            type="button"
+            className={controls['button']}
+            onClick={() => {
+              saveJson(name.replace('.json', '-answers.json'), writePack(pack, 'with solutions'));
+            }}
+          >
+            Save with solutions
+          </button>
+        )}
+        <button type="button" className={controls['button']} onClick={show}>
+          Preview the course
+        </button>
+      </p>
+      {hasQuestions && (
+        <p className={styles['soft']}>
+          Only your file has the solutions to your questions. Keep it: you need it to edit the
+          course later, and <code>lightcone grade</code> needs it too.
+        </p>
+      )}
+      {link.length <= MAX_PACKED_LENGTH ? (
+        <CopyField
+          name="Link"
+          text={`${location.href.replace(/#.*/s, '')}${link}`}
+          hint="The link contains the whole course."
+        />
+      ) : (
+        <p className={styles['soft']}>This course is too large for a link. Share the file.</p>
+      )}
+      <p className={styles['soft']}>
+        To use your own web server, put the file next to this page in a folder named{' '}
+        <code>courses</code>. Students then add <code>#/teach?pack=courses/{name}</code> to the
+        page’s URL.
+      </p>
+    </>
+  );
+}

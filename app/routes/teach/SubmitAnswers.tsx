@@ -1,0 +1,134 @@
+/**
+ * Submission form. A student saves their answers as a file or a link, with an optional name. The
+ * page sends nothing.
+ */
+import { useEffect, useId, useState } from 'react';
+import { useStore } from 'zustand';
+import { count } from '../../../sim-core/base/format.ts';
+import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import {
+  writeAnswersLink,
+  MAX_NAME_LENGTH,
+  type StudentAnswers,
+} from '../../../sim-core/teaching/submission.ts';
+import { MAX_PACKED_LENGTH } from '../../../sim-core/teaching/packed-text.ts';
+import type { Pack } from '../../../sim-core/teaching/pack.ts';
+import { currentTime, saveAnswers, createSubmission } from '../../panels/notices/save-answers.ts';
+import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
+import { mergeAnswers, notebook, studentName, updateAnswers } from '../../session/notebook.ts';
+import { CopyField } from '../../panels/share/CopyField.tsx';
+import { getCourseAnswers } from './progress.ts';
+import controls from '../../ui/style/controls.module.css';
+import styles from './teach.module.css';
+
+export interface SubmitAnswersProps {
+  /** Null to submit all answers, whatever their course. */
+  readonly pack: Pack | null;
+}
+
+export function SubmitAnswers({ pack }: SubmitAnswersProps) {
+  const { answers, unreadable } = useStore(notebook);
+  const name = useStore(studentName);
+  const isSaved = useStore(notebook.status, ({ problem }) => problem === null);
+  const isNameSaved = useStore(studentName.status, ({ problem }) => problem === null);
+  const id = useId();
+  const mine = pack ? getCourseAnswers(pack, answers) : answers;
+  const where = isSaved && isNameSaved ? ', stored only on this device' : '';
+  return (
+    <section aria-labelledby={`${id}-title`} className={styles['hand-in']}>
+      <h2 id={`${id}-title`}>Hand in</h2>
+      <StorageNotice stored={notebook} subject="Your answers" />
+      {isSaved && <StorageNotice stored={studentName} subject="Your name" />}
+      {unreadable.length > 0 && (
+        <p className={styles['notice']}>
+          {'This version of Lightcone cannot read ' +
+            `${count(unreadable.length, 'stored answer')}. The data has not been deleted, but ` +
+            'it will not be submitted.'}
+        </p>
+      )}
+      {mine.length === 0 ? (
+        <p className={styles['soft']}>
+          You have no answers here yet. To continue from a file that you saved, drop it onto this
+          page.
+        </p>
+      ) : (
+        <>
+          <p className={styles['soft']}>
+            {`${count(mine.length, 'answer')}${where}. Send your teacher a file or a link to ` +
+              'submit. Browsers can clear their storage, so save a file: it also restores your ' +
+              'answers.'}
+          </p>
+          <label htmlFor={id}>Your name or number, if your teacher wants one</label>
+          <input
+            id={id}
+            className={controls['field']}
+            maxLength={MAX_NAME_LENGTH}
+            autoComplete="off"
+            value={name}
+            onChange={({ target }) => studentName.update(() => target.value)}
+          />
+          <SubmitOptions handed={createSubmission(name, mine, pack?.id)} />
+        </>
+      )}
+      <DeleteAnswers answers={answers} />
+    </section>
+  );
+}
+
+function SubmitOptions({ handed }: { readonly handed: StudentAnswers }) {
+  const [saved, setSaved] = useState(currentTime);
+  useEffect(() => notebook.subscribe(() => setSaved(currentTime())), []);
+  const link = writeAnswersLink({ ...handed, saved });
+  return (
+    <>
+      <button type="button" className={controls['primary']} onClick={() => saveAnswers(handed)}>
+        Save as a file
+      </button>
+      {link.length <= MAX_PACKED_LENGTH ? (
+        <CopyField
+          name="Link"
+          text={`${location.href.replace(/#.*/s, '')}${link}`}
+          hint="The same answers, for an email or a form."
+        />
+      ) : (
+        <p className={styles['soft']}>These answers are too large for a link. Submit the file.</p>
+      )}
+    </>
+  );
+}
+
+const NO_BACKUP = { answers: [] as readonly StudentAnswer[], name: '' };
+
+/** Deletes all answers, for use on a shared device. */
+function DeleteAnswers({ answers }: { readonly answers: readonly StudentAnswer[] }) {
+  const [deleted, setDeleted] = useState(NO_BACKUP);
+  const deleteAll = () => {
+    notebook.sync();
+    studentName.sync();
+    setDeleted({ answers: notebook.getState().answers, name: studentName.getState() });
+    updateAnswers(() => []);
+    studentName.update(() => '');
+  };
+  const undo = () => {
+    updateAnswers((stored) => mergeAnswers([], stored, deleted.answers));
+    studentName.update((stored) => stored || deleted.name);
+    setDeleted(NO_BACKUP);
+  };
+  return (
+    <p role="status" className={styles['undo']}>
+      {answers.length > 0 && (
+        <button type="button" className={controls['link']} onClick={deleteAll}>
+          Delete all my answers
+        </button>
+      )}
+      {answers.length === 0 && deleted.answers.length > 0 && (
+        <>
+          {count(deleted.answers.length, 'answer')} deleted.{' '}
+          <button type="button" className={controls['button']} onClick={undo}>
+            Undo
+          </button>
+        </>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,144 @@
+/** Tests of editing, merging and undoing course drafts. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { readPack } from '../../../sim-core/teaching/read-pack.ts';
+import { writePack, type Step } from '../../../sim-core/teaching/pack.ts';
+import { installStorage, type FakeStorage } from '../../testing/fake-storage.ts';
+import {
+  addRow,
+  updateDraft,
+  packToDraft,
+  emptyDraft,
+  draftEdits,
+  drafts,
+  moveRow,
+  draftToPack,
+  removeRow,
+  replaceRow,
+  switchDraft,
+  undoChange,
+  type Draft,
+} from './draft.ts';
+import { newQuestion } from './merge-drafts.ts';
+import { completeDraft } from './save-course.ts';
+
+const QUESTION: Step = { question: 'q1', ask: 'Who?', choices: ['A', 'B'] };
+
+let storage: FakeStorage;
+
+afterEach(() => vi.unstubAllGlobals());
+
+beforeEach(() => {
+  storage = installStorage(drafts);
+  draftEdits.setState([], true);
+});
+
+const steps = () => draftToPack(drafts.getState().draft).steps;
+
+test('a step moves with its solution, and not beyond the ends', () => {
+  updateDraft((draft) => addRow(addRow(draft, QUESTION), { lesson: 'store/counter' }));
+  const [row] = drafts.getState().draft.rows;
+  updateDraft((draft) => replaceRow(draft, { ...row!, solution: { choice: 1 } }));
+  updateDraft((draft) => moveRow(draft, row!.key, 1));
+  expect(steps()).toEqual([{ lesson: 'store/counter' }, QUESTION]);
+  expect(draftToPack(drafts.getState().draft).solutions).toEqual({ q1: { choice: 1 } });
+  const before = drafts.getState();
+  updateDraft((draft) => moveRow(draft, row!.key, 2));
+  expect(drafts.getState()).toBe(before);
+});
+
+test('undo restores a removed step and reverts typing in one field at once', () => {
+  updateDraft((draft) => addRow(draft, QUESTION));
+  updateDraft((draft) => removeRow(draft, draft.rows[0]!.key));
+  expect(steps()).toEqual([]);
+  undoChange();
+  expect(steps()).toEqual([QUESTION]);
+  for (const title of ['D', 'Da', 'Dat']) updateDraft((draft) => ({ ...draft, title }), 'title');
+  undoChange();
+  expect(drafts.getState().draft.title).toBe('');
+  expect(steps()).toEqual([QUESTION]);
+});
+
+test('a new question never has the name of another', () => {
+  const draft = packToDraft({ id: 'a', title: 'A', steps: [{ ...QUESTION, question: 'q2' }] });
+  expect(newQuestion(draft)).toBe('q3');
+});
+
+test('a course that is edited later keeps its id and its questions', () => {
+  const pack = { id: 'mine', title: 'Mine', steps: [QUESTION], solutions: { q1: { choice: 0 } } };
+  expect(draftToPack(packToDraft(pack, 'mine'))).toEqual(pack);
+  expect(readPack(writePack(draftToPack(packToDraft(pack)), 'without')).ok).toBe(true);
+});
+
+/** Simulates an edit by another tab that this tab has not seen yet. */
+function changeElsewhere(update: (draft: Draft) => Draft): void {
+  const stored = storage.getItem('lightcone.draft');
+  const draft = stored === null ? emptyDraft() : (JSON.parse(stored) as Draft);
+  storage.setItem('lightcone.draft', JSON.stringify(update(draft)));
+}
+
+function withStep(step: Step): (draft: Draft) => Draft {
+  return (draft) => replaceRow(draft, { key: 0, step });
+}
+
+test('two tabs that start a draft keep both questions, under different names', () => {
+  changeElsewhere((draft) => addRow({ ...draft, title: 'Locks' }, QUESTION));
+  updateDraft((draft) => addRow(draft, { question: 'q1', ask: 'Why?' }));
+  expect(steps()).toEqual([QUESTION, { question: 'q2', ask: 'Why?' }]);
+  expect(drafts.getState().draft).toMatchObject({ title: 'Locks', rows: [{ key: 0 }, { key: 1 }] });
+});
+
+test('two tabs that edit one step keep both edits', () => {
+  updateDraft((draft) => addRow(draft, QUESTION));
+  changeElsewhere(withStep({ ...QUESTION, ask: 'Who? Be brief.', choices: ['Ada', 'B', 'C'] }));
+  updateDraft(withStep({ ...QUESTION, ask: 'Who knew?', choices: ['A', 'Bob'], text: 'Vote.' }));
+  const merged = { ask: 'Who knew? Be brief.', choices: ['Ada', 'Bob', 'C'], text: 'Vote.' };
+  expect(steps()).toEqual([{ ...QUESTION, ...merged }]);
+});
+
+test('undo reverts only this tab’s edit', () => {
+  updateDraft((draft) => ({ ...draft, title: 'L' }), 'title');
+  changeElsewhere((draft) => addRow(draft, QUESTION));
+  updateDraft((draft) => ({ ...draft, title: 'Locks' }), 'title');
+  undoChange();
+  undoChange();
+  expect(drafts.getState().draft.title).toBe('');
+  expect(steps()).toEqual([QUESTION]);
+});
+
+test('neither an edit nor an undo brings back a step that another tab removed', () => {
+  updateDraft((draft) => addRow(draft, QUESTION));
+  updateDraft(withStep({ ...QUESTION, ask: 'Who knew?' }));
+  changeElsewhere((draft) => removeRow(draft, 0));
+  updateDraft((draft) => ({ ...draft, title: 'Locks' }));
+  undoChange();
+  undoChange();
+  expect(steps()).toEqual([]);
+});
+
+test('a draft that another course replaces can be opened again', () => {
+  changeElsewhere((draft) => addRow(draft, QUESTION));
+  switchDraft(packToDraft({ id: 'other', title: 'Other', steps: [] }));
+  const [earlier] = drafts.getState().earlier;
+  switchDraft(earlier!);
+  expect(steps()).toEqual([QUESTION]);
+  expect(drafts.getState().earlier.map(({ title }) => title)).toEqual(['Other']);
+});
+
+test('unsaved edits survive when another tab starts another draft', () => {
+  updateDraft((draft) => ({ ...draft, title: 'Locks' }));
+  storage.isFull = true;
+  updateDraft((draft) => addRow(draft, QUESTION));
+  storage.isFull = false;
+  changeElsewhere(() => ({ ...emptyDraft(), title: 'Queues' }));
+  drafts.sync();
+  expect(JSON.parse(storage.getItem('lightcone.draft')!)).toMatchObject({
+    title: 'Queues',
+    earlier: [{ title: 'Locks', rows: [{ step: QUESTION }] }],
+  });
+});
+
+test('the file of an unfinished draft can be opened', () => {
+  const unfinished = [{ heading: '' }, { question: 'q1', ask: '', choices: ['', 'A', 'A'] }];
+  const pack = completeDraft(unfinished.reduce<Draft>(addRow, emptyDraft()));
+  expect(readPack(writePack(pack, 'with solutions'))).toMatchObject({ ok: true, value: { pack } });
+});

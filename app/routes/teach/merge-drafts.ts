@@ -1,0 +1,113 @@
+/** The three-way merge of course drafts, for edits from several tabs and for undo. */
+import { isSameData, mergeFields, mergeLists, mergeText } from '../../ui/page/merge.ts';
+import type { Draft, Drafts, Row } from './draft.ts';
+
+export function mergeDrafts(base: Drafts, mine: Drafts, theirs: Drafts): Drafts {
+  const earlier = mergeLists(base.earlier, mine.earlier, theirs.earlier, {
+    keyOf: (draft) => JSON.stringify(draft),
+    resolve: (_, draft) => draft,
+  });
+  const [old, my, their] = [base.draft, mine.draft, theirs.draft];
+  if (isSameData(their, old)) return { draft: my, earlier };
+  if (isSameData(my, old)) return { draft: their, earlier };
+  // Drafts of different courses cannot be merged. The draft that a tab switched to becomes current,
+  // and the other joins the earlier drafts.
+  if (my.id !== old.id) return { draft: my, earlier: withDraft(earlier, their) };
+  if (their.id !== old.id && !isBlank(old)) {
+    return { draft: their, earlier: withDraft(earlier, my) };
+  }
+  return { draft: mergeDraft(old, renumberRows(old, my, their), their), earlier };
+}
+
+/** Adds a draft to the earlier ones, unless it is blank or its content is there already. */
+export function withDraft(earlier: readonly Draft[], draft: Draft): readonly Draft[] {
+  if (isBlank(draft) || earlier.some((other) => hasSameContent(other, draft))) return earlier;
+  return [draft, ...earlier];
+}
+
+export function hasSameContent(a: Draft, b: Draft): boolean {
+  const content = ({ id, title, text, rows }: Draft) => {
+    return [id, title, text, rows.map(({ step, solution }) => [step, solution])];
+  };
+  return isSameData(content(a), content(b));
+}
+
+export function isBlank({ title, text, rows }: Draft): boolean {
+  return title === '' && text === '' && rows.length === 0;
+}
+
+/** Returns a question name that the draft does not use yet. */
+export function newQuestion({ rows, next }: Draft): string {
+  const taken = rows.map(questionName);
+  let number = next + 1;
+  while (taken.includes(`q${number}`)) number++;
+  return `q${number}`;
+}
+
+function mergeDraft(base: Draft, mine: Draft, theirs: Draft): Draft {
+  return {
+    ...theirs,
+    title: mergeText(base.title, mine.title, theirs.title),
+    text: mergeText(base.text, mine.text, theirs.text),
+    rows: mergeLists(base.rows, mine.rows, theirs.rows, {
+      keyOf: ({ key }) => key,
+      resolve: (old, my, their) => mergePart(old ?? {}, my, their),
+    }),
+    next: Math.max(mine.next, theirs.next),
+  };
+}
+
+/**
+ * Renumbers the new rows of `mine` that collide with `theirs`. Two tabs that each add a row choose
+ * the same key, and for a question the same name.
+ */
+function renumberRows(base: Draft, mine: Draft, theirs: Draft): Draft {
+  let next = Math.max(mine.next, theirs.next);
+  const rows: Row[] = [];
+  for (const row of mine.rows) {
+    const isNew = !base.rows.some(({ key }) => key === row.key);
+    const name = questionName(row);
+    const colliding = theirs.rows.find((other) => {
+      return other.key === row.key || (name !== null && questionName(other) === name);
+    });
+    if (!isNew || !colliding || isSameData(colliding, row)) {
+      rows.push(row);
+      continue;
+    }
+    const question = newQuestion({ ...mine, rows: [...mine.rows, ...theirs.rows, ...rows], next });
+    rows.push({ ...row, key: next++, step: name === null ? row.step : { ...row.step, question } });
+  }
+  return { ...mine, rows, next };
+}
+
+function questionName({ step }: Row): string | null {
+  return 'question' in step ? step.question : null;
+}
+
+const TEXT_FIELDS: readonly unknown[] = ['heading', 'ask', 'text'];
+
+/** Merges a row, its step or its solution. If two settings conflict, `mine` wins. */
+function mergePart<Part extends object>(base: Partial<Part>, mine: Part, theirs: Part): Part {
+  return mergeFields(base, mine, theirs, (name) => {
+    const values = [base[name], mine[name], theirs[name]];
+    const [old, my, their] = values;
+    if (name === 'step' || name === 'solution') return mergePart(old ?? {}, my ?? {}, their ?? {});
+    if (name === 'choices') return mergeChoices(toTexts(old), toTexts(my), toTexts(their));
+    if (!TEXT_FIELDS.includes(name)) return my;
+    const [oldText = '', myText = '', theirText = ''] = toTexts(values);
+    return mergeText(oldText, myText, theirText);
+  });
+}
+
+/** Merges a question's choices by position, or by text if either side removed a choice. */
+function mergeChoices(base: string[], mine: string[], theirs: string[]): readonly string[] {
+  if (Math.min(mine.length, theirs.length) < base.length) {
+    return mergeLists(base, mine, theirs, { keyOf: (text) => text, resolve: (_, text) => text });
+  }
+  const edited = base.map((text, index) => mergeText(text, mine[index] ?? '', theirs[index] ?? ''));
+  return [...edited, ...theirs.slice(base.length), ...mine.slice(base.length)];
+}
+
+function toTexts(list: unknown): string[] {
+  return Array.isArray(list) ? list.map((item) => (typeof item === 'string' ? item : '')) : [];
+}

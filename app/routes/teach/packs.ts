@@ -1,0 +1,181 @@
+/** Courses opened on this device. Each is stored as the text of its file and parsed like one. */
+import { createStore } from 'zustand/vanilla';
+import { COURSES } from '../../../scenarios/courses/all.ts';
+import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
+import { err, type Result } from '../../../sim-core/base/result.ts';
+import { unpackText } from '../../../sim-core/teaching/packed-text.ts';
+import { MAX_PACK_SIZE, writePack, type Pack } from '../../../sim-core/teaching/pack.ts';
+import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
+import { mergeLists } from '../../ui/page/merge.ts';
+import { StoredValue } from '../../ui/page/storage.ts';
+import { leaveCourse } from '../../session/course.ts';
+import { resolveSameOrigin } from './same-origin.ts';
+
+export interface Packs {
+  /** Newest first, with only the newest copy of each course. */
+  readonly opened: readonly Pack[];
+  /** The last removal, while it can be undone. */
+  readonly removal: Removal | null;
+  /** The id of the pack that was opened last, and messages about its ignored fields. */
+  readonly ignored: { readonly id: string; readonly notices: readonly string[] } | null;
+}
+
+interface Removal {
+  readonly before: Files;
+  readonly after: Files;
+  /** True if a copy of the course with more solutions remains. */
+  readonly hasSolvedCopy: boolean;
+}
+
+/** The text of each pack. Entries that this version cannot read are written back unchanged. */
+type Files = readonly unknown[];
+
+/** Parsing is cached, so a pack stays the same object until its text changes. */
+const parsed = new Map<string, Pack | null>();
+
+export const packFiles = new StoredValue<Files>({
+  key: 'lightcone.packs',
+  empty: () => [],
+  parse: (text) => {
+    const files: unknown = JSON.parse(text);
+    return Array.isArray(files) ? files : undefined;
+  },
+  serialise: (files) => JSON.stringify(files),
+  merge: (base, mine, theirs) =>
+    mergeLists(base, mine, theirs, { keyOf: getMergeKey, resolve: (_, my) => my }),
+});
+
+export const packs = createStore<Packs>(() => ({
+  opened: newestCopies(packFiles.getState()),
+  removal: null,
+  ignored: null,
+}));
+
+packFiles.subscribe((files) => packs.setState({ opened: newestCopies(files) }));
+
+export function findPack(id: string, opened: readonly Pack[]): Pack | null {
+  return [...opened, ...COURSES].find((pack) => pack.id === id) ?? null;
+}
+
+/** Finds a stored copy of this course with solutions that this copy lacks. */
+export function findSolvedCopy(pack: Pack, files: Files): Pack | null {
+  return parseFiles(files).find((one) => one.id === pack.id && hasMoreSolutions(one, pack)) ?? null;
+}
+
+/**
+ * Stores a pack. It replaces older copies of the course, except those with more solutions. Answers
+ * are not affected.
+ */
+export function storePack(pack: Pack, notices: readonly string[] = []): void {
+  const file = writePack(pack, 'with solutions');
+  // Indentation can push the text over the size limit for reading.
+  const readable = parseFile(file) ? file : JSON.stringify(JSON.parse(file));
+  packFiles.update((files) => [readable, ...withoutCopies(files, pack)]);
+  packs.setState({ removal: null, ignored: { id: pack.id, notices } });
+}
+
+/** Removes a pack and leaves its course, so that the lessons stop hiding text and verdicts. */
+export function removePack(pack: Pack): void {
+  leaveCourse(pack.id);
+  packFiles.update((before) => {
+    const after = withoutCopies(before, pack);
+    const hasSolvedCopy = findSolvedCopy(pack, after) !== null;
+    packs.setState({ removal: { before, after, hasSolvedCopy }, ignored: null });
+    return after;
+  });
+}
+
+export function undoRemoval(): void {
+  const { removal } = packs.getState();
+  if (!removal) return;
+  packFiles.update((files) => {
+    return mergeLists(removal.after, removal.before, files, {
+      keyOf: getMergeKey,
+      resolve: (_, __, its) => its,
+    });
+  });
+  packs.setState({ removal: null });
+}
+
+/** Returns the packs that exist only in this tab, because storage is full or blocked. */
+export function unsavedPacks(): readonly Pack[] {
+  return parseFiles(packFiles.getState().filter((file) => !packFiles.getSaved().includes(file)));
+}
+
+export function parsePackedLink(packed: string): Result<ParsedPack> {
+  const text = unpackText(packed, MAX_PACK_SIZE);
+  return text.ok ? readPack(text.value) : text;
+}
+
+/** @param path relative to the page: `courses/databases.json` */
+export async function fetchPack(path: string): Promise<Result<ParsedPack>> {
+  const url = resolveSameOrigin(path, document.baseURI);
+  if (!url) return err(OTHER_HOST_ERROR);
+  try {
+    const response = await fetch(url);
+    if (!response.ok) return err(`There is no pack at ${url.pathname}.`);
+    const bytes = await response.arrayBuffer();
+    const text = new TextDecoder(
+      detectBomEncoding(new Uint8Array(bytes, 0, Math.min(2, bytes.byteLength))),
+    );
+    return readPack(text.decode(bytes));
+  } catch {
+    return err(`The pack at ${url.pathname} could not be loaded. Check your connection.`);
+  }
+}
+
+const OTHER_HOST_ERROR =
+  'This page opens packs only from its own host. Download the pack and drop it onto the page.';
+
+/** Counts the stored entries that this version cannot read. */
+export function countUnreadable(files: Files): number {
+  return files.length - parseFiles(files).length;
+}
+
+function newestCopies(files: Files): readonly Pack[] {
+  const parsedPacks = parseFiles(files);
+  return parsedPacks.filter((pack) => parsedPacks.find(({ id }) => id === pack.id) === pack);
+}
+
+/**
+ * Removes the copies of a course, except those with more solutions. The teacher's copy has the same
+ * id as the students' copy and must survive.
+ */
+function withoutCopies(files: Files, pack: Pack): Files {
+  return files.filter((file) => {
+    const other = parseFile(file);
+    return other?.id !== pack.id || hasMoreSolutions(other, pack);
+  });
+}
+
+/**
+ * True if `other` has solutions that the pack lacks. If the pack has any solutions, questions that
+ * it has dropped do not count.
+ */
+function hasMoreSolutions(other: Pack, { steps, solutions }: Pack): boolean {
+  return Object.keys(other.solutions ?? {}).some((name) => {
+    if (!solutions) return true;
+    const isAsked = steps.some((step) => 'question' in step && step.question === name);
+    return isAsked && !Object.hasOwn(solutions, name);
+  });
+}
+
+function parseFiles(files: Files): readonly Pack[] {
+  return files.flatMap((file) => parseFile(file) ?? []);
+}
+
+function parseFile(file: unknown): Pack | null {
+  if (typeof file !== 'string') return null;
+  if (!parsed.has(file)) {
+    const read = readPack(file);
+    parsed.set(file, read.ok ? read.value.pack : null);
+  }
+  return parsed.get(file) ?? null;
+}
+
+/** Identifies a stored copy by its course id and by the questions that it has solutions for. */
+function getMergeKey(file: unknown): string {
+  const pack = parseFile(file);
+  if (!pack) return `unreadable ${JSON.stringify(file)}`;
+  return [pack.id, ...Object.keys(pack.solutions ?? {}).toSorted()].join('/');
+}

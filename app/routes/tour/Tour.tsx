@@ -1,0 +1,136 @@
+/**
+ * The tour, for a user who has never seen a space-time diagram. The URL holds the step, so reload
+ * and the browser's Back button work. Nothing is stored.
+ */
+import { useState } from 'react';
+import type { MessageName } from '../../../sim-core/spec/spec.ts';
+import { Logo } from '../../ui/controls/icons.tsx';
+import { ToolIcon } from '../../panels/editing/tool-icons.tsx';
+import { findTool } from '../../panels/editing/tools.ts';
+import { Section } from '../../ui/failures/Section.tsx';
+import { takeFocus } from '../../ui/page/take-focus.ts';
+import { Banners } from '../../panels/notices/Banners.tsx';
+import { followStarters } from '../../session/next-lesson.ts';
+import controls from '../../ui/style/controls.module.css';
+import { describeDrop } from './narration.ts';
+import { parseStep, STEPS, toStepHash } from './steps.ts';
+import { FIRST_READ, useTourRun } from './tour-run.ts';
+import { TourDiagram } from './TourDiagram.tsx';
+import { useInteraction, type Interaction } from './use-interaction.ts';
+import styles from './tour.module.css';
+
+export interface TourProps {
+  /** Query string of the URL, without the `?`. */
+  readonly query: string;
+}
+
+export function Tour({ query }: TourProps) {
+  const index = parseStep(query);
+  const step = STEPS[index] ?? STEPS[0];
+  const { subject } = step;
+  const [dropped, setDropped] = useState<MessageName | null>(null);
+  // The earlier steps describe the unedited run.
+  const shown = useTourRun(subject === 'drop' || subject === 'end' ? dropped : null);
+  const interaction = useInteraction(subject, shown, setDropped);
+  const result = subject === 'drop' && shown?.dropped && describeDrop(shown.run, shown.dropped);
+  return (
+    <div className={styles['page']}>
+      <header className={styles['top']}>
+        <a href="#/" className={controls['brand']}>
+          <Logo /> <span>Lightcone</span>
+        </a>
+        <a href="#/" className={controls['button']}>
+          Exit the tour
+        </a>
+      </header>
+      <Banners />
+      <main className={styles['tour']}>
+        <div className={styles['card']}>
+          <div aria-live="polite" aria-atomic="true">
+            <h1 ref={takeFocus} tabIndex={-1}>
+              <span className={controls['hidden']}>{`Step ${index + 1} of ${STEPS.length}: `}</span>
+              {result ? 'The run changed' : step.title}
+            </h1>
+            <p>{result || step.text}</p>
+          </div>
+          <div className={styles['actions']}>
+            {subject === 'drop' && (
+              <DropButtons interaction={interaction} dropped={dropped} onDrop={setDropped} />
+            )}
+            <p role="status">{interaction.status}</p>
+          </div>
+        </div>
+        <div className={styles['diagram']} data-subject={subject}>
+          <Section name="The diagram" about={shown}>
+            {shown && <TourDiagram subject={subject} shown={shown} interaction={interaction} />}
+          </Section>
+        </div>
+        <StepButtons index={index} />
+      </main>
+    </div>
+  );
+}
+
+interface DropButtonsProps {
+  readonly interaction: Interaction;
+  readonly dropped: MessageName | null;
+  readonly onDrop: (message: MessageName | null) => void;
+}
+
+function DropButtons({ interaction: { hasTool, toggleTool }, dropped, onDrop }: DropButtonsProps) {
+  return (
+    <>
+      <button
+        type="button"
+        className={controls['button']}
+        aria-pressed={hasTool}
+        data-state={hasTool ? 'on' : undefined}
+        onClick={toggleTool}
+      >
+        <ToolIcon tool="drop" /> {findTool('drop')?.name}
+      </button>
+      <button
+        type="button"
+        className={controls['button']}
+        onClick={() => onDrop(dropped ? null : FIRST_READ)}
+      >
+        {dropped ? 'Undo' : 'Do it for me'}
+      </button>
+    </>
+  );
+}
+
+function StepButtons({ index }: { readonly index: number }) {
+  return (
+    <nav className={styles['steps']} aria-label="Tour">
+      {/* A disabled button would lose the focus. */}
+      <button
+        type="button"
+        className={controls['button']}
+        aria-disabled={index === 0}
+        onClick={() => index > 0 && goToStep(index - 1)}
+      >
+        Back
+      </button>
+      <span>{`${index + 1} of ${STEPS.length}`}</span>
+      {index < STEPS.length - 1 ? (
+        <button type="button" className={controls['primary']} onClick={() => goToStep(index + 1)}>
+          Next
+        </button>
+      ) : (
+        <a
+          ref={takeFocus}
+          className={controls['primary']}
+          href="#/store/counter"
+          onClick={followStarters}
+        >
+          Next: the first lesson
+        </a>
+      )}
+    </nav>
+  );
+}
+
+function goToStep(index: number): void {
+  location.hash = toStepHash(index);
+}
