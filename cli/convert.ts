@@ -2,8 +2,8 @@
 import { count } from '../sim-core/base/format.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { formatTime } from '../sim-core/base/time.ts';
-import { exportRecording, findExportFormat } from '../sim-core/exports/export.ts';
-import type { Choices } from '../sim-core/imports/source.ts';
+import { exportRecording, findExportFormat } from '../sim-core/formats/exports/export.ts';
+import type { Choices } from '../sim-core/formats/imports/source.ts';
 import { readArguments } from './arguments.ts';
 import { commandResult, inputError, type CommandResult } from './command-result.ts';
 import { describeImport, IMPORT_FLAGS, importFiles } from './import-files.ts';

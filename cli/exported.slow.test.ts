@@ -8,8 +8,8 @@ import { createHistoryRecorder, type HistoryOperation } from '../sim-core/checke
 import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
 import { entryStore } from '../sim-core/checkers/models/entry-store.ts';
 import { toAnyModel } from '../sim-core/checkers/models/all.ts';
-import { parseHistory } from '../sim-core/exchange/history-file.ts';
-import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
+import { parseHistory } from '../sim-core/formats/exchange/history-file.ts';
+import { reviewHistory } from '../sim-core/formats/exchange/history-warnings.ts';
 import type { Variant } from '../sim-core/lesson/lesson.ts';
 import type { Intervention, RunSpec } from '../sim-core/spec/spec.ts';
 import type { NodeSpec } from '../sim-core/kernel/part.ts';

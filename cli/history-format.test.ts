@@ -5,7 +5,11 @@ import { canonical, type Json } from '../sim-core/base/json.ts';
 import { checkLinearizability } from '../sim-core/checkers/linearizability.ts';
 import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
 import { MODELS } from '../sim-core/checkers/models/all.ts';
-import { MAX_HISTORY_BYTES, MAX_EVENTS, parseHistory } from '../sim-core/exchange/history-file.ts';
+import {
+  MAX_HISTORY_BYTES,
+  MAX_EVENTS,
+  parseHistory,
+} from '../sim-core/formats/exchange/history-file.ts';
 import { MAX_DEPTH } from '../sim-core/base/json-text.ts';
 
 const page = readFileSync(new URL('../docs/history-format.md', import.meta.url), 'utf8');

@@ -2,11 +2,15 @@
 import { readJson } from '../sim-core/base/json-text.ts';
 import { printable, quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
-import { findModel } from '../sim-core/exchange/history-file.ts';
-import { toInitialOptions } from '../sim-core/imports/given.ts';
-import { openFiles, type Imported } from '../sim-core/imports/open.ts';
-import { NO_MODEL } from '../sim-core/imports/source.ts';
-import type { ImportOptions, InputFile, ReportProgress } from '../sim-core/imports/source.ts';
+import { findModel } from '../sim-core/formats/exchange/history-file.ts';
+import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
+import { openFiles, type Imported } from '../sim-core/formats/imports/open.ts';
+import { NO_MODEL } from '../sim-core/formats/imports/source.ts';
+import type {
+  ImportOptions,
+  InputFile,
+  ReportProgress,
+} from '../sim-core/formats/imports/source.ts';
 import { readAnnotation } from '../sim-core/trace/annotation-columns.ts';
 import { STEP } from '../sim-core/trace/annotations.ts';
 import { readCount, type Arguments } from './arguments.ts';

@@ -4,9 +4,9 @@ import { realpathSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
-import { toInputFile } from '../sim-core/imports/given.ts';
-import { INPUT_TOO_LARGE, MAX_FILES, MAX_INPUT_BYTES } from '../sim-core/imports/limits.ts';
-import type { InputFile } from '../sim-core/imports/source.ts';
+import { toInputFile } from '../sim-core/formats/imports/given.ts';
+import { INPUT_TOO_LARGE, MAX_FILES, MAX_INPUT_BYTES } from '../sim-core/formats/imports/limits.ts';
+import type { InputFile } from '../sim-core/formats/imports/source.ts';
 import { describeReadError, STANDARD_INPUT, type InputStream } from './input.ts';
 import { matchPaths } from './wildcard.ts';
 

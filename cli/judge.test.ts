@@ -1,10 +1,10 @@
-/** The `judge` command. `sim-core/exchange` tests the history format. */
+/** The `judge` command. `sim-core/formats/exchange` tests the history format. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Json } from '../sim-core/base/json.ts';
-import { MAX_HISTORY_BYTES } from '../sim-core/exchange/history-file.ts';
+import { MAX_HISTORY_BYTES } from '../sim-core/formats/exchange/history-file.ts';
 import { judge } from './judge.ts';
 import type { Terminal } from './terminal.ts';
 

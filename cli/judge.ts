@@ -16,16 +16,20 @@ import {
   HISTORY_TOO_LARGE,
   MAX_HISTORY_BYTES,
   type HistoryFile,
-} from '../sim-core/exchange/history-file.ts';
-import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
+} from '../sim-core/formats/exchange/history-file.ts';
+import { reviewHistory } from '../sim-core/formats/exchange/history-warnings.ts';
 import {
   isForeign,
   judgeFile,
   parseOwnHistory,
   readForJudging,
-} from '../sim-core/imports/judge-files.ts';
-import type { KeyFailure, MaelstromResult } from '../sim-core/imports/judge-files.ts';
-import type { ImportOptions, InputFile, ReportProgress } from '../sim-core/imports/source.ts';
+} from '../sim-core/formats/imports/judge-files.ts';
+import type { KeyFailure, MaelstromResult } from '../sim-core/formats/imports/judge-files.ts';
+import type {
+  ImportOptions,
+  InputFile,
+  ReportProgress,
+} from '../sim-core/formats/imports/source.ts';
 import { toJson, inputError, type CommandResult, type ExitCode } from './command-result.ts';
 import { readCount, readArguments } from './arguments.ts';
 import { MAX_STEPS, readImportOptions, toReporter } from './import-files.ts';

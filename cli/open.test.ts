@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { toInputFile } from '../sim-core/imports/given.ts';
+import { toInputFile } from '../sim-core/formats/imports/given.ts';
 import { open, serveFiles, serveProtocol } from './open.ts';
 
 let folder;

@@ -5,11 +5,15 @@ import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { formatTime } from '../sim-core/base/time.ts';
 import { isExercised, type Verdict } from '../sim-core/checkers/claim.ts';
 import { formatMeasurement } from '../sim-core/checkers/measure.ts';
-import { toRecording } from '../sim-core/exchange/recording/from-run.ts';
-import { writeHistory } from '../sim-core/exchange/write-history.ts';
-import { toChoices } from '../sim-core/exports/edn/write.ts';
-import { EXPORT_FORMATS, exportRecording, type ExportFormat } from '../sim-core/exports/export.ts';
-import type { Exported } from '../sim-core/exports/exported.ts';
+import { toRecording } from '../sim-core/formats/exchange/recording/from-run.ts';
+import { writeHistory } from '../sim-core/formats/exchange/write-history.ts';
+import { toChoices } from '../sim-core/formats/exports/edn/write.ts';
+import {
+  EXPORT_FORMATS,
+  exportRecording,
+  type ExportFormat,
+} from '../sim-core/formats/exports/export.ts';
+import type { Exported } from '../sim-core/formats/exports/exported.ts';
 import { formatSetting, type Lesson } from '../sim-core/lesson/lesson.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
 import { isObservation } from '../sim-core/lesson/observation.ts';

@@ -1,8 +1,8 @@
 /** The library's `convert`. */
 import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
-import { exportRecording, findExportFormat } from '../sim-core/exports/export.ts';
-import { toInitialOptions } from '../sim-core/imports/given.ts';
-import { openFiles } from '../sim-core/imports/open.ts';
+import { exportRecording, findExportFormat } from '../sim-core/formats/exports/export.ts';
+import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
+import { openFiles } from '../sim-core/formats/imports/open.ts';
 import { readAnnotation } from '../sim-core/trace/annotation-columns.ts';
 import type { Converted, ConvertOptions, FileContent, NamedFile } from './files.ts';
 import { InputError, unwrap, validateCount } from './input-error.ts';

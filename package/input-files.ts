@@ -1,7 +1,7 @@
 /** Validation of the files that a caller passes to `judge` and `convert`. */
 import { quoted } from '../sim-core/base/quoted.ts';
-import { toInputFile } from '../sim-core/imports/given.ts';
-import type { InputFile } from '../sim-core/imports/source.ts';
+import { toInputFile } from '../sim-core/formats/imports/given.ts';
+import type { InputFile } from '../sim-core/formats/imports/source.ts';
 import type { FileContent, NamedFile } from './files.ts';
 import { InputError } from './input-error.ts';
 

@@ -3,17 +3,17 @@ import type { Json } from '../sim-core/base/json.ts';
 import { err, type Result } from '../sim-core/base/result.ts';
 import { findConsistency, nameVerdict } from '../sim-core/checkers/consistency.ts';
 import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
-import { FORMAT, VERSION, type HistoryFile } from '../sim-core/exchange/history-file.ts';
-import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
-import { toInitialOptions } from '../sim-core/imports/given.ts';
+import { FORMAT, VERSION, type HistoryFile } from '../sim-core/formats/exchange/history-file.ts';
+import { reviewHistory } from '../sim-core/formats/exchange/history-warnings.ts';
+import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
 import {
   isForeign,
   judgeFile,
   parseOwnHistory,
   readForJudging,
-} from '../sim-core/imports/judge-files.ts';
-import type { MaelstromResult } from '../sim-core/imports/judge-files.ts';
-import type { ImportOptions } from '../sim-core/imports/source.ts';
+} from '../sim-core/formats/imports/judge-files.ts';
+import type { MaelstromResult } from '../sim-core/formats/imports/judge-files.ts';
+import type { ImportOptions } from '../sim-core/formats/imports/source.ts';
 import type { FileContent, NamedFile } from './files.ts';
 import { validateCount, unwrap } from './input-error.ts';
 import { MAX_STEPS, toInputFiles } from './input-files.ts';

@@ -2,7 +2,7 @@
 import { assert } from '../sim-core/base/assert.ts';
 import type { Judgement } from '../sim-core/checkers/claim.ts';
 import type { Measurement } from '../sim-core/checkers/measure.ts';
-import { writeHistory } from '../sim-core/exchange/write-history.ts';
+import { writeHistory } from '../sim-core/formats/exchange/write-history.ts';
 import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';

@@ -1,5 +1,5 @@
 /** Opens files as a recording. The recording is not in the URL, so a reload discards it. */
-import type { ImportOptions } from '../../sim-core/imports/source.ts';
+import type { ImportOptions } from '../../sim-core/formats/imports/source.ts';
 import { openRecording } from '../model/run/open-recording.ts';
 import { arriveAtRecording } from '../model/run/recording-view.ts';
 import { current, reportRunFailure, showProblem } from './current.ts';

@@ -1,6 +1,6 @@
 /** Messages to and from the worker that grades an assignment. */
 import type { AssignmentCard } from '../../scenarios/assignments/all.ts';
-import type { Failure } from '../../sim-core/grading/find-failure.ts';
+import type { Failure } from '../../sim-core/teaching/grading/find-failure.ts';
 import type { CounterexampleRun } from './search-messages.ts';
 
 export interface GradingRequest {

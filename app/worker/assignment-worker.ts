@@ -2,7 +2,7 @@
 import { loadAssets } from '../../quickjs/assets.ts';
 import { DEFAULT_LIMITS, loadIsolatedProgram } from '../../quickjs/load.ts';
 import { loadTask } from '../../scenarios/assignments/load.ts';
-import { computeFuel, gradeCode } from '../../sim-core/grading/grade-code.ts';
+import { computeFuel, gradeCode } from '../../sim-core/teaching/grading/grade-code.ts';
 import { finish } from '../../sim-core/explore/search-protocol.ts';
 import { packCode } from '../../sim-core/spec/protocol-code.ts';
 import { buildCounterexample } from './searching.ts';

@@ -8,7 +8,11 @@ import { createScenario } from '../../sim-core/authoring/scenario/create-scenari
 import { loadTrustedProgram } from '../../sim-core/authoring/source/load-trusted.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import { computeFuel, gradeCode, type CodeTask } from '../../sim-core/grading/grade-code.ts';
+import {
+  computeFuel,
+  gradeCode,
+  type CodeTask,
+} from '../../sim-core/teaching/grading/grade-code.ts';
 import { finish } from '../../sim-core/explore/search-protocol.ts';
 import { PROTOCOL_ID, unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import type { MarkedAnswer } from '../../sim-core/teaching/mark.ts';

@@ -2,7 +2,7 @@
 import type { Protocol } from '../../sim-core/authoring/api/protocol.ts';
 import { createProgram } from '../../sim-core/authoring/runtime/create-program.ts';
 import { assert } from '../../sim-core/base/assert.ts';
-import type { CodeTask } from '../../sim-core/grading/grade-code.ts';
+import type { CodeTask } from '../../sim-core/teaching/grading/grade-code.ts';
 import type { AssignmentCard } from './all.ts';
 import causalBroadcast from './starters/causal-broadcast.ts';
 import crdts from './starters/crdts.ts';

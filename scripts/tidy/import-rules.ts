@@ -109,27 +109,32 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'zod',
   ],
   // Grading of a student's code.
-  'sim-core/grading': ['sim-core/base', ...RUNS, 'sim-core/explore', 'sim-core/authoring/*'],
-  'sim-core/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', ...RUNS],
+  'sim-core/teaching/grading': [
+    'sim-core/base',
+    ...RUNS,
+    'sim-core/explore',
+    'sim-core/authoring/*',
+  ],
+  'sim-core/formats/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', ...RUNS],
   // Readers of other tools' files.
-  'sim-core/imports': [
+  'sim-core/formats/imports': [
     'sim-core/base',
     'sim-core/network',
     'sim-core/trace',
     'sim-core/checkers',
-    'sim-core/exchange',
+    'sim-core/formats/exchange',
     'fflate',
     'jsonc-parser',
     're2js',
   ],
   // Writers of other tools' files. The EDN export checks itself with the reader.
-  'sim-core/exports': [
+  'sim-core/formats/exports': [
     'sim-core/base',
     'sim-core/network/partitions.ts',
     'sim-core/trace',
     'sim-core/checkers',
-    'sim-core/exchange',
-    'sim-core/imports',
+    'sim-core/formats/exchange',
+    'sim-core/formats/imports',
   ],
   scenarios: [
     'sim-core/base',
@@ -148,7 +153,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'scenarios/assignments': [
     'sim-core/base',
     'sim-core/authoring/*',
-    'sim-core/grading',
+    'sim-core/teaching/grading',
     '#lightcone',
   ],
   // `classics.slow.test.ts` checks that each `protocol.ts` imports only `#lightcone`.

@@ -47,7 +47,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'app/worker/sandbox': [
     ...ENGINE,
     'sim-core/explore',
-    'sim-core/exchange',
+    'sim-core/formats/exchange',
     'app/ui/page',
     'app/worker',
   ],
@@ -72,7 +72,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...ENGINE,
     'scenarios/cards.ts',
     'scenarios/models/model-cards.ts?data',
-    'sim-core/exchange',
+    'sim-core/formats/exchange',
     'app/ui/page',
     'app/model/text',
     'app/model/axis',
@@ -114,10 +114,10 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/worker/messages.ts',
     'app/worker/start-worker.ts',
     'app/worker/imports/messages.ts',
-    'sim-core/imports',
+    'sim-core/formats/imports',
     'app/worker/sandbox',
     'scenarios/cards.ts',
-    'sim-core/exchange',
+    'sim-core/formats/exchange',
     'sim-core/explore',
   ],
   // Edit offers: the edits that are available at a position in a run, as interventions.
@@ -187,16 +187,16 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // Sharing as links, files, images and embedded frames.
   'app/panels/share': [
     ...PANEL,
-    'sim-core/exports',
+    'sim-core/formats/exports',
     'app/model/canvas',
-    'sim-core/exchange',
-    'sim-core/imports',
+    'sim-core/formats/exchange',
+    'sim-core/formats/imports',
     'app/timeline',
     'app/timeline/plot',
     'app/timeline/marks',
   ],
   // The summary of an imported file, and the choice of its model, trace or stretch of time.
-  'app/panels/importing': [...PANEL, 'sim-core/imports/source.ts'],
+  'app/panels/importing': [...PANEL, 'sim-core/formats/imports/source.ts'],
   // The gallery of lessons.
   'app/routes/gallery': [
     ...PANEL,
@@ -279,7 +279,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/timeline',
     'app/panels/editing',
     'app/panels/editing/offers',
-    'sim-core/exchange',
+    'sim-core/formats/exchange',
     'cmdk',
     'react-dom',
   ],

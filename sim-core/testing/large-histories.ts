@@ -5,7 +5,7 @@
 import type { Json } from '../base/json.ts';
 import type { Judgement } from '../checkers/claim.ts';
 import { judgeHistory } from '../checkers/linearizable.ts';
-import { MAX_EVENTS, parseHistory } from '../exchange/history-file.ts';
+import { MAX_EVENTS, parseHistory } from '../formats/exchange/history-file.ts';
 
 type Event = { readonly [field: string]: Json };
 

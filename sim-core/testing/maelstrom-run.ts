@@ -1,6 +1,6 @@
 /** Small Maelstrom runs for tests, as the files of a run's folder. Times are in milliseconds. */
 import type { Fields } from '../base/fields.ts';
-import type { BinaryFile, TextFile } from '../imports/source.ts';
+import type { BinaryFile, TextFile } from '../formats/imports/source.ts';
 import { FressianWriter } from './fressian-writer.ts';
 
 /** The time of the send, the time of the receipt or null, the sender, the receiver and the body. */

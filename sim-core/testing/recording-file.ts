@@ -1,7 +1,7 @@
 /** Helpers that build and read recording files as other programs would write them. */
 import type { Json } from '../base/json.ts';
-import { readRecording } from '../exchange/recording/read.ts';
-import type { Recording } from '../exchange/recording/recording.ts';
+import { readRecording } from '../formats/exchange/recording/read.ts';
+import type { Recording } from '../formats/exchange/recording/recording.ts';
 
 export interface JsonFields {
   readonly [field: string]: Json;

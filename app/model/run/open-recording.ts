@@ -4,7 +4,7 @@ import { isExercised } from '../../../sim-core/checkers/claim.ts';
 import type {
   RecordedVerdict,
   Recording as Recorded,
-} from '../../../sim-core/exchange/recording/recording.ts';
+} from '../../../sim-core/formats/exchange/recording/recording.ts';
 import { openMoments } from '../../../sim-core/trace/moment.ts';
 import { computeSpans, type Spans } from '../../../sim-core/trace/spans.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';

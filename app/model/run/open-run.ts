@@ -12,7 +12,7 @@ import {
   type ConflictOutcome,
   type HistoryModel,
 } from '../../../sim-core/checkers/claim.ts';
-import type { Recording as Recorded } from '../../../sim-core/exchange/recording/recording.ts';
+import type { Recording as Recorded } from '../../../sim-core/formats/exchange/recording/recording.ts';
 import type { Measurement } from '../../../sim-core/checkers/measure.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
 import type { LinkKind, RunSpec } from '../../../sim-core/spec/spec.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readRecording } from '../../../sim-core/exchange/recording/read.ts';
+import { readRecording } from '../../../sim-core/formats/exchange/recording/read.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { fit } from '../../model/axis/view.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { count } from '../../../sim-core/base/format.ts';
-import { NO_MODEL, type Choices } from '../../../sim-core/imports/source.ts';
+import { NO_MODEL, type Choices } from '../../../sim-core/formats/imports/source.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { imports } from '../../session/recording/import-state.ts';

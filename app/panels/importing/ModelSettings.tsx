@@ -1,7 +1,7 @@
 /** Choice of the model that a history is checked against, and of its assumptions. */
 import { useState } from 'react';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { NO_MODEL, type ModelChoice } from '../../../sim-core/imports/source.ts';
+import { NO_MODEL, type ModelChoice } from '../../../sim-core/formats/imports/source.ts';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { changeImport } from '../../session/show-recording.ts';
 import styles from './importing.module.css';

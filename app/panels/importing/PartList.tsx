@@ -1,7 +1,11 @@
 /** List of the traces or executions in a file, with a search. Failed and slow traces come first. */
 import { useMemo, useState } from 'react';
 import { count, formatNumber } from '../../../sim-core/base/format.ts';
-import { ALL_PARTS, type PartChoice, type PartRow } from '../../../sim-core/imports/source.ts';
+import {
+  ALL_PARTS,
+  type PartChoice,
+  type PartRow,
+} from '../../../sim-core/formats/imports/source.ts';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { changeImport } from '../../session/show-recording.ts';

@@ -1,5 +1,5 @@
 /** Choice of the stretch of time to show of a long or large file. */
-import type { Choices } from '../../../sim-core/imports/source.ts';
+import type { Choices } from '../../../sim-core/formats/imports/source.ts';
 import { hasLogicalTime, STEP } from '../../../sim-core/trace/annotations.ts';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import type { OpenRecording } from '../../model/run/open-run.ts';

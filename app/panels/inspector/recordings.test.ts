@@ -1,8 +1,8 @@
 /** What the panels say about a history, spans, a log and a run with guessed causes. */
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../../sim-core/base/assert.ts';
-import { buildRecording } from '../../../sim-core/imports/build-recording.ts';
-import type { Draft, DraftEvent } from '../../../sim-core/imports/draft.ts';
+import { buildRecording } from '../../../sim-core/formats/imports/build-recording.ts';
+import type { Draft, DraftEvent } from '../../../sim-core/formats/imports/draft.ts';
 import { STEP, type Content } from '../../../sim-core/trace/annotations.ts';
 import { transcript } from '../../../sim-core/trace/transcript.ts';
 import { findOtherEnd, listVisibleEvents } from '../../model/axis/steps.ts';

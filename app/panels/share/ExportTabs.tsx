@@ -1,9 +1,13 @@
 /** Mermaid and Jepsen tabs of the Share dialog. They load when one of them is chosen. */
 import { useMemo, useState } from 'react';
-import { toChoices, writeEdn } from '../../../sim-core/exports/edn/write.ts';
-import type { Exported } from '../../../sim-core/exports/exported.ts';
-import type { DiagramView } from '../../../sim-core/exports/mermaid/select.ts';
-import { findFailure, hasWitness, writeMermaid } from '../../../sim-core/exports/mermaid/write.ts';
+import { toChoices, writeEdn } from '../../../sim-core/formats/exports/edn/write.ts';
+import type { Exported } from '../../../sim-core/formats/exports/exported.ts';
+import type { DiagramView } from '../../../sim-core/formats/exports/mermaid/select.ts';
+import {
+  findFailure,
+  hasWitness,
+  writeMermaid,
+} from '../../../sim-core/formats/exports/mermaid/write.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { player } from '../../session/player.ts';
 import { imports } from '../../session/recording/import-state.ts';

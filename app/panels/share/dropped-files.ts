@@ -1,5 +1,5 @@
 /** Listing of the files in a drop, which may include folders. Each file is named by its path. */
-import { MAX_FILES } from '../../../sim-core/imports/limits.ts';
+import { MAX_FILES } from '../../../sim-core/formats/imports/limits.ts';
 
 /** Stops after one file more than the limit, so that a huge folder is refused quickly. */
 export async function listDroppedFiles(entries: readonly FileSystemEntry[]): Promise<File[]> {

@@ -1,5 +1,5 @@
 /** Opens dropped or chosen files. The format detection code is loaded on first use. */
-import type { ImportOptions } from '../../../sim-core/imports/source.ts';
+import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';
 import { load } from '../../ui/page/loads.ts';
 import { reportRunFailure } from '../../session/current.ts';
 

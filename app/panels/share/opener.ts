@@ -6,7 +6,7 @@ import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
 import { startsWithQuestion, writeLink, type ParsedLink } from '../../../sim-core/spec/link.ts';
 import { MAX_RUN_FILE_SIZE } from '../../../sim-core/spec/write-run-file.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
-import type { ImportOptions } from '../../../sim-core/imports/source.ts';
+import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';
 import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';
 import { load } from '../../ui/page/loads.ts';

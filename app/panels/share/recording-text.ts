@@ -1,8 +1,8 @@
 /** Recording serialization. */
 import type { Result } from '../../../sim-core/base/result.ts';
-import { toRecording } from '../../../sim-core/exchange/recording/from-run.ts';
-import type { Recording } from '../../../sim-core/exchange/recording/recording.ts';
-import { writeRecording } from '../../../sim-core/exchange/recording/write.ts';
+import { toRecording } from '../../../sim-core/formats/exchange/recording/from-run.ts';
+import type { Recording } from '../../../sim-core/formats/exchange/recording/recording.ts';
+import { writeRecording } from '../../../sim-core/formats/exchange/recording/write.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 
 export function recordingText(run: OpenRecording): Result<string> {

@@ -1,5 +1,5 @@
 /** Opens the files that `lightcone open` serves. The page converts them like dropped files. */
-import type { ImportOptions } from '../../../sim-core/imports/source.ts';
+import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';
 import { current, showProblem } from '../../session/current.ts';
 import { openFiles } from './open-file.ts';
 

@@ -1,6 +1,6 @@
 /** Store for the files that the page is reading, and for those of the open recording. */
 import { createStore } from 'zustand/vanilla';
-import type { Choices, ImportOptions } from '../../../sim-core/imports/source.ts';
+import type { Choices, ImportOptions } from '../../../sim-core/formats/imports/source.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import type { ImportProgress } from '../../worker/imports/messages.ts';
 

@@ -1,8 +1,8 @@
 /** Distributed traces for tests, and the fixtures of their marks. */
 import { assert } from '../../../sim-core/base/assert.ts';
-import { buildRecording } from '../../../sim-core/imports/build-recording.ts';
-import { ALL_PARTS } from '../../../sim-core/imports/source.ts';
-import { readSpans } from '../../../sim-core/imports/spans/read.ts';
+import { buildRecording } from '../../../sim-core/formats/imports/build-recording.ts';
+import { ALL_PARTS } from '../../../sim-core/formats/imports/source.ts';
+import { readSpans } from '../../../sim-core/formats/imports/spans/read.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { defaultArrangement, type Arrangement } from '../../model/run/arrangement.ts';
 import type { Fixture } from './fixtures.ts';

@@ -3,8 +3,12 @@
  * so that the readers load on demand and the page can cancel them by terminating it.
  */
 import type { Result } from '../../../sim-core/base/result.ts';
-import { openFiles, type Imported, type OpenedFiles } from '../../../sim-core/imports/open.ts';
-import type { InputFile, ReportProgress } from '../../../sim-core/imports/source.ts';
+import {
+  openFiles,
+  type Imported,
+  type OpenedFiles,
+} from '../../../sim-core/formats/imports/open.ts';
+import type { InputFile, ReportProgress } from '../../../sim-core/formats/imports/source.ts';
 import type { Schedule } from '../../../sim-core/trace/annotation-columns.ts';
 import { getBuffers } from '../../../sim-core/trace/columns.ts';
 import type { ImportRequest, ImportResponse } from './messages.ts';

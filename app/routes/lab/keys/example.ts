@@ -44,4 +44,4 @@ export async function openExample(): Promise<OpenRecording> {
   return openRecording(read.value, 'An example');
 }
 
-const fetchReader = load(() => import('../../../../sim-core/exchange/recording/read.ts'));
+const fetchReader = load(() => import('../../../../sim-core/formats/exchange/recording/read.ts'));

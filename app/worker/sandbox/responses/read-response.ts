@@ -1,7 +1,7 @@
 /** Validation of a sandbox's responses. The protocol's code can send anything. */
 import { shorten } from '../../../../sim-core/base/packed.ts';
 import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
-import { MAX_RECORDING_BYTES } from '../../../../sim-core/exchange/recording/recording.ts';
+import { MAX_RECORDING_BYTES } from '../../../../sim-core/formats/exchange/recording/recording.ts';
 import type { WorkerRequest, WorkerResponse } from '../../messages.ts';
 import { checkSize, count, flag, listOf, object, oneOf, recordOf, text } from './readers.ts';
 import type { Reader } from './readers.ts';

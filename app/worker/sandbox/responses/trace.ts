@@ -3,7 +3,7 @@ import {
   MAX_DURATION,
   MAX_EVENTS,
   MAX_NODES,
-} from '../../../../sim-core/exchange/recording/recording.ts';
+} from '../../../../sim-core/formats/exchange/recording/recording.ts';
 import type {
   NarrowArray,
   NodeInfo,

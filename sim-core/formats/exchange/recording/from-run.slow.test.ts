@@ -1,0 +1,29 @@
+/** Recorded verdicts keep enough lesson data to be shown as the lesson would show them. */
+import { expect, it } from 'vitest';
+import { SCENARIOS } from '../../../../scenarios/all.ts';
+import { classifyConflict } from '../../../checkers/claim.ts';
+import { isObservation } from '../../../lesson/observation.ts';
+import { buildCluster, runCluster } from '../../../run/run.ts';
+import { toRecording } from './from-run.ts';
+
+const WORST = ['silent', 'noticed', 'refused'] as const;
+
+it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario] as const))('%s', (id, one) => {
+  const { lesson } = one;
+  for (const { id: variant, expect: expected } of lesson.variants) {
+    const spec = { scenario: id, variant, parameters: {}, seed: lesson.seed, interventions: [] };
+    const cluster = buildCluster(one, spec);
+    const { trace, verdicts, measured } = runCluster(cluster, spec, { record: true });
+    const { links } = cluster.network;
+    const run = { lesson, spec, links, trace: trace!, verdicts, measured };
+    const recorded = toRecording(run).verdicts;
+    const conflicts = recorded.map(({ conflict }) => conflict);
+    const worst = WORST.find((conflict) => conflicts.includes(conflict)) ?? null;
+    expect(worst).toBe(classifyConflict(lesson.claims, verdicts));
+    for (const { claim, kind, hoped = false, promise } of recorded) {
+      expect(promise).toBe(lesson.claims.find(({ name }) => name === claim)?.sentence);
+      const isOptional = kind === 'eventually' && expected[claim]?.is !== 'holds';
+      expect(hoped).toBe(isOptional || isObservation(lesson, variant, claim));
+    }
+  }
+});

@@ -1,0 +1,204 @@
+/**
+ * Jepsen EDN export. Jepsen's histories have no initial values, and neither a failed call nor a
+ * read of nil says anything about the state. The export makes up for that where it can. It then
+ * reads its own text back, and refuses if the verdict has changed.
+ */
+import type { Json } from '../../../base/json.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
+import type { HistoryModel, Judgement } from '../../../checkers/claim.ts';
+import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
+import type { HistoryFile } from '../../exchange/history-file.ts';
+import type { Recording } from '../../exchange/recording/recording.ts';
+import { judgeKeys } from '../../imports/history/judge.ts';
+import { readHistory } from '../../imports/history/read.ts';
+import { NO_MODEL, type Choices, type ModelChoice } from '../../imports/source.ts';
+import { getContent } from '../../../trace/annotations.ts';
+import { computeSpans, type Operation } from '../../../trace/spans.ts';
+import { openTrace, type Trace } from '../../../trace/trace.ts';
+import type { Exported } from '../exported.ts';
+import { listInitialCalls, replaceNil, toRegisterCall } from './calls.ts';
+import { formatEntries, type PlacedCall } from './entries.ts';
+
+/** How the operations were judged. A read of nil means empty unless the settings deny it. */
+type Settings = Omit<ModelChoice, 'offered'>;
+
+/** The search steps for reading back. The page waits for the result, so the budget is small. */
+const BUDGET = 2_000_000;
+
+/** Returns the choices that stand for the model of a simulated run. */
+export function toChoices(declared: HistoryModel | null | undefined): Choices {
+  if (!declared) return {};
+  const { model: chosen, initial: initialByKey } = declared;
+  // A user's protocol has one initial value for all keys, and declares it for the empty key.
+  const initial = initialByKey[''];
+  return {
+    model: { chosen, offered: [], initialByKey, ...(initial !== undefined && { initial }) },
+  };
+}
+
+/** @param choices without a model for a recording's file, which does not store one */
+export function writeEdn(recording: Recording, choices: Choices): Result<Exported> {
+  const { model: settings, stretch } = choices;
+  if (stretch && (stretch.from > 0 || stretch.until < stretch.total)) {
+    return err(
+      'A stretch of a history may have another verdict. Export the whole history. ' +
+        'That is possible only if it fits into 71 minutes.',
+    );
+  }
+  const trace = openTrace(recording.trace);
+  const { operations } = computeSpans(trace);
+  if (operations.length === 0 || getContent(trace.data) === 'spans') {
+    return err('There are no client operations, so there is no history to export.');
+  }
+  const recorded = findOutcome(recording);
+  for (const attempt of settings ? [settings] : guessSettings(operations, recorded !== null)) {
+    const model = MODELS.find(({ name }) => name === attempt.chosen);
+    if (!model || !isModelOf(model, operations)) {
+      return ok(toExported([UNJUDGED], formatEntries(trace, operations)));
+    }
+    const expected = recorded ?? judgeOriginal(operations, model, attempt);
+    // A reader may guess that a register starts as 0, unless the history first writes nil.
+    for (const writesNil of [false, true]) {
+      const translated = translate(trace, operations, model, { ...attempt, writesNil });
+      const checked = translated.ok ? verify(translated.value, model, expected) : translated;
+      if (!checked.ok) return checked;
+      if (checked.value) return ok(checked.value);
+    }
+  }
+  const cause = settings
+    ? 'This verdict depends on what a call found or why it failed, which Jepsen does not record.'
+    : 'A recording does not store initial values, and Jepsen ignores the reason for a failure.';
+  return err(`Jepsen’s format would give this history another verdict. ${cause}`);
+}
+
+const UNJUDGED =
+  'No model was applied to these operations. A checker may assume a model or initial values ' +
+  'that do not apply.';
+
+/** The worst outcome, and the number of violations. A simulated run has one for all keys. */
+interface Outcome {
+  readonly worst: Judgement['outcome'];
+  readonly violations: number;
+}
+
+/** Returns the recording's verdict on linearizability, or null if it has none. */
+function findOutcome({ verdicts }: Recording): Outcome | null {
+  const relevant = verdicts.filter(({ claim }) => claim.includes('linearizab'));
+  return relevant.length === 0 ? null : combineOutcomes(relevant);
+}
+
+function combineOutcomes(verdicts: readonly Judgement[]): Outcome {
+  const violations = verdicts.filter(({ outcome }) => outcome === 'violated').length;
+  const isUnknown = verdicts.some(({ outcome }) => outcome === 'unknown');
+  return { worst: violations > 0 ? 'violated' : isUnknown ? 'unknown' : 'holds', violations };
+}
+
+/** For a run whose claims name a model, but check something other than linearizability. */
+function judgeOriginal(calls: readonly Operation[], model: AnyModel, settings: Settings): Outcome {
+  const operations = calls.map((one) => {
+    return { ...one, request: '', point: -1, ended: one.outcome === 'info' ? Infinity : one.ended };
+  });
+  const initial = Object.fromEntries(listInitialStates(calls, model, settings));
+  return judge({ model, operations, initial, notices: [] });
+}
+
+function judge(history: HistoryFile): Outcome {
+  return combineOutcomes(judgeKeys(history, { budget: BUDGET }));
+}
+
+function isModelOf(model: AnyModel, operations: readonly Operation[]): boolean {
+  return operations.every(({ name }) => Object.hasOwn(model.operations, name));
+}
+
+function listInitialStates(
+  calls: readonly Operation[],
+  model: AnyModel,
+  { initial = model.initial, initialByKey = {} }: Settings,
+): [key: string, state: Json][] {
+  return [...new Set(calls.map(({ key }) => key))].map((key) => {
+    return [key, Object.hasOwn(initialByKey, key) ? (initialByKey[key] ?? null) : initial];
+  });
+}
+
+function guessSettings(operations: readonly Operation[], isJudged: boolean): Settings[] {
+  const fitting = isJudged ? MODELS.filter((model) => isModelOf(model, operations)) : [];
+  const names = fitting.map(({ name }) => name);
+  return (names.length > 0 ? names : [NO_MODEL]).flatMap((chosen) =>
+    [false, true].map((nilMeansEmpty) => ({ chosen, nilMeansEmpty })),
+  );
+}
+
+interface Translation {
+  readonly notes: readonly string[];
+  readonly lines: readonly string[];
+}
+
+function translate(
+  trace: Trace,
+  operations: readonly Operation[],
+  model: AnyModel,
+  settings: Settings & { readonly writesNil: boolean },
+): Result<Translation> {
+  const { nilMeansEmpty = true, writesNil } = settings;
+  const isStore = model.name === 'entry-store';
+  const calls: PlacedCall[] = [];
+  for (const operation of operations) {
+    const call = isStore ? toRegisterCall(operation) : operation;
+    if (!call) return err(`Jepsen’s models have nothing like the operation ${operation.name}.`);
+    calls.push({ ...operation, ...call });
+  }
+  const states = listInitialStates(operations, model, settings);
+  const readsNil = calls.some(
+    (one) => one.name === 'read' && one.outcome === 'ok' && one.value === null,
+  );
+  const empty = nilMeansEmpty && readsNil ? findUnusedValue(calls, states) : null;
+  const first = states
+    .filter(([, state]) => writesNil || (state ?? empty) !== null)
+    .flatMap(([key, state]) => listInitialCalls(model.name, key, state ?? empty))
+    .map((call) => ({ ...call, begun: -1, ended: -1 }));
+  const rest = empty === null ? calls : calls.map((one) => ({ ...one, ...replaceNil(one, empty) }));
+  const isRefused = ({ name, outcome, error }: PlacedCall): boolean =>
+    outcome === 'fail' && (isStore || (model.operations[name]?.refusals?.includes(error) ?? false));
+  const notes = [
+    isStore && 'The store’s calls are written as the read, write and cas of a register.',
+    first.length > 0 && 'An extra process sets the initial values before all other calls.',
+    empty !== null && `A read of nil says nothing in Jepsen, so "${empty}" stands for nil.`,
+    calls.some(isRefused) && 'Jepsen ignores a failed call, whatever its error says.',
+  ].filter((note) => note !== false);
+  return ok({ notes, lines: formatEntries(trace, [...first, ...rest]) });
+}
+
+function findUnusedValue(calls: readonly PlacedCall[], states: readonly [string, Json][]): string {
+  const used = new Set(calls.flatMap(({ args, value }) => [...Object.values(args), value]));
+  for (const [, state] of states) used.add(state);
+  let name = 'empty';
+  for (let number = 2; used.has(name); number++) name = `empty-${number}`;
+  return name;
+}
+
+/** Returns null if the text reads back to another verdict. */
+function verify(
+  { notes, lines }: Translation,
+  { name }: AnyModel,
+  expected: Outcome,
+): Result<Exported | null> {
+  const source = readHistory({ name: 'history.edn', text: lines.join('\n') }, 'edn', () => {});
+  if (!source.ok) return err(`This history cannot be written as EDN. ${source.error}`);
+  const unasked = source.value.toHistory?.({});
+  const model = name === 'entry-store' ? 'cas-register' : name;
+  const history = unasked?.ok ? unasked : source.value.toHistory?.({ model });
+  if (!history?.ok) return ok(null);
+  const { worst, violations } = judge(history.value);
+  const isUndecided = worst === 'unknown' || expected.worst === 'unknown';
+  if (!isUndecided && (worst !== expected.worst || violations < expected.violations))
+    return ok(null);
+  const more = [
+    !unasked?.ok && `To judge this history, choose the model ${model} (--model ${model}).`,
+    isUndecided && 'The search was too long to confirm that this file gives the same verdict.',
+  ].filter((note) => note !== false);
+  return ok(toExported([...notes, ...more], lines));
+}
+
+function toExported(notes: readonly string[], lines: readonly string[]): Exported {
+  return { text: [...notes.map((note) => `; ${note}`), ...lines].join('\n'), notes };
+}

@@ -1,0 +1,86 @@
+/** Recognition of a file's format by its content. The first test that fits decides. */
+import { EVENT_KINDS } from '../../trace/event.ts';
+import { hasHistoryLines } from './history/lines.ts';
+import type { HistorySyntax } from './history/read.ts';
+import { isShivizLog } from './shiviz/detect.ts';
+import type { Refusal } from './refusals.ts';
+import type { SpanFile } from './spans/read.ts';
+import { decodeText, isGzip } from './unpack.ts';
+
+export type Detected =
+  | { readonly is: 'recording' | 'journal' | 'maelstrom-results' | 'shiviz' }
+  | { readonly is: 'history'; readonly syntax: HistorySyntax }
+  | { readonly is: 'spans'; readonly format: SpanFile['format'] }
+  | { readonly is: 'refused'; readonly reason: Refusal };
+
+/** @param bytes a file's decompressed content, or its start */
+export function detectFormat(bytes: Uint8Array): Detected {
+  const magic = String.fromCharCode(...bytes.subarray(0, 262));
+  // The struct type `ev` with four fields, in Fressian.
+  if (magic.startsWith('\xef\xdcev\x04')) return { is: 'journal' };
+  if (magic.startsWith('JEPSEN\0')) return refuse('jepsen-store');
+  const isArchive = ['PK\x03\x04', '\x28\xb5\x2f\xfd', '\xfd7zXZ', 'BZh9'].some((start) =>
+    magic.startsWith(start),
+  );
+  if (isArchive || isGzip(bytes) || magic.endsWith('ustar')) return refuse('archive');
+  const text = decodeText(bytes);
+  if (text.trim() === '') return refuse('empty');
+  return detectStructured(text) ?? detectLog(text);
+}
+
+function refuse(reason: Refusal): Detected {
+  return { is: 'refused', reason };
+}
+
+function detectStructured(text: string): Detected | null {
+  const start = text.slice(0, 65_536);
+  if (/^\s*(?:\/[/*]|(?:\[\s*)*(?:\{\s*["}/]|\]\s*$|\/[/*]))/.test(start)) return detectJson(text);
+  const edn = start.replace(/^[ \t[(]*;.*/gm, '');
+  const firstKey = /^[\s,[(]*(?:#[\w./:-]+\s*)?\{\s*:([\w?-]+)/.exec(edn)?.[1];
+  if (firstKey === undefined) return null;
+  const isOperation = ['type', 'f', 'process', 'index', 'time', 'value'].includes(firstKey);
+  if (!isOperation && text.includes(':valid?')) {
+    return text.includes(':send-count') ? { is: 'maelstrom-results' } : refuse('jepsen-results');
+  }
+  return isOperation || /:type\s/.test(text) ? { is: 'history', syntax: 'edn' } : null;
+}
+
+const RECORDED_KIND = new RegExp(`"kind"\\s*:\\s*"(?:${EVENT_KINDS.join('|')})"`);
+
+function detectJson(text: string): Detected | null {
+  const has = (field: string): boolean => new RegExp(`"${field}"\\s*:`).test(text);
+  const ours = /"format"\s*:\s*"lightcone-(recording|history|run|pack|answers)"/i.exec(text)?.[1];
+  if (ours?.toLowerCase() === 'history') return { is: 'history', syntax: 'lightcone' };
+  if (ours !== undefined) return ours === 'recording' ? { is: 'recording' } : refuse('lightcone');
+  if (has('at') && RECORDED_KIND.test(text)) return { is: 'recording' };
+  if (
+    /"type"\s*:\s*":?(?:invoke|ok|fail|info)"/i.test(text) &&
+    has('(?:process|f|operation)') &&
+    !has('(?:spanID|spanId|traceId)')
+  ) {
+    const isOurs = has('(?:operation|model)') && !has('f');
+    return { is: 'history', syntax: isOurs ? 'lightcone' : 'json' };
+  }
+  if (has('(?:resource_?(?:[Ss]pans|[Mm]etrics|[Ll]ogs)|batches)')) {
+    return { is: 'spans', format: 'otlp' };
+  }
+  if ((has('spanID') && has('spans')) || /^\s*\{\s*"data"[^{]*"total"[^{]*"errors"/.test(text))
+    return { is: 'spans', format: 'jaeger' };
+  if (has('binaryAnnotations')) return refuse('zipkin-v1');
+  if (has('traceId') && has('id')) return { is: 'spans', format: 'zipkin' };
+  if (has('(?:SpanContext|span_id)')) return refuse('console-spans');
+  if ((has('vars') || has('#meta')) && has('states')) return refuse('itf');
+  if (has('event') && has('nid')) return refuse('etcd-raft');
+  if (/"(?:state|action)"\s*:\s*\[\s*\[\s*(?:\[\s*)?\d+\s*,\s*\{/.test(text)) return refuse('tlc');
+  return has('at') && has('kind') ? { is: 'recording' } : null;
+}
+
+function detectLog(text: string): Detected {
+  if (hasHistoryLines(text)) return { is: 'history', syntax: 'lines' };
+  const hasHeader = text.trimStart().split('\n', 1)[0]!.includes('(?<clock>');
+  const isTlc = /TLC2 Version|^(?:State )?1: <Initial predicate>/m.test(text);
+  if (isTlc && !hasHeader) return refuse('tlc');
+  if (isShivizLog(text)) return { is: 'shiviz' };
+  const isProtobuf = text.startsWith('\n') && text.includes('\x0cservice.name\x12');
+  return refuse(isProtobuf ? 'protobuf' : 'unknown');
+}

@@ -1,0 +1,81 @@
+/** Conversion of EDN's scalars, maps and sets to JSON. */
+import { canonical, type Json } from '../../../base/json.ts';
+import { compareNames } from '../../../base/names.ts';
+
+/**
+ * Converts a number, keyword, symbol, character, boolean or nil. A number that a double would
+ * change, such as a 64-bit integer, a ratio or `##Inf`, stays text, so it equals no other number.
+ */
+export function convertAtom(token: string): Json {
+  if (token[0] === ':') return token.slice(1);
+  if (token[0] === '\\') return convertCharacter(token.slice(1));
+  if (token === 'nil') return null;
+  if (token === 'true' || token === 'false') return token === 'true';
+  const [, digits, fraction, suffix] = NUMBER.exec(token) ?? [];
+  if (digits === undefined) return token;
+  const written = digits + fraction;
+  const number = Number(written);
+  if (fraction === '') return Number.isSafeInteger(number) ? number + 0 : written;
+  const isExact = suffix !== 'M' || written.length <= DOUBLE_DIGITS;
+  return Number.isFinite(number) && isExact ? number : written;
+}
+
+const NUMBER = /^\+?(-?\d+)((?:\.\d*)?(?:[eE][+-]?\d+)?)([NM]?)$/;
+
+/** A double holds every decimal number of this many digits. */
+const DOUBLE_DIGITS = 15;
+
+const CHARACTERS = new Map([
+  ['newline', '\n'],
+  ['return', '\r'],
+  ['tab', '\t'],
+  ['space', ' '],
+  ['backspace', '\b'],
+  ['formfeed', '\f'],
+]);
+
+function convertCharacter(name: string): string {
+  return CHARACTERS.get(name) ?? (/^u[\da-f]{4}$/i.test(name) ? unescape(`\\${name}`) : name);
+}
+
+const ESCAPES = new Map(Object.entries({ n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' }));
+
+/** Replaces the escape sequences of a string's content. */
+export function unescape(content: string): string {
+  if (!content.includes('\\')) return content;
+  return content.replace(/\\(u[\da-fA-F]{4}|[^])/g, (_, code: string) => {
+    if (code.length > 1) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
+    return ESCAPES.get(code) ?? code;
+  });
+}
+
+/** Builds an object from alternating keys and values. Every key becomes text. */
+export function convertMap(items: readonly Json[]): Json {
+  const map: Record<string, Json> = {};
+  for (let i = 0; i < items.length; i += 2) {
+    const written = items[i] ?? null;
+    // In a key within a key, JSON's escapes would double at every level.
+    const key = typeof written === 'string' ? written : canonical(written).replace(/["\\]/g, '');
+    const value = items[i + 1] ?? null;
+    if (key === '__proto__') Object.defineProperty(map, key, { ...OWN_FIELD, value });
+    else map[key] = value;
+  }
+  return map;
+}
+
+const OWN_FIELD = { enumerable: true, writable: true, configurable: true };
+
+/** Sorts a set's elements, so that equal sets become equal lists. */
+export function convertSet(items: Json[]): Json {
+  const numbers = items.filter((item) => typeof item === 'number').sort((a, b) => a - b);
+  const others = items
+    .filter((item) => typeof item !== 'number')
+    .map((item) => ({ item, text: canonical(item) }))
+    .sort((a, b) => compareNames(a.text, b.text));
+  return [...numbers, ...others.map(({ item }) => item)];
+}
+
+/** Returns a text unchanged, and any other value as JSON. */
+export function toText(value: Json): string {
+  return typeof value === 'string' ? value : canonical(value);
+}

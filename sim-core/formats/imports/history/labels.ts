@@ -1,0 +1,58 @@
+/** Short texts for the diagram: "w 3", "r→2", "cas 1→4". */
+import { isObject } from '../../../base/fields.ts';
+import type { Json } from '../../../base/json.ts';
+import { compareNames } from '../../../base/names.ts';
+import { isList } from '../../../checkers/models/model.ts';
+import { toText } from '../edn/atoms.ts';
+import type { Operation } from './history.ts';
+import { isPair } from './operations.ts';
+
+const MAX_LABEL = 24;
+const MAX_ERROR = 60;
+const ABBREVIATIONS = new Map(Object.entries({ read: 'r', write: 'w' }));
+
+/** @param hasResult true if `value` is a result, even if it is nil */
+export function labelOperation({ name, input, value }: Operation, hasResult: boolean): string {
+  // A transaction's completion repeats its steps, with the results filled in.
+  const steps = hasResult ? value : input;
+  if (name === 'txn' && isList(steps)) {
+    return shorten(steps.slice(0, MAX_LABEL).map(formatItems).join(', '), MAX_LABEL);
+  }
+  const argument = name === 'cas' && isPair(input) ? input.map(format).join('→') : format(input);
+  const call = `${ABBREVIATIONS.get(name) ?? name}${input === null ? '' : ` ${argument}`}`;
+  if (!hasResult) return shorten(call, MAX_LABEL);
+  const start = `${shorten(call, MAX_LABEL / 2)}→`;
+  const room = MAX_LABEL - start.length;
+  const result = format(value);
+  // Appends extend a string at its end.
+  const isTail = typeof value === 'string' && result.length > room;
+  return start + (isTail ? `…${result.slice(1 - room)}` : shorten(result, room));
+}
+
+/** Returns an error's name: a keyword, a vector's first item, a map's type, or a short text. */
+export function nameError(error: Json): string {
+  const name = isList(error) ? error[0] : isObject(error) ? error['type'] : undefined;
+  return error === null ? '' : shorten(toText(name ?? error), MAX_ERROR);
+}
+
+/** Formats the start of a value, much as Clojure prints it. */
+export function format(value: Json): string {
+  if (isList(value)) return `[${formatItems(value)}]`;
+  if (isObject(value)) return `{${Object.entries(value).map(formatItems).join(', ')}}`;
+  return value === '' ? '""' : String(value ?? 'nil');
+}
+
+export function shorten(text: string, length: number): string {
+  return text.length > length ? `${text.slice(0, length - 1)}…` : text;
+}
+
+/** Puts "n2" before "n10". */
+export function compareNumbered(a: string, b: string): number {
+  return a.length - b.length || compareNames(a, b);
+}
+
+function formatItems(value: Json): string {
+  if (!isList(value)) return format(value);
+  const more = value.length > MAX_LABEL ? ' …' : '';
+  return value.slice(0, MAX_LABEL).map(format).join(' ') + more;
+}

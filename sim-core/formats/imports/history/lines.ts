@@ -1,0 +1,75 @@
+/**
+ * Jepsen's log lines, as in `history.txt` and `jepsen.log`: a process, a type, a function, a value
+ * in EDN and perhaps an error. Other lines are skipped.
+ */
+import type { Json } from '../../../base/json.ts';
+import { quoted } from '../../../base/quoted.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
+import { convertAtom } from '../edn/atoms.ts';
+import { readEdnPrefix } from '../edn/read.ts';
+import type { TextFile } from '../source.ts';
+import { describeCut, type Located } from './entries.ts';
+
+const FIELDS = String.raw`(\d+|:[\w-]+)[ \t]+:(invoke|ok|fail|info)[ \t]+(\S+)`;
+const LOGGED = new RegExp(String.raw`jepsen\.(?:util|print)(?: -|:)?[ \t]+${FIELDS}`);
+const BARE = new RegExp(String.raw`^[ \t]*${FIELDS}`, 'm');
+const TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?/;
+const TEST_START = /jepsen\.core(?: -|:)? Running test/;
+
+export function hasHistoryLines(text: string): boolean {
+  return LOGGED.test(text) || BARE.test(text);
+}
+
+/** Returns each entry as the map that `history.edn` would have. */
+export function readLines(file: TextFile): Result<{ values: Located[]; notices: string[] }> {
+  // A log's analysis may repeat part of the history, without the logger's prefix.
+  const pattern = LOGGED.test(file.text) ? LOGGED : BARE;
+  const lines = file.text.split('\n');
+  const values: Located[] = [];
+  let isCut = file.isCut ?? false;
+  for (const [index, text] of lines.entries()) {
+    const line = index + 1;
+    const match = pattern.exec(text);
+    if (!match && values.length > 0 && TEST_START.test(text)) {
+      return ok({ values, notices: [`A second test starts on line ${line}. It was not read.`] });
+    }
+    const value = match && readLine(match, pattern === BARE ? values.length : null);
+    // The last line has no line break, so it may be incomplete.
+    if (line === lines.length && (isCut || value === null)) {
+      isCut ||= match !== null || (text.trim() !== '' && values.at(-1)?.line === index);
+    } else if (value !== null) values.push({ value, line });
+    else if (match) {
+      const rest = text.slice(match.index + match[0].length).trim();
+      return err(`Line ${line}: the value must be EDN, such as [1 2], not ${quoted(rest)}.`);
+    }
+  }
+  const last = values.at(-1)?.line ?? 0;
+  const mayBeCut = last === lines.length && /\d$/.test(lines.at(-1) ?? '');
+  const doubt = `Line ${last} has no line break. If the file was cut off, its number may be too.`;
+  return ok({ values, notices: isCut ? [describeCut(last)] : mayBeCut ? [doubt] : [] });
+}
+
+/**
+ * Returns null if the entry needs a value and has none that can be read.
+ * @param index null for a log, whose threads may write in another order than the history's
+ */
+function readLine(match: RegExpExecArray, index: number | null): Json {
+  const [fields, process = '', type = '', f = ''] = match;
+  const text = match.input.slice(match.index + fields.length).trim();
+  const read = readEdnPrefix(text);
+  if (!read && (text === '' || type === 'invoke' || type === 'ok')) return null;
+  // Old versions print the nemesis's strings without quotes.
+  const isFreeText = !read || (process[0] === ':' && read.rest.startsWith(' '));
+  const rest = isFreeText ? '' : read.rest.trim();
+  const error = readEdnPrefix(rest);
+  const [time] = TIME.exec(match.input.slice(0, match.index)) ?? [];
+  return {
+    process: convertAtom(process),
+    type,
+    f: f === 'nil' ? null : f,
+    value: isFreeText ? text : read.value,
+    error: error?.rest === '' ? error.value : rest || null,
+    ...(index === null ? {} : { index }),
+    ...(time === undefined ? {} : { time }),
+  };
+}

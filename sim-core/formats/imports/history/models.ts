@@ -1,0 +1,153 @@
+/** The choice of a model and an initial value for a Jepsen history, and the checker's input. */
+import type { Fields } from '../../../base/fields.ts';
+import type { Json } from '../../../base/json.ts';
+import { quoted } from '../../../base/quoted.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
+import type { HistoryOperation } from '../../../checkers/history.ts';
+import { groupBy } from '../../../checkers/linearizability-parts.ts';
+import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
+import { hasKind, isList } from '../../../checkers/models/model.ts';
+import { hasResult, type History, type Operation } from './history.ts';
+import { format, shorten } from './labels.ts';
+import { isPair } from './operations.ts';
+
+/** The models that are checked unasked. Counters and sets are rarely meant to be linearizable. */
+const AUTOMATIC = ['key-value', 'cas-register', 'mutex', 'queue'];
+
+const REGISTER_NAMES = new Map(Object.entries({ get: 'read', put: 'write' }));
+
+/** Returns the models that have every operation, with its argument and result. */
+export function listModels({ operations }: History): AnyModel[] {
+  if (operations.length === 0) return [];
+  return MODELS.filter((model) => operations.every((one) => toArguments(model, one) !== null));
+}
+
+export function chooseModel(
+  { operations }: History,
+  offered: readonly AnyModel[],
+): AnyModel | null {
+  const [model] = AUTOMATIC.flatMap((name) => offered.filter((one) => one.name === name));
+  if (!model) return null;
+  const writes = operations.filter((one) => !model.operations[toName(model, one)]?.reads);
+  // Reads alone fit any object. A write that returns another list has a version in its value.
+  const isVersioned =
+    model.noun === 'register' && writes.some((w) => hasResult(w) && isList(w.value));
+  // In tests such as `causal-reverse`, a read lists the effects of many writes.
+  const readsMany =
+    model.noun === 'register' &&
+    !writes.some(({ name, input }) => name !== 'cas' && isCollection(input)) &&
+    operations.some((one) => toName(model, one) === 'read' && isCollection(one.value));
+  return writes.length === 0 || isVersioned || readsMany ? null : model;
+}
+
+function isCollection(value: Json): boolean {
+  return typeof value === 'object' && value !== null;
+}
+
+export interface CheckerInput {
+  /** Their `node` is the process's name. */
+  readonly operations: readonly HistoryOperation[];
+  /** The number of successful reads of nil. */
+  readonly nilReads: number;
+}
+
+/**
+ * A `:fail` did not happen, so it has no error that the model could interpret. As in Knossos, a
+ * successful read of nil says nothing, unless `nilMeansEmpty` is set.
+ */
+export function toCheckerInput(
+  { operations, events }: History,
+  model: AnyModel,
+  nilMeansEmpty: boolean,
+): Result<CheckerInput> {
+  const checked: HistoryOperation[] = [];
+  const unknowns = new Map<string, number>();
+  let nilReads = 0;
+  for (const operation of operations) {
+    const { process: node, key, begun, outcome } = operation;
+    const args = toArguments(model, operation);
+    if (!args) return err(`Line ${events[begun]?.line}: ${describeMisfit(model, operation)}`);
+    const name = toName(model, operation);
+    const process = unknowns.get(node) ?? 0;
+    if (outcome === 'info') unknowns.set(node, process + 1);
+    const ended = outcome === 'info' ? Infinity : operation.ended;
+    const value = isQuery(model, name) ? operation.value : null;
+    const one = {
+      node,
+      process,
+      name,
+      key,
+      args,
+      request: '',
+      begun,
+      ended,
+      outcome,
+      value,
+      error: '',
+      point: -1,
+    };
+    if (outcome === 'ok' && value === null && isQuery(model, name)) {
+      nilReads++;
+      if (!nilMeansEmpty) continue;
+      Object.assign(one, name === 'dequeue' ? EMPTY_QUEUE : { value: model.initial });
+    }
+    checked.push(one);
+  }
+  return ok({ operations: checked, nilReads });
+}
+
+const EMPTY_QUEUE = { outcome: 'fail', error: 'empty' };
+
+/**
+ * Registers start as nil in most tests, and as 0 in some. Returns an operation that observes 0
+ * before any write can explain it, provided that no operation observes nil.
+ */
+export function findInitialZero({ operations }: History, model: AnyModel): Operation | null {
+  if (model.noun !== 'register') return null;
+  const getObserved = (one: Operation): Json | undefined => {
+    if (one.outcome !== 'ok' || toName(model, one) === 'write') return undefined;
+    return one.name === 'cas' && isPair(one.input) ? one.input[0] : one.value;
+  };
+  if (operations.some((one) => getObserved(one) === null)) return null;
+  for (const onKey of groupBy(operations, ({ key }) => key).values()) {
+    const first = onKey.find((one) => getObserved(one) === 0);
+    const isExplainedBy = (other: Operation): boolean => {
+      if (!first || other === first || toName(model, other) === 'read') return false;
+      if (other.outcome === 'ok' && other.ended < first.begun) return true;
+      const written = other.name === 'cas' && isPair(other.input) ? other.input[1] : other.input;
+      return other.outcome !== 'fail' && written === 0 && other.begun < first.ended;
+    };
+    if (first && !onKey.some(isExplainedBy)) return first;
+  }
+  return null;
+}
+
+function toName(model: AnyModel, { name }: Operation): string {
+  return (model.noun === 'register' && REGISTER_NAMES.get(name)) || name;
+}
+
+/** True if the completion's value is a result. Jepsen's `add` only repeats its argument. */
+function isQuery(model: AnyModel, name: string): boolean {
+  return name !== 'add' && model.operations[name]?.returns !== undefined;
+}
+
+/** Returns null if the operation does not fit the model. */
+function toArguments(model: AnyModel, operation: Operation): Fields | null {
+  const name = toName(model, operation);
+  if (model.name === 'entry-store' || !Object.hasOwn(model.operations, name)) return null;
+  const { takes, returns = 'anything' } = model.operations[name]!;
+  const { input, value } = operation;
+  if (isQuery(model, name) && value !== null && !hasKind(returns, value)) return null;
+  if (name === 'cas') return isPair(input) ? { from: input[0], to: input[1] } : null;
+  const [field, kind] = Object.entries(takes)[0] ?? [];
+  if (field === undefined || kind === undefined || field.endsWith('?')) return {};
+  return hasKind(kind, input) ? { [field]: input } : null;
+}
+
+function describeMisfit(model: AnyModel, operation: Operation): string {
+  const { name, input, value } = operation;
+  const problem = Object.hasOwn(model.operations, toName(model, operation))
+    ? `does not allow this ${name} of ${shorten(format(input ?? value), 40)}`
+    : `has no operation ${quoted(name)}`;
+  return `the model ${model.name} ${problem}. Choose another model.`;
+}

@@ -1,0 +1,131 @@
+/** Pairing of invocations with completions, and the keys and lanes of the resulting operations. */
+import type { Json } from '../../../base/json.ts';
+import { quoted } from '../../../base/quoted.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
+import { isEqualJson, isList } from '../../../checkers/models/model.ts';
+import { toText } from '../edn/atoms.ts';
+import type { Entry } from './entries.ts';
+
+/** An invocation and its completion, with their positions among the entries. */
+export interface Call {
+  readonly invocation: Entry;
+  readonly start: number;
+  completion: Entry | null;
+  /** `Infinity` without a completion. */
+  end: number;
+}
+
+/** Returns the clients' calls in order of invocation. The remaining entries describe faults. */
+export function pairEntries(entries: readonly Entry[]): Result<Call[]> {
+  const calls: Call[] = [];
+  const open = new Map<string, Call | null>();
+  for (const [position, entry] of entries.entries()) {
+    const { line, process, type, isNemesis } = entry;
+    const call = open.get(process);
+    const refuse = (problem: string) => err(`Line ${line}: process ${quoted(process)} ${problem}`);
+    if (type === 'invoke') {
+      if (isNemesis) continue;
+      if (call) {
+        const earlier = `the one on line ${call.invocation.line} has not completed`;
+        return refuse(`invokes an operation, but ${earlier}. Use a new process number.`);
+      }
+      const invoked = { invocation: entry, start: position, completion: null, end: Infinity };
+      calls.push(invoked);
+      open.set(process, invoked);
+    } else if (call) {
+      call.completion = entry;
+      call.end = position;
+      open.set(process, null);
+    } else if (type !== 'info' && !isNemesis) {
+      return refuse('completes an operation that it has not invoked. Add the “invoke” entry.');
+    }
+  }
+  return ok(calls);
+}
+
+/** True if every value is `[key value]`, as in the tests that use `jepsen.independent`. */
+export function hasKeysInValues(calls: readonly Call[]): boolean {
+  return calls.every(({ invocation: { key, name, value } }) => {
+    if (key !== null || !isPair(value)) return false;
+    // A transaction of two steps is a pair too.
+    return name === 'cas' ? isPair(value[1]) : name !== 'txn' || !isList(value[0]);
+  });
+}
+
+export function splitKey({ invocation, completion }: Call, isKeyInValue: boolean) {
+  const { key, value: input } = invocation;
+  const output = completion?.value ?? null;
+  if (!isKeyInValue || !isPair(input)) return { key: key ?? '', input, output };
+  const hasKey = isPair(output) && isEqualJson(output[0], input[0]);
+  return { key: toText(input[0]), input: input[1], output: hasKey ? output[1] : output };
+}
+
+export function isPair(value: Json): value is readonly [Json, Json] {
+  return isList(value) && value.length === 2;
+}
+
+interface Process {
+  readonly name: string;
+  readonly first: Call;
+  last: Call;
+}
+
+/** Bounds the search for the number of workers, so that it stays linear. */
+const MAX_WORKERS = 1000;
+
+/** Above this number of lanes, processes share a lane whenever their calls do not interleave. */
+const MAX_LANES = 200;
+
+/**
+ * Returns the lane of each process, in the lanes' order. After an `:info`, Jepsen's worker p
+ * continues as process p + c. The file does not state c, so the least c that fits is used. A lane
+ * is named after its first process.
+ */
+export function assignLanes(calls: readonly Call[], hasWorkers: boolean): Map<string, string> {
+  const byName = new Map<string, Process>();
+  for (const call of calls) {
+    const { process: name } = call.invocation;
+    byName.set(name, { name, first: byName.get(name)?.first ?? call, last: call });
+  }
+  const processes = [...byName.values()];
+  const names = [...byName.keys()];
+  if (!names.every((name) => /^(?:0|[1-9]\d{0,14})$/.test(name))) {
+    return new Map(names.map((name) => [name, name]));
+  }
+  let workers = hasWorkers ? countWorkers(processes, isReplaced) : Infinity;
+  if (Math.min(workers, names.length) > MAX_LANES) workers = countWorkers(processes, isSucceeded);
+  const firsts = new Map<number, string>();
+  const lanes = new Map<string, string>();
+  for (const name of names.sort((a, b) => +a - +b)) {
+    if (!firsts.has(+name % workers)) firsts.set(+name % workers, name);
+    lanes.set(name, `p${firsts.get(+name % workers)}`);
+  }
+  return lanes;
+}
+
+/** True if one process's last call ended with `:info` before another's first call began. */
+function isReplaced(last: Call, first: Call): boolean {
+  return last.completion?.type === 'info' && last.end < first.start;
+}
+
+/** Old logs omit the `:info` of a process that crashed. */
+function isSucceeded(last: Call, first: Call): boolean {
+  return (last.completion ? last.end : last.start) < first.start;
+}
+
+/**
+ * Returns `Infinity` if no number fits.
+ * @param processes in the order of their first invocations
+ */
+function countWorkers(processes: readonly Process[], canFollow: typeof isReplaced): number {
+  for (let workers = 1; workers <= MAX_WORKERS; workers++) {
+    const latest = new Map<number, Call>();
+    const fits = processes.every(({ name, first, last }) => {
+      const before = latest.get(+name % workers);
+      latest.set(+name % workers, last);
+      return !before || canFollow(before, first);
+    });
+    if (fits) return workers;
+  }
+  return Infinity;
+}
