@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { edit, readStarter, solve } from '../scenarios/testing/assignment-answers.ts';
-import { grade } from './grade.ts';
-import { write } from './grade/testing/submissions.ts';
-import { init } from './init.ts';
+import { grade } from './commands/grade.ts';
+import { write } from './commands/grade/testing/submissions.ts';
+import { init } from './commands/init.ts';
 import { openTerminal } from './terminal.ts';
 
 const ID = 'two-phase-commit';

@@ -4,8 +4,8 @@ import { withChoices as scenario } from '../scenarios/testing/with-choices.ts';
 import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import { formatChoiceTable } from './choice-table.ts';
-import { list } from './list.ts';
-import { run } from './run.ts';
+import { list } from './commands/list.ts';
+import { run } from './commands/run.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 100, progress: () => undefined };

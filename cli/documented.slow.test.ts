@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
-import { replayLink } from './replay.ts';
+import { replayLink } from './commands/replay.ts';
 
 /** Commands that this test skips, and why. */
 const SKIPPED: Readonly<Record<string, string>> = {

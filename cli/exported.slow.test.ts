@@ -16,8 +16,8 @@ import type { NodeSpec } from '../sim-core/kernel/part.ts';
 import { buildCluster, run as runScenario } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
-import { replayLink } from './replay.ts';
-import { run } from './run.ts';
+import { replayLink } from './commands/replay.ts';
+import { run } from './commands/run.ts';
 import type { Terminal } from './terminal.ts';
 
 const STORES = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith('store/'));

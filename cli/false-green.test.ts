@@ -4,10 +4,10 @@ import { scenario as caches } from '../scenarios/kvs/two-caches/scenario.ts';
 import { scenario as election } from '../scenarios/raft/election/scenario.ts';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import { scenario as owners } from '../scenarios/store/put-versus-update/scenario.ts';
-import { check } from './check.ts';
-import { explore } from './explore.ts';
-import { run } from './run.ts';
-import { shrink } from './shrink.ts';
+import { check } from './commands/check.ts';
+import { explore } from './commands/explore.ts';
+import { run } from './commands/run.ts';
+import { shrink } from './commands/shrink.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 300, progress: () => undefined };

@@ -3,7 +3,7 @@ import { Server } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { listen, type Listener } from './listen.ts';
-import { listWarnings } from './serve.ts';
+import { listWarnings } from './commands/serve.ts';
 
 const hasIPv6 = Object.values(networkInterfaces())
   .flat()

@@ -54,7 +54,7 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
   const terminal = openTerminal(process.stdout, process.stderr, process.env);
   switch (command) {
     case 'list':
-      return (await import('./list.ts')).list(args, await loadLessons(args), terminal);
+      return (await import('./commands/list.ts')).list(args, await loadLessons(args), terminal);
     case 'check':
     case 'run':
     case 'replay':
@@ -63,13 +63,13 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
     case 'explore':
       return runOnLessonOrProtocol(command, args, terminal);
     case 'init':
-      return (await import('./init.ts')).init(args);
+      return (await import('./commands/init.ts')).init(args);
     case 'open':
-      return (await import('./open.ts')).open(args, process.stdin, terminal);
+      return (await import('./commands/open.ts')).open(args, process.stdin, terminal);
     case 'convert':
-      return (await import('./convert.ts')).convert(args, process.stdin, terminal);
+      return (await import('./commands/convert.ts')).convert(args, process.stdin, terminal);
     case 'judge': {
-      const { judge } = await import('./judge.ts');
+      const { judge } = await import('./commands/judge.ts');
       return judge(args, process.stdin, terminal, () => performance.now());
     }
     case 'grade': {
@@ -78,18 +78,18 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
       const { gradeSubmission } = await import('../scenarios/challenges/load.ts');
       const catalogue = { lessons: await loadKnownLessons(), challenges };
       const library = { ...catalogue, load: loadMatchingScenarios, grade: gradeSubmission };
-      return (await import('./grade.ts')).grade(args, library, terminal);
+      return (await import('./commands/grade.ts')).grade(args, library, terminal);
     }
     case 'merge': {
       const { loadMatchingScenarios: load } = await import('./library.ts');
-      return (await import('./merge.ts')).merge(
+      return (await import('./commands/merge.ts')).merge(
         args,
         { lessons: await loadLessons([]), load },
         terminal,
       );
     }
     case 'serve':
-      return (await import('./serve.ts')).serve(args);
+      return (await import('./commands/serve.ts')).serve(args);
     default:
       return inputError(describeUnknownCommand(command));
   }
@@ -111,7 +111,7 @@ async function runOnLessonOrProtocol(
   if (command !== 'check') {
     return withScenarios(args, (scenarios) => runOnScenarios(command, args, scenarios, terminal));
   }
-  const { check } = await import('./check.ts');
+  const { check } = await import('./commands/check.ts');
   return check(args, await loadLessons(args), terminal, countAvailableCores());
 }
 
@@ -140,20 +140,29 @@ async function runOnScenarios(
 ): Promise<CommandResult> {
   switch (command) {
     case 'run':
-      return (await import('./run.ts')).run(args, scenarios, terminal);
+      return (await import('./commands/run.ts')).run(args, scenarios, terminal);
     case 'replay':
-      return (await import('./replay.ts')).replayLink(args, scenarios, terminal);
+      return (await import('./commands/replay.ts')).replayLink(args, scenarios, terminal);
     case 'shrink': {
       const { findOutsideFile } = await import('./library.ts');
-      return (await import('./shrink.ts')).shrink(args, scenarios, terminal, findOutsideFile);
+      return (await import('./commands/shrink.ts')).shrink(
+        args,
+        scenarios,
+        terminal,
+        findOutsideFile,
+      );
     }
     case 'diff':
-      return (await import('./diff.ts')).diffLinks(args, scenarios);
+      return (await import('./commands/diff.ts')).diffLinks(args, scenarios);
     default:
       if (args.some((arg) => /^--(?:swarm|searches|steps|cores)(?:=|$)/.test(arg))) {
-        return (await import('./explore/swarm.ts')).exploreSwarm(args, scenarios, terminal);
+        return (await import('./commands/explore/swarm.ts')).exploreSwarm(
+          args,
+          scenarios,
+          terminal,
+        );
       }
-      return (await import('./explore.ts')).explore(args, scenarios, terminal);
+      return (await import('./commands/explore.ts')).explore(args, scenarios, terminal);
   }
 }
 

@@ -4,12 +4,12 @@ import { follow } from '../package/index.ts';
 import { MODELS } from '../scenarios/models/all.ts';
 import { SCENARIOS } from '../scenarios/models/scenarios.ts';
 import { parseLink } from '../sim-core/spec/link.ts';
-import { check } from './check.ts';
-import { explore } from './explore.ts';
+import { check } from './commands/check.ts';
+import { explore } from './commands/explore.ts';
 import { loadLessonsAndModels } from './library.ts';
-import { list } from './list.ts';
-import { replayLink } from './replay.ts';
-import { shrink } from './shrink.ts';
+import { list } from './commands/list.ts';
+import { replayLink } from './commands/replay.ts';
+import { shrink } from './commands/shrink.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 200, progress: () => undefined };

@@ -4,8 +4,8 @@ import { SCENARIOS } from '../scenarios/all.ts';
 import { openRecording } from '../sim-core/testing/recording-file.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
 import { transcript } from '../sim-core/trace/transcript.ts';
-import { replayLink } from './replay.ts';
-import { run } from './run.ts';
+import { replayLink } from './commands/replay.ts';
+import { run } from './commands/run.ts';
 import type { Terminal } from './terminal.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { list } from './list.ts';
-import { run } from './run.ts';
+import { list } from './commands/list.ts';
+import { run } from './commands/run.ts';
 import { alignRows, indent, openTerminal, type Terminal } from './terminal.ts';
 
 type Stream = Parameters<typeof openTerminal>[0];

@@ -4,9 +4,9 @@ import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import { randomSpec } from '../scripts/soak/random-spec.ts';
 import { createPicker } from '../scripts/soak/pick.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { diffLinks } from './diff.ts';
-import { replayLink } from './replay.ts';
-import { run } from './run.ts';
+import { diffLinks } from './commands/diff.ts';
+import { replayLink } from './commands/replay.ts';
+import { run } from './commands/run.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 200, progress: () => undefined };

@@ -1,7 +1,7 @@
 /** Links to corrected runs: skipped edits, the named causes, and the offered seed. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { replayLink } from '../cli/replay.ts';
+import { replayLink } from '../cli/commands/replay.ts';
 import type { Terminal } from '../cli/terminal.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { CORRECTIONS } from '../sim-core/lesson/corrections.ts';

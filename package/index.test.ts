@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
-import { run as runInTerminal } from '../cli/run.ts';
+import { run as runInTerminal } from '../cli/commands/run.ts';
 import { catalogue, check, InputError, judge, run, trace } from './index.ts';
 
 const scenario = 'store/counter';

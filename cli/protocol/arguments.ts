@@ -9,7 +9,7 @@ import { findClaimId, findVariantId } from '../../sim-core/lesson/protocol-names
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { CommandResult } from '../command-result.ts';
 import { isFile, isFolder, STANDARD_INPUT } from '../input.ts';
-import { readLinkArgument } from '../replay.ts';
+import { readLinkArgument } from '../commands/replay.ts';
 import { formatCommand } from './format-command.ts';
 import { loadProtocolScenario, locateError, readProtocolFile } from './load.ts';
 import type { ProtocolOrigin, ProtocolScenario } from './load.ts';

@@ -8,7 +8,7 @@ import type { SearchReport } from '../../sim-core/explore/states/report.ts';
 import { NO_RUNS } from '../../sim-core/explore/tally.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import { readArguments, readStateLimit } from '../arguments.ts';
-import { CHECK_OPTIONS, readCheckOptions, selectVariants } from '../check.ts';
+import { CHECK_OPTIONS, readCheckOptions, selectVariants } from '../commands/check.ts';
 import { commandResult, inputError, toJson, type CommandResult } from '../command-result.ts';
 import { isInShard, writeShard, type ShardWork } from '../shard-file.ts';
 import { throttleProgress, type Terminal } from '../terminal.ts';

@@ -1,0 +1,58 @@
+/** `lightcone convert files…`: prints files as a recording, a Mermaid diagram or Jepsen EDN. */
+import { count } from '../../sim-core/base/format.ts';
+import { printable } from '../../sim-core/base/quoted.ts';
+import { formatTime } from '../../sim-core/base/time.ts';
+import { exportRecording, findExportFormat } from '../../sim-core/formats/exports/export.ts';
+import type { Choices } from '../../sim-core/formats/imports/source.ts';
+import { readArguments } from '../arguments.ts';
+import { commandResult, inputError, type CommandResult } from '../command-result.ts';
+import { describeImport, IMPORT_FLAGS, importFiles } from '../import-files.ts';
+import type { InputStream } from '../input.ts';
+import { formatTable, type Terminal } from '../terminal.ts';
+
+export async function convert(
+  args: readonly string[],
+  standard: InputStream,
+  terminal: Terminal,
+): Promise<CommandResult> {
+  const read = readArguments(args, {
+    switches: [...IMPORT_FLAGS.switches, 'list', 'view'],
+    values: [...IMPORT_FLAGS.values, 'to', 'claim', 'lanes'],
+  });
+  if (!read.ok) return inputError(read.error);
+  const { names, switches, values } = read.value;
+  const format = findExportFormat(values.get('to'));
+  if (!format.ok) return inputError(format.error);
+  const misplaced = ['claim', 'lanes', 'view'].find((one) => values.has(one) || switches.has(one));
+  if (misplaced && format.value !== 'mermaid')
+    return inputError(`--${misplaced} needs --to mermaid.`);
+  if (names.length === 0) return inputError('Name the files to convert, or - for standard input.');
+  const imported = await importFiles(read.value, standard, terminal);
+  if (!imported.ok) return inputError(imported.error);
+  const { choices, options } = imported.value;
+  if (switches.has('list')) return commandResult(listChoices(choices, terminal));
+  const exported = exportRecording(imported.value, format.value, {
+    ...options,
+    claim: values.get('claim'),
+    view: switches.has('view'),
+    lanes: values.get('lanes')?.split(','),
+  });
+  if (!exported.ok) return inputError(exported.error);
+  const hints = choices.parts || choices.inputs ? ['--list shows what else the files hold.'] : [];
+  const errors = [...describeImport(imported.value), ...hints, ...exported.value.notes];
+  return { out: exported.value.text, errors, exit: 0 };
+}
+
+function listChoices({ inputs, parts }: Choices, { width }: Terminal): string {
+  const mark = (isChosen: boolean): string => (isChosen ? '*' : ' ');
+  const names = inputs?.names.map((name) => `${mark(name === inputs.chosen)} --input ${name}`);
+  const rows = parts?.rows.map(({ id, title, size, duration, errors }) => [
+    `${mark(id === parts.chosen)} --trace ${printable(id)}`,
+    count(size, parts.noun === 'trace' ? 'span' : 'entry'),
+    duration === undefined ? '' : formatTime(duration),
+    errors ? `${errors} failed` : '',
+    printable(title),
+  ]);
+  const lines = [...(names ?? []).map(printable), ...(rows ? [formatTable(rows, width)] : [])];
+  return lines.join('\n') || 'There is only one input, trace or execution.';
+}

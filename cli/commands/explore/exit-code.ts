@@ -1,0 +1,86 @@
+/** The exit code of `lightcone explore`, for a search and for seeds alike. */
+import { NO_ERRORS } from '../../../sim-core/authoring/program/declaration.ts';
+import { formatList } from '../../../sim-core/base/format.ts';
+import type { Finding, SearchResult } from '../../../sim-core/explore/states/report.ts';
+import { isObservation } from '../../../sim-core/lesson/observation.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { commandResult, type CommandResult } from '../../command-result.ts';
+import type { ExploreRequest } from './request.ts';
+
+export interface ClaimResult {
+  readonly claim: string;
+  readonly status: 'holds' | 'violated' | 'not exercised' | 'not judged' | 'observation';
+}
+
+/**
+ * Exits with 1 if a claim is violated. Otherwise it exits with 2 if a requested claim was not
+ * exercised or not judged, or if no claim was. An observation is never a failure.
+ * @param requested the claims that `--claim` named, if any
+ */
+export function concludeExplore(
+  out: string,
+  results: readonly ClaimResult[],
+  requested: readonly string[] | undefined,
+): CommandResult {
+  const namesWith = (wanted: ClaimResult['status']): string[] =>
+    results.filter(({ status }) => status === wanted).map(({ claim }) => claim);
+  if (namesWith('violated').length > 0) return commandResult(out, 1);
+  if (!requested && namesWith('holds').length > 0) return commandResult(out, 0);
+  const problems = (['not exercised', 'not judged'] as const).flatMap((status) => {
+    const names = namesWith(status);
+    const verb = names.length === 1 ? 'was' : 'were';
+    return names.length === 0 ? [] : [`${formatList(names)} ${verb} ${status}.`];
+  });
+  if (results.length === 0) problems.push('this configuration has no claim.');
+  if (problems.length === 0) return commandResult(out, 0);
+  return {
+    out,
+    errors: [`${requested ? '' : 'Nothing was checked: '}${problems.join(' ')}`],
+    exit: 2,
+  };
+}
+
+/**
+ * For a user's protocol, also exits with 1 if a complete search contradicts `breaks` or `possible`.
+ * It exits with 2 if a claim was not checked, and none except `no-errors` was shown to hold.
+ */
+export function concludeProtocol(
+  out: string,
+  { findings, reach }: SearchResult,
+  { lesson }: Scenario,
+  { variant, options }: ExploreRequest,
+): CommandResult {
+  const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
+  const warnings = findings.flatMap(({ claim, outcome }) => {
+    const wanted = expect[claim];
+    if (reach !== 'all' || outcome !== 'holds' || !wanted || wanted.is === 'holds') return [];
+    if (wanted.is === 'sometimes' && wanted.isOptional) return [];
+    const problem = isObservation(lesson, variant, claim)
+      ? `${claim} should be possible, but no state reaches it.`
+      : `The variant ${variant} should break ${claim}, but the claim holds in every state.`;
+    return [`${problem} The run may need larger parameters or budgets.`];
+  });
+  const isViolation = ({ claim, outcome }: Finding): boolean =>
+    outcome === 'violated' && !isObservation(lesson, variant, claim);
+  if (warnings.length > 0 || findings.some(isViolation)) return { out, errors: warnings, exit: 1 };
+  const own = findings.filter(({ claim }) => options.claims !== undefined || claim !== NO_ERRORS);
+  const unchecked = own
+    .filter((one) => one.outcome === 'not judged' || (one.outcome === 'holds' && one.vacuity))
+    .map(({ claim }) => claim);
+  if (own.length === 0) {
+    return {
+      out,
+      errors: ['Nothing was checked except errors. Add a claim with sim.always.'],
+      exit: 2,
+    };
+  }
+  if (unchecked.length === 0) return commandResult(out);
+  const isNothing = unchecked.length === own.length;
+  const hasProof = own.some((one) => one.outcome === 'holds' && !one.vacuity);
+  const problem = `The search did not check ${formatList(unchecked)}. Use check to run seeds.`;
+  return {
+    out,
+    errors: [isNothing ? `Nothing was checked. ${problem}` : problem],
+    exit: !hasProof || options.claims ? 2 : 0,
+  };
+}

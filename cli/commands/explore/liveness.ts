@@ -1,0 +1,216 @@
+/** `lightcone explore --liveness`: the search for livelocks, and its output as text or JSON. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { formatList, formatNumber } from '../../../sim-core/base/format.ts';
+import { printable } from '../../../sim-core/base/quoted.ts';
+import { describeFinding, FAIRNESS } from '../../../sim-core/explore/liveness/report.ts';
+import type { LivenessFinding, LivenessReport } from '../../../sim-core/explore/liveness/report.ts';
+import { LivenessSearch } from '../../../sim-core/explore/liveness/search.ts';
+import { findLivenessTarget, toLassoSpec } from '../../../sim-core/explore/liveness/target.ts';
+import { describeParameters } from '../../../sim-core/explore/search-protocol.ts';
+import { MEGABYTE } from '../../../sim-core/explore/states/report.ts';
+import { describeDisabledMessages, isMessage } from '../../../sim-core/lesson/budgets.ts';
+import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';
+import { isObservation } from '../../../sim-core/lesson/observation.ts';
+import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
+import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { describeSteps } from '../../../sim-core/run/describe-steps.ts';
+import { runCluster } from '../../../sim-core/run/run.ts';
+import { writeLink } from '../../../sim-core/spec/link.ts';
+import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
+import { openTrace } from '../../../sim-core/trace/trace.ts';
+import type { Arguments } from '../../arguments.ts';
+import { inputError, toJson, type CommandResult } from '../../command-result.ts';
+import { formatTable, indent, throttleProgress, type Terminal } from '../../terminal.ts';
+import { concludeExplore, type ClaimResult } from './exit-code.ts';
+import { toParameters } from './request.ts';
+import type { ExploreContext } from './states.ts';
+
+const ALLOWED = [
+  ...['liveness', 'variant', 'claim', 'json', 'size', 'memory', 'states', 'no-symmetry'],
+  ...['crashes', 'losses', 'duplicates', 'partitions'],
+];
+
+/** The fields have the names that a counterexample has in the JSON of `explore`. */
+interface LassoRun {
+  readonly told: readonly string[];
+  readonly sentence: string;
+  readonly link: string;
+}
+
+interface Search {
+  readonly model: MinimalModel;
+  readonly report: LivenessReport;
+  readonly runs: ReadonlyMap<LivenessFinding, LassoRun>;
+}
+
+export function exploreLiveness(read: Arguments, context: ExploreContext): CommandResult {
+  const { asked, subject, terminal } = context;
+  const typed = [...read.values.keys(), ...read.lists.keys(), ...read.switches];
+  const other = typed.find((option) => !ALLOWED.includes(option));
+  if (other !== undefined) return inputError(`--${other} cannot be combined with --liveness.`);
+  const [requested, { lesson }] = [asked.options.claims, subject.scenario];
+  const spec = { variant: asked.variant, parameters: toParameters(asked) };
+  const target = findLivenessTarget(subject.scenario, spec, requested);
+  if (!target.ok) return inputError(target.error);
+  const { model, claims } = target.value;
+  const states = read.values.get('states');
+  const limit = states === undefined ? {} : { maxStates: Number(states) };
+  const report = finish(
+    new LivenessSearch(model, { ...asked.options, claims, ...limit }),
+    terminal,
+  );
+  const runs = new Map(report.findings.flatMap((one) => replay(one, model, report, context)));
+  const out = (context.isJson ? formatJson : formatText)({ model, report, runs }, context);
+  const results = report.findings.map((finding): ClaimResult => {
+    const { claim, outcome } = finding;
+    const status = outcome === 'improbable' ? 'holds' : getOutcome(finding);
+    return {
+      claim,
+      status:
+        status === 'violated' && isObservation(lesson, asked.variant, claim)
+          ? 'observation'
+          : status,
+    };
+  });
+  const concluded = concludeExplore(out, results, requested);
+  return concluded.exit === 0 && report.reach === 'memory' ? { ...concluded, exit: 2 } : concluded;
+}
+
+/** The `outcome` in JSON has the same values as in a search for safety violations. */
+function getOutcome(finding: LivenessFinding): 'violated' | 'holds' | 'not judged' {
+  if (finding.outcome === 'livelock') return 'violated';
+  return finding.outcome === 'no fair cycle' && !finding.endsUnmet ? 'holds' : 'not judged';
+}
+
+function finish(search: LivenessSearch, terminal: Terminal): LivenessReport {
+  const showProgress = throttleProgress(terminal);
+  while (search.advance()) {
+    showProgress(() => {
+      const { states, maxStates, bytes } = search.report();
+      const size = `${formatNumber(states)} of at most ${formatNumber(maxStates)} states`;
+      return `${size}; ${Math.ceil(bytes / MEGABYTE)} MB`;
+    });
+  }
+  terminal.progress('');
+  return search.report();
+}
+
+/** Runs a lasso as its link would. */
+function replay(
+  finding: LivenessFinding,
+  model: MinimalModel,
+  { seed }: LivenessReport,
+  { asked, subject: { scenario } }: ExploreContext,
+): (readonly [LivenessFinding, LassoRun])[] {
+  if (!('loop' in finding)) return [];
+  const code = scenario.lesson.code;
+  const named = { scenario: asked.id, ...(code !== undefined && { code }), variant: asked.variant };
+  const base = { ...named, parameters: toParameters(asked), seed, interventions: [] };
+  const spec = toLassoSpec(base, finding);
+  const { trace, verdicts, fingerprint } = runCluster(model, spec, { record: true });
+  const verdict = verdicts.find((one) => one.claim === finding.claim);
+  assert(trace !== null && verdict !== undefined, 'a lasso has a trace and a verdict');
+  const guide = scenario.family && { guide: scenario.family.guide };
+  const told = describeSteps(openTrace({ ...trace, ...guide })).map(({ sentence }) => sentence);
+  const link = writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
+  return [[finding, { told, sentence: verdict.sentence, link }]];
+}
+
+function formatJson({ model, report, runs }: Search, { asked }: ExploreContext): string {
+  const { reach, states, depth, budgets, hasReadings, findings } = report;
+  return toJson({
+    scenario: asked.id,
+    variant: asked.variant,
+    ...(asked.size !== null && { size: asked.size }),
+    reach,
+    states,
+    depth,
+    budgets,
+    endless: model.disabled,
+    hasReadings,
+    ...(model.derived && { parameters: model.derived.parameters }),
+    fairness: FAIRNESS,
+    claims: findings.map((finding) => ({
+      ...finding,
+      kind: 'eventually',
+      outcome: getOutcome(finding),
+      liveness: finding.outcome,
+      run: runs.get(finding),
+    })),
+  });
+}
+
+function formatText({ model, report, runs }: Search, context: ExploreContext): string {
+  const { asked, terminal } = context;
+  const { ink, width } = terminal;
+  const getMark = (finding: LivenessFinding): string => {
+    if (finding.outcome === 'livelock') return ink.bad('✕');
+    if (finding.outcome !== 'no fair cycle' || finding.endsUnmet) return ink.unsure('?');
+    return report.reach === 'all' ? ink.good('✓') : ink.unsure('…');
+  };
+  const rows = report.findings.map((one) => {
+    return [getMark(one), one.claim, printable(describeFinding(one, report))];
+  });
+  const facts = describeSearch(model, report).map(([name, words]) => [ink.soft(name), words]);
+  const nodes = formatList(model.nodes.map(({ name }) => name));
+  return [
+    `${getDisplayName(context.subject.scenario.lesson)}, ${asked.variant}: ${nodes}`,
+    indent(formatTable(rows, width - 2), 2),
+    indent(formatTable(facts, width - 2), 2),
+    ...[...runs].map(([finding, run]) => formatLasso(finding, run, getMark(finding), terminal)),
+  ].join('\n\n');
+}
+
+const ENDINGS: Readonly<Record<LivenessReport['reach'], string>> = {
+  'under way': '',
+  all: ', all explored',
+  livelock: '; the search stopped early',
+  states: '; the search reached its limit, which --states raises',
+  memory: '; the search reached the memory limit, which --memory raises',
+};
+
+function describeSearch(model: MinimalModel, report: LivenessReport): [string, string][] {
+  const { disabled, whenIdle = [], script, derived } = model;
+  const scripted = script.length > 0 ? '; plus the scripted faults' : '';
+  const facts: [string, string | false][] = [
+    ['states', formatNumber(report.states) + ENDINGS[report.reach]],
+    ['parameters', describeParameters(derived?.parameters)],
+    ['budgets', describeModelBudgets(report.budgets, disabled) + scripted],
+    ['disabled', formatList(disabled.filter(isMessage).map(describeDisabledMessages))],
+    [
+      'when idle',
+      whenIdle.length > 0 && `${formatList(whenIdle)}: only when nothing else can happen`,
+    ],
+    [
+      'readings',
+      report.hasReadings && 'steps that read a clock or a random number were tried with one value',
+    ],
+    ...FAIRNESS.map((one, index): [string, string] => [index === 0 ? 'fairness' : '', one]),
+  ];
+  return facts.flatMap(([name, words]) => (words ? [[name, words]] : []));
+}
+
+function formatLasso(
+  finding: LivenessFinding,
+  { told, sentence, link }: LassoRun,
+  mark: string,
+  { ink, width }: Terminal,
+): string {
+  const loop = 'loop' in finding ? finding.loop : 0;
+  const rows = told.map((step, index) => [
+    ink.soft(String(index + 1).padStart(3)),
+    printable(step),
+  ]);
+  const format = (part: readonly string[][]): string => formatTable(part, width - 2);
+  const lines = [
+    ...(loop > 0 ? ['stem', format(rows.slice(0, loop))] : []),
+    'loop',
+    format([
+      ...rows.slice(loop),
+      ['  ↺', `back to step ${loop + 1}`],
+      [`  ${mark}`, printable(sentence)],
+    ]),
+    link,
+  ];
+  return `${finding.claim}\n${indent(lines.join('\n'), 2)}`;
+}

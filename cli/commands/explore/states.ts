@@ -1,0 +1,316 @@
+/** Output of a state search, as text or JSON. */
+import { findWideModels } from '../../../scenarios/models/wide/all.ts';
+import { assert } from '../../../sim-core/base/assert.ts';
+import { formatList, count, formatNumber } from '../../../sim-core/base/format.ts';
+import { printable } from '../../../sim-core/base/quoted.ts';
+import { describeParameters, describeVarying } from '../../../sim-core/explore/search-protocol.ts';
+import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
+import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
+import { auditSearch } from '../../../sim-core/explore/states/audit.ts';
+import { describeVacuity, MISSED_BY_SEARCH } from '../../../sim-core/explore/states/report.ts';
+import { MEGABYTE, MAX_BYTES } from '../../../sim-core/explore/states/report.ts';
+import type {
+  Finding,
+  SearchResult,
+  SearchReport,
+} from '../../../sim-core/explore/states/report.ts';
+import { findSymmetricGroups } from '../../../sim-core/explore/states/symmetry.ts';
+import {
+  describeDisabledMessages,
+  describeModelBudgets,
+  isMessage,
+} from '../../../sim-core/lesson/budgets.ts';
+import { isModelId } from '../../../sim-core/lesson/model-id.ts';
+import { getStoredDoubts } from '../../../sim-core/run/claim-coverage.ts';
+import { writeLink } from '../../../sim-core/spec/link.ts';
+import { describeObservation, isObservation } from '../../../sim-core/lesson/observation.ts';
+import { runCluster } from '../../../sim-core/run/run.ts';
+import { describeSteps } from '../../../sim-core/run/describe-steps.ts';
+import { withSteps } from '../../../sim-core/run/steps.ts';
+import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
+import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
+import { openTrace } from '../../../sim-core/trace/trace.ts';
+import { toJson, type CommandResult } from '../../command-result.ts';
+import { describeVerdict } from '../../describe-verdict.ts';
+import { indent, formatTable, type Terminal } from '../../terminal.ts';
+import { describePublished, findPublishedCommand } from './published.ts';
+import { toParameters, type ExploreRequest, type SearchTarget } from './request.ts';
+import { concludeExplore, concludeProtocol, type ClaimResult } from './exit-code.ts';
+
+export interface SearchOutcome extends SearchResult {
+  /** The field with the most distinct values, shown only at the memory limit. Absent for shards. */
+  readonly varying?: SearchReport['varying'];
+}
+
+export interface ExploreContext {
+  readonly asked: ExploreRequest;
+  readonly subject: SearchTarget;
+  readonly isJson: boolean;
+  readonly terminal: Terminal;
+}
+
+/** A finding with its counterexample, if any. `doubt` explains why “holds” is weak evidence. */
+type ClaimReport = Finding &
+  VerdictFlags & {
+    readonly kind: ClaimKind;
+    readonly run?: Counterexample;
+    readonly doubt?: string;
+  };
+
+export interface Counterexample {
+  /** One line per step. The name is a field of the JSON output, so it cannot change. */
+  readonly told: readonly string[];
+  /** The verdict's explanation. */
+  readonly sentence: string;
+  readonly witness: readonly number[];
+  readonly link: string;
+}
+
+export function reportSearch(searched: SearchOutcome, context: ExploreContext): CommandResult {
+  const found = auditSearch(context.subject.config, searched);
+  const claims = found.findings.map((finding) => buildClaimReport(finding, found, context));
+  const out = (context.isJson ? formatJson : formatText)(found, claims, context);
+  const { subject, asked } = context;
+  const results = claims.map(classify);
+  const concluded = subject.config.derived
+    ? concludeProtocol(out, { ...found, findings: claims }, subject.scenario, asked)
+    : concludeExplore(out, results, asked.options.claims);
+  return concluded.exit === 0 && found.reach === 'memory' ? { ...concluded, exit: 2 } : concluded;
+}
+
+function classify({ claim, outcome, exercised, observation }: ClaimReport): ClaimResult {
+  if (exercised === false) return { claim, status: 'not exercised' };
+  return { claim, status: observation ? 'observation' : outcome };
+}
+
+function formatJson(
+  found: SearchOutcome,
+  claims: readonly ClaimReport[],
+  context: ExploreContext,
+): string {
+  const { id: scenario, variant, size } = context.asked;
+  const { reach, states, depth, widths, budgets, isSymmetric, hasReadings, hasPrompt } = found;
+  const identity = { scenario, variant, ...(size === null ? {} : { size }) };
+  const searchFlags = {
+    smallest: context.subject.isMinimalModel,
+    isSymmetric,
+    hasReadings,
+    hasPrompt,
+  };
+  const { disabled, derived } = context.subject.config;
+  const published = findPublishedCommand(context);
+  const all = {
+    ...identity,
+    reach,
+    states,
+    depth,
+    widths,
+    budgets,
+    endless: disabled,
+    ...searchFlags,
+    ...(derived && { parameters: derived.parameters }),
+    ...(published && { published }),
+    claims,
+  };
+  return toJson({ ...all, asymmetry: found.asymmetry });
+}
+
+export function buildClaimReport(
+  finding: Finding,
+  { seed }: Pick<SearchOutcome, 'seed'>,
+  { asked, subject }: ExploreContext,
+): ClaimReport {
+  const { config, isMinimalModel, scenario } = subject;
+  const kind = config.claims.find(({ name }) => name === finding.claim)?.kind ?? 'always';
+  const { id, variant } = asked;
+  const isObserved = isObservation(scenario.lesson, variant, finding.claim);
+  const flags: VerdictFlags = isObserved ? { observation: true } : {};
+  if (finding.outcome === 'holds' && finding.vacuity) {
+    const doubt = describeVacuity(finding.vacuity, finding.hint);
+    return { ...finding, kind, exercised: false, ...flags, doubt };
+  }
+  if (finding.outcome !== 'violated') {
+    const canDoubt = finding.outcome === 'holds';
+    const doubt = canDoubt ? getStoredDoubts(scenario, variant)[finding.claim] : undefined;
+    return { ...finding, kind, ...flags, ...(doubt === undefined ? {} : { doubt }) };
+  }
+  const code = scenario.lesson.code;
+  const named = { scenario: id, ...(code !== undefined && { code }) };
+  const baseSpec = { ...named, variant, parameters: toParameters(asked), seed, interventions: [] };
+  const spec = withSteps(baseSpec, finding.steps, isMinimalModel ? { smallest: true } : {});
+  const { trace, verdicts, fingerprint } = runCluster(config, spec, { record: true });
+  const verdict = verdicts.find(({ claim }) => claim === finding.claim);
+  assert(
+    trace !== null && verdict !== undefined,
+    'a minimal counterexample has a trace and a verdict',
+  );
+  const guide = scenario.family ? { guide: scenario.family.guide } : {};
+  const stepTexts = describeSteps(openTrace({ ...trace, ...guide })).map(
+    ({ sentence }) => sentence,
+  );
+  const link = writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
+  const sentence = verdict.outcome === 'violated' ? verdict.sentence : ONLY_WITH_STOPPED_CLOCKS;
+  return {
+    ...finding,
+    kind,
+    ...flags,
+    run: { told: stepTexts, sentence, witness: verdict.witness, link },
+  };
+}
+
+const ONLY_WITH_STOPPED_CLOCKS =
+  'These steps violate the claim only if the clocks that the nodes read do not advance.';
+
+function formatText(
+  found: SearchOutcome,
+  claims: readonly ClaimReport[],
+  context: ExploreContext,
+): string {
+  const { asked, subject, terminal } = context;
+  const { ink, width } = terminal;
+  const nodes = formatList(subject.config.nodes.map(({ name }) => name));
+  const name = getDisplayName(subject.scenario.lesson);
+  const isMinimal = !isModelId(asked.id) && subject.isMinimalModel && !subject.config.derived;
+  const modelName = isMinimal ? 'minimal model with ' : '';
+  const facts = describeSearch(found, context).map(([name, words]) => [ink.soft(name), words]);
+  const rows = claims.map((one) => formatRow(one, found, context));
+  const shown = claims.filter(({ observation }) => !observation || asked.options.claims);
+  const runs = shown.flatMap((one) =>
+    one.run ? [formatCounterexample(one, one.run, terminal)] : [],
+  );
+  return [
+    `${name}, ${asked.variant}: ${modelName}${nodes}`,
+    indent(formatTable(rows, width - 2), 2),
+    indent(formatTable(facts, width - 2), 2),
+    ...runs,
+  ].join('\n\n');
+}
+
+function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreContext): string[] {
+  const { claim, kind } = one;
+  const { ink } = context.terminal;
+  const isDerived = context.subject.config.derived !== undefined;
+  if (isDerived && one.outcome === 'not judged') {
+    return [ink.unsure('?'), claim, `not checked. ${printable(one.why)}`];
+  }
+  if (isDerived && one.observation) {
+    if (one.outcome === 'violated') {
+      return [ink.good('✓'), claim, `possible (shortest run: ${count(one.steps.length, 'step')})`];
+    }
+    const where = found.reach === 'all' ? 'in any state' : `up to depth ${found.depth}`;
+    return [ink.unsure('–'), claim, `not reached ${where}${describeLimit(one)}`];
+  }
+  if (one.outcome === 'not judged') return [ink.unsure('?'), claim, `not judged. ${one.why}`];
+  const doubt = one.doubt === undefined ? '' : `. ${one.doubt}`;
+  if (one.exercised === false) return [ink.unsure('–'), claim, `not exercised${doubt}`];
+  if (one.outcome === 'violated') {
+    if (one.observation) return [ink.soft('○'), claim, `observation: ${describeObservation(kind)}`];
+    const verdict = kind === 'never' ? 'happens' : 'violated';
+    const steps = count(one.steps.length, 'step');
+    const where = one.atRest ? ' in a terminal state' : '';
+    const minimal = `${verdict}${where} (minimal counterexample within the budgets: ${steps})`;
+    const missed = `${verdict} (counterexample: ${steps}). ${MISSED_BY_SEARCH}`;
+    return [ink.bad('✕'), claim, one.missedBySearch ? missed : minimal];
+  }
+  const { reach, states, depth, budgets } = found;
+  const on = reach === 'all' ? 'all states' : 'depth';
+  const verdict = describeVerdict(kind, { on, states, depth, budgets });
+  const where = one.atRest ? '; checked only in terminal states' : '';
+  return [
+    reach === 'all' ? ink.good('✓') : ink.unsure('…'),
+    claim,
+    verdict + where + doubt + describeLimit(one),
+  ];
+}
+
+function describeLimit(finding: Finding): string {
+  return finding.outcome === 'holds' && finding.limit ? `. ${printable(finding.limit)}` : '';
+}
+
+function describeSearch(
+  found: SearchOutcome,
+  context: ExploreContext,
+): (readonly [string, string])[] {
+  const { budgets, isSymmetric, hasReadings, hasPrompt } = found;
+  const { disabled, whenIdle = [], script, derived } = context.subject.config;
+  const messages = disabled.filter(isMessage);
+  const scripted = script.length > 0 ? '; plus the scripted faults' : '';
+  const facts: (readonly [string, string | false])[] = [
+    ['states', describeStates(found, context)],
+    ...describePublished(isSymmetric, context),
+    ['parameters', describeParameters(derived?.parameters) || false],
+    ['budgets', describeModelBudgets(budgets, disabled) + scripted],
+    ['disabled', messages.length > 0 && formatList(messages.map(describeDisabledMessages))],
+    [
+      'when idle',
+      whenIdle.length > 0 && `${formatList(whenIdle)}: only when nothing else can happen`,
+    ],
+    ['eager', hasPrompt && 'some messages and timers are handled immediately, in a fixed order'],
+    [
+      'symmetric',
+      isSymmetric &&
+        findSymmetricGroups(context.subject.config, budgets).map(formatList).join('; '),
+    ],
+    ['liveness', hasOpenLivenessClaim(found, context) && 'add --liveness to search for livelocks'],
+    ['asymmetric', found.asymmetry ?? false],
+    ['script', script.length > 0 && 'scripted faults may occur at any time after their trigger'],
+    [
+      'readings',
+      hasReadings && 'steps that read a clock or a random number were tried with one value',
+    ],
+    ['wider', describeWideModels(context.subject)],
+  ];
+  return facts.flatMap(([name, words]) => (words === false ? [] : [[name, words] as const]));
+}
+
+function hasOpenLivenessClaim({ findings }: SearchOutcome, { subject }: ExploreContext): boolean {
+  const isOpen = (name: string): boolean =>
+    findings.some(({ claim, outcome }) => claim === name && outcome === 'not judged');
+  const { isMinimalModel, config } = subject;
+  return (
+    isMinimalModel && config.claims.some(({ name, kind }) => kind === 'eventually' && isOpen(name))
+  );
+}
+
+/** A minimal model shows one race, so a lesson points to the models that test much more. */
+function describeWideModels({ scenario }: SearchTarget): string | false {
+  const models = findWideModels(scenario?.family?.id ?? '');
+  const ids = models.map(({ id, isSampled }) => (isSampled ? `${id} (with check)` : id));
+  return ids.length > 0 && formatList(ids);
+}
+
+function describeStates(
+  { reach, states, depth, varying }: SearchOutcome,
+  { asked, subject }: ExploreContext,
+): string {
+  const steps = count(depth, 'step');
+  if (reach === 'all')
+    return `${formatNumber(states)}, all explored; the deepest is ${steps} from the start`;
+  const explored =
+    `${formatNumber(states)}, in all runs of up to ` + `${steps}; longer runs were not explored`;
+  const grows = varying && subject.config.derived && ` Growing most: ${describeVarying(varying)}.`;
+  if (reach !== 'memory') return explored;
+  const limit = (asked.options.mostBytes ?? MAX_BYTES) / MEGABYTE;
+  const why = varying
+    ? ` The field with the most distinct values is ${varying.field} ` +
+      `(${formatNumber(varying.values)}).`
+    : '';
+  const help = 'Try smaller budgets, a single --claim, more --memory, or --seeds 10000.';
+  return `${explored}. The search reached the memory limit of ${limit} MB.${grows || why} ${help}`;
+}
+
+export function formatCounterexample(
+  { claim, observation }: Pick<ClaimReport, 'claim' | 'observation'>,
+  run: Counterexample,
+  terminal: Terminal,
+): string {
+  const { told: stepTexts, sentence, link } = run;
+  const { ink, width } = terminal;
+  const steps = stepTexts.map((step, index) => [
+    ink.soft(String(index + 1).padStart(2)),
+    printable(step),
+  ]);
+  const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');
+  const lines = [formatTable([...steps, [mark, printable(sentence)]], width - 2), link];
+  return `${claim}\n${indent(lines.join('\n'), 2)}`;
+}

@@ -1,0 +1,159 @@
+/** Output of a swarm, as text or JSON. It is the same for any number of cores and shards. */
+import { NO_ERRORS } from '../../../sim-core/authoring/program/declaration.ts';
+import { count, formatList, formatNumber } from '../../../sim-core/base/format.ts';
+import { printable } from '../../../sim-core/base/quoted.ts';
+import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
+import { describeParameters } from '../../../sim-core/explore/search-protocol.ts';
+import { MEGABYTE } from '../../../sim-core/explore/states/report.ts';
+import {
+  concludeClaim,
+  countSearches,
+  describeNoMinimalModel,
+  describeOrigin,
+  describeUpperLimits,
+  explainNoMinimalModel,
+  formatSearches,
+  listSwarmClaims,
+  NO_PROOF,
+  type NoMinimalModel,
+  type SwarmFinding,
+  type SwarmModel,
+} from '../../../sim-core/explore/swarm/conclusion.ts';
+import { getSwarmLimits } from '../../../sim-core/explore/swarm/limits.ts';
+import type { SwarmTally } from '../../../sim-core/explore/swarm/report.ts';
+import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';
+import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
+import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
+import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
+import { toJson, type CommandResult } from '../../command-result.ts';
+import { formatTable, indent } from '../../terminal.ts';
+import { concludeExplore, type ClaimResult } from './exit-code.ts';
+import { buildClaimReport, formatCounterexample } from './states.ts';
+import type { Counterexample, ExploreContext } from './states.ts';
+import type { SwarmRequest } from './swarm.ts';
+
+interface ReportContext extends Omit<ExploreContext, 'asked'> {
+  readonly asked: SwarmRequest;
+}
+
+type ClaimReport = SwarmFinding &
+  VerdictFlags & { readonly kind: ClaimKind; readonly run?: Counterexample };
+
+export function reportSwarm(tally: SwarmTally, context: ReportContext): CommandResult {
+  const { asked, subject, isJson } = context;
+  const claims = listSwarmClaims(subject.config, asked.options.claims).map((claim): ClaimReport => {
+    const finding = concludeClaim(claim, tally, getModel(context));
+    if (finding.outcome !== 'violated') return { ...finding, kind: claim.kind };
+    return { ...buildClaimReport(finding, asked.options, context), ...finding };
+  });
+  const out = (isJson ? formatJson : formatText)(tally, claims, context);
+  // Every protocol has the claim `no-errors`, so that claim alone is no reason to exit with 0.
+  const counted = claims.filter(
+    (one) => one.claim !== NO_ERRORS || one.run || asked.hasNamedClaims,
+  );
+  const named = asked.hasNamedClaims ? asked.options.claims : undefined;
+  const concluded = concludeExplore(out, counted.map(classify), named);
+  const hasNoMemory = tally.violations.length === 0 && tally.outOfMemory === tally.searches;
+  if (concluded.exit !== 0 || !hasNoMemory) return concluded;
+  return { out, errors: ['Every search reached the memory limit. Raise --memory.'], exit: 2 };
+}
+
+function getModel({ subject }: ReportContext): SwarmModel {
+  return { isMinimalModel: subject.isMinimalModel, disabled: subject.config.disabled };
+}
+
+function findNoMinimalModel(tally: SwarmTally, context: ReportContext): NoMinimalModel | null {
+  const { asked, subject } = context;
+  if (subject.isMinimalModel) return null;
+  const claims = listSwarmClaims(subject.config, asked.options.claims);
+  return explainNoMinimalModel(claims, tally, whyNotModelChecked(subject.scenario, asked.variant));
+}
+
+function classify({ claim, outcome, observation }: ClaimReport): ClaimResult {
+  if (outcome === 'not found') return { claim, status: 'holds' };
+  return { claim, status: outcome === 'violated' && observation ? 'observation' : outcome };
+}
+
+function formatJson(
+  tally: SwarmTally,
+  claims: readonly ClaimReport[],
+  context: ReportContext,
+): string {
+  const { asked, subject } = context;
+  const noMinimalModel = findNoMinimalModel(tally, context);
+  const { id: scenario, variant, size, options } = asked;
+  const { own, budgets } = getSwarmLimits(subject.config, options.budgets);
+  const { steps, outOfMemory } = tally;
+  return toJson({
+    scenario,
+    variant,
+    ...(size !== null && { size }),
+    swarm: {
+      seed: options.swarmSeed,
+      searches: countSearches(tally),
+      stepsPerSearch: options.steps,
+      bytesPerWorker: options.mostBytes,
+      ...(tally.violations.length === 0 && { steps, outOfMemory }),
+    },
+    budgets,
+    modelBudgets: subject.isMinimalModel ? own : null,
+    smallest: subject.isMinimalModel,
+    ...(noMinimalModel && { noMinimalModel }),
+    claims,
+  });
+}
+
+function formatText(
+  tally: SwarmTally,
+  claims: readonly ClaimReport[],
+  context: ReportContext,
+): string {
+  const { asked, subject, terminal } = context;
+  const { ink, width } = terminal;
+  const nodes = formatList(subject.config.nodes.map(({ name }) => name));
+  const rows = claims.map((one) => [formatMark(one, context), one.claim, printable(one.summary)]);
+  const facts = describeSwarm(tally, context).map(([name, words]) => [ink.soft(name), words]);
+  const noModel = findNoMinimalModel(tally, context);
+  const caveats = noModel ? [[[printable(describeNoMinimalModel(noModel))]]] : [];
+  const runs = claims.flatMap((one) => {
+    if (one.outcome !== 'violated' || !one.run) return [];
+    const origin = printable(describeOrigin(one, getModel(context)).join(' '));
+    const note = indent(formatTable([[origin]], width - 2), 2);
+    return [formatCounterexample(one, one.run, terminal), note];
+  });
+  return [
+    `${getDisplayName(subject.scenario.lesson)}, ${asked.variant}: swarm search with ${nodes}`,
+    ...[rows, ...caveats, facts].map((table) => indent(formatTable(table, width - 2), 2)),
+    ...runs,
+  ].join('\n\n');
+}
+
+function formatMark({ outcome, observation }: ClaimReport, { terminal }: ReportContext): string {
+  const { ink } = terminal;
+  if (outcome === 'violated') return observation ? ink.soft('○') : ink.bad('✕');
+  return ink.unsure({ 'not found': '…', 'not exercised': '–', 'not judged': '?' }[outcome]);
+}
+
+function describeSwarm(tally: SwarmTally, context: ReportContext): (readonly [string, string])[] {
+  const { config, isMinimalModel } = context.subject;
+  const { options, searches } = context.asked;
+  const { own, budgets } = getSwarmLimits(config, options.budgets);
+  const isStopped = tally.violations.length > 0;
+  const extent = isStopped
+    ? `${formatNumber(countSearches(tally))} of ${formatNumber(searches)}, from seed ` +
+      `${options.swarmSeed}. The swarm stops at the first search that finds a violation.`
+    : `${formatNumber(searches)} from seed ${options.swarmSeed}, with ` +
+      `${count(tally.steps, 'step')} in all. ${NO_PROOF}`;
+  const ended =
+    isStopped || tally.outOfMemory === 0
+      ? ''
+      : `; this limit ended ${formatSearches(tally.outOfMemory)} early`;
+  const parameters = describeParameters(config.derived?.parameters);
+  return [
+    ['searches', extent],
+    ...(parameters ? [['parameters', parameters] as const] : []),
+    ['swarm', describeUpperLimits(budgets, config.disabled)],
+    ...(isMinimalModel ? [['model', describeModelBudgets(own, config.disabled)] as const] : []),
+    ['memory', `at most ${options.mostBytes / MEGABYTE} MB for states in each worker${ended}`],
+  ];
+}

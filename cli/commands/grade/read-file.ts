@@ -1,0 +1,131 @@
+/** File input for `grade`: decodes a file, detects its kind, and returns its entries. */
+import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
+import { ok, err, type Result } from '../../../sim-core/base/result.ts';
+import { MAX_SOURCE_BYTES, packCode } from '../../../sim-core/spec/protocol-code.ts';
+import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
+import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';
+import { readAnswers } from '../../../sim-core/teaching/read-answers.ts';
+import { detectFormat } from '../../../sim-core/teaching/parse-helpers.ts';
+import { readBytes } from '../../input.ts';
+import { readCode } from './code.ts';
+import { readCsv } from './csv.ts';
+import { NO_LINK, type Entry } from './entry.ts';
+import { isHtml, readHtml } from './html.ts';
+import { readJsonExport } from './json-export.ts';
+import { findLinks, type SubmissionResult } from './links.ts';
+import { decodeMail } from './mail.ts';
+import { readLines, splitLines } from './text.ts';
+
+/** In bytes. A table may have the links of a whole class. */
+const MAX_FILE_BYTES = 20_000_000;
+
+/** More zero bytes than this at the start of a file mean UTF-16 or binary data. */
+const FEW_ZEROS = 8;
+
+const TOO_LARGE =
+  `This file is larger than ${MAX_FILE_BYTES / 1_000_000} MB, the limit for a table or a log. ` +
+  `An answers file has at most ${MAX_SUBMISSION_SIZE} characters, and a pack ${MAX_PACK_SIZE}.`;
+
+/** Reads UTF-8, UTF-16 or Windows-1252. Every line of the result ends with `\n`. */
+export function readText(file: string): Result<string> {
+  const bytes = readBytes(file, MAX_FILE_BYTES, TOO_LARGE);
+  if (!bytes.ok) return bytes;
+  const start = bytes.value.toString('latin1', 0, 4);
+  if (start === 'PK\u0003\u0004') {
+    return err('This is a ZIP archive or an Office file. Unpack it, or save it as CSV or text.');
+  }
+  const text = decodeText(bytes.value).replace(/^\ufeff/, '');
+  if (start === '%PDF' || text.slice(0, 1000).split('\0').length > FEW_ZEROS) {
+    return err('This is not a text file. Ask for the file or the link under “Submit”.');
+  }
+  // Fixed-width exports pad with NUL, and text copied from a chat may be in a Markdown fence.
+  const cleaned = text.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
+  return ok(cleaned.replaceAll(/^```\w*$/gm, ''));
+}
+
+/** True if the text is a single Lightcone file, and not an export that contains such files. */
+export function isOwnFormat(text: string): boolean {
+  if (!/^\s*(?:\{|\/[/*])/.test(text) || /\}\s*\n\s*\{/.test(text.replaceAll(/\n[ \t]+/g, ' '))) {
+    return false;
+  }
+  try {
+    return /^\s*lightcone-/i.test(String((JSON.parse(text) as { format?: unknown }).format));
+  } catch {
+    return detectFormat(text) !== null;
+  }
+}
+
+/** The result is never empty: a file without a submission has one entry with an error. */
+export function readEntries(text: string, file: string): readonly Entry[] {
+  const whole = (submission: SubmissionResult): Entry => ({
+    where: '',
+    owner: {},
+    handIns: [submission],
+  });
+  if (text.trim() === '') return [whole(err('This file is empty.'))];
+  if (/\.m?[jt]s$/i.test(file)) {
+    const isSmall = Buffer.byteLength(text) <= MAX_SOURCE_BYTES;
+    return [whole(isSmall ? readCode(packCode(text)) : err('This code is larger than 100 kB.'))];
+  }
+  if (isOwnFormat(text)) return [whole(readAnswers(text))];
+  const structured = readStructure(text, file);
+  const entries = [...structured, ...findOverlooked(text, structured)];
+  if (entries.some(({ handIns }) => handIns.length > 0)) return entries;
+  return [whole(/^\s*\{/.test(text) || /\.json$/i.test(file) ? readAnswers(text) : NO_LINK)];
+}
+
+function readStructure(encoded: string, file: string): readonly Entry[] {
+  const exported = readJsonExport(encoded);
+  if (exported) return exported;
+  if (/^\s*(?:\[\s*)?\{\s*"/.test(encoded)) {
+    const error = 'This file is not valid JSON. Only its links are read, without names.';
+    const entries = readLines(splitLines(encoded));
+    return entries.length === 0
+      ? []
+      : [{ where: '', owner: {}, handIns: [err(error)] }, ...entries];
+  }
+  const text = decodeMail(encoded);
+  const startsWithTag = /^\s*<[!?a-z]/i.test(text) && isHtml(text);
+  if (startsWithTag || /\.html?$/i.test(file)) return readHtml(text);
+  const table = readCsv(text, /\.[ct]sv$/i.test(file));
+  return table ?? (isHtml(text) ? readHtml(text) : readLines(splitLines(text)));
+}
+
+/** Finds submissions in parts of a file that its reader skips, such as a saved page's scripts. */
+function findOverlooked(text: string, entries: readonly Entry[]): readonly Entry[] {
+  const toKey = (read: SubmissionResult) => (read.ok ? JSON.stringify(read.value.handed) : '');
+  const seen = new Set(entries.flatMap(({ handIns }) => handIns.map(toKey)));
+  return findLinks(text.split('\n'))
+    .filter(({ read }) => read.ok && !seen.has(toKey(read)))
+    .map(({ first, read }) => ({ where: `line ${first + 1}`, owner: {}, handIns: [read] }));
+}
+
+/** Decodes line by line, so that one Windows-1252 row does not garble the UTF-8 names of others. */
+function decodeText(bytes: Buffer): string {
+  const encoding = detectEncoding(bytes);
+  if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes);
+  return bytes.toString('latin1').replaceAll(/[^\r\n]+/g, (line) => {
+    const decoded = Buffer.from(line, 'latin1').toString();
+    if (Buffer.from(decoded).toString('latin1') === line) return decoded;
+    return line.replaceAll(/[\x80-\x9f]/g, (byte) => WINDOWS_1252[byte.charCodeAt(0) - 0x80]!);
+  });
+}
+
+/** Bytes 0x80 to 0x9f. The TextDecoder of some Node versions decodes them as ISO 8859-1. */
+const WINDOWS_1252 = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ';
+
+/**
+ * Detects UTF-16 by its byte order mark or by counting zero bytes. The first letter is not enough,
+ * because a letter outside ASCII may have no zero byte.
+ */
+function detectEncoding(bytes: Buffer): string {
+  const stated = detectBomEncoding(bytes);
+  if (stated !== 'utf-8') return stated;
+  const countZeros = (parity: number) => {
+    return bytes.subarray(0, 400).filter((byte, index) => byte === 0 && index % 2 === parity)
+      .length;
+  };
+  const [even, odd] = [countZeros(0), countZeros(1)];
+  if (even + odd <= FEW_ZEROS) return 'utf-8';
+  return odd > 10 * even ? 'utf-16le' : even > 10 * odd ? 'utf-16be' : 'utf-8';
+}

@@ -1,0 +1,136 @@
+/**
+ * Grouping of submissions by student. If the evidence conflicts, submissions stay separate, because
+ * a teacher will notice a duplicate row but not a missing one.
+ */
+import { dirname, parse } from 'node:path';
+import { compareNames } from '../../../sim-core/base/names.ts';
+import type { Submission } from './submissions.ts';
+import { describeOwner, isOnePerson, isSameName, nameKey, stripGenericWords } from './owner.ts';
+
+/** The submissions of one student. */
+export type SubmissionGroup = readonly Submission[];
+
+export function groupByStudent(submissions: readonly Submission[]): readonly SubmissionGroup[] {
+  const groups: Submission[][] = [];
+  const groupsByKey = new Map<string, Set<Submission[]>>();
+  // Well-identified submissions go first, so that a vague one cannot merge two students.
+  for (const one of submissions.toSorted((a, b) => rank(a) - rank(b))) {
+    const keys = listKeys(one);
+    const candidates = [...new Set(keys.flatMap((key) => [...(groupsByKey.get(key) ?? [])]))];
+    const certain = candidates.find((group) => group.some((other) => hasSameId(one, other)));
+    const likely = candidates
+      .filter((group) => group.some((other) => isLinked(one, other)))
+      .filter((group) => !group.some((other) => conflicts(one, other)));
+    const group = certain ?? chooseGroup(one, likely) ?? [];
+    if (group.length === 0) groups.push(group);
+    group.push(one);
+    for (const key of keys) groupsByKey.set(key, (groupsByKey.get(key) ?? new Set()).add(group));
+  }
+  return groups;
+}
+
+/** Two submissions can belong to one student only if they share one of these keys. */
+function listKeys({ owner, typedName, series, content }: Submission): readonly string[] {
+  const { email, id, localId, name, speaker } = owner;
+  const names = [email, id, localId, name, speaker, typedName, series];
+  return [...names.flatMap((one) => (one === undefined ? [] : nameKey(one))), content];
+}
+
+function rank({ owner, typedName }: Submission): number {
+  const evidence = [owner.email ?? owner.id, owner.name ?? owner.localId, typedName, owner.alias];
+  const index = evidence.findIndex((one) => one !== undefined);
+  return index < 0 ? evidence.length : index;
+}
+
+/**
+ * Picks the student that a submission belongs to. If several fit, it stays separate unless its name
+ * or its answers identify one of them.
+ */
+function chooseGroup(one: Submission, groups: readonly Submission[][]): Submission[] | undefined {
+  if (groups.length <= 1) return groups[0];
+  const copies = groups.filter((group) => group.some(({ content }) => content === one.content));
+  const pool = copies.length > 0 ? copies : groups;
+  const named = pool.filter((group) => group.some((other) => hasMatchingName(one, other)));
+  if (named.length === 1) return named[0];
+  return copies[0] ?? groups.find((group) => group.every((other) => rank(other) === rank(one)));
+}
+
+function hasSameId(a: Submission, b: Submission): boolean {
+  const [x, y] = [a.owner, b.owner];
+  // A shared mailbox or a mistyped number must not merge two different names.
+  if (differ(x.name, y.name) && !(isSameName(x.email, y.email) && isSameName(x.id, y.id))) {
+    return false;
+  }
+  if (differ(x.id, y.id) && differ(x.email, y.email)) return false;
+  if (!hasMatchingName(a, b) && !isOnePerson([a.typedName ?? '', b.typedName ?? ''])) return false;
+  const isSameLocally = a.scope === b.scope && isSameName(x.localId, y.localId);
+  return isSameName(x.email, y.email) || isSameName(x.id, y.id) || isSameLocally;
+}
+
+function conflicts(a: Submission, b: Submission): boolean {
+  const [x, y] = [a.owner, b.owner];
+  if (differ(x.name, y.name) || differ(x.email, y.email) || differ(x.id, y.id)) return true;
+  // Anyone may repost a link that has its author's name in it.
+  const isRepost = a.content === b.content && a.typedName !== undefined;
+  if (differ(x.speaker, y.speaker) ? !isRepost : differ(x.account, y.account)) return true;
+  if (!hasMatchingName(a, b) && !isOnePerson([findLabel(a), findLabel(b)])) return true;
+  if (isAnonymous(a) && isAnonymous(b) && a.content === b.content) return !isLinked(a, b);
+  const typed = [a.typedName ?? '', b.typedName ?? ''];
+  if (a.scope === b.scope) return differ(x.localId, y.localId) || !isOnePerson(typed);
+  return !isOnePerson(typed) && !hasMatchingName(a, b);
+}
+
+/** The part of a listed name, folder or login that may identify a student; '' if none. */
+function findLabel({ owner }: Submission): string {
+  const label = stripGenericWords(owner.name ?? owner.alias ?? '');
+  // Folders “a” and “b” are batches.
+  return /^[a-z]$/i.test(label.trim()) ? '' : label;
+}
+
+function isAnonymous({ typedName, owner }: Submission): boolean {
+  return typedName === undefined && owner.name === undefined;
+}
+
+function isLinked(a: Submission, b: Submission): boolean {
+  if (hasMatchingName(a, b) || isSameName(a.typedName, b.typedName)) return true;
+  if (isSameName(a.owner.speaker, b.owner.speaker)) return true;
+  if (a.series !== undefined && a.series === b.series) return true;
+  return a.content === b.content && isCopy(a, b);
+}
+
+/**
+ * True if the name listed by the platform for one submission is the other's listed or typed name.
+ */
+function hasMatchingName(a: Submission, b: Submission): boolean {
+  const [x, y] = [a.owner.name, b.owner.name];
+  return isSameName(x, y) || isSameName(x, b.typedName) || isSameName(a.typedName, y);
+}
+
+/**
+ * True if two equal submissions without a typed name are copies, not the work of two students who
+ * agree.
+ */
+function isCopy(a: Submission, b: Submission): boolean {
+  const [x, y] = [describeOwner(a.owner), describeOwner(b.owner)];
+  if (differ(x, y)) return false;
+  if (a.file === '' || b.file === '' || a.isLink !== b.isLink) return true;
+  if (a.file === b.file && a.row !== b.row) return false;
+  if (a.file === b.file && (a.row !== undefined || isSameName(x, y))) return true;
+  // Only the time of saving shows that these are not the equal answers of two students.
+  if (a.saved === undefined) return false;
+  if (a.isLink) return true;
+  return dirname(a.file) === dirname(b.file) && stripCopyMark(a.file) === stripCopyMark(b.file);
+}
+
+/** A browser saves a second download of `answers.json` as `answers (1).json`. */
+function stripCopyMark(file: string): string {
+  return parse(file).name.replace(/ ?\(\d+\)$|(?: -)? copy(?: \d+)?$/i, '');
+}
+
+function differ(a: string | undefined, b: string | undefined): boolean {
+  return a !== undefined && b !== undefined && !isSameName(a, b);
+}
+
+export function sortByTime(group: SubmissionGroup): SubmissionGroup {
+  return group.toSorted((a, b) => compareNames(a.saved ?? '', b.saved ?? '') || a.order - b.order);
+}

@@ -1,0 +1,58 @@
+/** `lightcone list`: lists lessons with their concepts, variants and parameters. */
+import { describeChoices, toLessonSubject, toParameterCard } from '../../sim-core/lesson/lesson.ts';
+import type { Lesson, Parameter } from '../../sim-core/lesson/lesson.ts';
+import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
+import { readArguments } from '../arguments.ts';
+import { selectLessons } from '../../sim-core/lesson/select-lessons.ts';
+import { indent, formatTable, type Terminal } from '../terminal.ts';
+
+export function list(
+  args: readonly string[],
+  lessons: readonly Lesson[],
+  { ink, width }: Terminal,
+): CommandResult {
+  const read = readArguments(args, { switches: ['json'], values: [] });
+  if (!read.ok) return inputError(read.error);
+  const { names, switches } = read.value;
+  const named = selectLessons(names, lessons);
+  if (!named.ok) return inputError(named.error);
+  if (switches.has('json')) return commandResult(toJson(named.value.map(toJsonEntry)));
+  const entries = named.value.map((lesson) => {
+    const facts = [
+      ...(lesson.concept ? [[ink.soft('concept'), lesson.concept]] : []),
+      [ink.soft('variants'), lesson.variants.map(({ id }) => id).join(', ')],
+      [ink.soft('seed'), String(lesson.seed)],
+      ...lesson.parameters.map((one) => [ink.soft(`--${one.name}`), describeParameter(one)]),
+      [ink.soft('source'), formatSource(lesson)],
+    ];
+    return `${lesson.id}  ${lesson.title}\n${indent(formatTable(facts, width - 2), 2)}`;
+  });
+  return commandResult(entries.join('\n\n'));
+}
+
+function toJsonEntry(lesson: Lesson) {
+  const { id, title, variants, seed, parameters } = lesson;
+  return {
+    id,
+    title,
+    ...toLessonSubject(lesson),
+    source: formatSource(lesson),
+    variants: variants.map((one) => one.id),
+    seed,
+    parameters: parameters.map(toParameterCard),
+  };
+}
+
+/** "Each starts within: 0 to 1000 ms, default 60", "The server: 0 (restarts), 1 (is new)" */
+function describeParameter(parameter: Parameter): string {
+  const { title } = parameter;
+  if (parameter.unit === 'text') return `${title}: text`;
+  const { least, most, unit, usual, choices } = parameter;
+  return choices
+    ? `${title}: ${describeChoices(parameter).join(', ')}`
+    : `${title}: ${`${least} to ${most} ${unit}`.trimEnd()}, default ${usual}`;
+}
+
+function formatSource({ source }: Lesson): string {
+  return [source.document, source.where].filter(Boolean).join(', ');
+}

@@ -1,0 +1,136 @@
+/**
+ * `lightcone open`: serves the page with the user's files. The playground gets a protocol after
+ * each save. Other files are served unchanged, so that the page can convert them with any options.
+ */
+import { unwatchFile, watchFile } from 'node:fs';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import { basename } from 'node:path';
+import { ok, type Result } from '../../sim-core/base/result.ts';
+import { readArguments, readCount } from '../arguments.ts';
+import { inputError, type CommandResult } from '../command-result.ts';
+import { describeImport, IMPORT_FLAGS, importFiles, type ImportedFiles } from '../import-files.ts';
+import type { InputStream } from '../input.ts';
+import { catchReadError, describeSource } from '../input-files.ts';
+import { HIGHEST_PORT } from '../listen.ts';
+import { servePage, type PageServer } from '../page-server.ts';
+import { readSource } from '../protocol/load.ts';
+import { DEFAULT_PORT, serveUntilStopped } from './serve.ts';
+import type { Terminal } from '../terminal.ts';
+
+/** Polling follows the path, so it survives a save by rename, and it works on network drives. */
+const POLL_MS = 150;
+
+const PROTOCOL_FILE = /\.m?[jt]s$/i;
+
+export async function open(
+  args: readonly string[],
+  standard: InputStream,
+  terminal: Terminal,
+): Promise<CommandResult> {
+  const read = readArguments(args, { ...IMPORT_FLAGS, values: [...IMPORT_FLAGS.values, 'port'] });
+  if (!read.ok) return inputError(read.error);
+  const { names, switches, values } = read.value;
+  const [file, more] = names;
+  if (file === undefined)
+    return inputError('Name a protocol, such as ./mine.ts, or files to draw.');
+  const port = readCount(read.value, 'port', HIGHEST_PORT, DEFAULT_PORT);
+  if (!port.ok) return inputError(port.error);
+  const warn = (message: string): void => void process.stderr.write(`${message}\n`);
+  const serve = (server: Result<PageServer>, query: string) => {
+    if (!server.ok) return inputError(server.error);
+    const subject = more === undefined ? describeSource(file) : 'The diagram';
+    const greeting = `${subject} is at ${server.value.address}${query} until you press Ctrl+C.`;
+    return serveUntilStopped(server.value, port.value, greeting);
+  };
+  if (names.some((name) => PROTOCOL_FILE.test(name))) {
+    if (more !== undefined) return inputError('Name one protocol file to open, such as ./mine.ts.');
+    const flag = [...switches, ...values.keys()].find((one) => one !== 'port');
+    if (flag !== undefined) return inputError(`--${flag} does not apply to a protocol.`);
+    return serve(await serveProtocol(file, port.value, warn), '?watch#/playground');
+  }
+  const imported = await importFiles(read.value, standard, terminal);
+  if (!imported.ok) return inputError(imported.error);
+  describeImport(imported.value).forEach(warn);
+  return serve(await serveFiles(imported.value, port.value), '?files');
+}
+
+/**
+ * Serves the page on loopback, with the files' names and options at `/files` and their bytes at
+ * `/files/0`, `/files/1` and so on.
+ * @param folder the folder of the page's build
+ */
+export function serveFiles(
+  { files, options }: Pick<ImportedFiles, 'files' | 'options'>,
+  port: number,
+  folder?: string,
+): Promise<Result<PageServer>> {
+  const toRoute =
+    (read: () => Uint8Array | string): RequestListener =>
+    (request, response) => {
+      if (!isFromOwnPage(request)) return void response.writeHead(403).end();
+      const body = catchReadError(() => ok(read()));
+      response.writeHead(body.ok ? 200 : 404, FILE_HEADERS).end(body.ok ? body.value : '');
+    };
+  const routes = files.map((file, index) => [
+    `/files/${index}`,
+    toRoute(() => file.read(file.size)),
+  ]);
+  return servePage(port, folder, 'localhost', {
+    '/files': toRoute(() => JSON.stringify({ names: files.map(({ name }) => name), options })),
+    ...Object.fromEntries(routes),
+  });
+}
+
+/** A browser must not render a user's file, and another site must not embed it. */
+const FILE_HEADERS = {
+  'content-type': 'application/octet-stream',
+  'x-content-type-options': 'nosniff',
+  'cross-origin-resource-policy': 'same-origin',
+  'cache-control': 'no-store',
+};
+
+/**
+ * Serves the page on loopback, with the file's saves as server-sent events at `/saves`.
+ * @param warn is told when the file can no longer be read
+ * @param folder the folder of the page's build
+ */
+export async function serveProtocol(
+  file: string,
+  port: number,
+  warn: (message: string) => void,
+  folder?: string,
+): Promise<Result<PageServer>> {
+  const first = readSource(file);
+  if (!first.ok) return first;
+  let source = first.value;
+  const listeners = new Set<ServerResponse>();
+  const send = (response: ServerResponse): void =>
+    void response.write(`data: ${JSON.stringify({ name: basename(file), source })}\n\n`);
+  const onSave = (): void => {
+    const saved = readSource(file);
+    if (!saved.ok) return warn(`${saved.error} The page keeps the last version.`);
+    source = saved.value;
+    listeners.forEach(send);
+  };
+  const server = await servePage(port, folder, 'localhost', {
+    '/saves'(request, response) {
+      if (!isFromOwnPage(request)) return void response.writeHead(403).end();
+      response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
+      listeners.add(response.on('close', () => listeners.delete(response)));
+      send(response);
+    },
+  });
+  if (!server.ok) return server;
+  watchFile(file, { interval: POLL_MS }, onSave);
+  const close = (): Promise<void> => {
+    unwatchFile(file, onSave);
+    return server.value.close();
+  };
+  return ok({ ...server.value, close });
+}
+
+/** Another site can point its name at 127.0.0.1 (DNS rebinding), but Host then shows it. */
+function isFromOwnPage({ headers: { host = '', origin } }: IncomingMessage): boolean {
+  const isLoopback = /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/i.test(host);
+  return isLoopback && (origin === undefined || origin === `http://${host}`);
+}

@@ -1,0 +1,139 @@
+/** `lightcone replay <link>`: replays a link or a run file and compares its fingerprint. */
+import { fileURLToPath } from 'node:url';
+import { printable } from '../../sim-core/base/quoted.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { explainCorrection, type CorrectionReport } from '../../sim-core/run/explain-correction.ts';
+import { parseLink } from '../../sim-core/spec/link.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import { compareReplay } from '../../sim-core/spec/replay.ts';
+import { MAX_RUN_FILE_SIZE, readRunFile, type RunFile } from '../../sim-core/spec/run-file.ts';
+import { getExceededBound, runCluster } from '../../sim-core/run/run.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { SkippedEdit } from '../../sim-core/run/stale-edits.ts';
+import { toJson, inputError, type CommandResult } from '../command-result.ts';
+import { readArguments } from '../arguments.ts';
+import { isFile, readSmallFile, STANDARD_INPUT } from '../input.ts';
+import { getOrigin } from '../protocol/load.ts';
+import { OUTPUT_FORMATS, chooseFormat, needsTrace, report, type OutputFormat } from '../report.ts';
+import { readStandardInput } from '../standard-input.ts';
+import { indent, formatTable, type Terminal } from '../terminal.ts';
+
+export function replayLink(
+  args: readonly string[],
+  scenarios: readonly Scenario[],
+  terminal: Terminal,
+): CommandResult {
+  const read = readArguments(args, { switches: OUTPUT_FORMATS, values: [] });
+  if (!read.ok) return inputError(read.error);
+  const format = chooseFormat(read.value.switches);
+  if (!format.ok) return inputError(format.error);
+  const named = readLinkArgument(read.value.names);
+  if (!named.ok) return inputError(named.error);
+  const { link, where } = named.value;
+  const prepared = prepareRun(scenarios, link.spec);
+  if (!prepared.ok) return inputError(prepared.error);
+  const { scenario, cluster, spec, skipped } = prepared.value;
+  const result = runCluster(cluster, spec, { record: needsTrace(format.value) });
+  const reported = { result, lesson: scenario.lesson, links: cluster.network.links };
+  const replay = compareReplay(link, result.fingerprint, where);
+  const answer = report(reported, format.value, terminal, replay);
+  const correction = replay.same ? null : explainCorrection(link, prepared.value);
+  const notices = [...(link.notices ?? []), ...skipped.map(({ sentence }) => sentence)];
+  const origin = getOrigin(scenario);
+  if (origin) notices.push(origin.isTrusted ? RAN_DIRECTLY : RAN_ISOLATED);
+  // If an edit was skipped, later edits may not apply either. That is not invalid input.
+  const isExcused = skipped.length > 0 && getExceededBound(result) === null && answer.out !== '';
+  const exit = isExcused ? (replay.same === false ? 1 : 0) : answer.exit;
+  const withNotices = { ...answer, exit, errors: [...notices, ...answer.errors] };
+  return addChanges(withNotices, { correction, skipped }, format.value, terminal);
+}
+
+const RAN_DIRECTLY = 'The run’s code ran directly on this machine, because of --trust.';
+const RAN_ISOLATED = 'The run’s code ran in QuickJS, with no access to this machine.';
+
+/** Changes to a run since its link was released. */
+interface Changes {
+  readonly correction: CorrectionReport | null;
+  readonly skipped: readonly SkippedEdit[];
+}
+
+/** Adds rows to the text and fields to the JSON. Other formats get lines on standard error. */
+function addChanges(
+  answer: CommandResult,
+  { correction, skipped }: Changes,
+  format: OutputFormat,
+  { ink, width }: Terminal,
+): CommandResult {
+  if (format === 'json') {
+    const fields = { ...(correction && { correction }), ...(skipped.length > 0 && { skipped }) };
+    return { ...answer, out: toJson({ ...JSON.parse(answer.out), ...fields }) };
+  }
+  if (correction === null) return answer;
+  const { sentence, advice, offer } = correction;
+  if (format !== 'text') {
+    return {
+      ...answer,
+      errors: [...answer.errors, sentence, advice, ...(offer ? [offer.link] : [])],
+    };
+  }
+  const rows = [
+    [ink.unsure('corrected'), sentence],
+    [ink.unsure('the bug'), advice],
+    ...(offer ? [[ink.unsure('try'), offer.link]] : []),
+  ];
+  return { ...answer, out: `${answer.out}\n\n${indent(formatTable(rows, width - 2), 2)}` };
+}
+
+interface LinkArgument {
+  readonly link: RunFile;
+  readonly where: 'link' | 'file';
+}
+
+/** Reads the single link or run file that a command takes. */
+export function readLinkArgument([text, ...more]: readonly string[]): Result<LinkArgument> {
+  if (text === undefined) return err('Name a link, in quotes, because the shell interprets #.');
+  if (more.length > 0) return err('Name only one link, in quotes, because the shell interprets &.');
+  if (text === STANDARD_INPUT) return readPiped();
+  const where = isLink(text) ? 'link' : 'file';
+  const link = where === 'link' ? parseLink(text) : readRunArgument(text);
+  return link.ok ? ok({ link: link.value, where }) : link;
+}
+
+function readPiped(): Result<LinkArgument> {
+  const text = readStandardInput();
+  const named = text.ok ? parsePiped(text.value.trim()) : text;
+  return named.ok ? named : err(`In standard input: ${named.error}`);
+}
+
+/** A run file begins with a bracket or a comment. */
+function parsePiped(text: string): Result<LinkArgument> {
+  if (text === '') return err('The input is empty. Pipe in a link or a run file.');
+  const where = /^(?:[{[]|\/[/*])/.test(text) ? 'file' : 'link';
+  if (where === 'link' && /[\r\n]/.test(text)) {
+    return err('The input has several lines. Pipe in one link, or a run file.');
+  }
+  const link = where === 'link' ? parseLink(text) : readRunFile(text);
+  return link.ok ? ok({ link: link.value, where }) : link;
+}
+
+/**
+ * False for the name or the contents of a run file. A link never ends in `.json`, and a full URL is
+ * never a file name.
+ */
+function isLink(text: string): boolean {
+  const file = toFilePath(text);
+  return !/^\s*\{/.test(text) && !/\.json$/i.test(file) && !isFile(file);
+}
+
+function toFilePath(text: string): string {
+  return text.startsWith('file:') && URL.canParse(text) ? fileURLToPath(text) : text;
+}
+
+function readRunArgument(text: string): Result<RunFile> {
+  if (/^\s*\{/.test(text)) return readRunFile(text);
+  const file = toFilePath(text);
+  const content = readSmallFile(file, MAX_RUN_FILE_SIZE);
+  if (!content.ok) return err(`In ${printable(file)}: ${content.error}`);
+  const link = readRunFile(content.value);
+  return link.ok ? link : err(`In ${printable(file)}: ${link.error}`);
+}

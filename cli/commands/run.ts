@@ -1,0 +1,100 @@
+/** `lightcone run <id>`: runs a lesson or a user's protocol once. */
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import type { Verdict } from '../../sim-core/checkers/claim.ts';
+import { isObservation } from '../../sim-core/lesson/observation.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import { runCluster } from '../../sim-core/run/run.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { PARAMETER, parseSpec, quoted, type PartialSpec } from '../../sim-core/spec/schema.ts';
+import { inputError, type CommandResult } from '../command-result.ts';
+import { parseNumber, readArguments, type Arguments } from '../arguments.ts';
+import { getOrigin } from '../protocol/load.ts';
+import { readLinkArgument } from './replay.ts';
+import { OUTPUT_FORMATS, chooseFormat, needsTrace, report } from '../report.ts';
+import type { Terminal } from '../terminal.ts';
+
+export function run(
+  args: readonly string[],
+  scenarios: readonly Scenario[],
+  terminal: Terminal,
+): CommandResult {
+  const parameters = listParameters(scenarios);
+  const read = readArguments(args, {
+    switches: OUTPUT_FORMATS,
+    values: ['variant', 'seed', ...parameters],
+    lists: ['param'],
+  });
+  if (!read.ok) return inputError(read.error);
+  const format = chooseFormat(read.value.switches);
+  if (!format.ok) return inputError(format.error);
+  const spec = readSpec(read.value, parameters, scenarios);
+  if (!spec.ok) return inputError(spec.error);
+  const prepared = prepareRun(scenarios, spec.value);
+  if (!prepared.ok) return inputError(prepared.error);
+  const { scenario, cluster } = prepared.value;
+  const result = runCluster(cluster, prepared.value.spec, { record: needsTrace(format.value) });
+  const reported = { result, lesson: scenario.lesson, links: cluster.network.links };
+  const answer = report(reported, format.value, terminal);
+  // A lesson's violation is its point. A user's run is a test.
+  const isFailure = ({ claim, outcome }: Verdict): boolean =>
+    outcome === 'violated' && !isObservation(scenario.lesson, result.spec.variant, claim);
+  const fails = getOrigin(scenario) !== null && result.verdicts.some(isFailure);
+  return fails && answer.exit === 0 ? { ...answer, exit: 1 } : answer;
+}
+
+/** Lists the parameters of all lessons. They are validated once the lesson is known. */
+function listParameters(scenarios: readonly Scenario[]): string[] {
+  const names = scenarios.flatMap(({ lesson }) => lesson.parameters.map(({ name }) => name));
+  // A protocol's parameter may have an option's name. `--param` can still set it.
+  return [...new Set(names)].filter((name) => ![...OUTPUT_FORMATS, 'param'].includes(name));
+}
+
+function readSpec(
+  read: Arguments,
+  parameters: readonly string[],
+  scenarios: readonly Scenario[],
+): Result<PartialSpec> {
+  const { names, values } = read;
+  const [scenario, ...more] = names;
+  if (scenario === undefined) {
+    return err('Name a lesson to run. Run “lightcone list” to see all.');
+  }
+  if (more.length > 0) return err(`Unexpected argument ${quoted(more[0])}. Name only one lesson.`);
+  const typed = readParameters(read, parameters);
+  if (!typed.ok) return typed;
+  const lesson = scenarios.find(({ lesson }) => lesson.id === scenario)?.lesson;
+  const texts = (lesson?.parameters ?? []).filter(({ unit }) => unit === 'text');
+  const settings = typed.value.map(([name, text]) => {
+    return [name, texts.some((one) => one.name === name) ? text : parseNumber(text)] as const;
+  });
+  const link = scenarios.some(getOrigin) && !lesson ? readLinkArgument([scenario]) : null;
+  const base = link?.ok ? link.value.link.spec : { scenario, parameters: {} };
+  return parseSpec({
+    ...base,
+    ...(values.has('variant') ? { variant: values.get('variant') } : {}),
+    ...(values.has('seed') ? { seed: parseNumber(values.get('seed')) } : {}),
+    parameters: { ...base.parameters, ...Object.fromEntries(settings) },
+  });
+}
+
+type ParameterArgument = readonly [name: string, text: string];
+
+/** Reads parameter values given as `--think 60` or as `--param think=60`. */
+function readParameters(
+  { values, lists }: Arguments,
+  names: readonly string[],
+): Result<readonly ParameterArgument[]> {
+  const typed = [...values].filter(([name]) => names.includes(name));
+  for (const pair of lists.get('param') ?? []) {
+    const equals = pair.indexOf('=');
+    const name = pair.slice(0, Math.max(0, equals));
+    if (!PARAMETER.test(name)) {
+      return err(`--param needs name=value, not ${quoted(pair)}.`);
+    }
+    if (typed.some(([known]) => known === name)) {
+      return err(`The parameter ${quoted(name)} is given twice.`);
+    }
+    typed.push([name, pair.slice(equals + 1)]);
+  }
+  return ok(typed);
+}

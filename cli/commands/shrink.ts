@@ -1,0 +1,243 @@
+/** `lightcone shrink`: finds a minimal counterexample from a failing run or a protocol's file. */
+import { relative, sep } from 'node:path';
+import { count, formatNumber } from '../../sim-core/base/format.ts';
+import { printable } from '../../sim-core/base/quoted.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { formatTime } from '../../sim-core/base/time.ts';
+import { generateTest } from '../../sim-core/explore/generate-test.ts';
+import { startMinimizing, DEFAULT_STATES } from '../../sim-core/explore/minimize.ts';
+import type { MinimizeReport, MinimizeOptions } from '../../sim-core/explore/minimize.ts';
+import { finish } from '../../sim-core/explore/search-protocol.ts';
+import { describeMinimizing, SEEDS_TO_TRY } from '../../sim-core/explore/shrink-protocol.ts';
+import { shrinkProtocol } from '../../sim-core/explore/shrink-protocol.ts';
+import { NOTHING_FAILS, DEFAULT_SEEDS } from '../../sim-core/explore/shrink.ts';
+import { isPerturbed } from '../../sim-core/explore/shrink/readability.ts';
+import { isModelId } from '../../sim-core/lesson/model-id.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import { run } from '../../sim-core/run/run.ts';
+import { getDisplayName } from '../../sim-core/lesson/protocol-names.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { describeSteps, openGuidedTrace } from '../../sim-core/run/describe-steps.ts';
+import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { parseSpec } from '../../sim-core/spec/schema.ts';
+import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
+import { parseNumber, readArguments, readCount, readStateLimit } from '../arguments.ts';
+import type { Arguments } from '../arguments.ts';
+import { formatCommand, toArgument } from '../protocol/format-command.ts';
+import { getOrigin, quoteLine } from '../protocol/load.ts';
+import { readLinkArgument } from './replay.ts';
+import { formatVerdictRow } from '../report.ts';
+import { indent, formatTable, throttleProgress, type Ink, type Terminal } from '../terminal.ts';
+
+const MAX_SEEDS = 1000;
+
+interface ShrinkContext {
+  readonly read: Arguments;
+  readonly options: MinimizeOptions;
+  readonly terminal: Terminal;
+  readonly family: (scenario: Scenario) => string | null;
+}
+
+/** @param family returns the file that defines an outside scenario, or null for a built-in one */
+export function shrink(
+  args: readonly string[],
+  scenarios: readonly Scenario[],
+  terminal: Terminal,
+  family: ShrinkContext['family'] = () => null,
+): CommandResult {
+  const fromFile = scenarios.find((scenario) => getOrigin(scenario)?.file);
+  const read = readArguments(args, {
+    switches: ['json', 'test'],
+    values: ['claim', 'seeds', 'states', ...(fromFile ? ['variant', 'seed'] : [])],
+  });
+  if (!read.ok) return inputError(read.error);
+  const options = readOptions(read.value);
+  if (!options.ok) return inputError(options.error);
+  const context = { read: read.value, options: options.value, terminal, family };
+  return fromFile ? shrinkFile(fromFile, context) : shrinkLink(scenarios, context);
+}
+
+function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): CommandResult {
+  const { read, options, terminal } = context;
+  const named = readLinkArgument(read.names);
+  if (!named.ok) return inputError(named.error);
+  const { spec, view } = named.value.link;
+  const prepared = prepareRun(scenarios, spec);
+  if (!prepared.ok) return inputError(prepared.error);
+  const { scenario, skipped } = prepared.value;
+  const errors = skipped.map(({ sentence }) => sentence);
+  const startShrinking = (more: MinimizeOptions) => {
+    return startMinimizing(scenario, prepared.value.spec, { ...more, ...options });
+  };
+  // Prefers the claim that is selected in the link, if the run violates it.
+  const selected = view.claim === undefined ? null : startShrinking({ claim: view.claim });
+  const minimizer = selected?.ok ? selected : startShrinking({});
+  if (!minimizer.ok) return refuse(minimizer.error, scenario, prepared.value.spec.variant, errors);
+  while (minimizer.value.advance()) terminal.progress(describeMinimizing(minimizer.value.report()));
+  terminal.progress('');
+  return { ...commandResult(format(scenario, minimizer.value.report(), context)), errors };
+}
+
+function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
+  const { read, options, terminal } = context;
+  if (read.names.length > 1) return inputError('Shrink one protocol at a time.');
+  const [variant, typedSeed] = [read.values.get('variant'), parseNumber(read.values.get('seed'))];
+  const spec = parseSpec({ scenario: PROTOCOL_ID, seed: typedSeed ?? 1 });
+  if (!spec.ok) return inputError(spec.error);
+  const request = {
+    ...options,
+    ...(variant !== undefined && { variant }),
+    ...(typedSeed !== undefined && { seed: Number(typedSeed) }),
+  };
+  const found = finish(shrinkProtocol(scenario, request), throttleProgress(terminal));
+  terminal.progress('');
+  if (!found.ok) return refuse(found.error, scenario, variant);
+  if (found.value) return commandResult(format(scenario, found.value, context));
+  const search = options.states === 0 ? '' : ' or the search';
+  const tried = `${formatNumber(SEEDS_TO_TRY)} seeds${search}`;
+  const advice = 'To look further, raise --states, or the budgets in sim.explore.';
+  const error = `No violation was found by ${tried}, so there is nothing to shrink. ${advice}`;
+  return { out: '', errors: [error], exit: 1 };
+}
+
+/** For a user's protocol, adds a command that looks for another failing run. */
+function refuse(
+  error: string,
+  scenario: Scenario,
+  variant: string | undefined,
+  notices: readonly string[] = [],
+): CommandResult {
+  const origin = getOrigin(scenario);
+  const errors = [...notices, error];
+  if (origin && /^This run (?!has no claim)/.test(error)) {
+    const flags = variant === undefined ? [] : ['--variant', variant];
+    const command = formatCommand('check', toArgument(origin), ...flags);
+    errors.push(`To find other failing runs, and a link to each, run: ${command} --json`);
+  }
+  if (isModelId(scenario.lesson.id) && error === NOTHING_FAILS) {
+    const flags = variant === undefined ? [] : ['--variant', variant];
+    const command = formatCommand('explore', scenario.lesson.id, ...flags);
+    errors.push(`To search all runs for a minimal counterexample, run: ${command}`);
+  }
+  return { out: '', errors, exit: error === NOTHING_FAILS ? 1 : 2 };
+}
+
+function format(scenario: Scenario, shortest: MinimizeReport, context: ShrinkContext): string {
+  const { read, terminal, family } = context;
+  if (read.switches.has('test')) {
+    const origin = getOrigin(scenario);
+    const file = origin ? origin.file : family(scenario);
+    const path = file === null ? undefined : `./${relative('.', file).replaceAll(sep, '/')}`;
+    return generateTest(scenario, shortest.spec, shortest.claim, path?.replace(/^\.\/\.\./, '..'));
+  }
+  const report = buildReport(scenario, shortest);
+  return read.switches.has('json') ? toJson(report) : formatText(report, scenario, terminal);
+}
+
+function readOptions(read: Arguments): Result<MinimizeOptions> {
+  if (read.switches.size > 1) return err('Choose one of --json and --test.');
+  const seeds = readCount(read, 'seeds', MAX_SEEDS, DEFAULT_SEEDS);
+  if (!seeds.ok) return seeds;
+  const states = readStateLimit(read, DEFAULT_STATES);
+  if (!states.ok) return states;
+  const claim = read.values.get('claim');
+  return ok({
+    seeds: seeds.value,
+    states: states.value,
+    ...(claim === undefined ? {} : { claim }),
+  });
+}
+
+/** Builds the report, in the form that `--json` prints. */
+function buildReport(scenario: Scenario, shortest: MinimizeReport) {
+  const { spec, claim, steps, search, isProven, isGivenUp } = shortest;
+  const result = run(scenario, spec, { record: true });
+  const trace = openGuidedTrace(scenario, result);
+  const { events, fingerprint, verdicts } = result;
+  const verdict = verdicts.find((one) => one.claim === claim);
+  // On a linear time axis, a few quick steps after a long wait are hard to see.
+  const view = { claim, axis: 'warped' };
+  return {
+    scenario: spec.scenario,
+    variant: spec.variant,
+    seed: spec.seed,
+    claim,
+    before: shortest.before,
+    seedsTried: shortest.seedsTried,
+    events,
+    steps: describeSteps(trace, steps.length).map(({ sentence, event }, index) => {
+      return { step: steps[index], sentence, event, at: trace.at(event) };
+    }),
+    verdict: verdict && { ...verdict, ...flagVerdict(verdict, scenario.lesson, spec.variant) },
+    shorter: {
+      isProven,
+      isGivenUp,
+      sentence: shortest.shorter,
+      ...(search && { depth: search.depth, states: search.states, budgets: search.budgets }),
+    },
+    fingerprint,
+    link: writeLink({ spec, view, fingerprint, format: ENGINE_FORMAT }),
+  };
+}
+
+type ShrinkReport = ReturnType<typeof buildReport>;
+
+function formatText(report: ShrinkReport, scenario: Scenario, { ink, width }: Terminal): string {
+  const { steps, before, verdict, shorter } = report;
+  const rows = formatSteps(report, ink);
+  const size = (steps: number, events: number) => `${count(steps, 'step')}, ${events} events`;
+  const seeds = `the best of ${count(report.seedsTried, 'failing seed')}`;
+  const advice = shorter.isGivenUp ? ` ${ADVICE}` : '';
+  const isSearched = report.seedsTried === 0;
+  const seed = isSearched ? '' : `, seed ${report.seed}`;
+  const origin = getOrigin(scenario);
+  const [line] = origin && verdict ? quoteLine(verdict.sentence, origin) : [];
+  const sizes = [
+    [ink.soft('before'), size(before.steps, before.events)],
+    [ink.soft('after'), `${size(steps.length, report.events)} (${seeds}); * marks the witness`],
+  ];
+  const found = `${count(steps.length, 'step')}, by model checking; * marks the witness`;
+  const facts = [
+    ...(line === undefined ? [] : [[ink.soft('source'), line.trim()]]),
+    ...(isSearched ? [[ink.soft('found'), found]] : sizes),
+    [ink.soft('shorter'), shorter.sentence + advice],
+    [ink.soft('link'), report.link],
+  ];
+  const tables = [
+    rows,
+    verdict ? [formatVerdictRow(verdict, ink, verdict.observation)] : [],
+    facts,
+  ];
+  return [
+    `${getDisplayName(scenario.lesson)}, ${report.variant}${seed}`,
+    ...tables
+      .filter(({ length }) => length > 0)
+      .map((one) => indent(formatTable(one, width - 2), 2)),
+  ].join('\n\n');
+}
+
+/** With more steps than this, only faults and witness steps are listed. The rest are counted. */
+const MAX_ROWS = 70;
+
+function formatSteps({ steps, verdict }: ShrinkReport, ink: Ink): string[][] {
+  const marked = steps.map((one, index) => {
+    const until = steps[index + 1]?.event ?? Infinity;
+    const isWitness =
+      verdict?.witness.some((event) => one.event <= event && event < until) ?? false;
+    const isListed = steps.length <= MAX_ROWS || isWitness || (one.step && isPerturbed(one.step));
+    return { ...one, shows: isWitness, isTold: isListed };
+  });
+  return marked.flatMap(({ sentence, at, shows, isTold }, index) => {
+    const number = `${index + 1}.`.padStart(String(steps.length).length + 1);
+    const mark = shows ? ink.bad('*') : ' ';
+    if (isTold) return [[`${number} ${mark}`, ink.soft(formatTime(at)), printable(sentence)]];
+    if (marked[index - 1]?.isTold === false) return [];
+    const next = marked.findIndex((one, later) => later > index && one.isTold);
+    return [['', '', ink.soft(`… ${count((next < 0 ? steps.length : next) - index, 'step')}`)]];
+  });
+}
+
+const ADVICE = 'Raise --states to search deeper, or --seeds to shrink more runs.';
