@@ -19,7 +19,7 @@ function findRow(path: string): string | null {
   return rows.toSorted((a, b) => b.length - a.length)[0] ?? null;
 }
 
-/** Each folder of `app` needs its own row. The row `app` covers only the files directly in it. */
+/** Each layer of `app` needs its own row. The row `app` covers only the files directly in it. */
 function isUnder(path: string, row: string): boolean {
   return row === 'app' ? /^app\/[^/]+$/.test(path) : path.startsWith(`${row}/`);
 }

@@ -193,6 +193,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'acorn',
     'puppeteer-core',
     'scripts/browser.ts',
+    'scripts/test/cpu-time.ts',
   ],
   scripts: [
     'sim-core/*',
