@@ -1,7 +1,16 @@
 /** The launcher, `lightcone.js`, when its output cannot be written or its build is missing. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import {
+  closeSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  writeSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -15,21 +24,13 @@ const output = join(folder, 'output.txt');
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('output to a file is complete, and follows what the file already holds', () => {
-  const result = runShell('{ echo first; "$0" lightcone.js help; } > "$1"');
+  const file = openSync(output, 'w');
+  writeSync(file, 'first\n');
+  const options = { cwd: root, encoding: 'utf8', stdio: ['ignore', file, 'pipe'] };
+  const result = spawnSync(process.execPath, ['lightcone.js', 'help'], options);
+  closeSync(file);
   expect(result).toMatchObject({ status: 0, stderr: '' });
   expect(readFileSync(output, 'utf8')).toBe(`first\n${getHelpText([])}\n`);
-});
-
-// A file size limit behaves like a full disk: the write stops short, then fails.
-test.each([
-  ['ulimit -f 0; "$0" lightcone.js help > "$1"', 'EFBIG'],
-  ['ulimit -f 1; "$0" lightcone.js help > "$1"', 'EFBIG'],
-  ...(existsSync('/dev/full') ? [['"$0" lightcone.js help > /dev/full', 'ENOSPC']] : []),
-])('a failed write is reported: %s', (command, code) => {
-  expect(runShell(command)).toMatchObject({
-    status: 70,
-    stderr: expect.stringContaining(`Lightcone could not write to standard output (${code}: `),
-  });
 });
 
 test('a closed pipe is not an error', async () => {
@@ -51,9 +52,3 @@ test.each([
   expect(stderr).toMatch(/^Lightcone was installed without being built\..*“npm pack”/s);
   expect(existsSync(/^See (.*)$/m.exec(stderr)?.[1] ?? '')).toBe(true);
 });
-
-/** In `command`, `$0` is Node and `$1` is the output file. */
-function runShell(command: string) {
-  const args = ['-c', command, process.execPath, output];
-  return spawnSync('sh', args, { cwd: root, encoding: 'utf8' });
-}

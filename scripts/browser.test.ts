@@ -21,6 +21,15 @@ describe('finding a browser', () => {
     expect(sentence).toBe("Browser tests use the system's Chromium 149 at /opt/bin/chromium.");
   });
 
+  it.each([
+    ['/mine/chrome', '/mine/chrome'],
+    ['/missing/chrome', null],
+  ])('tries only LIGHTCONE_BROWSER if it is %s', async (LIGHTCONE_BROWSER, path) => {
+    const machine = { ...createMachine([OWN, '/mine/chrome']), env: { LIGHTCONE_BROWSER } };
+    const sentence = expect.stringContaining(LIGHTCONE_BROWSER);
+    expect(await findBrowser(machine)).toEqual({ path, sentence });
+  });
+
   it('prefers the headless shell', async () => {
     const shell = '/opt/bin/chromium-headless-shell';
     expect((await findBrowser(createMachine(['/usr/bin/chromium', shell]))).path).toBe(shell);
@@ -56,11 +65,11 @@ describe('installing a browser', () => {
     },
   );
 
-  it('never uses apt without root', async () => {
+  it('never uses apt without root, and names the command to run', async () => {
     const machine = createMachine([], { isRoot: false });
     const { path, sentence } = await findBrowser(machine);
     expect(path).toBeNull();
-    expect(sentence).toMatch(/none was found, and none could be installed\.$/);
+    expect(sentence).toContain('Run “npx playwright install --with-deps chromium”');
     expect(machine.asked.join()).not.toMatch(/apt-get|--with-deps/);
   });
 });

@@ -1,7 +1,7 @@
 /**
- * Browser discovery for tests. Tries Playwright's own browser, then the system's Chrome or
- * Chromium, then installs one with Playwright or apt. The result includes a one-line report.
- * The tests of the sandbox also need the system's Firefox.
+ * Browser discovery for tests. Uses `LIGHTCONE_BROWSER` if it is set. Otherwise it tries
+ * Playwright's own browser, then the system's Chrome or Chromium, then installs one with Playwright
+ * or apt. The tests of the sandbox also need the system's Firefox.
  */
 import { chromium } from '@playwright/test';
 import { existsSync } from 'node:fs';
@@ -38,15 +38,16 @@ export const BROWSER_ARGS = [
 ];
 
 export async function findBrowser(machine: Machine = thisMachine()): Promise<Browser> {
+  const chosen = machine.env['LIGHTCONE_BROWSER'];
+  if (chosen) {
+    const sentence = `LIGHTCONE_BROWSER is ${chosen}, which is not a working Chrome or Chromium.`;
+    return (await probeBrowser(machine, chosen, 'your choice of')) ?? { path: null, sentence };
+  }
   return (
     (await findPlaywrightBrowser(machine, "Playwright's own")) ??
     (await findSystemBrowser(machine, "the system's")) ??
     (await installWithPlaywright(machine)) ??
-    (await installWithApt(machine)) ?? {
-      path: null,
-      sentence:
-        'Browser tests need Chrome or Chromium: none was found, and none could be installed.',
-    }
+    (await installWithApt(machine)) ?? { path: null, sentence: explainNoBrowser(machine) }
   );
 }
 
@@ -85,7 +86,8 @@ export async function findOrInstallFirefox(machine: Machine = thisMachine()): Pr
   const path = findSystemFirefox(machine);
   const sentence =
     path === null
-      ? 'The tests of the sandbox need Firefox. Install it, and run them again.'
+      ? 'The tests of the sandbox need Firefox. Install it, and run them again.\n' +
+        'On Debian, run “sudo apt-get install firefox-esr”.'
       : `The tests of the sandbox also use Firefox at ${path}.`;
   return { path, sentence };
 }
@@ -129,7 +131,8 @@ async function findSystemBrowser(machine: Machine, origin: string): Promise<Brow
 async function installWithPlaywright(machine: Machine): Promise<Browser | null> {
   const withLibraries = machine.platform === 'linux' && machine.isRoot ? ['--with-deps'] : [];
   const install = tool('playwright', 'install', ...withLibraries, 'chromium');
-  await machine.run({ ...install, limitSeconds: 120 });
+  // A slow download gets more time if there is nothing else to try.
+  await machine.run({ ...install, limitSeconds: canUseApt(machine) ? 120 : 600 });
   return findPlaywrightBrowser(machine, 'a freshly installed');
 }
 
@@ -171,6 +174,21 @@ async function probeBrowser(
   return code === 0 && version
     ? { path, sentence: describeBrowser(origin, `${version[1]} ${version[2]}`, path) }
     : null;
+}
+
+function explainNoBrowser({ platform }: Machine): string {
+  const commands =
+    platform === 'linux'
+      ? [
+          'Run “npx playwright install --with-deps chromium”, which uses sudo for its libraries.',
+          'On Debian, “sudo apt-get install chromium-headless-shell” works too.',
+        ]
+      : ['Run “npx playwright install chromium”.'];
+  return [
+    'Browser tests need Chrome or Chromium: none was found, and none could be installed.',
+    ...commands,
+    'If you have a browser elsewhere, set LIGHTCONE_BROWSER to its path.',
+  ].join('\n');
 }
 
 function describeBrowser(origin: string, what: string, path: string): string {
