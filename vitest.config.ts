@@ -14,7 +14,11 @@ const HANG_MILLISECONDS = 60 * 60_000;
 
 export default defineConfig({
   test: {
-    setupFiles: ['scripts/test/seed.ts', 'scripts/test/nondeterminism-guard.ts'],
+    setupFiles: [
+      'scripts/test/cpu-setup.ts',
+      'scripts/test/seed.ts',
+      'scripts/test/nondeterminism-guard.ts',
+    ],
     // Use all cores. The default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
     testTimeout: HANG_MILLISECONDS,

@@ -6,12 +6,16 @@
  *     npm run test:slow           the slow tier
  *     npm test -- long            both tiers
  *     npm test -- types lint      only the stages with one of these words in their names
+ *     npm test -- cpu             also the CPU time of each file that takes under a second
  */
+import { formatTimes } from './test/cpu-report.ts';
 import { selectTiers } from './test/select.ts';
 import { TIERS, type Outcome, type Stage } from './test/stages.ts';
 import { add, formatCounts, NONE } from './test/tally.ts';
 
-const tiers = selectTiers(process.argv.slice(2), TIERS);
+const args = process.argv.slice(2);
+const words = args.filter((word) => word !== 'cpu');
+const tiers = selectTiers(words, TIERS);
 if (!tiers.ok) {
   process.stderr.write(`${tiers.error}\n`);
   process.exit(2);
@@ -23,8 +27,10 @@ for (const { name, stages } of tiers.value) {
   const running = new Map(stages.filter((one) => one.isStatic).map((one) => [one, timeStage(one)]));
   for (const stage of stages) {
     process.stdout.write(stage.name.padEnd(22));
-    const { tally, sentence, output, elapsed } = await (running.get(stage) ?? timeStage(stage));
+    const outcome = await (running.get(stage) ?? timeStage(stage));
+    const { tally, sentence, output, elapsed, times = {} } = outcome;
     process.stdout.write(`${formatCounts(tally)} (${elapsed})\n`);
+    process.stdout.write(formatTimes(times, args.includes('cpu') ? 0 : 1));
     if (sentence) process.stdout.write(`${sentence}\n`);
     if (tally.failed > 0) process.stdout.write(`\n${output.trimEnd()}\n\n`);
     total = add(total, tally);

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findBrowser, findOrInstallFirefox } from '../browser.ts';
 import { runCommand, tool, type ToolCommand } from '../command.ts';
+import { readPlaywrightTimes, readVitestTimes, type FileTimes } from './cpu-report.ts';
 import { ONE_FAILED, countCheck, countPlaywright, countVitest, type TestCounts } from './tally.ts';
 
 export interface Tier {
@@ -24,6 +25,7 @@ export interface Outcome {
   readonly output: string;
   /** Always shown. */
   readonly sentence?: string;
+  readonly times?: FileTimes;
 }
 
 /** Tests of the CLI start five times as fast with an up-to-date build. */
@@ -34,10 +36,10 @@ export const TIERS: readonly Tier[] = [
     name: 'quick',
     stages: [
       // This project includes all of sim-core, which is therefore checked only once.
-      staticCheck('types of the engine', tool('tsc', '-p', 'scenarios')),
-      staticCheck('types of app', tool('tsc', '-p', 'app')),
-      staticCheck('types of examples', tool('tsc', '-p', 'examples')),
-      staticCheck('types of the rest', tool('tsc', '-p', '.')),
+      staticCheck('types of the engine', checkTypes('scenarios')),
+      staticCheck('types of app', checkTypes('app')),
+      staticCheck('types of examples', checkTypes('examples')),
+      staticCheck('types of the rest', checkTypes('.')),
       staticCheck('lint', tool('oxlint', '--deny-warnings')),
       staticCheck('format', tool('oxfmt', '--check')),
       staticCheck('unused code', tool('knip', '--no-progress')),
@@ -51,11 +53,19 @@ export const TIERS: readonly Tier[] = [
     name: 'slow',
     stages: [
       BUILD,
-      { name: 'slow unit tests', run: () => runVitest('--project=slow*') },
-      { name: 'all browser tests', run: runAllBrowserTests },
+      { name: 'slow unit tests', run: runSlowUnitTests },
+      { name: 'other browser tests', run: runOtherBrowserTests },
     ],
   },
 ];
+
+/**
+ * The projects are checked side by side, so more threads would only repeat each other's work. The
+ * compiler is a Go program, and frees little until it exits, so it collects garbage less often.
+ */
+function checkTypes(project: string): ToolCommand {
+  return { ...tool('tsc', '-p', project, '--singleThreaded'), env: { GOGC: '300' } };
+}
 
 function staticCheck(name: string, command: ToolCommand): Stage {
   return { ...check(name, command), isStatic: true };
@@ -71,14 +81,26 @@ function check(name: string, command: ToolCommand): Stage {
   };
 }
 
-async function runVitest(projects: string): Promise<Outcome> {
+/** The tests of the benchmark, the soak and `test:engines` start browsers. */
+async function runSlowUnitTests(): Promise<Outcome> {
+  const { path } = await findBrowser();
+  await findOrInstallFirefox();
+  return runVitest('--project=slow*', path === null ? {} : { LIGHTCONE_BROWSER: path });
+}
+
+async function runVitest(projects: string, env: Record<string, string> = {}): Promise<Outcome> {
   return withReportFile(async (file) => {
-    const reports = ['--reporter=minimal', '--reporter=json', `--outputFile.json=${file}`];
-    const result = await runCommand(
-      tool('vitest', 'run', projects, '--no-color', '--update=none', ...reports),
-    );
-    const tally = countVitest(result, readIfExists(file));
-    return { tally, output: result.output, sentence: extractMeasurements(result.output) };
+    const reporter = '--reporter=./scripts/test/cpu-reporter.ts';
+    const reports = ['--reporter=minimal', reporter, `--outputFile.json=${file}`];
+    const vitest = tool('vitest', 'run', projects, '--no-color', '--update=none', ...reports);
+    const result = await runCommand({ ...vitest, env });
+    const report = readIfExists(file);
+    return {
+      tally: countVitest(result, report),
+      times: readVitestTimes(report),
+      output: result.output,
+      sentence: extractMeasurements(result.output),
+    };
   });
 }
 
@@ -90,9 +112,9 @@ function extractMeasurements(output: string): string {
 }
 
 /** Without Firefox, the tests that need it fail, and the others still run. */
-async function runAllBrowserTests(): Promise<Outcome> {
+async function runOtherBrowserTests(): Promise<Outcome> {
   const firefox = await findOrInstallFirefox();
-  const outcome = await runBrowserTests();
+  const outcome = await runBrowserTests('--grep-invert=@smoke');
   return { ...outcome, sentence: `${outcome.sentence}\n${firefox.sentence}` };
 }
 
@@ -104,8 +126,13 @@ async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> 
     const env = { LIGHTCONE_BROWSER, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
     const playwright = tool('playwright', 'test', '--reporter=dot,json', ...filters);
     const result = await runCommand({ ...playwright, env });
-    const tally = countPlaywright(result, readIfExists(file));
-    return { tally, output: result.output, sentence: browser.sentence };
+    const report = readIfExists(file);
+    return {
+      tally: countPlaywright(result, report),
+      times: readPlaywrightTimes(report),
+      output: result.output,
+      sentence: browser.sentence,
+    };
   });
 }
 

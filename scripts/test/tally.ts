@@ -35,7 +35,7 @@ export function countVitest(
   result: Pick<CommandResult, 'code'>,
   report: string | null,
 ): TestCounts {
-  const parsed = parse<VitestReport>(report);
+  const parsed = parseReport<VitestReport>(report);
   if (!parsed) return ONE_FAILED;
   return withExitCode(result, {
     passed: parsed.numPassedTests,
@@ -50,7 +50,7 @@ export function countPlaywright(
   result: Pick<CommandResult, 'code'>,
   report: string | null,
 ): TestCounts {
-  const parsed = parse<PlaywrightReport>(report);
+  const parsed = parseReport<PlaywrightReport>(report);
   if (!parsed) return ONE_FAILED;
   const { expected, unexpected, flaky, skipped } = parsed.stats;
   return withExitCode(result, { passed: expected, failed: unexpected + flaky, skipped });
@@ -89,7 +89,7 @@ function withExitCode({ code }: Pick<CommandResult, 'code'>, tally: TestCounts):
   return code !== 0 && tally.failed === 0 ? { ...tally, failed: 1 } : tally;
 }
 
-function parse<Report>(report: string | null): Report | null {
+export function parseReport<Report>(report: string | null): Report | null {
   if (report === null) return null;
   try {
     return JSON.parse(report) as Report;
