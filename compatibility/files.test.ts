@@ -25,8 +25,12 @@ test('the history is linearizable', () => {
   ]);
 });
 
-test('the recording opens, and saving it loses nothing', () => {
-  const { text, fields } = load('recording.json');
+test.each([
+  'recording.json',
+  '../files-9150c62/imported-history.json',
+  '../files-9150c62/imported-spans.json',
+])('%s opens, and saving it loses nothing', (name) => {
+  const { text, fields } = load(name);
   const recording = readRecording(text);
   expect(recording).toMatchObject({ ok: true, value: { notices: [] } });
   expect(JSON.parse(writeRecording(recording.value).value)).toMatchObject(fields);
@@ -48,6 +52,11 @@ test('the answers open and get the same marks', () => {
     ],
     students: [{ name: 'Ada', right: 2, of: 2, marks: ['right', 'right', 'unread'] }],
   });
+});
+
+test('answers that tick possible outcomes open', () => {
+  const { text, fields } = load('../files-9150c62/answers.json');
+  expect(readAnswers(text).value).toMatchObject({ handed: fields, notices: [] });
 });
 
 function load(name) {

@@ -2,12 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
+import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
 import { parseLink } from '../sim-core/spec/link.ts';
+import { unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
 
-const LINKS = ['09a683c', '45537a2'].flatMap((release) => {
+const LINKS = ['9150c62', '09a683c', '45537a2'].flatMap((release) => {
   const file = new URL(`testdata/links-${release}.json`, import.meta.url);
   return JSON.parse(readFileSync(file, 'utf8')).map((entry, index) => {
     return { ...entry, name: `${release}, line ${index + 2}: ${entry.link.split('?')[0]}` };
@@ -15,7 +17,7 @@ const LINKS = ['09a683c', '45537a2'].flatMap((release) => {
 });
 
 test('the sample is complete', () => {
-  expect(LINKS).toHaveLength(997);
+  expect(LINKS).toHaveLength(1188);
 });
 
 test.each(LINKS.map((one) => [one.name, one]))(
@@ -23,7 +25,11 @@ test.each(LINKS.map((one) => [one.name, one]))(
   (_, { link, fingerprint, verdicts, was = fingerprint, skipped = 0 }) => {
     const parsed = parseLink(link);
     expect(parsed).toMatchObject({ ok: true, value: { fingerprint: was } });
-    const { value: prepared, error } = prepareRun(SCENARIOS, parsed.value.spec);
+    const { spec } = parsed.value;
+    const scenarios = spec.code
+      ? [loadTrustedScenario(unpackCode(spec.code).value, spec.code).value]
+      : SCENARIOS;
+    const { value: prepared, error } = prepareRun(scenarios, spec);
     expect(error).toBeUndefined();
     expect(prepared.skipped).toHaveLength(skipped);
     const result = runCluster(prepared.cluster, prepared.spec);

@@ -1,9 +1,10 @@
-/** Lesson questions of release 09a683c: a stored `choice` gets the same mark as it did then. */
+/** Lesson questions: a stored answer gets the same mark as it did in its release. */
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { withQuestionParameters } from '../sim-core/lesson/question.ts';
 import { createLessonMarker } from '../sim-core/teaching/mark.ts';
 import released from './testdata/questions-09a683c.json' with { type: 'json' };
+import rightAnswers from './testdata/right-answers-9150c62.json' with { type: 'json' };
 
 /** `right` has one character per seed: the index of the correct choice, or `-` for no question. */
 const LESSONS = Object.entries(released).map(([id, lesson]) => ({ id, ...lesson }));
@@ -24,4 +25,9 @@ test.each(LESSONS)('$id marks every released choice as before', ({ id, seed, cho
     return [variant, correct.join('')];
   });
   expect(Object.fromEntries(marked)).toEqual(right);
+});
+
+test.each(rightAnswers)('the right answer of 9150c62 to $lesson, $variant is right', (answer) => {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === answer.lesson)!;
+  expect(createLessonMarker()(scenario, { ...answer, sure: 'sure' }).value?.mark).toBe('right');
 });

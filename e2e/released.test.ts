@@ -7,6 +7,8 @@ const DATA = 'compatibility/testdata';
 
 type StoredValues = Record<'localStorage' | 'sessionStorage', Record<string, string>>;
 const STORED = JSON.parse(readFileSync(`${DATA}/storage-09a683c.json`, 'utf8')) as StoredValues;
+/** Also has the `link` and `fingerprint` of the playground's last run. */
+const WITH_CODE = JSON.parse(readFileSync(`${DATA}/storage-9150c62.json`, 'utf8'));
 
 test('stored packs, answers, name and draft are used', { tag: '@smoke' }, async ({ page }) => {
   await restoreStorage(page);
@@ -42,6 +44,29 @@ test('the stored theme, panels, course and "Show me" choice are used', async ({ 
   await expect(page.getByText('Which client was told that its car is gone?')).toBeInViewport();
 });
 
+test('stored protocols, confirmed code, assignments and ticked answers are used', async ({
+  page,
+}) => {
+  await restoreStorage(page, WITH_CODE);
+  // The code was confirmed, so it runs without a click. The editor has a later, unfinished edit.
+  await open(page, WITH_CODE.link);
+  expect(await getFingerprint(page)).toBe(WITH_CODE.fingerprint);
+  await expect(page.getByRole('textbox', { name: 'Protocol source' })).toContainText("'ping';");
+  await page.getByRole('button', { name: 'Drafts', exact: true }).click();
+  const drafts = page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
+  await expect(drafts).toHaveText([/^Second/, /^Ping/]);
+
+  await open(page, '#/assignments?open=two-phase-commit');
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save the file' }).click();
+  const draft = WITH_CODE.localStorage['lightcone.assignment.two-phase-commit'];
+  expect(readFileSync(await (await saved).path(), 'utf8')).toBe(draft);
+
+  await open(page, '#/teach?course=syllabus');
+  await expect(page.getByText(/\b1 of \d+ answered/)).toBeVisible();
+  await expect(page.getByLabel(/^Your name or number/)).toHaveValue('Grace');
+});
+
 test('a released run file replays exactly', async ({ page }) => {
   await openFile(page, 'run.json');
   await expect(page.getByText('replayed exactly')).toBeVisible();
@@ -67,11 +92,11 @@ test('a released course pack opens with its steps and solutions', async ({ page 
   await expect(page.getByText('1 of 3 answered')).toBeVisible();
 });
 
-async function restoreStorage(page: Page): Promise<void> {
+async function restoreStorage(page: Page, values = STORED): Promise<void> {
   await page.addInitScript((stored) => {
     Object.assign(localStorage, stored.localStorage);
     Object.assign(sessionStorage, stored.sessionStorage);
-  }, STORED);
+  }, values);
 }
 
 async function openFile(page: Page, name: string): Promise<void> {
