@@ -16,9 +16,9 @@ import styles from './tables.module.css';
 
 const WaitsPanel = lazyComponent(async () => (await import('../waits/WaitsPanel.tsx')).default);
 const Majorities = lazyComponent(
-  async () => (await import('../majorities/MajoritiesPanel.tsx')).default,
+  async () => (await import('../systems/raft/MajoritiesPanel.tsx')).default,
 );
-const Stores = lazyComponent(async () => (await import('../stores/Stores.tsx')).default);
+const Stores = lazyComponent(async () => (await import('../systems/Stores.tsx')).default);
 
 export function Tables({ run }: { readonly run: OpenRecording }) {
   const { trace } = run;

@@ -18,7 +18,7 @@ import styles from './presented.module.css';
 import { findNextMove, getTextSlide, goBack, goForward, slides } from './slides.ts';
 
 const Majorities = lazyComponent(
-  async () => (await import('../../panels/majorities/MajoritiesPanel.tsx')).ProjectedMajorities,
+  async () => (await import('../../panels/systems/raft/MajoritiesPanel.tsx')).ProjectedMajorities,
   null,
 );
 

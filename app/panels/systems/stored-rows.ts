@@ -1,0 +1,44 @@
+/**
+ * Rows of a stored field. A list has one row per item, a record has one per key, and any other
+ * value has a single row.
+ */
+import { canonical, type Json } from '../../../sim-core/base/json.ts';
+import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
+import { toDisplayMessage } from '../../../sim-core/trace/display-message.ts';
+import { getFields } from '../../model/text/format-data.ts';
+import { readPartFields, type StoreStep } from './shared/store-step.ts';
+
+export interface StoredRow {
+  readonly node: string;
+  /** The key or the 1-based index, or '' for a single value. */
+  readonly name: string;
+  readonly value: Json;
+  /** True if the step at the playhead changed the value. */
+  readonly changed: boolean;
+}
+
+/** @param words the family's display names */
+export function computeStoredRows(
+  { keepers }: StoreStep,
+  field: string,
+  words: DisplayNames = {},
+): readonly StoredRow[] {
+  // Drop `of`, which limits the display names to certain messages and does not apply to stored
+  // state.
+  const { of: _of, ...displayNames } = words;
+  return keepers.flatMap(({ part, now, before }) => {
+    const previous = before && new Map(listItems(readPartFields(before, part)[field]));
+    return listItems(readPartFields(now, part)[field]).map(([name, value]) => {
+      const old = previous?.get(name);
+      const isNew = previous !== null && (old === undefined || canonical(old) !== canonical(value));
+      const displayed = toDisplayMessage({ type: '', data: value }, displayNames).data;
+      return { node: now.name, name, value: displayed, changed: isNew };
+    });
+  });
+}
+
+function listItems(held: Json | undefined): readonly (readonly [string, Json])[] {
+  if (held === undefined || held === null) return [];
+  if (Array.isArray(held)) return held.map((one, place) => [String(place + 1), one as Json]);
+  return typeof held === 'object' ? Object.entries(getFields(held)) : [['', held]];
+}
