@@ -1,9 +1,13 @@
 /** The result of a command: standard output, error messages and exit code. */
+import { toProblem, type Problem } from '../sim-core/base/result.ts';
+
 export interface CommandResult {
   /** Text for standard output; '' for none. */
   readonly out: string;
   /** Messages for standard error. */
   readonly errors: readonly string[];
+  /** The source line that the last error is about. */
+  readonly line?: number | undefined;
   readonly exit: ExitCode;
 }
 
@@ -15,8 +19,9 @@ export function commandResult(out: string, exit: ExitCode = 0): CommandResult {
 }
 
 /** Rejects invalid input with an error message and exit code 2. */
-export function inputError(message: string): CommandResult {
-  return { out: '', errors: [message], exit: 2 };
+export function inputError(problem: string | Problem): CommandResult {
+  const { error, line } = toProblem(problem);
+  return { out: '', errors: [error], line, exit: 2 };
 }
 
 export function toJson(value: unknown): string {

@@ -7,6 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { FAMILIES } from '../scenarios/families.ts';
 import { loadAllScenarios, loadModelScenarios, loadScenariosFor } from '../scenarios/load.ts';
+import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { validateFamily } from '../sim-core/run/validate-family.ts';
@@ -97,7 +98,7 @@ async function validateOutsideFamily(): Promise<string | null> {
     return listProblems(await loadOutsideScenarios())[0] ?? null;
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    return `The family cannot be loaded: ${why.replace(/^Broken invariant: /, '')}`;
+    return `The family cannot be loaded: ${getBrokenInvariant(error) ?? why}`;
   }
 }
 

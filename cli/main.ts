@@ -2,6 +2,7 @@
  * CLI entry point: dispatches a command and prints its result. Commands load their modules on
  * demand, because loading the scenarios takes longer than many commands do.
  */
+import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import { suggest } from '../sim-core/base/nearest.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
@@ -36,7 +37,7 @@ async function runGuarded(args: readonly string[]): Promise<CommandResult> {
     // A worker's error is a copy, so its class is lost.
     if (error instanceof Error && error.name === NONDETERMINISM) return inputError(error.message);
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    const cause = details.replace(/^Error: Broken invariant: /, '');
+    const cause = details.replace(String(error), (title) => getBrokenInvariant(error) ?? title);
     return inputError(
       `The family could not be run, most likely because of a mistake in it: ${cause}`,
     );

@@ -7,6 +7,7 @@ import type { Program } from '../sim-core/authoring/program/program.ts';
 import { createProgram } from '../sim-core/authoring/runtime/create-program.ts';
 import { refuseNow, refuseRandom } from '../sim-core/authoring/runtime/globals.ts';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
+import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { ok } from '../sim-core/base/result.ts';
 import { toSeedSpec } from '../sim-core/explore/check-protocol.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
@@ -35,15 +36,15 @@ export function withImported<Value>(
   };
   const first = record();
   const verify = (): void => {
-    if (record() !== first) throw new InputError(NOT_REPEATABLE);
+    if (record() !== first) throw new InputError(NOT_REPEATABLE, { code: 'not-repeatable' });
   };
   verify();
   try {
     return work(scenario);
   } catch (error) {
     // The engine's invariants hold only for code that repeats itself.
-    const isBroken = error instanceof Error && error.message.startsWith('Broken invariant');
-    throw isBroken ? Object.assign(new InputError(NOT_REPEATABLE), { cause: error }) : error;
+    if (getBrokenInvariant(error) === null) throw error;
+    throw new InputError(NOT_REPEATABLE, { code: 'not-repeatable', cause: error });
   } finally {
     verify();
   }

@@ -1,16 +1,25 @@
 /** Errors for invalid input, as distinct from internal errors. */
 import { quoted } from '../sim-core/base/quoted.ts';
-import type { Result } from '../sim-core/base/result.ts';
+import type { Details, ErrorCode, Result } from '../sim-core/base/result.ts';
 
 export const MAX_SEEDS = 1_000_000;
 
 /** Invalid input. The message is written for the user who supplied it. */
 export class InputError extends Error {
   override readonly name = 'InputError';
+  readonly code: ErrorCode;
+  /** The line of the mistake in a protocol or a file, from 1. */
+  readonly line: number | undefined;
+
+  constructor(message?: string, options: Details & { readonly cause?: unknown } = {}) {
+    super(message, options);
+    this.code = options.code ?? 'invalid-input';
+    this.line = options.line;
+  }
 }
 
 export function unwrap<T>(result: Result<T>): T {
-  if (!result.ok) throw new InputError(result.error);
+  if (!result.ok) throw new InputError(result.error, result);
   return result.value;
 }
 

@@ -1,12 +1,13 @@
 /** Library API for a user's protocol: model checking, shrinking and checks. */
 import { suggest } from '../sim-core/base/nearest.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
+import { getDetails } from '../sim-core/base/result.ts';
+import type { VerdictDetails } from '../sim-core/checkers/claim.ts';
 import { checkProtocolRows, runExample } from '../sim-core/explore/check-protocol.ts';
 import { toClaimSearch, toSeedSpec } from '../sim-core/explore/check-protocol.ts';
 import { DEFAULT_CHECK_STATES, finish, getModel } from '../sim-core/explore/search-protocol.ts';
 import { searchProtocol, toModelSpec } from '../sim-core/explore/search-protocol.ts';
 import { shrinkProtocol } from '../sim-core/explore/shrink-protocol.ts';
-import { NOTHING_FAILS } from '../sim-core/explore/shrink.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import type { CheckRow, ClaimSearch, ExampleRun } from '../sim-core/lesson/check-row.ts';
 import { isObservation } from '../sim-core/lesson/observation.ts';
@@ -52,7 +53,7 @@ export interface ShrinkOptions {
 }
 
 /** A minimal counterexample. Pass it to `run` or `follow` as their options, to repeat it. */
-export interface Counterexample {
+export interface Counterexample extends VerdictDetails {
   readonly variant: string;
   readonly seed: number;
   readonly interventions: readonly Intervention[];
@@ -127,14 +128,24 @@ export function findCounterexample(
         ...(states !== undefined && { states }),
       }),
     );
-    const found = !result.ok && result.error === NOTHING_FAILS ? null : unwrap(result);
+    const found = !result.ok && result.code === 'no-violation' ? null : unwrap(result);
     if (found === null) return null;
     const { spec, claim, isProven } = found;
     const trace = openGuidedTrace(scenario, run(scenario, spec, { record: true }));
     const steps = describeSteps(trace, found.steps.length).map(({ sentence }) => sentence);
-    const { sentence, link } = runExample(scenario, spec, claim);
+    const { sentence, link, ...example } = runExample(scenario, spec, claim);
     const { variant, interventions } = spec;
-    return { variant, seed: spec.seed, interventions, claim, steps, sentence, isProven, link };
+    return {
+      variant,
+      seed: spec.seed,
+      interventions,
+      claim,
+      steps,
+      sentence,
+      ...getDetails(example),
+      isProven,
+      link,
+    };
   });
 }
 

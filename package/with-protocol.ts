@@ -25,8 +25,8 @@ export async function withProtocol<Value>(
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const { file } = protocol;
-    const where = file && /^Line \d+: /.test(error.message) ? `${file}: ` : '';
-    throw new InputError(where + error.message.replaceAll(PROTOCOL_ID, 'The protocol'));
+    const where = file && error.line ? `${file}: ` : '';
+    throw new InputError(where + error.message.replaceAll(PROTOCOL_ID, 'The protocol'), error);
   }
 }
 

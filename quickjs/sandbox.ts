@@ -71,7 +71,7 @@ class QuickJSSandbox {
       const script = `(function () {${PRELUDE}${guest}\nreturn bundle.connect; })()`;
       const connect = context.evalCode(script, 'runtime.js', { type: 'global' }).unwrap();
       const main = context.evalCode(compiled, SOURCE_FILE, { type: 'global' });
-      if (main.error) return err(this.#describeThrown(main.error));
+      if (main.error) return this.#describeThrown(main.error);
       const serve = context.callFunction(connect, context.undefined, main.value, read).unwrap();
       return ok({ serve, blank: this.#engine.save() });
     });
@@ -80,7 +80,7 @@ class QuickJSSandbox {
   call(guest: Guest, preparation: string, request: string, read?: Reader): Result<string> {
     const key = read ? '' : hash(preparation + request);
     const known = this.#results.get(key);
-    if (this.#spent > (known ? 2 : 1) * this.#limits.total) return err(TOO_MUCH);
+    if (this.#spent > (known ? 2 : 1) * this.#limits.total) return exceed(TOO_MUCH);
     const result = known ?? this.#compute(guest, preparation, request, read);
     this.#spent += priceTexts(request, result.ok ? result.value : '');
     if (!read) this.#results.set(key, result);
@@ -104,7 +104,7 @@ class QuickJSSandbox {
     const reply = this.#run(() => this.#ask(guest, preparation));
     if (!reply.ok) return reply;
     const snapshot = this.#engine.save();
-    if (snapshot[1].length > MAX_SNAPSHOT_BYTES) return err(TOO_LARGE);
+    if (snapshot[1].length > MAX_SNAPSHOT_BYTES) return exceed(TOO_LARGE);
     const [oldest = ''] = this.#snapshots.keys();
     if (this.#snapshots.size === MAX_SNAPSHOTS) this.#snapshots.delete(oldest);
     this.#snapshots.set(preparation, snapshot);
@@ -122,8 +122,8 @@ class QuickJSSandbox {
       // The module has trapped, or the host's stack has overflowed.
       left = engine.fuel;
       engine.recover();
-      if (left < 0) return err(TOO_LONG);
-      return err(/stack|recursion/i.test(String(error)) ? TOO_DEEP : TOO_LARGE);
+      if (left < 0) return exceed(TOO_LONG);
+      return exceed(/stack|recursion/i.test(String(error)) ? TOO_DEEP : TOO_LARGE);
     } finally {
       this.#spent += FUEL_PER_CALL + perCall - left;
     }
@@ -131,11 +131,11 @@ class QuickJSSandbox {
 
   #ask({ serve }: Guest, request: string): Result<string> {
     const { context } = this.#engine;
-    if (request.length > 2 * MAX_REPLY_LENGTH) return err(TOO_LARGE);
+    if (request.length > 2 * MAX_REPLY_LENGTH) return exceed(TOO_LARGE);
     const reply = context.callFunction(serve, context.undefined, context.newString(request));
-    if (reply.error) return err(this.#describeThrown(reply.error));
+    if (reply.error) return this.#describeThrown(reply.error);
     const text = context.typeof(reply.value) === 'string' ? context.getString(reply.value) : '';
-    if (text.length > MAX_REPLY_LENGTH) return err('The code returned over 1 MB in one step.');
+    if (text.length > MAX_REPLY_LENGTH) return exceed('The code returned over 1 MB in one step.');
     return ok(text);
   }
 
@@ -152,11 +152,16 @@ class QuickJSSandbox {
   }
 
   /** The runtime catches the code's own errors, unless it has no memory left or is damaged. */
-  #describeThrown(error: QuickJSHandle): string {
+  #describeThrown(error: QuickJSHandle): Result<never> {
     const text = this.#engine.context.getString(error);
-    if (/^$|^null$|out of memory/.test(text)) return TOO_LARGE;
-    return `The code failed in the sandbox. ${text.slice(0, 200).replace(/\p{Cc}/gu, ' ')}`;
+    if (/^$|^null$|out of memory/.test(text)) return exceed(TOO_LARGE);
+    const thrown = text.slice(0, 200).replace(/\p{Cc}/gu, ' ');
+    return err(`The code failed in the sandbox. ${thrown}`, { code: 'exception' });
   }
+}
+
+function exceed(limit: string): Result<never> {
+  return err(limit, { code: 'sandbox-limit' });
 }
 
 /** The host keeps replies, so the high price of a long one bounds the host's memory. */

@@ -269,7 +269,7 @@ function handleResponse(response: WorkerResponse): void {
       entry.settle(ok(response.correction));
       break;
     case 'inputError':
-      entry.settle(err(response.error));
+      entry.settle(err(response));
       break;
     case 'internalError':
       entry.fail(classifyLoadError(response.error));

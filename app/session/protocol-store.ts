@@ -1,5 +1,6 @@
 /** The state of a user's protocol. The modules in `protocol/` are loaded on demand. */
 import { createStore } from 'zustand/vanilla';
+import type { Problem } from '../../sim-core/base/result.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import type { PartialSpec } from '../../sim-core/spec/schema.ts';
 
@@ -11,7 +12,7 @@ export interface ProtocolState {
    * `failed`, the lab keeps the last run. If there is none, the session's place is `playground`.
    */
   readonly status: 'none' | 'unconfirmed' | 'loading' | 'running' | 'failed';
-  readonly error: string | null;
+  readonly error: Problem | null;
 }
 
 export const NO_PROTOCOL: ProtocolState = { source: null, status: 'none', error: null };

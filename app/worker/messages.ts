@@ -1,4 +1,5 @@
 /** Messages between the page and the worker. All of them are plain data. */
+import type { Problem } from '../../sim-core/base/result.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { Measurement } from '../../sim-core/checkers/measure.ts';
 import type { HistoryModel, Verdict } from '../../sim-core/checkers/claim.ts';
@@ -126,7 +127,7 @@ export type WorkerResponse =
       readonly isOver: boolean;
     }
   /** An error message for the user. The request is invalid or cannot be served. */
-  | { readonly type: 'inputError'; readonly id: number; readonly error: string }
+  | ({ readonly type: 'inputError'; readonly id: number } & Problem)
   /** An internal error: a broken invariant, or a protocol module that failed to load. */
   | { readonly type: 'internalError'; readonly id: number; readonly error: string };
 

@@ -13,6 +13,7 @@ import type {
 import type { SwarmClaim } from '../../sim-core/explore/swarm/conclusion.ts';
 import type { SwarmOptions, SwarmTally } from '../../sim-core/explore/swarm/report.ts';
 import type { Budgets } from '../../sim-core/lesson/budgets.ts';
+import type { Omission } from '../../sim-core/lesson/coverage.ts';
 import type { PublishedSearch } from '../../sim-core/lesson/published.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { RunPayload } from './messages.ts';
@@ -128,7 +129,7 @@ export interface ModelSummary {
    */
   readonly doubts: { readonly [claim: string]: string };
   /** For each claim, the reason why no minimal model checks it. */
-  readonly leftOut: { readonly [claim: string]: string };
+  readonly leftOut: { readonly [claim: string]: Omission };
   readonly claims: readonly Pick<ClaimInfo, 'name' | 'kind'>[];
   /** The reason why the liveness search cannot run. Absent if it can. */
   readonly whyNoLiveness?: string;

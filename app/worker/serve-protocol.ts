@@ -1,6 +1,6 @@
 /** A sandbox's worker: the engine with one user's protocol and no lessons. */
 import { assert } from '../../sim-core/base/assert.ts';
-import type { Result } from '../../sim-core/base/result.ts';
+import { toProblem, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import type { WorkerResponse } from './messages.ts';
@@ -27,8 +27,8 @@ function awaitCode(port: MessagePort, load: Loader): void {
       assert(request.type !== 'grade', 'a request has a scenario');
       const scenario = await (loading ??= loadScenario(data, load));
       if (scenario.ok) return createWork(request, [scenario.value]);
-      const { error } = scenario;
-      return [{ type: 'inputError', id: request.id, error } satisfies WorkerResponse].values();
+      const problem = toProblem(scenario);
+      return [{ type: 'inputError', id: request.id, ...problem } satisfies WorkerResponse].values();
     });
   };
 }

@@ -3,7 +3,7 @@
  * reads new messages between chunks of work, so a request can be cancelled.
  */
 import { unreachable } from '../../sim-core/base/assert.ts';
-import type { Result } from '../../sim-core/base/result.ts';
+import { toProblem, type Result } from '../../sim-core/base/result.ts';
 import { sampleOutcomes } from '../../sim-core/explore/outcome-rates.ts';
 import { tallyRuns } from '../../sim-core/explore/tally.ts';
 import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
@@ -146,7 +146,7 @@ function* runWork(
 export function toRunResponse(id: number, run: Result<RunPayload>): WorkerResponse {
   return run.ok
     ? { type: 'run', id, run: run.value }
-    : { type: 'inputError', id, error: run.error };
+    : { type: 'inputError', id, ...toProblem(run) };
 }
 
 type LessonRequest = Extract<WorkerRequest, { type: 'lesson' }>;

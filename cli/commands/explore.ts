@@ -40,7 +40,7 @@ export function explore(
   const isJson = read.value.switches.has('json');
   if (read.value.names.join() === 'models') return listModels(isJson, terminal);
   const request = parseExploreRequest(read.value, scenarios);
-  if (!request.ok) return inputError(request.error);
+  if (!request.ok) return inputError(request);
   const { id, variant, options } = request.value;
   const subject = buildTarget(request.value, scenarios);
   const context = { asked: request.value, subject, isJson, terminal };
@@ -50,7 +50,9 @@ export function explore(
   if (!subject.isMinimalModel && options.depth === undefined) {
     const advice = 'Use --depth for a bounded search, or --seeds for sampling.';
     const reasons = Object.values(whyNotModelChecked(subject.scenario, variant));
-    const why = [...new Set(reasons)].filter((one) => !one.includes('no minimal model.'));
+    const why = new Set(
+      reasons.flatMap(({ code, sentence }) => (code === 'no-model' ? [] : sentence)),
+    );
     return inputError([`${id}, ${variant}, has no minimal model.`, ...why, advice].join(' '));
   }
   if (read.value.values.has('shard') && options.depth === undefined) {

@@ -31,7 +31,7 @@ export function replayLink(
   if (!named.ok) return inputError(named.error);
   const { link, where } = named.value;
   const prepared = prepareRun(scenarios, link.spec);
-  if (!prepared.ok) return inputError(prepared.error);
+  if (!prepared.ok) return inputError(prepared);
   const { scenario, cluster, spec, skipped } = prepared.value;
   const result = runCluster(cluster, spec, { record: needsTrace(format.value) });
   const reported = { result, lesson: scenario.lesson, links: cluster.network.links };

@@ -30,7 +30,7 @@ export function run(
   const spec = readSpec(read.value, parameters, scenarios);
   if (!spec.ok) return inputError(spec.error);
   const prepared = prepareRun(scenarios, spec.value);
-  if (!prepared.ok) return inputError(prepared.error);
+  if (!prepared.ok) return inputError(prepared);
   const { scenario, cluster } = prepared.value;
   const result = runCluster(cluster, prepared.value.spec, { record: needsTrace(format.value) });
   const reported = { result, lesson: scenario.lesson, links: cluster.network.links };

@@ -2,7 +2,7 @@
 import { relative, sep } from 'node:path';
 import { count, formatNumber } from '../../sim-core/base/format.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
-import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
 import { generateTest } from '../../sim-core/explore/generate-test.ts';
 import { startMinimizing, DEFAULT_STATES } from '../../sim-core/explore/minimize.ts';
@@ -10,7 +10,7 @@ import type { MinimizeReport, MinimizeOptions } from '../../sim-core/explore/min
 import { finish } from '../../sim-core/explore/search-protocol.ts';
 import { describeMinimizing, SEEDS_TO_TRY } from '../../sim-core/explore/shrink-protocol.ts';
 import { shrinkProtocol } from '../../sim-core/explore/shrink-protocol.ts';
-import { NOTHING_FAILS, DEFAULT_SEEDS } from '../../sim-core/explore/shrink.ts';
+import { DEFAULT_SEEDS } from '../../sim-core/explore/shrink.ts';
 import { isPerturbed } from '../../sim-core/explore/shrink/readability.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
@@ -66,7 +66,7 @@ function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): Com
   if (!named.ok) return inputError(named.error);
   const { spec, view } = named.value.link;
   const prepared = prepareRun(scenarios, spec);
-  if (!prepared.ok) return inputError(prepared.error);
+  if (!prepared.ok) return inputError(prepared);
   const { scenario, skipped } = prepared.value;
   const errors = skipped.map(({ sentence }) => sentence);
   const startShrinking = (more: MinimizeOptions) => {
@@ -75,7 +75,7 @@ function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): Com
   // Prefers the claim that is selected in the link, if the run violates it.
   const selected = view.claim === undefined ? null : startShrinking({ claim: view.claim });
   const minimizer = selected?.ok ? selected : startShrinking({});
-  if (!minimizer.ok) return refuse(minimizer.error, scenario, prepared.value.spec.variant, errors);
+  if (!minimizer.ok) return refuse(minimizer, scenario, prepared.value.spec.variant, errors);
   while (minimizer.value.advance()) terminal.progress(describeMinimizing(minimizer.value.report()));
   terminal.progress('');
   return { ...commandResult(format(scenario, minimizer.value.report(), context)), errors };
@@ -94,7 +94,7 @@ function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
   };
   const found = finish(shrinkProtocol(scenario, request), throttleProgress(terminal));
   terminal.progress('');
-  if (!found.ok) return refuse(found.error, scenario, variant);
+  if (!found.ok) return refuse(found, scenario, variant);
   if (found.value) return commandResult(format(scenario, found.value, context));
   const search = options.states === 0 ? '' : ' or the search';
   const tried = `${formatNumber(SEEDS_TO_TRY)} seeds${search}`;
@@ -105,24 +105,27 @@ function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
 
 /** For a user's protocol, adds a command that looks for another failing run. */
 function refuse(
-  error: string,
+  { error, code, line }: Problem,
   scenario: Scenario,
   variant: string | undefined,
   notices: readonly string[] = [],
 ): CommandResult {
   const origin = getOrigin(scenario);
   const errors = [...notices, error];
-  if (origin && /^This run (?!has no claim)/.test(error)) {
+  if (
+    origin &&
+    (code === 'no-violation' || code === 'other-violation' || code === 'not-shrinkable')
+  ) {
     const flags = variant === undefined ? [] : ['--variant', variant];
     const command = formatCommand('check', toArgument(origin), ...flags);
     errors.push(`To find other failing runs, and a link to each, run: ${command} --json`);
   }
-  if (isModelId(scenario.lesson.id) && error === NOTHING_FAILS) {
+  if (isModelId(scenario.lesson.id) && code === 'no-violation') {
     const flags = variant === undefined ? [] : ['--variant', variant];
     const command = formatCommand('explore', scenario.lesson.id, ...flags);
     errors.push(`To search all runs for a minimal counterexample, run: ${command}`);
   }
-  return { out: '', errors, exit: error === NOTHING_FAILS ? 1 : 2 };
+  return { out: '', errors, line, exit: code === 'no-violation' ? 1 : 2 };
 }
 
 function format(scenario: Scenario, shortest: MinimizeReport, context: ShrinkContext): string {
@@ -194,7 +197,7 @@ function formatText(report: ShrinkReport, scenario: Scenario, { ink, width }: Te
   const isSearched = report.seedsTried === 0;
   const seed = isSearched ? '' : `, seed ${report.seed}`;
   const origin = getOrigin(scenario);
-  const [line] = origin && verdict ? quoteLine(verdict.sentence, origin) : [];
+  const [line] = origin && verdict ? quoteLine(verdict.line, origin) : [];
   const sizes = [
     [ink.soft('before'), size(before.steps, before.events)],
     [ink.soft('after'), `${size(steps.length, report.events)} (${seeds}); * marks the witness`],

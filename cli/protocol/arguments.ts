@@ -52,9 +52,10 @@ export async function loadProtocolArguments(
 export function nameProtocol(result: CommandResult, protocol: ProtocolScenario): CommandResult {
   const { origin, lesson } = protocol;
   const name = printable(origin.file ?? lesson.title);
-  const errors = result.errors.map((error) =>
-    /^Line \d+: /.test(error)
-      ? locateError(error, origin)
+  const { line } = result;
+  const errors = result.errors.map((error, index) =>
+    line && index === result.errors.length - 1
+      ? locateError({ error, line }, origin)
       : error.replace(/(?<!#\/)playground\/protocol/g, () => name),
   );
   return { ...result, errors };

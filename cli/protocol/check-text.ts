@@ -2,7 +2,6 @@
 import { NO_ERRORS } from '../../sim-core/authoring/program/declaration.ts';
 import { count, formatNumber } from '../../sim-core/base/format.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
-import { hasClaimError } from '../../sim-core/explore/check-protocol.ts';
 import { describeParameters, describeVarying } from '../../sim-core/explore/search-protocol.ts';
 import { describeBudgets } from '../../sim-core/lesson/budgets.ts';
 import type { CheckRow, ClaimSearch } from '../../sim-core/lesson/check-row.ts';
@@ -84,7 +83,7 @@ function conclude(
   const verb = failed.length === 1 ? 'is' : 'are';
   const summary = ink.bad(`${failed.length} of ${rows.length} expectations ${verb} not met.`);
   const heading = `${summary}\n\n${claim}, in ${variant}`;
-  if (!example || (expect !== 'holds' && !hasClaimError(first))) {
+  if (!example || (expect !== 'holds' && example.code !== 'claim-error')) {
     const wanted = observation ? 'It should be possible' : 'The variant should break it';
     return `${heading}\n${indent(formatTable([[`${wanted}. ${first.sentence}`]], width - 2), 2)}`;
   }
@@ -92,7 +91,7 @@ function conclude(
   const shrink = ['shrink', toArgument(origin), '--variant', variant, '--claim', claim];
   const lines = [
     formatTable([[printable(example.sentence)]], width - 2),
-    ...quoteLine(example.sentence, origin),
+    ...quoteLine(example.line, origin),
     ...(isViolated ? [`Shortest run: ${formatCommand(...shrink)}`] : []),
     example.link,
   ];

@@ -4,7 +4,7 @@
  */
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
-import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { utf8Length } from '../../sim-core/base/utf8.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { MAX_SOURCE_BYTES, packCode, unpackCode } from '../../sim-core/spec/protocol-code.ts';
@@ -29,7 +29,7 @@ export async function loadProtocolScenario(
   const source = unpackCode(origin.code);
   if (!source.ok) return source;
   const loaded = await loadProtocolSource(source.value, origin.code, origin.isTrusted);
-  return loaded.ok ? ok({ ...loaded.value, origin }) : err(locateError(loaded.error, origin));
+  return loaded.ok ? ok({ ...loaded.value, origin }) : err(locateError(loaded, origin));
 }
 
 export function readProtocolFile(file: string): Result<ProtocolOrigin> {
@@ -52,16 +52,16 @@ export function getOrigin(scenario: Scenario | ProtocolScenario | null): Protoco
 }
 
 /** Adds the file's name to an error, and quotes the line that the error names. */
-export function locateError(error: string, origin: ProtocolOrigin): string {
+export function locateError({ error, line }: Problem, origin: ProtocolOrigin): string {
   const where = origin.file === null ? 'In the link’s code' : printable(origin.file);
-  return [`${where}: ${printable(error)}`, ...quoteLine(error, origin)].join('\n');
+  return [`${where}: ${printable(error)}`, ...quoteLine(line, origin)].join('\n');
 }
 
 const MAX_QUOTED_LENGTH = 200;
 
-/** Returns the source line that a message names with "Line 8: ", or nothing. */
-export function quoteLine(message: string, { code }: ProtocolOrigin): string[] {
-  const line = Number(/\bLine (\d+): /.exec(message)?.[1]);
+/** Returns a line of the source with its number, or nothing. */
+export function quoteLine(line: number | undefined, { code }: ProtocolOrigin): string[] {
+  if (line === undefined) return [];
   const source = unpackCode(code);
   const text = source.ok ? source.value.split('\n')[line - 1]?.trim() : '';
   return text ? [`  ${line} | ${printable(text.slice(0, MAX_QUOTED_LENGTH))}`] : [];

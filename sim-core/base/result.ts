@@ -1,17 +1,64 @@
 /**
  * The result of parsing user input, such as typed text, a link or a dropped file. Invalid input is
  * not a bug, so it is parsed at the boundary and does not throw. The error is a message for the
- * user, or the data to build one.
+ * user, or the data to build one. A message may quote any text, so decisions read only the details.
  */
 export type Result<T, E = string> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: E };
+  | ({ readonly ok: false } & Problem<E>);
+
+/** docs/api.md explains each code. */
+export const ERROR_CODES = [
+  'invalid-input',
+  'syntax-error',
+  'api-misuse',
+  'exception',
+  'sandbox-limit',
+  'invalid-reply',
+  'not-repeatable',
+  'no-violation',
+  'other-violation',
+  'not-shrinkable',
+] as const;
+
+export type ErrorCode = (typeof ERROR_CODES)[number];
+
+/** An error without a code is `invalid-input`. */
+export interface Details<Code = ErrorCode> {
+  readonly code?: Code | undefined;
+  /** The line in the user's file, from 1. */
+  readonly line?: number | undefined;
+}
+
+/** An error as plain data, which can leave a sandbox or a worker. */
+export interface Problem<E = string> extends Details {
+  readonly error: E;
+}
 
 export function ok<T>(value: T): Result<T, never> {
   return { ok: true, value };
 }
 
-/** @param error the error message for the user, as a complete sentence */
-export function err(error: string): { readonly ok: false; readonly error: string } {
-  return { ok: false, error };
+/**
+ * @param error the error message for the user, as a complete sentence
+ * @param details to reword another error, pass that error
+ */
+export function err(error: string | Problem, details?: Details): { readonly ok: false } & Problem {
+  return { ok: false, ...toProblem(error), ...getDetails(details) };
+}
+
+export function toProblem(from: string | Problem): Problem {
+  return typeof from === 'string' ? { error: from } : { error: from.error, ...getDetails(from) };
+}
+
+/** Picks the code and the line of an error or a verdict. A line of 0 is unknown, and is omitted. */
+export function getDetails<Code>({ code, line }: Details<Code> = {}): {
+  code?: Code;
+  line?: number;
+} {
+  return { ...(code ? { code } : {}), ...(line ? { line } : {}) };
+}
+
+export function withLine(line: number, message: string, code?: ErrorCode): Problem {
+  return toProblem({ error: line === 0 ? message : `Line ${line}: ${message}`, code, line });
 }

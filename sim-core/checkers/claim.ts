@@ -102,7 +102,17 @@ export interface RunEnd {
   readonly lastEventAt?: Instant;
 }
 
-export interface Judgement {
+/** docs/api.md explains each code. */
+export const VERDICT_CODES = ['handler-error', 'claim-error', 'still-busy'] as const;
+
+export interface VerdictDetails {
+  /** Present if the outcome has a cause other than the property itself. */
+  readonly code?: (typeof VERDICT_CODES)[number];
+  /** The line of an error in a user's protocol, from 1. */
+  readonly line?: number;
+}
+
+export interface Judgement extends VerdictDetails {
   readonly outcome: 'holds' | 'violated' | 'unknown';
   /** Describes this run to the user: "A read sedan after its put of roadster was acknowledged". */
   readonly sentence: string;

@@ -3,6 +3,7 @@
  * latencies, and miss rare orders. The search tries every order of a smaller configuration, and
  * ignores time. A violation counts whichever of them finds it.
  */
+import { getDetails } from '../base/result.ts';
 import type { Step } from '../kernel/interventions.ts';
 import { describeBudgets } from '../lesson/budgets.ts';
 import type { CheckRow, ClaimSearch, ExampleRun } from '../lesson/check-row.ts';
@@ -44,18 +45,14 @@ export function checkProtocolRows(
     const isExpected = steps === null || hasRate ? row.ok : row.expect !== 'holds';
     return {
       ...found,
-      ok: isExpected && !hasClaimError(found),
+      // An error in the claim's own code is never the bug that a variant plants.
+      ok: isExpected && found.example?.code !== 'claim-error',
       ...(isObservation(scenario.lesson, variant, claim) && { observation: true }),
       ...(search && { search }),
       ...(disagreement && { disagreement }),
       ...(index === 0 && warnings.length > 0 && { warnings }),
     };
   });
-}
-
-/** True if the claim's own code threw. That is never the bug that a variant plants. */
-export function hasClaimError({ example }: CheckRow): boolean {
-  return /^The claim “.*” has an error\./.test(example?.sentence ?? '');
 }
 
 export function toSeedSpec({ lesson }: Scenario, variant: string, seed: number): RunSpec {
@@ -96,9 +93,11 @@ function findClaim({ findings }: SearchReport, claim: string): Finding {
 
 export function runExample(scenario: Scenario, spec: RunSpec, claim: string): ExampleRun {
   const { verdicts, fingerprint } = run(scenario, spec);
+  const verdict = verdicts.find((one) => one.claim === claim);
   return {
     seed: spec.interventions.length === 0 ? spec.seed : null,
-    sentence: verdicts.find((one) => one.claim === claim)?.sentence ?? '',
+    sentence: verdict?.sentence ?? '',
+    ...getDetails(verdict),
     link: writeLink({ spec, view: { claim }, fingerprint, format: ENGINE_FORMAT }),
   };
 }
@@ -112,7 +111,7 @@ function explainDisagreement(
 ): string | null {
   if (row.violated > 0 && search.outcome === 'holds') {
     const start = 'Only the seeds found such a run.';
-    if (row.example?.sentence.includes('sim.duration')) return `${start} ${STILL_BUSY}`;
+    if (row.example?.code === 'still-busy') return `${start} ${STILL_BUSY}`;
     if (!search.isComplete) return `${start} The search stopped early, so raise its state limit.`;
     const changed = Object.entries(search.parameters).filter(([name, value]) =>
       lesson.parameters.some((one) => one.name === name && one.usual !== value),

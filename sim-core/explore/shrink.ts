@@ -103,7 +103,8 @@ export function startShrinking(
     original &&
     ((trials.needsTime ? null : createStepShrinker(trials, original)) ??
       createFaultShrinker(trials, original));
-  if (!original || !first) return err(describeUnshrinkable(claim.value.name));
+  if (!original || !first)
+    return err(describeUnshrinkable(claim.value.name), { code: 'not-shrinkable' });
   // A step-driven run has the same order with every seed.
   return ok(new Shrinker(trials, original, first, findSteps(spec) ? 1 : seeds));
 }
@@ -263,12 +264,14 @@ function findViolatedClaim(
     const hint = suggest(requested, names);
     return err(`This run has no claim ${quoted(requested)}. ${hint}`);
   }
-  if (violated.length === 0) return err(NOTHING_FAILS);
+  if (violated.length === 0) return err(NOTHING_FAILS, { code: 'no-violation' });
   const others = formatList(violated.map(({ name }) => name));
-  return err(`This run does not violate ${requested}. It violates ${others}.`);
+  return err(`This run does not violate ${requested}. It violates ${others}.`, {
+    code: 'other-violation',
+  });
 }
 
-export const NOTHING_FAILS = 'This run violates no claim, so there is nothing to shrink.';
+const NOTHING_FAILS = 'This run violates no claim, so there is nothing to shrink.';
 
 function describeUnshrinkable(claim: string): string {
   const why = 'timers never fire early and messages never beat their latency';

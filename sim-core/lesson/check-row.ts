@@ -2,6 +2,7 @@
  * Results of checking a lesson's expectations over many seeds, as plain data for the page and the
  * terminal.
  */
+import type { VerdictDetails } from '../checkers/claim.ts';
 import type { Budgets } from './budgets.ts';
 import type { Coverage } from './coverage.ts';
 
@@ -60,7 +61,7 @@ export interface ClaimSearch {
   readonly varying?: { readonly field: string; readonly values: number };
 }
 
-export interface ExampleRun {
+export interface ExampleRun extends VerdictDetails {
   /** Null for a run that the search found. */
   readonly seed: number | null;
   readonly sentence: string;

@@ -15,6 +15,15 @@ export type Coverage =
    */
   | { readonly on: 'seeds'; readonly seeds: number; readonly why: string };
 
+/** `declared` is the lesson's own reason. */
+export const OMISSION_CODES = ['needs-time', 'no-model', 'not-in-model', 'declared'] as const;
+
+/** The reason why a claim is not model-checked. */
+export interface Omission {
+  readonly code: (typeof OMISSION_CODES)[number];
+  readonly sentence: string;
+}
+
 interface SearchExtent {
   readonly states: number;
   readonly budgets: Budgets;

@@ -1,7 +1,7 @@
 /** Scenario: a lesson together with the state machines that are needed to run it. */
 import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
-import { ok, type Result } from '../base/result.ts';
+import { ok, type Problem, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
 import type { Claim } from '../checkers/claim.ts';
 import type { Measure } from '../checkers/measure.ts';
@@ -51,7 +51,7 @@ export interface Scenario {
   /** Stored model checking results, if there are any. */
   readonly searched?: SearchesByVariant;
   /** For a user's protocol: returns the error message if `build` would throw, or else null. */
-  readonly findError?: (variant: string, parameters: Parameters) => string | null;
+  readonly findError?: (variant: string, parameters: Parameters) => Problem | string | null;
   /** For a user's protocol: warns of crashes, timers and operations that no seed exercises. */
   readonly findWarnings?: (variant: string, seeds: number) => string[];
   /** For a user's protocol: returns the source line of each event of a run, or 0. */

@@ -1,9 +1,10 @@
 /** The JSON fields that qualify a verdict's `outcome`. Each is present only where it applies. */
-import { isExercised, type Verdict } from '../checkers/claim.ts';
+import { getDetails } from '../base/result.ts';
+import { isExercised, type Verdict, type VerdictDetails } from '../checkers/claim.ts';
 import type { Lesson } from './lesson.ts';
 import { isObservation } from './observation.ts';
 
-export interface VerdictFlags {
+export interface VerdictFlags extends VerdictDetails {
   /** The claim holds only because its premise never occurred. */
   readonly exercised?: false;
   /** The claim is not a safety property of this variant, so neither outcome is a failure. */
@@ -14,5 +15,6 @@ export function flagVerdict(verdict: Verdict, lesson: Lesson, variant: string): 
   return {
     ...(isExercised(verdict) ? {} : { exercised: false }),
     ...(isObservation(lesson, variant, verdict.claim) ? { observation: true } : {}),
+    ...getDetails(verdict),
   };
 }

@@ -9,7 +9,7 @@ import type { Claim } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
 import { disableTimers, isMessage, NO_FAULTS } from '../lesson/budgets.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
-import { isVacuous, type Coverage } from '../lesson/coverage.ts';
+import { isVacuous, type Coverage, type Omission } from '../lesson/coverage.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import { buildCluster } from './run.ts';
 import type { Scenario, MinimalModel } from '../lesson/scenario.ts';
@@ -44,7 +44,7 @@ export function computeCoverage(
   const searched = scenario.searched?.[variant];
   const getCoverage = (claim: string): Coverage => {
     const sampledCoverage = (why: string): Coverage => ({ on: 'seeds', seeds, why });
-    const why = unchecked[claim];
+    const why = unchecked[claim]?.sentence;
     if (why !== undefined || !model) return sampledCoverage(why ?? NO_MODEL);
     if (!searched) return sampledCoverage(NOT_SEARCHED);
     const doubt = searched.doubts?.[claim];
@@ -56,15 +56,18 @@ export function computeCoverage(
 }
 
 /** Returns, for each claim that the variant's minimal model does not check, the reason why not. */
-export function whyNotModelChecked(scenario: Scenario, variant: string): Record<string, string> {
+export function whyNotModelChecked(scenario: Scenario, variant: string): Record<string, Omission> {
   const { claims, script } = buildCluster(scenario, { variant, parameters: {} });
   const model = scenario.smallest?.(variant);
   const { whyNoSmallest: why } = scenario;
-  const fallback = model ? OMITTED : script.length > 0 ? DEPENDS_ON_SCRIPT : NO_MODEL;
-  const reasons = claims.flatMap(({ name, memory }) => {
-    if (memory === NEEDS_TIME) return [[name, DEPENDS_ON_TIME]];
+  const fallback: Omission = model
+    ? { code: 'not-in-model', sentence: OMITTED }
+    : { code: 'no-model', sentence: script.length > 0 ? DEPENDS_ON_SCRIPT : NO_MODEL };
+  const reasons = claims.flatMap(({ name, memory }): [string, Omission][] => {
+    if (memory === NEEDS_TIME) return [[name, { code: 'needs-time', sentence: DEPENDS_ON_TIME }]];
     if (model?.claims.some((one) => one.name === name)) return [];
-    return [[name, (typeof why === 'function' ? why(variant, name) : why) ?? fallback]];
+    const sentence = typeof why === 'function' ? why(variant, name) : why;
+    return [[name, sentence ? { code: 'declared', sentence } : fallback]];
   });
   return Object.fromEntries(reasons);
 }

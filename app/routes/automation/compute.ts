@@ -1,5 +1,5 @@
 /** The automation API's `run` and `check`. They are loaded on first use. */
-import type { Result } from '../../../sim-core/base/result.ts';
+import { getDetails, type Result } from '../../../sim-core/base/result.ts';
 import type { Measurement } from '../../../sim-core/checkers/measure.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
@@ -68,6 +68,6 @@ function getOpenProtocol(code?: string): LessonCard {
 
 /** Unwraps a result. Throws the error message that a user would see. */
 function unwrap<T>(result: Result<T>): T {
-  if (!result.ok) throw new Error(result.error);
-  return result.value;
+  if (result.ok) return result.value;
+  throw Object.assign(new Error(result.error), { code: 'invalid-input' }, getDetails(result));
 }

@@ -14,7 +14,7 @@ import { editor, typeProblems } from './editor-instance.ts';
 import type { LineError } from './editor/code-editor.ts';
 import { downloadText } from './files.ts';
 import { languageStatus, type LanguageStatus } from './language/client.ts';
-import { listRunErrors, parseLineError } from './line-errors.ts';
+import { listRunErrors, toLineError } from './line-errors.ts';
 import { Toolbar } from './Toolbar.tsx';
 import { watchedFile } from './watch.ts';
 import { workspace } from './workspace.ts';
@@ -34,7 +34,7 @@ export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
   const freshRun = ran?.ok && ran.value === text ? run : null;
   const loadError = status === 'failed' ? error : null;
   const errors = useMemo(() => {
-    return loadError ? [parseLineError(loadError)] : listRunErrors(run?.verdicts ?? []);
+    return loadError ? [toLineError(loadError)] : listRunErrors(run?.verdicts ?? []);
   }, [loadError, run]);
   const areErrorsFresh = loadError ? source === text : freshRun !== null;
   const line = (selected !== null && freshRun?.lines?.[selected]) || 0;

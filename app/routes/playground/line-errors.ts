@@ -1,21 +1,15 @@
-/** Extracts errors in the user's code from the messages of the loader and from verdicts. */
+/** Errors in the user's code, from the loader and from verdicts, as the editor shows them. */
+import type { Problem } from '../../../sim-core/base/result.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { LineError } from './editor/code-editor.ts';
 
-/** Splits "S1 fails. Line 8: …" into its line and the rest. */
-export function parseLineError(text: string): LineError {
-  const [marker = '', line = 0] = LINE.exec(text) ?? [];
-  const message = text.replace(marker, '');
-  return { line: Number(line), message };
+/** The editor shows the line before the message, so the message need not repeat it. */
+export function toLineError({ error, line = 0 }: Problem): LineError {
+  return { line, message: error.replace(`Line ${line}: `, '') };
 }
 
 export function listRunErrors(verdicts: readonly Verdict[]): readonly LineError[] {
   return verdicts
-    .filter(
-      ({ claim, outcome, sentence }) =>
-        outcome !== 'holds' && (claim === 'no-errors' || LINE.test(sentence)),
-    )
-    .map(({ sentence }) => parseLineError(sentence));
+    .filter(({ code }) => code === 'handler-error' || code === 'claim-error')
+    .map(({ sentence, line }) => toLineError({ error: sentence, line }));
 }
-
-const LINE = /\bLine (\d+): /;

@@ -50,7 +50,7 @@ export async function openProtocolLink(
   if (!outcome) return;
   if (outcome.ok) return markRunning(code);
   showSource({ source, status: 'failed', error: null });
-  markFailed(outcome.error);
+  markFailed(outcome);
 }
 
 /** An embed has no click, so its run does not confirm the code. */

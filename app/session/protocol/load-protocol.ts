@@ -1,5 +1,5 @@
 /** Loads a protocol into the sandbox. No code runs unless `loadProtocol` was given it. */
-import type { Result } from '../../../sim-core/base/result.ts';
+import { toProblem, type Problem, type Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
@@ -83,8 +83,8 @@ export function markRunning(code: string): void {
   prepareSpareFrame();
 }
 
-export function markFailed(error: string): void {
-  protocolStore.setState({ status: 'failed', error });
+export function markFailed(error: string | Problem): void {
+  protocolStore.setState({ status: 'failed', error: toProblem(error) });
   closeIdleSandboxes(getProtocolRun()?.spec.code);
   prepareSpareFrame();
 }

@@ -71,7 +71,7 @@ async function runEdited(
   const code = packCode(source);
   const lesson = await loadProtocol(code, 'confirmed', visit);
   if (!lesson) return;
-  if (!lesson.ok) return markFailed(lesson.error);
+  if (!lesson.ok) return markFailed(lesson);
   const getWanted = (): PartialSpec | undefined =>
     current.getState().pending?.spec ?? getProtocolRun()?.spec ?? linked;
   let wanted: PartialSpec | undefined;
@@ -82,7 +82,7 @@ async function runEdited(
     run = await runWithValidEdits(carryOver(wanted, lesson.value), visit);
   } while (run?.ok && wanted !== getWanted());
   if (!run) return;
-  if (!run.ok) return markFailed(run.error);
+  if (!run.ok) return markFailed(run);
   show(run.value, wanted?.interventions.length ?? 0);
   markRunning(code);
 }

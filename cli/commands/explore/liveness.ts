@@ -51,7 +51,7 @@ export function exploreLiveness(read: Arguments, context: ExploreContext): Comma
   const [requested, { lesson }] = [asked.options.claims, subject.scenario];
   const spec = { variant: asked.variant, parameters: toParameters(asked) };
   const target = findLivenessTarget(subject.scenario, spec, requested);
-  if (!target.ok) return inputError(target.error);
+  if (!target.ok) return inputError(target);
   const { model, claims } = target.value;
   const states = read.values.get('states');
   const limit = states === undefined ? {} : { maxStates: Number(states) };

@@ -3,9 +3,10 @@ import { findWideModels } from '../../../scenarios/models/wide/all.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import { formatList, count, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
+import { getDetails } from '../../../sim-core/base/result.ts';
 import { describeParameters, describeVarying } from '../../../sim-core/explore/search-protocol.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
-import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
+import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claim.ts';
 import { auditSearch } from '../../../sim-core/explore/states/audit.ts';
 import { describeVacuity, MISSED_BY_SEARCH } from '../../../sim-core/explore/states/report.ts';
 import { MEGABYTE, MAX_BYTES } from '../../../sim-core/explore/states/report.ts';
@@ -57,7 +58,7 @@ type ClaimReport = Finding &
     readonly doubt?: string;
   };
 
-export interface Counterexample {
+export interface Counterexample extends VerdictDetails {
   /** One line per step. The name is a field of the JSON output, so it cannot change. */
   readonly told: readonly string[];
   /** The verdict's explanation. */
@@ -154,7 +155,7 @@ export function buildClaimReport(
     ...finding,
     kind,
     ...flags,
-    run: { told: stepTexts, sentence, witness: verdict.witness, link },
+    run: { told: stepTexts, sentence, ...getDetails(verdict), witness: verdict.witness, link },
   };
 }
 

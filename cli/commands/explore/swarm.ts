@@ -57,7 +57,7 @@ export async function exploreSwarm(
   const read = readArguments(args, SWARM_OPTIONS);
   if (!read.ok) return inputError(read.error);
   const parsed = parseSwarmRequest(read.value, scenarios);
-  if (!parsed.ok) return inputError(parsed.error);
+  if (!parsed.ok) return inputError(parsed);
   const request = parsed.value;
   const available = Math.min(MAX_CORES, countAvailableCores(request.options.mostBytes));
   const cores = readCount(read.value, 'cores', MAX_CORES, available);

@@ -3,7 +3,7 @@
  * tamper with everything here, so the host trusts no reply (`isolated-program.ts`).
  */
 import { assert } from '../../base/assert.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, toProblem, type Result } from '../../base/result.ts';
 import type { Build, ClaimSource } from '../program/program.ts';
 import { toModule } from '../runtime/compiled-module.ts';
 import { createProgram } from '../runtime/create-program.ts';
@@ -25,7 +25,7 @@ export function connect(
         : build);
     }
     if (request.type === 'describe') {
-      if (!built.ok) return { error: built.error };
+      if (!built.ok) return toProblem(built);
       return { title: built.value.title, declaration: built.value.build.declaration };
     }
     assert(built.ok, 'only a build takes steps and has claims');

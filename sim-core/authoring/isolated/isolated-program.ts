@@ -4,7 +4,7 @@
  */
 import * as z from 'zod/mini';
 import { assert } from '../../base/assert.ts';
-import { ok, type Result } from '../../base/result.ts';
+import { ok, toProblem, type Result } from '../../base/result.ts';
 import type { ClaimDeclaration, Declaration } from '../program/declaration.ts';
 import type { Build, ClaimSource, Evaluation, Program, Setup } from '../program/program.ts';
 import { failStep } from '../program/program.ts';
@@ -12,7 +12,16 @@ import { parseDescription, type Description } from './parse-declaration.ts';
 import { createCallParser } from './parse-machine.ts';
 import { createStepParser } from './parse-step.ts';
 import { READS, type GuestRequest, type Reader, type Sandbox } from './sandbox.ts';
-import { integer, list, NAME, object, parseReply, toPrintable, type Schema } from './schemas.ts';
+import {
+  integer,
+  list,
+  NAME,
+  object,
+  parseReply,
+  PROBLEM,
+  toPrintable,
+  type Schema,
+} from './schemas.ts';
 
 export function createIsolatedProgram(sandbox: Sandbox): Result<Program> {
   const connect = (setup: Setup): Ask => {
@@ -58,13 +67,13 @@ function createBuild(ask: Ask, declaration: Declaration): Build {
       const parse = parsers.get(step.node)?.step;
       assert(parse !== undefined, 'only a declared node takes a step');
       const reply = ask({ type: 'step', step }, (text) => parse(text, step));
-      return reply.ok ? reply.value : failStep(reply.error);
+      return reply.ok ? reply.value : failStep(reply);
     },
     callMachine(call) {
       const parse = parsers.get(call.node)?.call;
       assert(parse !== undefined, 'only a declared node takes a step');
       const reply = ask({ type: 'call', call }, (text) => parse(text, call));
-      return reply.ok ? reply.value : { error: reply.error };
+      return reply.ok ? reply.value : toProblem(reply);
     },
     evaluate(claim, source, explains) {
       const { kind } = declaration.claims[claim] ?? {};
@@ -73,9 +82,9 @@ function createBuild(ask: Ask, declaration: Declaration): Build {
         (text) => parseReply(text, EVALUATION),
         (what) => JSON.stringify(readSource(source, kind, nodes[what] ?? what)),
       );
-      if (!reply.ok) return { type: 'error', error: reply.error };
+      if (!reply.ok) return { type: 'error', ...toProblem(reply) };
       const { value } = reply;
-      return value.type === 'error' ? { type: 'error', error: toPrintable(value.error) } : value;
+      return value.type === 'error' ? { type: 'error', ...toPrintable(value) } : value;
     },
   };
 }
@@ -103,5 +112,5 @@ const EVALUATION: Schema<Evaluation> = z.union([
     pair: z.optional(list(z.tuple([NAME, integer()]), 2)),
   }),
   object<EvaluationOf<'needs time'>>({ type: z.literal('needs time') }),
-  object<EvaluationOf<'error'>>({ type: z.literal('error'), error: z.string() }),
+  object<EvaluationOf<'error'>>({ type: z.literal('error'), ...PROBLEM }),
 ]);

@@ -21,6 +21,7 @@ import {
   list,
   matching,
   NAME,
+  PROBLEM,
 } from './schemas.ts';
 import { object, parseReply, range, refuse, TITLE, toPrintable, type Schema } from './schemas.ts';
 
@@ -30,8 +31,8 @@ export interface Description {
 }
 
 export function parseDescription(text: string): Result<Description> {
-  const failure = parseReply(text, z.strictObject({ error: z.string() }));
-  if (failure.ok) return err(toPrintable(failure.value.error));
+  const failure = parseReply(text, z.strictObject(PROBLEM));
+  if (failure.ok) return err(toPrintable(failure.value));
   const parsed = parseReply(text, object<Description>({ title: TITLE, declaration: DECLARATION }));
   if (!parsed.ok) return parsed;
   const { declaration } = parsed.value;

@@ -1,6 +1,6 @@
 /** Validates the structure of a user's XState machine, and the replies of its functions. */
 import * as z from 'zod/mini';
-import { ok, type Result } from '../../base/result.ts';
+import { ok, type Problem, type Result } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import type * as Declared from '../program/machine.ts';
@@ -9,7 +9,17 @@ import { GHOST_FIELD } from '../program/program.ts';
 import { createUserMachine } from '../scenario/machine.ts';
 import { createPart } from '../scenario/part.ts';
 import { createEffectSchema, fieldsAmong } from './parse-step.ts';
-import { DATA, FIELDS, INPUT_TYPE, integer, LINE, list, matching, NAME } from './schemas.ts';
+import {
+  DATA,
+  FIELDS,
+  INPUT_TYPE,
+  integer,
+  LINE,
+  list,
+  matching,
+  NAME,
+  PROBLEM,
+} from './schemas.ts';
 import { object, parseReply, refuse, toPrintable, type Schema } from './schemas.ts';
 
 const MAX_ITEMS = 256;
@@ -72,8 +82,8 @@ export type CallParser = (text: string, request: MachineRequest) => Result<Machi
 
 export function createCallParser(declaration: Declaration, role: RoleDeclaration): CallParser {
   const schema = z.union([
-    z.strictObject({ error: z.string() }),
-    object<Exclude<MachineReply, { error: string }>>({
+    z.strictObject(PROBLEM),
+    object<Exclude<MachineReply, Problem>>({
       result: DATA,
       changes: z.nullable(fieldsAmong([...Object.keys(role.state), GHOST_FIELD])),
       raised: list(z.strictObject({ type: INPUT_TYPE, $event: DATA }), MAX_ITEMS),
@@ -85,7 +95,7 @@ export function createCallParser(declaration: Declaration, role: RoleDeclaration
   return (text, { index }) => {
     const reply = parseReply(text, schema);
     if (!reply.ok) return reply;
-    if ('error' in reply.value) return ok({ error: toPrintable(reply.value.error) });
+    if ('error' in reply.value) return ok(toPrintable(reply.value));
     // A delay's function does not know the name of its timer.
     const [name = ''] = delays.find(([, one]) => one === index) ?? [];
     const effects = reply.value.effects.map((effect) =>

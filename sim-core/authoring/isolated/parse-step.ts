@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { getFields, type Fields } from '../../base/fields.ts';
 import { address } from '../../base/names.ts';
-import { ok, type Result } from '../../base/result.ts';
+import { ok, type Problem, type Result } from '../../base/result.ts';
 import type { Effect, Outgoing } from '../../kernel/effects.ts';
 import { findHistoryModel } from '../../checkers/protocol-models.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
@@ -27,6 +27,7 @@ import {
   list,
   matching,
   NAME,
+  PROBLEM,
 } from './schemas.ts';
 import { object, parseReply, range, refuse, TITLE, toPrintable, type Schema } from './schemas.ts';
 
@@ -93,7 +94,7 @@ export function createEffectSchema({ roles }: Declaration, role: RoleDeclaration
   const fact = z.discriminatedUnion('fact', [
     createDrawingSchema(roles.flatMap(({ nodes }) => nodes)),
     z.strictObject({ fact: z.literal('marked'), label: TITLE, data: DATA, past }),
-    z.strictObject({ fact: z.literal('failed'), error: z.string() }),
+    z.strictObject({ fact: z.literal('failed'), ...PROBLEM }),
   ]);
   const schema = z.discriminatedUnion('type', [
     effect('send', list(message, 1, 1)),
@@ -129,10 +130,10 @@ function isPayloadField(key: string): boolean {
 }
 
 /** A process exits only if it fails, and a step that fails has no other effect. */
-function findFailure(effects: readonly Effect[]): string | undefined {
+function findFailure(effects: readonly Effect[]): Problem | undefined {
   for (const { type, params } of effects) {
-    if (type === 'exit') return 'The code ended its own process.';
-    if (type === 'fact' && params[0]?.fact === 'failed') return params[0].error;
+    if (type === 'exit') return { error: 'The code ended its own process.' };
+    if (type === 'fact' && params[0]?.fact === 'failed') return params[0];
   }
   return undefined;
 }

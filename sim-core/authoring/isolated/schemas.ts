@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import type { Fields } from '../../base/fields.ts';
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, toProblem, type Problem, type Result } from '../../base/result.ts';
 import { ratio } from '../../spec/field-schemas.ts';
 import { MAP, SET } from '../program/data.ts';
 
@@ -29,7 +29,9 @@ export function parseReply<Value>(text: string, schema: Schema<Value>): Result<V
 }
 
 export function refuse(problem: string): Result<never> {
-  return err(`The code gave the simulator an invalid reply: ${problem}.`);
+  return err(`The code gave the simulator an invalid reply: ${problem}.`, {
+    code: 'invalid-reply',
+  });
 }
 
 /** An object's schema. It does not compile unless it lists every field, even the optional ones. */
@@ -67,13 +69,21 @@ export const INPUT_TYPE = matching(/^(?!xstate\.)[\p{L}\p{N}][\p{L}\p{N} ._-]*$/
 export const TITLE = matching(/^[^\p{Cc}\p{Cs}]+$/u, 240);
 export const LINE = integer(0, 1_000_000);
 
+/** The fields of an error. The other codes are the host's, so the guest cannot claim them. */
+export const PROBLEM = {
+  error: z.string(),
+  code: z.optional(z.enum(['api-misuse', 'exception'])),
+  line: z.optional(LINE),
+};
+
 /** `parseReply` has checked these values. */
 export const DATA: Schema<Json> = z.custom<Json>((value) => value !== undefined);
 export const FIELDS: Schema<Fields> = z.record(z.string(), DATA);
 
 /** Replaces control characters, so that an error message cannot command a terminal. */
-export function toPrintable(text: string): string {
-  return text.slice(0, 1000).replace(/[^\P{Cc}\n]/gu, ' ');
+export function toPrintable(problem: Problem): Problem {
+  const error = problem.error.slice(0, 1000).replace(/[^\P{Cc}\n]/gu, ' ');
+  return toProblem({ ...problem, error });
 }
 
 function isData(value: unknown, depth: number): boolean {

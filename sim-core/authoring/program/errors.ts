@@ -1,27 +1,28 @@
 /** Errors in a user's protocol, and the source lines that they point to. */
 import { formatList } from '../../base/format.ts';
 import { nearest } from '../../base/nearest.ts';
+import { withLine, type ErrorCode, type Problem } from '../../base/result.ts';
 
 /** A mistake in the use of the API. Its message says what happened and what to do. */
 export class UsageError extends Error {
   /** The source line, or 0 if the stack trace has it. */
   readonly line: number;
+  readonly code: ErrorCode;
 
-  constructor(message: string, line = 0) {
+  constructor(message: string, line = 0, code: ErrorCode = 'api-misuse') {
     super(message);
     this.line = line;
+    this.code = code;
   }
 }
 
-/** Returns "Line 8: …". @param fallbackLine used if the error has no line in the file */
-export function describeError(error: unknown, file: string, fallbackLine = 0): string {
+/** @param fallbackLine used if the error has no line in the file */
+export function describeError(error: unknown, file: string, fallbackLine = 0): Problem {
   const isUsage = error instanceof UsageError;
   const line = (isUsage && error.line) || findLine(file, error) || fallbackLine;
-  return withLine(line, isUsage ? error.message : describeThrown(error));
-}
-
-export function withLine(line: number, message: string): string {
-  return line === 0 ? message : `Line ${line}: ${message}`;
+  return isUsage
+    ? withLine(line, error.message, error.code)
+    : withLine(line, describeThrown(error), 'exception');
 }
 
 /** Returns " in line 8", or nothing if the line is unknown. */
@@ -62,7 +63,9 @@ function describeThrown(error: unknown): string {
 const FRAME = /^(?:\s*at (?:async )?(?:[^(]* \()?|[^@\s]*@)(.+?):(\d+)(?::\d+)?\)?$/;
 
 function listFrames(error: unknown): { readonly file: string; readonly line: number }[] {
-  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  if (!(error instanceof Error)) return [];
+  // V8 starts the stack with the message, whose lines may look like frames.
+  const stack = (error.stack ?? '').replace(`: ${error.message}\n`, '\n');
   return stack.split('\n').flatMap((text) => {
     const [, file, line] = FRAME.exec(text) ?? [];
     return file === undefined ? [] : [{ file, line: Number(line) }];

@@ -1,6 +1,7 @@
 /** A user's XState machine at the boundary: its structure as JSON, with numbered functions. */
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
+import type { Problem } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
 
@@ -62,7 +63,7 @@ export interface MachineRequest {
 }
 
 export type MachineReply =
-  | { readonly error: string }
+  | Problem
   | {
       /** The result of a guard, or the packed output of a final state. Otherwise null. */
       readonly result: Json;

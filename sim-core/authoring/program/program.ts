@@ -8,7 +8,7 @@
  */
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
-import type { Result } from '../../base/result.ts';
+import { toProblem, type Problem, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
@@ -73,12 +73,12 @@ export interface StepReply {
 }
 
 /** A step that fails has no other effect, and its process exits. */
-export function failStep(error: string): StepReply {
-  const line = Number(/^Line (\d+):/.exec(error)?.[1] ?? 0);
+export function failStep(problem: string | Problem): StepReply {
+  const { error, line = 0 } = toProblem(problem);
   return {
     changes: null,
     effects: [
-      { type: 'fact', params: [{ fact: 'failed', error }] },
+      { type: 'fact', params: [{ fact: 'failed', error, ...(line > 0 && { line }) }] },
       { type: 'exit', params: 1 },
     ],
     lines: [line, line, line],
@@ -106,7 +106,7 @@ export type Evaluation =
       readonly pair?: readonly (readonly [node: string, index: number])[];
     }
   | { readonly type: 'needs time' }
-  | { readonly type: 'error'; readonly error: string };
+  | ({ readonly type: 'error' } & Problem);
 
 /** Operations and marks by node, so that equal partial orders are equal data. */
 export type HistoryData = {

@@ -1,9 +1,9 @@
 /** Turns a protocol into a `Program`, which runs the user's code in this JavaScript realm. */
 import { API_VERSION } from '../../base/api-version.ts';
 import { assert } from '../../base/assert.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, withLine, type Problem, type Result } from '../../base/result.ts';
 import type { Protocol } from '../api/protocol.ts';
-import { describeError, UsageError, withLine } from '../program/errors.ts';
+import { describeError, UsageError } from '../program/errors.ts';
 import { failStep, type Build, type Program, type Setup } from '../program/program.ts';
 import type { Site } from './activation.ts';
 import { toTitle } from './arguments.ts';
@@ -70,13 +70,13 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   if (!first.ok) return first;
   let instance = first.value;
   /** After a change, the file is run again, so that the build's methods stay pure. */
-  const findChange = (changer: string, advice: string): string | null => {
+  const findChange = (changer: string, advice: string): Problem | null => {
     const changed = findChangedVariable(instance.variables);
     if (changed === null) return null;
     const fresh = instantiate(module, setup);
     if (fresh.ok) instance = fresh.value;
     const problem = `“${changed.name}” is declared outside the nodes, and ${changer} changes it.`;
-    return withLine(changed.line, `${problem} ${advice}`);
+    return withLine(changed.line, `${problem} ${advice}`, 'api-misuse');
   };
   const getSite = (node: string): Site => {
     const { definition } = instance;
@@ -94,14 +94,14 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
     callMachine(request) {
       const reply = callMachine(getSite(request.node), request);
       const error = findChange('a machine', 'Nodes share no memory, so put it in the context.');
-      return error === null ? reply : { error };
+      return error === null ? reply : error;
     },
     evaluate(index, source, explains) {
       const claim = instance.definition.claims[index];
       assert(claim !== undefined, 'only a declared claim is evaluated');
       const evaluation = evaluateClaim(instance.definition, claim, source, explains);
       const error = findChange('a claim', 'To look at the past, use sim.everyStep or the history.');
-      return error === null ? evaluation : { type: 'error', error };
+      return error === null ? evaluation : { type: 'error', ...error };
     },
   });
 }

@@ -39,7 +39,7 @@ function runCondition(
       ? { type: 'value', value, reads: reading.reads }
       : { type: 'value', value };
   } catch (error) {
-    return { type: 'error', error: describeError(error, definition.file, claim.line) };
+    return { type: 'error', ...describeError(error, definition.file, claim.line) };
   } finally {
     definition.reading = null;
   }

@@ -11,7 +11,7 @@ import { GHOST_FIELD } from '../program/program.ts';
 import { Activation, type Ghost, type Site } from './activation.ts';
 import { show, toEventType, toRange, toTitle, type Options } from './arguments.ts';
 import type { MachineDefinition, MachineFunction } from './definition.ts';
-import { formatLogged } from './globals.ts';
+import { formatLogged, NondeterminismError } from './globals.ts';
 import { guards } from './guards.ts';
 import { ACTION_LINES, DELAYS_DATA, findAction, getName } from './machine-actions.ts';
 import { nameTimer, refuseSpawn, type BuiltInAction } from './machine-actions.ts';
@@ -30,8 +30,8 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   try {
     return call.run(called);
   } catch (error) {
-    const text = describeError(error, site.definition.file, call.activation.line || line);
-    return { error: text.replace(/Use me\.(?:choose|now|setTimer).*$/, NO_ME) };
+    if (error instanceof NondeterminismError) error.message = `${error.problem} ${NO_ME}`;
+    return describeError(error, site.definition.file, call.activation.line || line);
   } finally {
     guards.log = null;
   }

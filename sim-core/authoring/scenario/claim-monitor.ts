@@ -59,7 +59,11 @@ export class ClaimMonitor implements Monitor {
       const { duration } = claim.build.declaration;
       if (system.getTime() !== duration) return this.judgement;
       const busy = `The run was still busy after ${duration / 1000} ms, which sim.duration sets.`;
-      return { ...this.judgement, sentence: `${this.judgement.sentence} ${busy}` };
+      return {
+        code: 'still-busy',
+        ...this.judgement,
+        sentence: `${this.judgement.sentence} ${busy}`,
+      };
     }
     if (claim.kind === 'possible')
       return this.judgement ?? holds(`${name} does not happen in this run.`, 1);

@@ -1,6 +1,7 @@
 /** The claims of a build: the user's own, and those that Lightcone adds. */
 import { count } from '../../base/format.ts';
 import { compareNames } from '../../base/names.ts';
+import { getDetails } from '../../base/result.ts';
 import { holds, violated } from '../../checkers/claim.ts';
 import type { Claim, ClaimKind, Judgement, Monitor } from '../../checkers/claim.ts';
 import { linearizable } from '../../checkers/linearizable.ts';
@@ -89,7 +90,12 @@ const noErrors: Claim = {
     return {
       see(event) {
         const fact = readFact(event, 'failed');
-        if (fact) failure ??= violated(`${event.node} fails. ${fact.error}`, [event.index]);
+        if (!fact) return;
+        failure ??= {
+          ...violated(`${event.node} fails. ${fact.error}`, [event.index]),
+          ...getDetails(fact),
+          code: 'handler-error',
+        };
       },
       state: () => failure !== null,
       verdict: () => failure ?? holds('The code runs without an error.', 1),

@@ -4,6 +4,7 @@
  */
 import { count } from '../../base/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
+import { getDetails, type Problem } from '../../base/result.ts';
 import { unknown, violated, type Judgement } from '../../checkers/claim.ts';
 import { toWitness } from '../../checkers/stated.ts';
 import type { NodeView } from '../../trace/event.ts';
@@ -49,12 +50,11 @@ const RESULTS: Readonly<Record<UserClaim['kind'], string>> = {
 export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): Judgement {
   const { evaluation } = answer;
   if (evaluation.type !== 'value') {
-    const error =
-      evaluation.type === 'error' ? evaluation.error : 'It reads a time that is unknown.';
-    const sentence = `The claim “${claim.title}” has an error. ${error}`;
-    return claim.kind === 'possible'
-      ? unknown(sentence, [run.event])
-      : violated(sentence, [run.event]);
+    const problem: Problem =
+      evaluation.type === 'error' ? evaluation : { error: 'It reads a time that is unknown.' };
+    const sentence = `The claim “${claim.title}” has an error. ${problem.error}`;
+    const judge = claim.kind === 'possible' ? unknown : violated;
+    return { ...judge(sentence, [run.event]), ...getDetails(problem), code: 'claim-error' };
   }
   const reads = [
     ...new Map((evaluation.reads ?? []).map((read) => [read.join('.'), read])).values(),

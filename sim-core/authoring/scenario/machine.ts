@@ -6,11 +6,11 @@ import { createMachine, enqueueActions } from 'xstate';
 import type { AnyActorScope, AnyStateMachine, ExecutableActionObject } from 'xstate';
 import type { Fields } from '../../base/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
+import { withLine, type Problem } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { parseDelayId, readState, type Input, type MachineState } from '../../kernel/stepper.ts';
 import type { RoleDeclaration } from '../program/declaration.ts';
-import { withLine } from '../program/errors.ts';
 import type { FunctionDeclaration, MachineDeclaration, MachineReply } from '../program/machine.ts';
 import type { StateDeclaration, TransitionDeclaration } from '../program/machine.ts';
 import { failStep, START, type Build, type StepReply } from '../program/program.ts';
@@ -80,7 +80,7 @@ class StepRunner {
   private effects: Effect[] = [];
   /** The line of the step's first action, and then one line per effect. */
   private lines: number[] = [];
-  private error: string | null = null;
+  private error: Problem | null = null;
 
   constructor(
     private readonly site: MachineNode,
@@ -121,12 +121,15 @@ class StepRunner {
   }
 
   /** Calls one of the user's functions, and keeps its effects. Throws if it fails. */
-  call(index: number, args: Args, value: Json = null): Exclude<MachineReply, { error: string }> {
+  call(index: number, args: Args, value: Json = null): Exclude<MachineReply, Problem> {
     const { build, node } = this.site;
     const event = args.event.type === 'xstate.init' ? { type: args.event.type } : args.event;
     const { input, lines } = this;
     const reply = build.callMachine({ node, index, value, context: args.context, input, event });
-    if ('error' in reply) throw new Error((this.error = reply.error));
+    if ('error' in reply) {
+      this.error = reply;
+      throw new Error(reply.error);
+    }
     lines[0] ||= reply.lines[0] ?? 0;
     reply.effects.forEach((effect, n) => this.emit(effect, reply.lines[n + 1]));
     return reply;

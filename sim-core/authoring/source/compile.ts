@@ -52,11 +52,16 @@ function toSyntaxError(source: string, error: unknown): UsageError {
   const before = cursor.type.isError ? source.slice(0, cursor.from).trimEnd() : '';
   const line = before.split('\n').length;
   if (line <= (loc?.line ?? 0)) {
-    return new UsageError(`Syntax error. ${message.replace(/ \(\d+:\d+\)$/, '')}.`, loc?.line);
+    return new UsageError(
+      `Syntax error. ${message.replace(/ \(\d+:\d+\)$/, '')}.`,
+      loc?.line,
+      'syntax-error',
+    );
   }
   return new UsageError(
     `Syntax error after “${before.split('\n').at(-1)?.trim().slice(-40)}”.`,
     line,
+    'syntax-error',
   );
 }
 

@@ -4,6 +4,7 @@ import type { Claim } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
 import { describeDisabledMessages, describeModelBudgets } from '../../lesson/budgets.ts';
 import { describeBudgets, isMessage, type Budgets } from '../../lesson/budgets.ts';
+import type { Omission } from '../../lesson/coverage.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { getLastSearch, type Milestone } from './report.ts';
 import type { SwarmTally, SwarmViolation } from './report.ts';
@@ -113,14 +114,14 @@ export function concludeClaim(
 export function explainNoMinimalModel(
   claims: readonly Pick<SwarmClaim, 'name'>[],
   { violations }: SwarmTally,
-  leftOut: { readonly [claim: string]: string },
+  leftOut: { readonly [claim: string]: Omission },
 ): NoMinimalModel {
   const violated = violations.map(({ claim }) => claim);
   const names = violated.length > 0 ? violated : claims.map(({ name }) => name);
-  const all = new Set(names.flatMap((name) => leftOut[name] ?? []));
-  // A sentence with this prefix is a default, and not the lesson's own reason.
-  const reasons = [...all].filter((reason) => !reason.startsWith('Not model-checked'));
-  return { reasons, warning: IGNORES_DURATIONS };
+  const own = names.flatMap((name) =>
+    leftOut[name]?.code === 'declared' ? leftOut[name].sentence : [],
+  );
+  return { reasons: [...new Set(own)], warning: IGNORES_DURATIONS };
 }
 
 export function describeNoMinimalModel({ reasons, warning }: NoMinimalModel): string {

@@ -132,7 +132,7 @@ function describeConfiguration(configuration: ModelSummary, lesson: Lesson, clai
   const { isMinimalModel, nodes, budgets, disabled, leftOut } = configuration;
   const timers = disabled.filter((name) => !isMessage(name));
   const except = timers.length > 0 ? `, except that ${formatList(timers)} cannot fire` : '';
-  const why = leftOut[claim];
+  const why = leftOut[claim]?.sentence;
   const values = lesson.parameters.flatMap(({ name, title, unit }) => {
     const value = configuration.parameters?.[name];
     return value === undefined ? [] : `${title} = ${value} ${unit}`.trimEnd();

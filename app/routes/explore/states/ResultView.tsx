@@ -84,7 +84,7 @@ export function findSelectedResult(
 ): ClaimResult | undefined {
   if (answers.length === 0) return undefined;
   const { claim, leftOut } = subject;
-  const why = leftOut[claim] ?? 'This variant does not have this claim.';
+  const why = leftOut[claim]?.sentence ?? 'This variant does not have this claim.';
   return answers.find((one) => one.claim === claim) ?? { claim, is: 'not judged', why };
 }
 

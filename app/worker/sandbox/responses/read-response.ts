@@ -1,9 +1,25 @@
 /** Validation of a sandbox's responses. The protocol's code can send anything. */
 import { shorten } from '../../../../sim-core/base/packed.ts';
-import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
+import {
+  err,
+  ERROR_CODES,
+  ok,
+  type Problem,
+  type Result,
+} from '../../../../sim-core/base/result.ts';
 import { MAX_RECORDING_BYTES } from '../../../../sim-core/formats/exchange/recording/recording.ts';
 import type { WorkerRequest, WorkerResponse } from '../../messages.ts';
-import { checkSize, count, flag, listOf, object, oneOf, recordOf, text } from './readers.ts';
+import {
+  checkSize,
+  count,
+  flag,
+  listOf,
+  object,
+  oneOf,
+  optional,
+  recordOf,
+  text,
+} from './readers.ts';
 import type { Reader } from './readers.ts';
 import { checkRow, coverage, explainedStep, machine, probability } from './reports.ts';
 import { races, samples, tally } from './reports.ts';
@@ -11,6 +27,12 @@ import { exactRunOf, lessonOf } from './run.ts';
 import { updateOf } from './search.ts';
 
 const MAX_ERROR_LENGTH = 1000;
+
+const readProblem = object<Problem>({
+  error: text,
+  code: optional(oneOf(...ERROR_CODES)),
+  line: optional(count),
+});
 
 /** An internal error becomes an input error, because the protocol's code may have caused it. */
 export function readResponse(data: unknown, request: WorkerRequest): Result<WorkerResponse> {
@@ -22,9 +44,10 @@ export function readResponse(data: unknown, request: WorkerRequest): Result<Work
     const { type } = object({ type: readType })(data);
     if (type === 'progress') return ok({ type, id, ...object({ done: count, of: count })(data) });
     if (type === 'inputError' || type === 'internalError') {
-      const error = shorten(object({ error: text })(data).error, MAX_ERROR_LENGTH);
+      const problem = readProblem(data);
+      const error = shorten(problem.error, MAX_ERROR_LENGTH);
       const lead = type === 'inputError' ? '' : 'The protocol could not be run: ';
-      return ok({ type: 'inputError', id, error: lead + error });
+      return ok({ type: 'inputError', id, ...problem, error: lead + error });
     }
     return ok({ type, id, ...fieldsOf(request)(data) } as WorkerResponse);
   } catch (error) {

@@ -1,10 +1,11 @@
 /** Validation of a protocol's lesson and runs. They have none of a lesson's links or questions. */
 import { canonical, type LooseJson } from '../../../../sim-core/base/json.ts';
-import type {
-  ClaimInfo,
-  HistoryModel,
-  Lasso,
-  Verdict,
+import {
+  VERDICT_CODES,
+  type ClaimInfo,
+  type HistoryModel,
+  type Lasso,
+  type Verdict,
 } from '../../../../sim-core/checkers/claim.ts';
 import type { Evidence, EvidenceOrder } from '../../../../sim-core/checkers/evidence.ts';
 import type { PlacedOperation, StuckOperation } from '../../../../sim-core/checkers/evidence.ts';
@@ -175,6 +176,8 @@ function verdictOf(event: Reader<number>): Reader<Verdict> {
     sentence: text,
     witness: listOf(event),
     premises: count,
+    code: optional(oneOf(...VERDICT_CODES)),
+    line: optional(count),
     lasso: optional(object<Lasso>({ from: event, title: text, label: text })),
     evidence: optional(
       object<Evidence>({ kind: oneOf('orders'), key: text, orders: listOf(order) }),

@@ -10,6 +10,7 @@ import type {
   SearchReport,
 } from '../../../../sim-core/explore/states/report.ts';
 import type { Budgets } from '../../../../sim-core/lesson/budgets.ts';
+import { OMISSION_CODES } from '../../../../sim-core/lesson/coverage.ts';
 import { parseInterventions } from '../../../../sim-core/spec/schema.ts';
 import type { RunSpec, Steps } from '../../../../sim-core/spec/spec.ts';
 import type { CounterexampleRun, ModelSummary } from '../../search-messages.ts';
@@ -126,7 +127,7 @@ const model = object<ModelSummary>({
   hasScript: flag,
   observations: texts,
   doubts: recordOf(text),
-  leftOut: recordOf(text),
+  leftOut: recordOf(object({ code: oneOf(...OMISSION_CODES), sentence: text })),
   claims: listOf(object({ name: word, kind: claimKind }), MAX_ITEMS),
   whyNoLiveness: optional(text),
 });
