@@ -44,7 +44,7 @@ it('check prints an outcome table only for a lesson that has one', () => {
   const tallied = listBatches(lesson, ['get-and-update', 'compare-and-swap']).map((lot) => {
     return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: 8 }) };
   });
-  const rows = lessonRows(lesson, tallied);
+  const rows = lessonRows(scenario, tallied);
   expect(formatChoiceTable(lesson, rows, terminal).split('\n')).toEqual([
     'store/counter: How often an update is lost',
     '  --start  get-and-update  compare-and-swap',

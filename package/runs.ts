@@ -140,7 +140,7 @@ export async function checkLesson(
   const batches = listBatches(lesson, variants).map((batch) => {
     return { ...batch, tally: tallyRuns(scenario, batch, { first: 1, last: runs }) };
   });
-  return withCoverage(lessonRows(lesson, batches), scenario);
+  return withCoverage(lessonRows(scenario, batches), scenario);
 }
 
 function execute(

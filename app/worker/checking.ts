@@ -37,7 +37,7 @@ export function* checkInChunks(
     }
     tallied.push({ ...lot, tally });
   }
-  yield { type: 'check', id, rows: withCoverage(lessonRows(lesson, tallied), scenario) };
+  yield { type: 'check', id, rows: withCoverage(lessonRows(scenario, tallied), scenario) };
 }
 
 interface CheckTarget {

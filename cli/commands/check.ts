@@ -1,5 +1,6 @@
 /** `lightcone check [ids…] [--variant v]`: checks each claim's expectation over many seeds. */
 import { assert } from '../../sim-core/base/assert.ts';
+import { count } from '../../sim-core/base/format.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import { lessonRows, listBatches } from '../../sim-core/explore/lesson-rows.ts';
 import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
@@ -137,7 +138,7 @@ async function buildRows(
     const scenario = (await loadMatchingScenarios(id)).find(({ lesson }) => lesson.id === id);
     assert(scenario !== undefined, 'every checked lesson has a scenario');
     const own = batches.filter((batch) => batch.scenario === id);
-    return withCoverage(lessonRows(scenario.lesson, own), scenario);
+    return withCoverage(lessonRows(scenario, own), scenario);
   });
   return (await Promise.all(rowsByLesson)).flat();
 }
@@ -232,7 +233,9 @@ function formatText(
     return [heading, ...[...own, ...notes].map((text) => indent(text, 2))].join('\n');
   });
   const tables = lessons.map((lesson) => formatChoiceTable(lesson, rows, terminal)).filter(Boolean);
-  return [...sections, ...tables, summarise(rows, ink)].join('\n\n');
+  const warnings = rows.filter((row) => row.ok && row.rateWarning).length;
+  const hint = warnings > 0 ? `\nSee ${count(warnings, 'warning')} above.` : '';
+  return [...sections, ...tables, summarise(rows, ink) + hint].join('\n\n');
 }
 
 const NOT_EXERCISED = 'not exercised';
@@ -286,8 +289,9 @@ function isUntested({ ok, tested }: CheckRow): boolean {
   return ok && tested === 0;
 }
 
-function formatMark({ ok }: CheckRow, ink: Ink): string {
-  return ok ? ink.good('✓') : ink.bad('✕');
+function formatMark({ ok, rateWarning }: CheckRow, ink: Ink): string {
+  if (!ok) return ink.bad('✕');
+  return rateWarning ? ink.unsure('!') : ink.good('✓');
 }
 
 function summarise(rows: readonly CheckRow[], ink: Ink): string {

@@ -33,7 +33,8 @@ function formatClaim(row: CheckRow, ink: Ink): string[][] {
   const { ok, claim, search, disagreement } = row;
   const isFound = row.violated > 0 || search?.outcome === 'violated';
   const isIdle = !isFound && (row.tested === 0 || row.observation);
-  const mark = !ok ? ink.bad('✕') : isIdle ? ink.unsure('–') : ink.good('✓');
+  const passed = row.rateWarning ? ink.unsure('!') : isIdle ? ink.unsure('–') : ink.good('✓');
+  const mark = ok ? passed : ink.bad('✕');
   // With a result from the search, the seeds' own expectation would mislead.
   const seeds = ok ? row.sentence.replace(' (expected at least once)', '') : row.sentence;
   return [
@@ -104,7 +105,8 @@ function listGaps(rows: readonly CheckRow[]): string[] {
     return expect === 'holds' && !(search?.outcome === 'holds' && search.isComplete);
   });
   const hasClaim = rows.some(({ claim }) => claim !== NO_ERRORS);
-  const warnings = rows.flatMap((row) => row.warnings ?? []).length;
+  const warnings =
+    rows.flatMap((row) => row.warnings ?? []).length + rows.filter((row) => row.rateWarning).length;
   return [
     ...(warnings > 0 ? [`See ${count(warnings, 'warning')} above.`] : []),
     ...(sampled.length > 0 ? [`The search did not fully check ${sampled.length} of them.`] : []),

@@ -13,6 +13,7 @@ export const FAMILY: Family = {
   about: 'The algorithms of a university course, each in one short file that you can edit.',
   place: 10,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: [...new Set(LESSONS.map(({ source }) => source.document))],
   lessons: LESSONS,
   themes: [

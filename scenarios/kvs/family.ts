@@ -9,6 +9,7 @@ export const FAMILY: Family = {
   about: 'A hash tree that brokers replicate from rank to rank, with watches, events and RPCs.',
   place: 2,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: ['Flux RFC 9', 'Flux RFC 3', 'flux-core', 'flux-kvs(1)'],
   lessons: LESSONS,
   protocols: ['kvs', 'flux', 'program'],

@@ -10,6 +10,7 @@ export const FAMILY: Family = {
   about: 'Threads that block on each other, and leases for processes that share no memory.',
   place: 7,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: [DECISION, PYTHON, RWLOCK],
   lessons: LESSONS,
   protocols: ['locks', 'lease', 'redis', 'program'],

@@ -102,6 +102,7 @@ function toFamily(model: Model, lesson: Lesson): Family {
     about: 'Small protocols without a lesson, written for model checking.',
     place: 0,
     declaresEvents: true,
+    hasStrictRates: true,
     documents: [model.source],
     lessons: [lesson],
     protocols: related?.protocols ?? [],

@@ -27,6 +27,7 @@ export const FAMILY: Family = {
   about: 'A master gives work to many workers and acts when enough of them have replied.',
   place: 9,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: [COMMUNICATION, SOURCE],
   lessons: LESSONS,
   protocols: ['maro', 'zeromq', 'redis', 'program'],

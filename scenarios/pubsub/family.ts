@@ -10,6 +10,7 @@ export const FAMILY: Family = {
   about: 'Broadcasting to all subscribers over ZeroMQ’s PUB and SUB sockets.',
   place: 5,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: ['Summary of My Explorative Work on the RPC Library', 'ZeroMQ guide'],
   lessons: LESSONS,
   protocols: ['pubsub', 'zeromq', 'program'],

@@ -23,6 +23,7 @@ export const FAMILY: Family = {
   about: 'Long-running queries, several processes and a shared cache.',
   place: 8,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: [DECISION, FLOWKIT],
   lessons: LESSONS,
   protocols: ['flowkit', 'postgres', 'redis', 'locks', 'zeromq', 'program'],

@@ -11,6 +11,7 @@ export const FAMILY: Family = {
   about: 'Consensus as in Figure 2 of the paper, plus the extensions in the thesis.',
   place: 3,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: [
     'Ongaro and Ousterhout, Raft (extended version, 2014)',
     'Ongaro, Consensus: Bridging Theory and Practice (2014)',

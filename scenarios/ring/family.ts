@@ -11,6 +11,7 @@ export const FAMILY: Family = {
   about: 'A Master stops its members, reassigns their jobs, and resumes them.',
   place: 6,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: [DOCUMENT],
   lessons: LESSONS,
   protocols: ['ring', 'locks', 'raft', 'program'],

@@ -11,6 +11,7 @@ export const FAMILY: Family = {
   about: 'Requests and replies over ZeroMQ sockets, and what happens when no reply comes.',
   place: 4,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: [
     'Summary of My Explorative Work on the RPC Library',
     'ZeroMQ guide',

@@ -9,6 +9,7 @@ export const FAMILY: Family = {
   about: 'Named, versioned entries on one server or on a ring of nodes.',
   place: 1,
   declaresEvents: true,
+  hasStrictRates: true,
   documents: ['wrpme manual'],
   lessons: LESSONS,
   protocols: ['store', 'program', 'locks'],

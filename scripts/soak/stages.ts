@@ -75,7 +75,7 @@ export function seedStage(seeds: number): Stage {
     const lots = listBatches(lesson, variants).map((lot) => {
       return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: seeds }) };
     });
-    const rows = lessonRows(lesson, lots);
+    const rows = lessonRows(scenario, lots);
     const unmet = rows.filter(({ ok }) => !ok);
     if (unmet.length === 0) return { counts: { expectations: rows.length } };
     const sentences = unmet.map((row) => `${row.variant}, ${row.claim}: ${row.sentence}`);

@@ -44,7 +44,6 @@ const judgements: readonly (readonly [Expectation, readonly number[], boolean, R
   [sometimes(5, 100), [99, 0], true, /too few runs to tell/],
   [sometimes(5, 100), [100, 0], false, /^Not violated in 100 runs \(expected about 5%\)\.$/],
   [sometimes(5, 100), [1, 1], true, /^Violated in 1 of 1 run \(expected about 5%\)/],
-  [sometimes(5, 100), [399, 399], true, /^Violated in 399/],
   [sometimes(5, 100), [400, 40], true, /40 of 400 runs .*, first with seed 1\./],
   [sometimes(5, 100), [400, 41], false, /more than twice the expected rate/],
   [sometimes(5, 100), [400, 10], true, /expected about 5%/],
@@ -59,6 +58,25 @@ test.each(judgements)(
     const [runs = 0, violated = 0, unknown = 0] = counts;
     const judgement = checkTally(expectation, runs, violated, unknown);
     expect(judgement).toEqual({ ok, sentence: expect.stringMatching(sentence) });
+  },
+);
+
+test.each([
+  [3, 88, 200, 'high'],
+  [5, 399, 399, 'high'],
+  [50, 190, 200, 'high'],
+  [90, 120, 200, 'low'],
+  [50, 1, 39, 'low'],
+  [48, 88, 200, undefined],
+  [1, 2, 2, undefined],
+  [1, 149, 10_000, undefined],
+  [50, 5400, 10_000, undefined],
+])(
+  'a stated %i percent, with %i violations in %i runs, warns: %s',
+  (percent, violated, runs, side) => {
+    const { ok, rateWarning, sentence } = checkTally(sometimes(percent, 100), runs, violated);
+    expect([ok, rateWarning]).toEqual([true, side]);
+    expect(/too (\w+) to be chance/.exec(sentence)?.[1]).toBe(side);
   },
 );
 

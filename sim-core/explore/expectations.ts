@@ -5,15 +5,20 @@
  *
  *   runs      0 ......... 5 / rate ........... 20 / rate .........
  *             may occur   must have occurred  and within a factor of 2 of the expected rate
+ *
+ * With any number of runs, a binomial test also compares the two rates. A difference gives a
+ * warning, which fails the check only in a family with `hasStrictRates`.
  */
 import { unreachable } from '../base/assert.ts';
 import type { Ratio } from '../base/integers.ts';
 import type { Expectation } from '../lesson/lesson.ts';
+import { testRate, type RateHypothesis } from './binomial.ts';
 import type { Outcomes } from './tally.ts';
 
 export interface RowJudgement {
   readonly ok: boolean;
   readonly sentence: string;
+  readonly rateWarning?: 'low' | 'high';
 }
 
 /** Once this many violations are expected, finding none is a failure. */
@@ -116,7 +121,20 @@ function judgeSometimes(rate: Ratio, outcomes: Outcomes, runs: number): RowJudge
     if (seen > expected * 2)
       return fail(`${summary} (${expectedText}). That is more than twice the expected rate.`);
   }
-  return pass(`${summary} (${expectedText}), first with seed ${violated.first}.`);
+  const sentence = `${summary} (${expectedText}), first with seed ${violated.first}.`;
+  const rateWarning = testRate(toHypothesis(rate), violations, runs);
+  if (rateWarning === null) return pass(sentence);
+  const advice = `That rate is too ${rateWarning} to be chance. Check the stated rate.`;
+  return { ...pass(`${sentence} ${advice}`), rateWarning };
+}
+
+/**
+ * A stated rate is a measurement, rounded to a whole percentage. The margin allows for the rounding
+ * and for three standard errors of 900 runs. Without it, enough seeds would reject every rate.
+ */
+function toHypothesis({ num, of }: Ratio): RateHypothesis {
+  const rate = num / of;
+  return { rate, margin: 0.005 + 3 * Math.sqrt((rate * (1 - rate)) / 900), significance: 1e-5 };
 }
 
 function describeUnexercised(runs: number): string {

@@ -1,7 +1,9 @@
 /** Batches and result rows of a whole-lesson check. */
 import { expect, it } from 'vitest';
+import { FAMILY } from '../../scenarios/store/family.ts';
 import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { withChoices } from '../../scenarios/testing/with-choices.ts';
+import { sometimes } from '../../scenarios/vocabulary.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { run } from '../run/run.ts';
 import { lessonRows, listBatches } from './lesson-rows.ts';
@@ -14,7 +16,7 @@ function computeRows(scenario: Scenario) {
   const batches = listBatches(scenario.lesson, variants).map((batch) => {
     return { ...batch, tally: tallyRuns(scenario, batch, { first: 1, last: SEEDS }) };
   });
-  return lessonRows(scenario.lesson, batches);
+  return lessonRows(scenario, batches);
 }
 
 it('runs each variant with defaults and with each other choice of the table', () => {
@@ -51,6 +53,21 @@ it('counts the runs that violate the table’s claim for each choice', () => {
   expect(withTable[0]?.choices?.[0]?.violated).toBeGreaterThan(
     withTable[0]?.choices?.[2]?.violated ?? 0,
   );
+});
+
+it('fails a wrong rate in a built-in family, and only warns in any other', () => {
+  const expected = { 'update-lost': sometimes(1) };
+  const misstated = counter.lesson.variants.map((variant) => ({ ...variant, expect: expected }));
+  const lesson = { ...counter.lesson, variants: misstated };
+  const batch = { variant: 'get-and-update', parameters: {} };
+  const batches = [{ ...batch, tally: tallyRuns(counter, batch, { first: 1, last: 30 }) }];
+  const { hasStrictRates: _, ...outside } = FAMILY;
+  expect(
+    [FAMILY, outside].map((family) => lessonRows({ ...counter, lesson, family }, batches)[0]),
+  ).toMatchObject([
+    { ok: false, rateWarning: 'high' },
+    { ok: true, rateWarning: 'high' },
+  ]);
 });
 
 it('adds choices to the rows only if the lesson has a table', () => {

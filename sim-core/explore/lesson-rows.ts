@@ -3,6 +3,7 @@
  */
 import type { CheckRow } from '../lesson/check-row.ts';
 import type { Lesson } from '../lesson/lesson.ts';
+import type { Scenario } from '../lesson/scenario.ts';
 import type { Settings } from '../spec/spec.ts';
 import { choiceRows, settingsToCheck } from './by-choice.ts';
 import { checkRows } from './check.ts';
@@ -28,7 +29,10 @@ export function listBatches(lesson: Lesson, variants: readonly string[]): readon
 }
 
 /** Returns the rows for each variant's claims, followed by the rows for paired claims. */
-export function lessonRows(lesson: Lesson, batches: readonly TalliedBatch[]): readonly CheckRow[] {
+export function lessonRows(
+  { lesson, family }: Scenario,
+  batches: readonly TalliedBatch[],
+): readonly CheckRow[] {
   const variants = [...new Set(batches.map(({ variant }) => variant))];
   const getTallies = (variant: string): readonly Tally[] =>
     batches.filter((batch) => batch.variant === variant).map(({ tally }) => tally);
@@ -39,5 +43,8 @@ export function lessonRows(lesson: Lesson, batches: readonly TalliedBatch[]): re
       return isInTable ? { ...row, choices: choiceRows(lesson, tallies) } : row;
     });
   });
-  return [...rows, ...pairRows(lesson, (variant) => getTallies(variant)[0] ?? null)];
+  const pairs = pairRows(lesson, (variant) => getTallies(variant)[0] ?? null);
+  return [...rows, ...pairs].map((row) =>
+    row.rateWarning && family?.hasStrictRates ? { ...row, ok: false } : row,
+  );
 }

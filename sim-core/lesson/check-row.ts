@@ -23,6 +23,8 @@ export interface CheckRow {
   readonly exercised?: false;
   /** violated / runs */
   readonly rate: number;
+  /** Present if only the binomial test finds `rate` too low or too high for `stated`. */
+  readonly rateWarning?: 'low' | 'high';
   readonly ok: boolean;
   readonly sentence: string;
   /** Coverage of a safety claim (*never* or *always*) that held as expected. */

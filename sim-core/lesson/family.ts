@@ -32,4 +32,6 @@ export interface Family {
    * the default, because a wrapper may copy that list from a built-in monitor and read more.
    */
   readonly declaresEvents?: true;
+  /** True if `check` fails when a binomial test rejects a stated rate. By default it only warns. */
+  readonly hasStrictRates?: true;
 }

@@ -52,6 +52,7 @@ export const checkRow = object<
   tested: count,
   exercised: unexercised,
   rate: number,
+  rateWarning: optional(oneOf('low', 'high')),
   ok: flag,
   sentence: text,
   footing: optional(coverage),
