@@ -3,6 +3,7 @@
  * `e2e`. The file name sets the tier: `*.slow.test.ts` is slow, and any other `*.test.ts` is quick.
  */
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
+import { DIRECT_IMPORTS, PLAIN_EXPORTS } from './scripts/test/fast-modules.ts';
 
 const SLOW = '**/*.slow.test.{ts,tsx}';
 const IGNORED = ['**/node_modules', '**/testdata', 'dist', 'lib', 'e2e'];
@@ -12,7 +13,14 @@ const IGNORED = ['**/node_modules', '**/testdata', 'dist', 'lib', 'e2e'];
  */
 const HANG_MILLISECONDS = 60 * 60_000;
 
+/**
+ * A run allocates many objects that die with it. In a young generation of 64 MB, few survive to be
+ * copied. Every core has a worker, so a parallel collector would only add overhead.
+ */
+const V8_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'];
+
 export default defineConfig({
+  plugins: [DIRECT_IMPORTS, PLAIN_EXPORTS],
   test: {
     setupFiles: [
       'scripts/test/cpu-setup.ts',
@@ -21,6 +29,9 @@ export default defineConfig({
     ],
     // Use all cores. The default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
+    execArgv: V8_FLAGS,
+    // Compile each source once for all projects and tiers. The key is the source's content.
+    experimental: { fsModuleCache: true },
     testTimeout: HANG_MILLISECONDS,
     hookTimeout: HANG_MILLISECONDS,
     projects: [
@@ -39,5 +50,6 @@ function defineTier(name: string, files: string, others: string[]): TestProjectC
   const exclude = [...IGNORED, ...others];
   const shared = { name, include: [files], exclude: [...exclude, 'app/session'], isolate: false };
   const isolated = { name: `${name}-isolated`, include: [`app/session/${files}`], exclude };
-  return [shared, isolated].map((test) => ({ extends: true, test }));
+  // Zero defers to the top level, where `--maxWorkers` applies.
+  return [shared, isolated].map((test) => ({ extends: true, test: { ...test, maxWorkers: 0 } }));
 }
