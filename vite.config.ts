@@ -53,7 +53,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: getRulesChunk, priority: 20 },
-            ...['start', 'cards', 'page', 'gallery', 'lab', 'radix-overlays'].map(
+            ...['start', 'cards', 'page', 'radix', 'gallery', 'lab', 'radix-overlays'].map(
               (name, route) => ({
                 name: (id: string, graph: Rolldown.ChunkingContext) =>
                   getChunkName(id, graph) === name ? name : null,
@@ -87,8 +87,8 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
   if (isStartModule(id, graph)) return 'start';
   if (LAZY_MODULES.test(id)) return null;
   if (OVERLAY_MODULES.test(id)) return 'radix-overlays';
-  if (LAB_MODULES.test(id)) return 'lab';
   if (GALLERY_MODULES.test(id)) return 'gallery';
+  if (id.includes('/@radix-ui/')) return 'radix';
   const [route, another] = Object.entries(ENTRY_MODULES)
     .filter(([, entry]) => isNeededBy(entry, id, graph))
     .map(([name]) => name);
@@ -118,11 +118,10 @@ function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext):
 }
 
 /**
- * Modules that only one route uses, or only lazy chunks use (`LAZY_MODULES`). They are listed by
+ * Modules that only the gallery uses, or only lazy chunks use (`LAZY_MODULES`). They are listed by
  * hand because radix-ui exports all its components from one file, so every route appears to need
  * them.
  */
-const LAB_MODULES = /@radix-ui\/react-radio-group\//;
 const GALLERY_MODULES = /@radix-ui\/react-toggle(?:-group)?\//;
 const LAZY_MODULES = /@radix-ui\/(?:react-(?:menu|dropdown-menu|tabs|slider)|number)\//;
 /** Dialogs and popovers, with the packages that only they use. They share one lazy chunk. */

@@ -1,6 +1,6 @@
 /** Segmented control: a horizontal radio group. */
-import { RadioGroup } from 'radix-ui';
 import type { MouseEvent } from 'react';
+import { RadioButtons } from './RadioButtons.tsx';
 import controls from '../style/controls.module.css';
 
 export interface SegmentsProps<T extends string> {
@@ -13,31 +13,9 @@ export interface SegmentsProps<T extends string> {
   readonly onMouseDown?: (event: MouseEvent) => void;
 }
 
-export function Segments<T extends string>(props: SegmentsProps<T>) {
-  const { name, words, hints, value, onChange, onMouseDown } = props;
+export function Segments<T extends string>({ words, hints, ...group }: SegmentsProps<T>) {
   // `Object.keys` loses the key type.
   const values = Object.keys(words) as T[];
-  return (
-    <RadioGroup.Root
-      className={controls['segments'] ?? ''}
-      aria-label={name}
-      orientation="horizontal"
-      value={value}
-      onValueChange={(chosen) => {
-        const match = values.find((option) => option === chosen);
-        if (match) onChange(match);
-      }}
-    >
-      {values.map((option) => (
-        <RadioGroup.Item
-          key={option}
-          value={option}
-          title={hints?.[option]}
-          onMouseDown={onMouseDown}
-        >
-          {words[option]}
-        </RadioGroup.Item>
-      ))}
-    </RadioGroup.Root>
-  );
+  const options = values.map((id) => ({ id, label: words[id], hint: hints?.[id] }));
+  return <RadioButtons {...group} className={controls['segments']} options={options} />;
 }

@@ -1,8 +1,8 @@
 /** Variant switch. Switching keeps the seed, so that designs can be compared. */
-import { RadioGroup } from 'radix-ui';
 import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
 import { leaveFocus } from '../../../ui/page/leave-focus.ts';
 import { vary } from '../../../session/change-run.ts';
+import { RadioButtons } from '../../../ui/controls/RadioButtons.tsx';
 import styles from './header.module.css';
 
 export interface VariantSwitchProps {
@@ -32,18 +32,17 @@ export function VariantSwitch({ lesson, variant, folded }: VariantSwitchProps) {
     );
   }
   return (
-    <RadioGroup.Root
-      className={styles['variants'] ?? ''}
-      aria-label="Variant"
-      orientation="horizontal"
+    <RadioButtons
+      name="Variant"
+      className={styles['variants']}
+      options={lesson.variants.map(({ id, title, ends }) => ({
+        id,
+        label: title,
+        hint: `Outcome: ${ends}`,
+      }))}
       value={variant}
-      onValueChange={choose}
-    >
-      {lesson.variants.map(({ id, title, ends }) => (
-        <RadioGroup.Item key={id} value={id} title={`Outcome: ${ends}`} onMouseDown={leaveFocus}>
-          {title}
-        </RadioGroup.Item>
-      ))}
-    </RadioGroup.Root>
+      onChange={choose}
+      onMouseDown={leaveFocus}
+    />
   );
 }
