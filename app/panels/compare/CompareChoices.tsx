@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { ComponentProps, FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
-import { formatIntervention } from '../editing/offers/interventions.ts';
+import { formatIntervention } from '../editing/offers/format-intervention.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { compareWith, stopComparing, type ComparedSpec } from '../../session/comparison.ts';
 import { current } from '../../session/current.ts';

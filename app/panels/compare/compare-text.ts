@@ -1,5 +1,5 @@
 /** Text of the comparison view. */
-import { formatIntervention } from '../editing/offers/interventions.ts';
+import { formatIntervention } from '../editing/offers/format-intervention.ts';
 import { describeDifference } from '../../../sim-core/trace/difference.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
 import { count as counted } from '../../../sim-core/base/format.ts';

@@ -5,7 +5,8 @@ import type { Interventions } from '../../session/undo/history.ts';
 import { describeSolution, describeVerdict } from '../../model/text/claim-text.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { findChangedVerdicts } from './previous-run.ts';
-import { formatIntervention, interventionKey } from './offers/interventions.ts';
+import { interventionKey } from './offers/interventions.ts';
+import { formatIntervention } from './offers/format-intervention.ts';
 
 /**
  * Describes an edit and its effect: "Dropped put 1 from A to server. Now: The store is not

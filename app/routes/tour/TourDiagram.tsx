@@ -1,6 +1,6 @@
 /** The tour's diagram: the real timeline, without its controls and under a spotlight. */
 import { useMemo } from 'react';
-import { formatIntervention } from '../../panels/editing/offers/interventions.ts';
+import { formatIntervention } from '../../panels/editing/offers/format-intervention.ts';
 import { messageAt } from '../../panels/editing/offers/message.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';

@@ -9,7 +9,7 @@ import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { getTraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { edit, type Edit, type EditGroup } from './edit.ts';
-import { formatIntervention } from './interventions.ts';
+import { formatIntervention } from './format-intervention.ts';
 import { messageAt } from './message.ts';
 import { FAULT_DURATION } from './node-edits.ts';
 import { formatSince, type EditContext } from './edit-context.ts';

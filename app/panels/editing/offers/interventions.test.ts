@@ -2,12 +2,8 @@
 import { expect, it } from 'vitest';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { dropAt, sampleRun } from '../../../testing/sample-run.ts';
-import {
-  DELAY,
-  formatIntervention,
-  withIntervention,
-  withoutIntervention,
-} from './interventions.ts';
+import { DELAY, withIntervention, withoutIntervention } from './interventions.ts';
+import { formatIntervention } from './format-intervention.ts';
 import { messageAt } from './message.ts';
 import { findEdit } from './offers.ts';
 

@@ -1,9 +1,7 @@
-/** Intervention list. Adds, removes and describes the user's interventions. */
+/** Intervention list. Adds and removes the user's interventions. */
 import { canonical, type Json } from '../../../../sim-core/base/json.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
-import type { LinkKind, MessageIntervention, MessageName } from '../../../../sim-core/spec/spec.ts';
-import { capitalise, describeIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
-import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
+import type { MessageIntervention, MessageName } from '../../../../sim-core/spec/spec.ts';
 import type { Intervention, Interventions } from '../../../session/undo/history.ts';
 
 /** Delay that one click on "Delay" adds to a message. */
@@ -28,16 +26,6 @@ export function withoutIntervention(before: Interventions, next: Intervention): 
 export function getDelay(interventions: Interventions, message: MessageName): number {
   const before = interventions.findLast((existing) => isForMessage(existing, message));
   return before?.do === 'delay' ? before.by : 0;
-}
-
-/** Describes an intervention: "Drop put 1 from A to server". Messages are numbered from 1. */
-export function formatIntervention(
-  intervention: Intervention,
-  links: LinkKind,
-  words?: DisplayNames,
-): string {
-  const text = capitalise(describeIntervention(intervention, words));
-  return links === 'ordered' && intervention.do === 'drop' ? `${text} (connection reset)` : text;
 }
 
 /** True if `next` repeats `existing` or edits the same message. */

@@ -2,7 +2,8 @@
 import { ms, formatTime } from '../../../../sim-core/base/time.ts';
 import type { MessageName } from '../../../../sim-core/spec/spec.ts';
 import { edit, type Edit, type EditGroup } from './edit.ts';
-import { DELAY, getDelay, formatIntervention, isForMessage } from './interventions.ts';
+import { DELAY, getDelay, isForMessage } from './interventions.ts';
+import { formatIntervention } from './format-intervention.ts';
 import type { TargetMessage, EditContext } from './edit-context.ts';
 
 export function messageGroup(context: EditContext): EditGroup | null {

@@ -3,7 +3,7 @@ import { ms, formatTime } from '../../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Fault, Intervention } from '../../../../sim-core/spec/spec.ts';
 import { edit, faultEdit, type Edit, type EditGroup } from './edit.ts';
-import { formatIntervention } from './interventions.ts';
+import { formatIntervention } from './format-intervention.ts';
 import { boundaryEdits } from './boundary-edits.ts';
 import { getNodeName, type EditContext } from './edit-context.ts';
 import { armedTimers, formatTimer } from './timers.ts';

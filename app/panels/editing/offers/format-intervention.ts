@@ -1,0 +1,15 @@
+/** Intervention titles. This file keeps the descriptions of faults out of the first load. */
+import type { LinkKind } from '../../../../sim-core/spec/spec.ts';
+import { capitalise, describeIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
+import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
+import type { Intervention } from '../../../session/undo/history.ts';
+
+/** Describes an intervention: "Drop put 1 from A to server". Messages are numbered from 1. */
+export function formatIntervention(
+  intervention: Intervention,
+  links: LinkKind,
+  words?: DisplayNames,
+): string {
+  const text = capitalise(describeIntervention(intervention, words));
+  return links === 'ordered' && intervention.do === 'drop' ? `${text} (connection reset)` : text;
+}
