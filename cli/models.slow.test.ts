@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { follow } from '../package/index.ts';
 import { MODELS } from '../scenarios/models/all.ts';
 import { SCENARIOS } from '../scenarios/models/scenarios.ts';
-import { parseLink } from '../sim-core/spec/link.ts';
+import { parseLink } from '../sim-core/spec/schema.ts';
 import { check } from './commands/check.ts';
 import { explore } from './commands/explore.ts';
 import { loadLessonsAndModels } from './library.ts';

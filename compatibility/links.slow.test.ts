@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
-import { parseLink } from '../sim-core/spec/link.ts';
+import { parseLink } from '../sim-core/spec/schema.ts';
 import { unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';

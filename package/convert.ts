@@ -3,10 +3,10 @@
  * the engine's types stay out of the published declarations.
  */
 import type { Lesson } from '../sim-core/lesson/lesson.ts';
-import { parseLink, writeLink, type ParsedLink } from '../sim-core/spec/link.ts';
+import { writeLink, type ParsedLink } from '../sim-core/spec/link.ts';
 import { compareReplay } from '../sim-core/spec/replay.ts';
 import type { RunResult } from '../sim-core/run/run.ts';
-import { parseSpec } from '../sim-core/spec/schema.ts';
+import { parseSpec, parseLink } from '../sim-core/spec/schema.ts';
 import { flagVerdict } from '../sim-core/lesson/verdict-flags.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { unwrap } from './input-error.ts';

@@ -1,6 +1,7 @@
 /** Checks that apply to all lessons. Each family tests its own expectations in `<family>/`. */
 import { describe, expect, it } from 'vitest';
-import { parseLink, writeLink } from '../sim-core/spec/link.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
+import { parseLink } from '../sim-core/spec/schema.ts';
 import { run } from '../sim-core/run/run.ts';
 import { watchStory } from '../sim-core/lesson/story.ts';
 import { SCENARIOS } from './all.ts';

@@ -1,7 +1,6 @@
 /** Initial view state for a newly loaded run, taken from the link or from the previous run. */
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
-import type { LinkView } from '../../sim-core/spec/link.ts';
-import type { ComparedRun } from '../../sim-core/spec/schema.ts';
+import type { LinkView, ComparedRun } from '../../sim-core/spec/link.ts';
 import { isInTransit } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { VIEW_KINDS, START, isAtEnd, type Player } from './player.ts';

@@ -2,7 +2,7 @@
  * Run comparison. The compared run is stored as its differences from the active run, so that a new
  * seed or edit applies to both.
  */
-import type { ComparedRun } from '../../sim-core/spec/schema.ts';
+import type { ComparedRun } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TimedRun } from '../model/axis/axis.ts';
 import { getViewEnd, type TimeView } from '../model/axis/view.ts';

@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { CARDS } from '../../scenarios/cards.ts';
-import { startsWithQuestion, parseLink } from '../../sim-core/spec/link.ts';
+import { startsWithQuestion, decodeLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { HiddenSection, Pack, Step } from '../../sim-core/teaching/pack.ts';
 import { writeChallengeLink, writeStepLink } from '../../sim-core/teaching/pack.ts';
@@ -138,7 +138,7 @@ export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[])
     'lesson' in one && one.lesson === card.id ? [one] : [],
   );
   const missed = stops.find((stop) => {
-    const link = parseLink(stop.href);
+    const link = decodeLink(stop.href);
     if (!link.ok || !startsWithQuestion(link.value)) return false;
     return !lessonAnswers.some((answer) => matchesStep(answer, link.value.spec, card));
   });
@@ -202,8 +202,9 @@ function findStop(
   return candidates[findNearestStep(candidates.map(parseStopRun), run, card)];
 }
 
+/** `toStop` wrote the link from a validated course. */
 function parseStopRun({ href }: CourseStop): StepRun {
-  const link = parseLink(href);
+  const link = decodeLink(href);
   return link.ok ? link.value.spec : {};
 }
 

@@ -4,7 +4,7 @@
  */
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
-import { startsWithQuestion, parseLink, type Link } from '../../sim-core/spec/link.ts';
+import { startsWithQuestion, type Link, type ParsedLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
@@ -40,6 +40,7 @@ import {
 import { NO_HISTORY } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
+import { loadLinkParser, tryParseLink } from './link-parser.ts';
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
 export async function follow(hash: string): Promise<void> {
@@ -66,8 +67,9 @@ export async function follow(hash: string): Promise<void> {
   const explored = parseExploreHash(hash);
   const [link, place] =
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
-  const parsed = parseLink(link);
-  const open = (lessons: readonly LessonCard[]) => followLink(link, place, lessons);
+  const parsed = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
+  if (!parsed) return;
+  const open = (lessons: readonly LessonCard[]) => followLink(link, parsed, place, lessons);
   const id = parsed.ok ? parsed.value.spec.scenario : '';
   if (!parsed.ok || (id !== PROTOCOL_ID && !isModelId(id))) return open(CARDS);
   // A pending run keeps the link in the address bar while the sandbox or the models load.
@@ -82,6 +84,23 @@ export async function follow(hash: string): Promise<void> {
     await followProtocol({ spec: parsed.value.spec, isEmbed, open }, visit);
   } catch (error) {
     reportRunFailure(error);
+  }
+}
+
+/** Returns null if the parser cannot be loaded, or the user has navigated elsewhere meanwhile. */
+async function parseAfterLoading(
+  link: string,
+  visit: AbortSignal,
+): Promise<Result<ParsedLink> | null> {
+  // A pending run, of a lesson that is not known yet, keeps the link in the address bar.
+  const spec = { scenario: '', variant: '', seed: 0, parameters: {}, interventions: [] };
+  current.setState(beginRun({ spec, history: NO_HISTORY }));
+  try {
+    const parseLink = await loadLinkParser();
+    return visit.aborted ? null : parseLink(link);
+  } catch (error) {
+    if (!visit.aborted) reportRunFailure(error);
+    return null;
   }
 }
 
@@ -108,10 +127,10 @@ type RunRoute = 'lab' | 'explore';
 
 async function followLink(
   hash: string,
+  parsed: Result<ParsedLink>,
   place: RunRoute,
   lessons: readonly LessonCard[],
 ): Promise<void> {
-  const parsed = parseLink(hash);
   const resolved = parsed.ok ? resolveLink(parsed.value, lessons) : parsed;
   if (!resolved.ok) {
     current.setState(showProblem(toPageProblem(resolved.error, hash)));

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import { explainCorrection, type CorrectionReport } from '../../sim-core/run/explain-correction.ts';
-import { parseLink } from '../../sim-core/spec/link.ts';
+import { parseLink } from '../../sim-core/spec/schema.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { MAX_RUN_FILE_SIZE, readRunFile, type RunFile } from '../../sim-core/spec/run-file.ts';

@@ -4,7 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
-import { parseLink, writeLink } from '../../sim-core/spec/link.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
+import { parseLink } from '../../sim-core/spec/schema.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';
 import type { EditChallenge } from '../../sim-core/teaching/edit-challenge.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
 import type { Lesson } from './lesson.ts';
-import { parseLink } from '../spec/link.ts';
+import { parseLink } from '../spec/schema.ts';
 import { nearest } from '../base/nearest.ts';
 import { compareReplay } from '../spec/replay.ts';
 import { resolveLink, resolveSpec } from './resolve.ts';

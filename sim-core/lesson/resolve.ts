@@ -9,9 +9,9 @@ import { ok, err, type Result } from '../base/result.ts';
 import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
 import type { Link, ParsedLink } from '../spec/link.ts';
 import { PROTOCOL_ID } from '../spec/protocol-code.ts';
-import { quoted, type PartialSpec } from '../spec/schema.ts';
-import type { RunSpec, Settings } from '../spec/spec.ts';
+import type { RunSpec, Settings, PartialSpec } from '../spec/spec.ts';
 import { validateText } from '../spec/typed-text.ts';
+import { quoted } from '../base/quoted.ts';
 
 /** A link that has been validated against its lesson. */
 export interface ResolvedLink {

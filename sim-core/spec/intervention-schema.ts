@@ -27,11 +27,10 @@ import {
   integer,
 } from './field-schemas.ts';
 import { fault, unsynced } from './fault-schema.ts';
+import { MAX_INTERVENTIONS_LENGTH } from './pack-interventions.ts';
 
 const MAX_COPIES = 1000;
 const MAX_INTERVENTIONS = 100;
-/** Maximum total length of all interventions, in characters of canonical JSON. */
-export const MAX_INTERVENTIONS_LENGTH = 65_536;
 export const MAX_STEPS = 1000;
 /** Maximum length of a step's `take`, which can hold a node, a part, a timer and its key. */
 const MAX_STEP_LENGTH = 300;

@@ -5,8 +5,9 @@ import type { Intervention } from '../kernel/interventions.ts';
 import { crash, heal, partition, restart } from '../network/faults.ts';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { anyText } from '../testing/any-text.ts';
-import { MAX_LINK_LENGTH, RESERVED, parseLink, writeLink, type Link } from './link.ts';
+import { MAX_LINK_LENGTH, RESERVED, writeLink, type Link } from './link.ts';
 import { packInterventions, unpackInterventions } from './pack-interventions.ts';
+import { parseInterventions, parseLink } from './schema.ts';
 
 const word = fc.stringMatching(/^[A-Za-z0-9]{1,8}(-[a-z0-9]{1,8}){0,3}$/);
 const scenario = fc.stringMatching(/^[a-z0-9]{1,8}(\/[a-z0-9]{1,8}(-[a-z0-9]{1,8}){0,3})?$/);
@@ -271,7 +272,7 @@ describe('interventions in a link', () => {
     fc.assert(
       fc.property(anyIntervention, (one) => {
         const text = packInterventions([one]);
-        const back = unpackInterventions(text);
+        const back = unpackInterventions(text, parseInterventions);
         expect(back).toEqual({ ok: true, value: [one] });
         expect(back.ok && packInterventions(back.value)).toBe(text);
         // The order of the fields does not matter.
@@ -299,7 +300,7 @@ describe('interventions in a link', () => {
       ['delay', 'A', 'server', 'put', 1, 0, 5000],
     ];
     const message = { from: 'A', to: 'server', type: 'put', copy: 0 };
-    expect(unpackInterventions(pack(JSON.stringify(rows), 1))).toEqual({
+    expect(unpackInterventions(pack(JSON.stringify(rows), 1), parseInterventions)).toEqual({
       ok: true,
       value: [
         { do: 'drop', ...message, n: 0 },

@@ -1,5 +1,5 @@
 /**
- * Link parsing and formatting. The fragment after `#` identifies a run and the user's view of it:
+ * Link syntax. The fragment after `#` identifies a run and the user's view of it:
  *
  *   #/store/counter?variant=compare-and-swap&seed=7&think=60&at=12&fp=0123456789abcdef&v=1
  *     scenario      variant, seed and parameters             view  fingerprint         format
@@ -7,23 +7,23 @@
  * The `x` field holds the packed interventions. The value of a text parameter begins with `t.` (see
  * `typed-text.ts`).
  *
- * Links are untrusted, so `parseLink` returns an error instead of throwing. `writeLink` produces
- * one canonical spelling, using only characters that email and chat programs leave unchanged.
- * `parseLink` is its inverse.
+ * Links are untrusted, so read them with `parseLink` in `schema.ts`, which adds the bounds of each
+ * field to this syntax. `writeLink` produces one canonical spelling, using only characters that
+ * email and chat programs leave unchanged.
  */
 import { assert } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
 import { ok, err, type Result } from '../base/result.ts';
+import { quoted } from '../base/quoted.ts';
+import type { Micros } from '../base/time.ts';
+import type { Intervention } from '../kernel/interventions.ts';
 import { packInterventions, unpackInterventions } from './pack-interventions.ts';
 import { MAX_CODE_LENGTH, PROTOCOL_ID } from './protocol-code.ts';
 import { decodeText, restoreHash, restoreQuery, splitQuery } from './repair-link.ts';
-import { PARAMETER, parseSpec, parseView, quoted } from './schema.ts';
-import type { LinkView, PartialSpec } from './schema.ts';
-import type { RunSpec, Settings } from './spec.ts';
+import { PARAMETER, type RunSpec, type Settings, type PartialSpec } from './spec.ts';
 import { isText, readText, writeText } from './typed-text.ts';
 
 export { trimPunctuation } from './repair-link.ts';
-export type { LinkView } from './schema.ts';
 
 export interface Link {
   readonly spec: RunSpec;
@@ -36,6 +36,67 @@ export interface Link {
   readonly format?: number;
   /** The fields of Explore's sections. The page validates them, and `writeLink` omits them. */
   readonly explore?: ExploreFields;
+}
+
+/**
+ * The user's view of a run. An omitted field has the value that it has when a run is first opened.
+ */
+export interface LinkView {
+  /** Index of the event at the playhead. */
+  readonly at?: number;
+  /** Time of the playhead, if it is between two events. */
+  readonly time?: Micros;
+  readonly selected?: number;
+  /** The visible time range. */
+  readonly from?: Micros;
+  readonly until?: Micros;
+  readonly tab?: string;
+  readonly cone?: boolean;
+  /** Show bookkeeping events too. */
+  readonly all?: boolean;
+  /** The claim whose witness is highlighted. */
+  readonly claim?: string;
+  /** Playback speed factor, with at most two decimal places. */
+  readonly speed?: number;
+  readonly embed?: boolean;
+  /** The theme of an embedded run, `light` or `dark`. Defaults to the system's theme. */
+  readonly theme?: string;
+  /** Mode of the time axis. Defaults to physical time. */
+  readonly axis?: string;
+  /** Lane numbers from top to bottom, each with its flags: `2p-0-1h`. */
+  readonly lanes?: string;
+  /** The diagram to show instead of the timeline: `topology`. */
+  readonly show?: string;
+  /** Search text of the event table. */
+  readonly find?: string;
+  /**
+   * Index of the order of operations to draw, among the orders that the claim's verdict is based
+   * on.
+   */
+  readonly order?: number;
+  /** The run that this one is compared with. */
+  readonly against?: ComparedRun;
+  /** True hides the outcome until the user has predicted it. False shows it immediately. */
+  readonly ask?: boolean;
+  /** Presentation mode: a large diagram without side panels. */
+  readonly present?: boolean;
+  /** Id of the challenge being attempted: `make/lost-booking`. */
+  readonly challenge?: string;
+}
+
+/** A second run of the same scenario, given by its differences from the link's main run. */
+export interface ComparedRun {
+  readonly variant?: string;
+  readonly seed?: number;
+  /** Defaults to the main run's interventions. */
+  readonly interventions?: readonly Intervention[];
+  /** The two diagrams scroll independently. */
+  readonly apart?: boolean;
+  /** The visible time range of the compared run, if scrolling is independent. */
+  readonly from?: Micros;
+  readonly until?: Micros;
+  /** The main run is drawn below the compared run. */
+  readonly under?: boolean;
 }
 
 /** Texts by field name. A name is a section, a dot and the section's own name: `check.crashes`. */
@@ -141,8 +202,17 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
   return `#/${spec.scenario}${query.length > 0 ? '?' : ''}${query.join('&')}`;
 }
 
-/** @param text a full URL, or its fragment with or without the `#` */
-export function parseLink(text: string): Result<ParsedLink> {
+interface Schemas {
+  readonly parseSpec: (input: unknown) => Result<PartialSpec>;
+  readonly parseView: (input: unknown) => Result<LinkView>;
+  readonly parseInterventions: (input: unknown) => Result<readonly Intervention[]>;
+}
+
+// The caller vouches for the types.
+const TRUSTED = { parseSpec: ok, parseView: ok, parseInterventions: ok } as Schemas;
+
+/** @param schemas omit them only if the link's fields are known to be valid */
+export function decodeLink(text: string, schemas = TRUSTED): Result<ParsedLink> {
   const maxLength = getMaxLinkLength(text);
   if (text.length > maxLength) return err(describeTooLong(text.length, maxLength));
   const hash = restoreQuery(restoreHash(text.trim()).replace(/^[a-z]+:[^#]*$|^[^#]*#/, ''));
@@ -152,7 +222,7 @@ export function parseLink(text: string): Result<ParsedLink> {
   const scenario = decodeText(path).replace(/^\/(?:explore\/(?=[^/]+\/[^/]))?|\/$/g, '');
   if (scenario === '') return err(NO_SCENARIO);
   const fields = parseQuery(question < 0 ? '' : hash.slice(question + 1));
-  return fields.ok ? buildLink(scenario, fields.value) : fields;
+  return fields.ok ? buildLink(scenario, fields.value, schemas) : fields;
 }
 
 type Fields = ReadonlyMap<string, string>;
@@ -252,7 +322,7 @@ function isExploreField(name: string): boolean {
 /** Tracking fields that email and social media services append. They are ignored. */
 const TRACKING = /^(?:utm_\w*|(?:fb|g|d|ms|y)clid|igshid|mc_[ce]id|mkt_tok|_hs(?:enc|mi)|_g[al])$/;
 
-function buildLink(scenario: string, fields: Fields): Result<ParsedLink> {
+function buildLink(scenario: string, fields: Fields, schemas: Schemas): Result<ParsedLink> {
   // A lesson of an outside family may have a parameter with this name.
   const code = scenario === PROTOCOL_ID ? fields.get('code') : undefined;
   const parameters = parseParameters(
@@ -260,9 +330,10 @@ function buildLink(scenario: string, fields: Fields): Result<ParsedLink> {
   );
   if (!parameters.ok) return parameters;
   const packed = fields.get('x');
-  const interventions = packed === undefined ? ok([]) : unpackInterventions(packed);
+  const interventions =
+    packed === undefined ? ok([]) : unpackInterventions(packed, schemas.parseInterventions);
   if (!interventions.ok) return interventions;
-  const spec = parseSpec({
+  const spec = schemas.parseSpec({
     scenario,
     ...optionalField('code', code),
     ...optionalField('variant', fields.get('variant')),
@@ -271,7 +342,7 @@ function buildLink(scenario: string, fields: Fields): Result<ParsedLink> {
     interventions: interventions.value,
   });
   if (!spec.ok) return spec;
-  const view = parseViewFields(fields);
+  const view = parseViewFields(fields, schemas);
   if (!view.ok) return view;
   const stamp = parseStamp(fields);
   if (!stamp.ok) return stamp;
@@ -296,7 +367,7 @@ function parseParameters(fields: Fields): Result<Settings> {
   return ok(parameters);
 }
 
-function parseViewFields(fields: Fields): Result<LinkView> {
+function parseViewFields(fields: Fields, schemas: Schemas): Result<LinkView> {
   const numbers = ['at', 'time', 'selected', 'from', 'until', 'speed', 'order'].map((name) =>
     optionalField(name, asNumber(fields.get(name))),
   );
@@ -313,9 +384,9 @@ function parseViewFields(fields: Fields): Result<LinkView> {
   // `cone` is the only flag that is on by default.
   const cone = fields.get('cone');
   const coneField = optionalField('cone', cone === 'off' ? false : asFlag(cone));
-  const against = parseComparison(fields);
+  const against = parseComparison(fields, schemas);
   if (!against.ok) return against;
-  return parseView(
+  return schemas.parseView(
     Object.assign(
       coneField,
       ...numbers,
@@ -328,10 +399,12 @@ function parseViewFields(fields: Fields): Result<LinkView> {
   );
 }
 
-function parseComparison(fields: Fields): Result<object | undefined> {
+function parseComparison(fields: Fields, schemas: Schemas): Result<object | undefined> {
   const packed = fields.get('with-x');
   const interventions =
-    packed === undefined || packed === '' ? ok([]) : unpackInterventions(packed);
+    packed === undefined || packed === ''
+      ? ok([])
+      : unpackInterventions(packed, schemas.parseInterventions);
   if (!interventions.ok) return interventions;
   const found = {
     ...optionalField('variant', fields.get('with-variant')),

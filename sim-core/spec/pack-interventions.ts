@@ -12,9 +12,11 @@ import { canonical, type Json } from '../base/json.ts';
 import { err, type Result } from '../base/result.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import type { Intervention } from '../kernel/interventions.ts';
+import { quoted } from '../base/quoted.ts';
 import { deflate, inflate } from './deflate.ts';
-import { MAX_INTERVENTIONS_LENGTH } from './intervention-schema.ts';
-import { parseInterventions, quoted } from './schema.ts';
+
+/** Maximum total length of all interventions, in characters of canonical JSON. */
+export const MAX_INTERVENTIONS_LENGTH = 65_536;
 
 const FORMAT = 2;
 /** Inflation limit: the maximum number of characters, at three bytes each. */
@@ -28,7 +30,10 @@ export function packInterventions(interventions: readonly Intervention[]): strin
   return `${FORMAT}.${encodeBase64url(deflate(bytes))}`;
 }
 
-export function unpackInterventions(text: string): Result<readonly Intervention[]> {
+export function unpackInterventions(
+  text: string,
+  parseInterventions: (input: unknown) => Result<readonly Intervention[]>,
+): Result<readonly Intervention[]> {
   const [, format, packed] = /^(\d{1,9})\.(.*)$/.exec(text) ?? [];
   if (format === undefined || packed === undefined) return err(DAMAGED);
   if (Number(format) < 1 || Number(format) > FORMAT) return err(describeUnknownFormat(format));

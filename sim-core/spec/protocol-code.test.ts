@@ -1,6 +1,7 @@
 /** Links and run files that carry a protocol's source, choices and crash points. */
 import { describe, expect, it } from 'vitest';
-import { parseLink, writeLink } from './link.ts';
+import { writeLink } from './link.ts';
+import { parseLink } from './schema.ts';
 import { MAX_SOURCE_BYTES, packCode, PROTOCOL_ID, unpackCode } from './protocol-code.ts';
 import { readRunFile, writeRunFile } from './run-file.ts';
 

@@ -6,86 +6,17 @@ import * as z from 'zod/mini';
 import { MAX_SEED } from '../base/rng.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import type { Micros } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
 import { sequenceNumber, micros, text, integer, word } from './field-schemas.ts';
 import { interventions, scripted } from './intervention-schema.ts';
 import { DAMAGED_CODE, PACKED_CODE } from './protocol-code.ts';
-import type { RunSpec, Settings } from './spec.ts';
+import { PARAMETER, type Settings, type PartialSpec } from './spec.ts';
 import { validateText } from './typed-text.ts';
+import { decodeLink, type LinkView, type ParsedLink } from './link.ts';
 
 export { quoted } from '../base/quoted.ts';
-
-/** A run spec as written. An omitted variant or seed defaults to the lesson's. */
-export type PartialSpec = Omit<RunSpec, 'variant' | 'seed'> & {
-  readonly variant?: string;
-  readonly seed?: number;
-};
-
-/**
- * The user's view of a run. An omitted field has the value that it has when a run is first opened.
- */
-export interface LinkView {
-  /** Index of the event at the playhead. */
-  readonly at?: number;
-  /** Time of the playhead, if it is between two events. */
-  readonly time?: Micros;
-  readonly selected?: number;
-  /** The visible time range. */
-  readonly from?: Micros;
-  readonly until?: Micros;
-  readonly tab?: string;
-  readonly cone?: boolean;
-  /** Show bookkeeping events too. */
-  readonly all?: boolean;
-  /** The claim whose witness is highlighted. */
-  readonly claim?: string;
-  /** Playback speed factor, with at most two decimal places. */
-  readonly speed?: number;
-  readonly embed?: boolean;
-  /** The theme of an embedded run, `light` or `dark`. Defaults to the system's theme. */
-  readonly theme?: string;
-  /** Mode of the time axis. Defaults to physical time. */
-  readonly axis?: string;
-  /** Lane numbers from top to bottom, each with its flags: `2p-0-1h`. */
-  readonly lanes?: string;
-  /** The diagram to show instead of the timeline: `topology`. */
-  readonly show?: string;
-  /** Search text of the event table. */
-  readonly find?: string;
-  /**
-   * Index of the order of operations to draw, among the orders that the claim's verdict is based
-   * on.
-   */
-  readonly order?: number;
-  /** The run that this one is compared with. */
-  readonly against?: ComparedRun;
-  /** True hides the outcome until the user has predicted it. False shows it immediately. */
-  readonly ask?: boolean;
-  /** Presentation mode: a large diagram without side panels. */
-  readonly present?: boolean;
-  /** Id of the challenge being attempted: `make/lost-booking`. */
-  readonly challenge?: string;
-}
-
-/** A second run of the same scenario, given by its differences from the link's main run. */
-export interface ComparedRun {
-  readonly variant?: string;
-  readonly seed?: number;
-  /** Defaults to the main run's interventions. */
-  readonly interventions?: readonly Intervention[];
-  /** The two diagrams scroll independently. */
-  readonly apart?: boolean;
-  /** The visible time range of the compared run, if scrolling is independent. */
-  readonly from?: Micros;
-  readonly until?: Micros;
-  /** The main run is drawn below the compared run. */
-  readonly under?: boolean;
-}
-
-/** Syntax of a parameter name, in lessons and links. */
-export const PARAMETER = /^[a-z][a-z0-9-]{0,31}$/;
+export { PARAMETER, type PartialSpec } from './spec.ts';
 
 const MAX_PARAMETERS = 32;
 
@@ -189,6 +120,14 @@ export const viewSchema = z.strictObject(
       'challenge and against.',
   },
 );
+
+/**
+ * Parses an untrusted link. This is the inverse of `writeLink`.
+ * @param link a full URL, or its fragment with or without the `#`
+ */
+export function parseLink(link: string): Result<ParsedLink> {
+  return decodeLink(link, { parseSpec, parseView, parseInterventions });
+}
 
 /** Parses an untrusted run spec from a link, a command-line flag or a script on the page. */
 export function parseSpec(input: unknown): Result<PartialSpec> {

@@ -16,6 +16,15 @@ export interface RunSpec {
   readonly interventions: readonly Intervention[];
 }
 
+/** A run spec as written. An omitted variant or seed defaults to the lesson's. */
+export type PartialSpec = Omit<RunSpec, 'variant' | 'seed'> & {
+  readonly variant?: string;
+  readonly seed?: number;
+};
+
+/** Syntax of a parameter name, in lessons and links. */
+export const PARAMETER = /^[a-z][a-z0-9-]{0,31}$/;
+
 /** Numeric and text parameters by name. */
 export type Settings = { readonly [name: string]: number | string };
 

@@ -5,7 +5,7 @@
 import { ok, err, type Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Beat } from '../lesson/lesson.ts';
-import { parseLink } from '../spec/link.ts';
+import { parseLink } from '../spec/schema.ts';
 import { prepareRun, type PreparedRun } from '../run/prepare.ts';
 import { getExceededBound, runCluster } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';

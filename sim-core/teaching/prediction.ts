@@ -6,12 +6,11 @@ import { assert } from '../base/assert.ts';
 import { ok, err } from '../base/result.ts';
 import { checkInterleavings } from '../explore/check-interleavings.ts';
 import { createSeedPlayer } from '../explore/outcome-rates.ts';
-import { parseLink } from '../spec/link.ts';
 import type { RunHistory } from '../lesson/run-history.ts';
 import { findScenario } from '../run/prepare.ts';
 import { resolveSpec } from '../lesson/resolve.ts';
 import type { Scenario } from '../lesson/scenario.ts';
-import type { PartialSpec } from '../spec/schema.ts';
+import { parseLink, type PartialSpec } from '../spec/schema.ts';
 import type { Challenge, ChallengeCard, AttemptResult, Guess, PlayMode } from './challenge.ts';
 import { gradeUnsolved, gradeSolved } from './grade.ts';
 

@@ -2,7 +2,7 @@
 import { CARDS } from '../../../scenarios/cards.ts';
 import { canonical } from '../../../sim-core/base/json.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
-import { parseLink } from '../../../sim-core/spec/link.ts';
+import { parseLink } from '../../../sim-core/spec/schema.ts';
 import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { diffSpecs, type ComparedSpec } from '../../session/comparison.ts';

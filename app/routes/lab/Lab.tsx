@@ -25,11 +25,15 @@ import { InspectorOverlay } from './InspectorOverlay.tsx';
 import { EditorSide, PanelButton, Side, SideButton, SideSheet } from './Side.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { NARROW, PHONE, useMedia } from '../../ui/page/use-media.ts';
+import { preloadLinkParser } from '../../session/link-parser.ts';
+import { drawOnNextFrame } from '../../ui/page/frames.ts';
 import styles from './lab.module.css';
 
 export function Lab({ run }: { readonly run: OpenRecording }) {
   const asking = useStore(current, (state) => state.asking);
   const large = useStore(presenting, ({ on }) => on);
+  // Back must reach an edited run even if the connection is lost by then.
+  useEffect(() => void drawOnNextFrame(preloadLinkParser), []);
   if (!hasSpec(run)) return <FullLab run={run} />;
   const transport = <Transport run={run} />;
   const question = asking && (

@@ -6,7 +6,7 @@ import { CARDS } from '../../../scenarios/cards.ts';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
-import { parseLink } from '../../../sim-core/spec/link.ts';
+import { parseLink } from '../../../sim-core/spec/schema.ts';
 import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
 import type { LessonStep, Step } from '../../../sim-core/teaching/pack.ts';
 import { search } from '../gallery/search.ts';

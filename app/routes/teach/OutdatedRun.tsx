@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { CARDS } from '../../../scenarios/cards.ts';
 import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
-import { parseLink } from '../../../sim-core/spec/link.ts';
+import { parseLink } from '../../../sim-core/spec/schema.ts';
 import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
 import { reportPageError } from '../../ui/failures/page-error.ts';
 import { requestCorrection } from '../../session/client.ts';

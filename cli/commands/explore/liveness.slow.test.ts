@@ -4,7 +4,7 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { startMinimizing } from '../../../sim-core/explore/minimize.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { run } from '../../../sim-core/run/run.ts';
-import { parseLink } from '../../../sim-core/spec/link.ts';
+import { parseLink } from '../../../sim-core/spec/schema.ts';
 import { getVerdict, unwrap } from '../../../sim-core/testing/user-protocol.ts';
 import { explore } from '../explore.ts';
 

@@ -1,7 +1,7 @@
 /** The liveness search on tiny protocols, and the verification of the lassos in links. */
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../spec/spec.ts';
-import { parseLink } from '../../spec/link.ts';
+import { parseLink } from '../../spec/schema.ts';
 import { getVerdict, loadBody, replayLink, toLink, unwrap } from '../../testing/user-protocol.ts';
 import type { TestProtocol } from '../../testing/user-protocol.ts';
 import { describeFinding, type LivenessOptions, type LivenessReport } from './report.ts';
