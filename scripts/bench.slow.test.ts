@@ -4,7 +4,7 @@ import { runCommand, tool } from './command.ts';
 
 const USAGE =
   'Usage: npm run bench -- [kernel|checkers|explore|page|imports|legibility]... [--json] ' +
-  '[--against commit]';
+  '[--against commit] [--speed-ups] [--tiny]';
 
 test.each([
   ['kernal', 'Unknown section "kernal".'],

@@ -1,16 +1,25 @@
 /**
  * Benchmark. `npm run bench -- [section]... [--json] [--against commit]` prints each figure as it
  * is measured. With `--json` those lines go to stderr, and stdout gets one object with all figures.
+ * `--speed-ups` runs only the comparisons with the earlier commit. `--tiny` uses small workloads,
+ * whose times mean nothing.
  */
 import { readArguments } from '../cli/arguments.ts';
 import { BASELINE_COMMIT } from './bench/baseline.ts';
 import { roundFigure } from './bench/figure.ts';
-import { SECTIONS } from './bench/sections.ts';
+import { enableTinyWorkloads } from './bench/workload.ts';
 
 const NAME_WIDTH = 64;
 
-const args = readArguments(process.argv.slice(2), { switches: ['json'], values: ['against'] });
-const sectionNames = Object.keys(SECTIONS);
+const args = readArguments(process.argv.slice(2), {
+  switches: ['json', 'speed-ups', 'tiny'],
+  values: ['against'],
+});
+if (args.ok && args.value.switches.has('tiny')) enableTinyWorkloads();
+// The benchmarks choose their sizes when they are loaded.
+const { SECTIONS, SPEED_UPS } = await import('./bench/sections.ts');
+const sections = args.ok && args.value.switches.has('speed-ups') ? SPEED_UPS : SECTIONS;
+const sectionNames = Object.keys(sections);
 const unknown = args.ok ? args.value.names.find((name) => !sectionNames.includes(name)) : undefined;
 if (args.ok && unknown === undefined) {
   const { names, switches, values } = args.value;
@@ -20,7 +29,7 @@ if (args.ok && unknown === undefined) {
   const problem = args.ok ? `Unknown section "${unknown}".` : args.error;
   process.stderr.write(
     `${problem} Usage: npm run bench -- [${sectionNames.join('|')}]... ` +
-      '[--json] [--against commit]\n',
+      '[--json] [--against commit] [--speed-ups] [--tiny]\n',
   );
   process.exitCode = 2;
 }
@@ -32,7 +41,7 @@ async function runSections(
 ): Promise<void> {
   const allFigures: Record<string, number> = {};
   const progress = asJson ? process.stderr : process.stdout;
-  for (const [section, measure] of Object.entries(SECTIONS)) {
+  for (const [section, measure] of Object.entries(sections)) {
     if (!names.includes(section)) continue;
     const started = performance.now();
     for await (const figures of measure(against)) {

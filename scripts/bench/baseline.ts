@@ -1,16 +1,19 @@
 /** The baseline of the benchmark: the engine and the lessons of an earlier commit. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { ROOT } from '../command.ts';
+import { linkPackages } from '../source-copy.ts';
 
-/** The last commit before runs and searches with faults were optimised. */
-export const BASELINE_COMMIT = '5236de6d';
+/** The last release. */
+export const BASELINE_COMMIT = '9150c62c';
+
+export const TASK_PROGRAM = 'scripts/bench/task-program.ts';
 
 /**
- * Extracts a commit into an empty folder. The benchmark's own files and the dependencies come from
- * this checkout, so that both builds run the same tasks.
+ * Extracts a commit into an empty folder. The dependencies come from this checkout. The commit
+ * keeps its own task runner, which fits its engine; only a commit without one gets ours.
  */
 export function extractCommit(commit: string, folder: string): Result<null> {
   const git = (...args: string[]) => spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' });
@@ -21,7 +24,9 @@ export function extractCommit(commit: string, folder: string): Result<null> {
   if (archived.status !== 0) return err(`git archive failed: ${archived.stderr.trim()}`);
   const unpacked = spawnSync('tar', ['-xf', 'commit.tar'], { cwd: folder });
   if (unpacked.status !== 0) return err('tar could not unpack the commit');
-  cpSync(join(ROOT, 'scripts/bench'), join(folder, 'scripts/bench'), { recursive: true });
-  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
+  if (!existsSync(join(folder, TASK_PROGRAM))) {
+    cpSync(join(ROOT, 'scripts/bench'), join(folder, 'scripts/bench'), { recursive: true });
+  }
+  linkPackages(folder);
   return ok(null);
 }

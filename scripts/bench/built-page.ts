@@ -1,10 +1,11 @@
 /** A production build of the page, served from a temporary folder. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { preview } from 'vite';
 import { assert } from '../../sim-core/base/assert.ts';
-import { ROOT, runCommand, tool } from '../command.ts';
+import { isFresh, PAGE } from '../build-stamp.js';
+import { runCommand, tool } from '../command.ts';
+import { withTemporaryFolder } from '../source-copy.ts';
 
 export interface BuiltPage {
   readonly outDir: string;
@@ -12,29 +13,35 @@ export interface BuiltPage {
   readonly home: string;
 }
 
-/** Builds the project in `root`, and serves it until `measure` has finished. */
-export async function withBuiltPage<T>(
+/** Serves the project in `root` until `measure` has finished. An up-to-date build is reused. */
+export function withBuiltPage<T>(
   root: string,
   measure: (page: BuiltPage) => Promise<T>,
 ): Promise<T> {
-  const outDir = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
+  return withTemporaryFolder(async (outDir) => {
+    if (isFresh(root, PAGE)) cpSync(join(root, PAGE.outDir), outDir, { recursive: true });
+    else await buildInto(outDir, root);
+    return withServer(outDir, (home) => measure({ outDir, home }));
+  });
+}
+
+/** Serves a folder on a free port until `work` has finished. */
+export async function withServer<T>(
+  outDir: string,
+  work: (home: string) => Promise<T>,
+): Promise<T> {
+  const server = await preview({
+    configFile: false,
+    logLevel: 'error',
+    build: { outDir },
+    preview: { host: '127.0.0.1', port: 0 },
+  });
   try {
-    await buildInto(outDir, root);
-    const server = await preview({
-      root: ROOT,
-      logLevel: 'error',
-      build: { outDir },
-      preview: { host: '127.0.0.1', port: 0 },
-    });
-    try {
-      const home = server.resolvedUrls?.local[0];
-      assert(home !== undefined, 'a listening server must have a URL');
-      return await measure({ outDir, home });
-    } finally {
-      await server.close();
-    }
+    const home = server.resolvedUrls?.local[0];
+    assert(home !== undefined, 'a listening server must have a URL');
+    return await work(home);
   } finally {
-    rmSync(outDir, { recursive: true, force: true });
+    await server.close();
   }
 }
 

@@ -6,6 +6,7 @@
 import { loadAllChallenges } from '../../scenarios/challenges/load.ts';
 import { gradeAttempt } from '../../sim-core/teaching/grade.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
+import { pickCases } from './workload.ts';
 
 const SOLUTIONS: Readonly<Record<string, object>> = {
   'order/where-the-lock-goes': { tiles: ['lock', 'get', 'update', 'unlock'] },
@@ -31,13 +32,17 @@ const SOLUTIONS: Readonly<Record<string, object>> = {
   'predict/sixty-per-cent': { guesses: { five: '3', four: '2', one: 'never' } },
 };
 
-const seconds = (await loadAllChallenges()).map((challenge) => {
+const challenges = await loadAllChallenges();
+const unsolved = challenges.find(({ card }) => card.play.by !== 'hand' && !(card.id in SOLUTIONS));
+if (unsolved) throw new Error(`The benchmark needs a solution for ${unsolved.card.id}.`);
+
+const seconds = pickCases(challenges).map((challenge) => {
   const { id, play } = challenge.card;
   const attempt = play.by === 'hand' ? { link: play.start } : SOLUTIONS[id];
   const elapsed = cpuStopwatch();
   const graded = gradeAttempt([challenge], { challenge: id, ...attempt });
   if (!graded.ok || (play.by !== 'hand' && !graded.value.solved)) {
-    throw new Error(`The benchmark needs a solution for ${id}.`);
+    throw new Error(`The benchmark has a wrong solution for ${id}.`);
   }
   return elapsed();
 });

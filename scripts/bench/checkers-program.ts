@@ -12,10 +12,11 @@ import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
 import { register } from '../../sim-core/checkers/models/register.ts';
 import { generateHistory, corruptRead, withoutPoints } from './random-history.ts';
 import { median, printFigures } from './figure.ts';
+import { pickSize } from './workload.ts';
 
-const ROUNDS = 15;
+const ROUNDS = pickSize(15, 1);
 /** Total warm-up time, enough for the JIT compiler to finish. */
-const WARM_MILLISECONDS = 600;
+const WARM_MILLISECONDS = pickSize(600, 0);
 const REGISTER = toAnyModel(register);
 
 const thousand = withoutPoints(generateHistory({ operations: 1000, clients: 10 }));

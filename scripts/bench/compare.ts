@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { bundle } from '../bundle.ts';
-import { extractCommit } from './baseline.ts';
+import { extractCommit, TASK_PROGRAM } from './baseline.ts';
 import type { Figures } from './figure.ts';
 import type { Task, TaskResult } from './tasks.ts';
 
@@ -26,8 +26,6 @@ export interface ResultPair {
   readonly after: TaskResult;
 }
 
-const PROGRAM = 'scripts/bench/task-program.ts';
-
 /** Builds both sides in a temporary folder, and yields the figures that `measure` yields. */
 export async function* withBuilds(
   commit: string,
@@ -36,9 +34,9 @@ export async function* withBuilds(
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
   try {
     const [before, after] = [join(folder, 'before.mjs'), join(folder, 'after.mjs')];
-    writeFileSync(after, await bundle(PROGRAM, 'es'));
+    writeFileSync(after, await bundle(TASK_PROGRAM, 'es'));
     const extracted = extractCommit(commit, folder);
-    if (extracted.ok) writeFileSync(before, await bundle(PROGRAM, 'es', folder));
+    if (extracted.ok) writeFileSync(before, await bundle(TASK_PROGRAM, 'es', folder));
     process.stderr.write(
       extracted.ok
         ? `Comparing with commit ${commit}. Above 1, speedUp favours the current code.\n`

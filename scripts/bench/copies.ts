@@ -1,32 +1,15 @@
 /**
- * A copy of the sources with an extra family of generated lessons. The cost of loading the page
- * must not grow with the number of lessons.
+ * An extra family of generated lessons. The cost of loading the page must not grow with the
+ * number of lessons.
  */
-import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, runCommand, tool } from '../command.ts';
+import { runCommand, tool } from '../command.ts';
 
 export const COPIES = 100;
 
-const NEEDED = [
-  'app',
-  'scenarios',
-  'scripts',
-  'sim-core',
-  'public',
-  'index.html',
-  'vite.config.ts',
-];
-const SETTINGS = ['package.json', 'tsconfig.json', 'tsconfig.base.json', '.oxfmtrc.json'];
-
-/** @returns a folder that `vite build` can build. The caller must remove it. */
-export async function createCopies(): Promise<string> {
-  const root = mkdtempSync(join(tmpdir(), 'lightcone-copies-'));
-  for (const name of [...NEEDED, ...SETTINGS]) {
-    cpSync(join(ROOT, name), join(root, name), { recursive: true, force: true });
-  }
-  symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
+/** Adds the family to the copy of the sources in `root`. */
+export async function addCopies(root: string): Promise<void> {
   mkdirSync(join(root, 'scenarios/copies'));
   writeFileSync(join(root, 'scenarios/copies/family.ts'), FAMILY);
   writeFileSync(join(root, 'scenarios/copies/scenarios.ts'), SCENARIOS);
@@ -35,7 +18,6 @@ export async function createCopies(): Promise<string> {
     cwd: root,
   });
   if (code !== 0) throw new Error(`The copies could not be listed.\n${output}`);
-  return root;
 }
 
 const FAMILY = `/** Copies of lessons under other names, to measure the cost of many lessons. */

@@ -9,12 +9,13 @@ import { ROOT } from '../command.ts';
 import { withBuiltPage } from './built-page.ts';
 import { median, type Figures } from './figure.ts';
 import { createOtlp } from './otlp-file.ts';
+import { pickSize } from './workload.ts';
 
-const SPANS = 40_000;
-const ROUNDS = 3;
+const SPANS = pickSize(40_000, 100);
+const ROUNDS = pickSize(3, 1);
 /** The time that a user spends in the file picker, during which the page starts its worker. */
-const CHOOSING_MS = 1000;
-const PAN_FRAMES = 40;
+const CHOOSING_MS = pickSize(1000, 0);
+const PAN_FRAMES = pickSize(40, 2);
 const DIAGRAM = '[role="img"][aria-label^="Space-time"]';
 
 export async function* benchImports(browser: Browser): AsyncIterable<Figures> {

@@ -38,6 +38,7 @@ import { ring } from '../../sim-core/protocols/ring/index.ts';
 import { rpcClient } from '../../sim-core/protocols/rpc/index.ts';
 import type { Figures } from './figure.ts';
 import { measureSpeeds, type SeedRunner } from './rounds.ts';
+import { pickSize } from './workload.ts';
 
 const NETWORK: Network = {
   links: 'ordered',
@@ -79,7 +80,11 @@ function createRunners() {
 /** @param simulated the length of a run in simulated seconds */
 function createRunner(nodes: readonly NodeSpec[], simulated: number): SeedRunner {
   const stepper = standardStepper();
-  const bounds = { ...BOUNDS, bytes: Number.MAX_SAFE_INTEGER };
+  const bounds = {
+    ...BOUNDS,
+    events: pickSize(BOUNDS.events, 2000),
+    bytes: Number.MAX_SAFE_INTEGER,
+  };
   const noFaults = { script: [], interventions: [], recorder: null };
   const ends = seconds(simulated);
   return (seed) =>

@@ -5,8 +5,9 @@
 import { execFileSync } from 'node:child_process';
 import { ROOT } from '../command.ts';
 import type { Figures } from './figure.ts';
+import { pickSize } from './workload.ts';
 
-const ROUNDS = 7;
+const ROUNDS = pickSize(7, 1);
 
 export async function* benchLauncher(): AsyncIterable<Figures> {
   timeNode(['scripts/prepare.js']);

@@ -9,9 +9,10 @@ import { measureLegibility } from './legibility/measure.ts';
 import { openLesson } from './legibility/open-lesson.ts';
 import type { DiagramSizes } from './legibility/size.ts';
 import { describeLesson, isLegible, summarise } from './legibility/summary.ts';
+import { pickCases } from './workload.ts';
 
 const sizes = JSON.parse(process.argv[2] ?? '{}') as DiagramSizes;
-const rows = SCENARIOS.map(({ lesson }) => {
+const rows = pickCases(SCENARIOS).map(({ lesson }) => {
   const size = sizes[lesson.id];
   assert(size !== undefined, 'every lesson must have a diagram size');
   return measureLegibility(openLesson(lesson), size);

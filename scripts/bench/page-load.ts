@@ -3,16 +3,18 @@
  * measures the production build as it is, and with 100 more lessons.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../command.ts';
+import { withSourceCopy } from '../source-copy.ts';
 import { withBuiltPage } from './built-page.ts';
-import { COPIES, createCopies } from './copies.ts';
+import { addCopies, COPIES } from './copies.ts';
 import { percentile, type Figures } from './figure.ts';
 import { measureBundleSizes } from './bundle-sizes.ts';
+import { pickSize } from './workload.ts';
 
 const LINK = '#/store/put-versus-update?seed=1';
-const VISITS = 7;
+const VISITS = pickSize(7, 1);
 
 /** An empty page, which measures the browser's own overhead. */
 const EMPTY = 'empty.html';
@@ -20,12 +22,10 @@ const EMPTY_HTML = '<!doctype html><title>Empty</title><body data-idle></body>';
 
 export async function* benchPageLoad(browser: Browser): AsyncIterable<Figures> {
   yield await benchPage(browser, ROOT, 'app');
-  const copies = await createCopies();
-  try {
-    yield await benchPage(browser, copies, `app.with${COPIES}More`);
-  } finally {
-    rmSync(copies, { recursive: true, force: true });
-  }
+  yield await withSourceCopy(async (root) => {
+    await addCopies(root);
+    return benchPage(browser, root, `app.with${COPIES}More`);
+  });
 }
 
 function benchPage(browser: Browser, root: string, name: string): Promise<Figures> {

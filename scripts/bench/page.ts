@@ -20,6 +20,12 @@ export interface RunCase {
   readonly axis: Axis;
 }
 
+export interface Effort {
+  readonly rounds: number;
+  /** Frames per turn. A turn measures one diagram or the bare canvas. */
+  readonly frames: number;
+}
+
 export interface FrameTimes {
   /** Milliseconds of work per frame: input, layout, paint and deferred tasks. */
   readonly work: readonly number[];
@@ -37,13 +43,10 @@ declare global {
     /** Samples the milliseconds from receiving a trace to drawing its diagram. */
     onScreen(run: RunCase): Promise<readonly number[]>;
     /** Pans and zooms over these runs, alternating with a bare canvas. */
-    turns(cases: readonly RunCase[]): Promise<FrameResults>;
+    turns(cases: readonly RunCase[], effort: Effort): Promise<FrameResults>;
   };
 }
 
-/** Frames per turn. A turn measures one diagram or the bare canvas. */
-const FRAMES = 70;
-const ROUNDS = 3;
 /** Frames to ignore at the start of each turn, while the new diagram settles. */
 const SETTLING_FRAMES = 8;
 const SAMPLES = 3;
@@ -95,18 +98,18 @@ async function onScreen({ events, axis }: RunCase): Promise<readonly number[]> {
   return times;
 }
 
-async function turns(cases: readonly RunCase[]): Promise<FrameResults> {
+async function turns(cases: readonly RunCase[], { rounds, frames }: Effort): Promise<FrameResults> {
   const runs = cases.map(({ events, axis }) => openRun(generateTrace(events), axis));
   const timelines = runs.map(() => new FrameTimer());
   const bare = new FrameTimer();
   const diagram = new MountedDiagram(getContainer());
   await fetchGestures();
-  for (let round = 0; round < ROUNDS; round++) {
+  for (let round = 0; round < rounds; round++) {
     for (const [number, run] of runs.entries()) {
       diagram.show(run);
       await waitTwoFrames();
-      await timelines[number]?.take((frame) => diagram.turn(round * FRAMES + frame));
-      await bare.take(drawLines());
+      await timelines[number]?.take(frames, (frame) => diagram.turn(round * frames + frame));
+      await bare.take(frames, drawLines());
     }
   }
   diagram.close();
@@ -146,7 +149,7 @@ class FrameTimer implements FrameTimes {
    * Measures one turn. A frame's work is the time in the page's frame loop, plus the deferred tasks
    * that run before the next frame.
    */
-  take(edit: (frame: number) => void): Promise<void> {
+  take(frames: number, edit: (frame: number) => void): Promise<void> {
     return new Promise((resolve) => {
       let frame = 0;
       let last = 0;
@@ -161,7 +164,7 @@ class FrameTimer implements FrameTimes {
         last = now;
         edit(frame);
         afterThisFrame(() => (work = performance.now() - started));
-        if (++frame < FRAMES) return true;
+        if (++frame < frames) return true;
         afterThisFrame(resolve);
         return false;
       });

@@ -6,8 +6,9 @@ import { readFileSync } from 'node:fs';
 import { Session, type Profiler, type Runtime } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import type { Figures } from './figure.ts';
+import { pickSize } from './workload.ts';
 
-const PROFILE_MILLISECONDS = 1500;
+const PROFILE_MILLISECONDS = pickSize(1500, 100);
 
 export function profileWork(name: string, work: () => void): Figures {
   const session = new Session();

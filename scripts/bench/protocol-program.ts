@@ -10,10 +10,12 @@ import { standardStepper } from '../../sim-core/kernel/stepper.ts';
 import type { MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
 import { cpuStopwatch, median, printFigures, type Figures } from './figure.ts';
+import { pickSize } from './workload.ts';
 
-const ROUNDS = 15;
+/** The rounds that warm up are not measured, because they include compiling. */
+const ROUNDS = pickSize({ warmUp: 1, timed: 15 }, { warmUp: 0, timed: 1 });
 const STATES = 103_676;
-const SEEDS = 2000;
+const SEEDS = pickSize(2000, 10);
 
 const scenario = loadTrustedScenario(readFileSync(process.argv[2] ?? '', 'utf8'));
 if (!scenario.ok) throw new Error(scenario.error);
@@ -29,11 +31,10 @@ function compare(unit: string, task: (model: MinimalModel) => number): Figures {
     const elapsed = cpuStopwatch();
     return task(model) / elapsed();
   };
-  // The first round warms up, so that compiling is not measured.
-  const rounds = Array.from({ length: ROUNDS + 1 }, () => ({
+  const rounds = Array.from({ length: ROUNDS.warmUp + ROUNDS.timed }, () => ({
     builtIn: measure(paxos.build(paxos.variants[0].id)),
     written: measure(scenario.ok ? scenario.value.smallest?.('main') : null),
-  })).slice(1);
+  })).slice(ROUNDS.warmUp);
   return {
     [`protocol.paxos.${unit}`]: median(rounds.map(({ written }) => written)),
     [`protocol.paxos.${unit}.builtIn`]: median(rounds.map(({ builtIn }) => builtIn)),

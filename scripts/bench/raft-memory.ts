@@ -16,9 +16,10 @@ import {
   type RaftOptions,
 } from '../../sim-core/protocols/raft/index.ts';
 import type { Figures } from './figure.ts';
+import { pickSize } from './workload.ts';
 
 /** The simulated seconds at which the heap is measured. */
-const [FROM, UNTIL] = [1200, 3000];
+const [FROM, UNTIL] = pickSize<[number, number]>([1200, 3000], [2, 5]);
 
 /** Needs `--expose-gc`. */
 export function benchRaftMemory(): Figures {

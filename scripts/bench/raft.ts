@@ -23,6 +23,7 @@ import { percentile, type Figures } from './figure.ts';
 import { reducerStepper } from './raft-reducer.ts';
 import { measureSpeeds, type SeedRunner } from './rounds.ts';
 import { profileWork } from './profile.ts';
+import { pickSize } from './workload.ts';
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -54,12 +55,13 @@ const network: Network = {
 
 const SECONDS = 60;
 const ROWS = 1_000_000;
-const MOMENTS = 2000;
+const MOMENTS = pickSize(2000, 20);
 
 export function benchRaft(): Figures {
-  const runners = createRunners(SECONDS);
+  const simulated = pickSize(SECONDS, 2);
+  const runners = createRunners(simulated);
   const speeds = measureSpeeds(runners);
-  const eventsPerSimulatedSecond = runners.standard(1) / SECONDS;
+  const eventsPerSimulatedSecond = runners.standard(1) / simulated;
   const named = Object.entries(speeds).map(([name, speed]) => [
     `kernel.raft.${name}.eventsPerSecond`,
     speed,
@@ -127,7 +129,12 @@ export function recordRaftTrace(): TraceRecorder {
  */
 export function benchTrace(): Figures {
   const recorder = recordRaftTrace();
-  const config = { seed: 1, stepper: standardStepper(), simulated: 3600, events: ROWS };
+  const config = {
+    seed: 1,
+    stepper: standardStepper(),
+    simulated: pickSize(3600, 5),
+    events: ROWS,
+  };
   const { at } = runRaft({ ...config, recorder });
   const data: TraceData = recorder.finish(at, []);
   const trace = openTrace(data);

@@ -5,8 +5,9 @@
 import { JUDGE_LARGE } from '../../sim-core/testing/large-histories.ts';
 import { largeRecording, openRecording } from '../../sim-core/testing/recording-file.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
+import { pickCases, pickSize } from './workload.ts';
 
-const text = largeRecording();
+const text = largeRecording(pickSize(undefined, 100));
 const elapsed = cpuStopwatch();
 openRecording(text);
 printFigures({
@@ -14,7 +15,7 @@ printFigures({
   'recording.largest.peakGigabytes': process.resourceUsage().maxRSS / 1e6,
 });
 
-const seconds = Object.values(JUDGE_LARGE).map((judge) => {
+const seconds = pickCases(Object.values(JUDGE_LARGE)).map((judge) => {
   const judging = cpuStopwatch();
   judge();
   return judging();

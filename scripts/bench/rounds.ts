@@ -2,12 +2,13 @@
  * Interleaved speed measurement. Runners alternate, so that background load affects all equally.
  */
 import { median } from './figure.ts';
+import { pickSize } from './workload.ts';
 
 /** Runs a seed and returns the number of event queue entries executed. */
 export type SeedRunner = (seed: number) => number;
 
 const ROUNDS = 5;
-const ROUND_MILLISECONDS = 400;
+const ROUND_MILLISECONDS = pickSize(400, 1);
 
 /** Returns each runner's median events per second over several rounds. */
 export function measureSpeeds<Name extends string>(
@@ -17,7 +18,7 @@ export function measureSpeeds<Name extends string>(
   const names = Object.keys(runners) as Name[];
   const speeds = names.map((): number[] => []);
   // The first round warms up, so that compiling is not measured.
-  for (let round = 0; round <= rounds; round++) {
+  for (let round = 0; round <= pickSize(rounds, 1); round++) {
     names.forEach((name, i) => {
       const speed = measureSpeed(runners[name]);
       if (round > 0) speeds[i]?.push(speed);

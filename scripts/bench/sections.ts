@@ -1,25 +1,31 @@
 /** Benchmark sections. Each takes one to four minutes on two idle cores. */
 import { join } from 'node:path';
-import { chromium, type Browser } from '@playwright/test';
+import type { Browser } from '@playwright/test';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
 import { ROOT } from '../command.ts';
 import { benchPageLoad } from './page-load.ts';
 import { withBuilds } from './compare.ts';
 import type { Figures } from './figure.ts';
 import { benchLauncher } from './launcher.ts';
-import { measureDiagramSizes } from './legibility/diagram-sizes.ts';
 import { runProgram } from './run-program.ts';
 import { compareRuns, compareSearches } from './speed-ups.ts';
 import { benchTimeline } from './timeline.ts';
 import { benchWorker } from './worker.ts';
 import { benchImports } from './imports.ts';
+import { pickCases } from './workload.ts';
 
 /** @param against the commit with which to compare the current code */
 type Section = (against: string) => AsyncIterable<Figures>;
 
+/** The parts of sections that compare the current code with an earlier commit. */
+export const SPEED_UPS: Readonly<Record<'kernel' | 'explore', Section>> = {
+  kernel: (against) => withBuilds(against, compareRuns),
+  explore: (against) => withBuilds(against, compareSearches),
+};
+
 export const SECTIONS: Readonly<Record<string, Section>> = {
   async *kernel(against) {
-    yield* withBuilds(against, compareRuns);
+    yield* SPEED_UPS.kernel(against);
     yield* runProgram('kernel');
     yield* benchLauncher();
   },
@@ -29,7 +35,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
     yield* runProgram('recording');
   },
   async *explore(against) {
-    yield* withBuilds(against, compareSearches);
+    yield* SPEED_UPS.explore(against);
     yield* runProgram('states');
     yield* runProgram('swarm');
     yield* runProgram('protocol', join(ROOT, 'scripts/bench/paxos-protocol.ts'));
@@ -39,16 +45,18 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
   async *page() {
     yield* runProgram('layout');
     yield* benchInBrowser(async function* (browser) {
-      yield* benchTimeline(browser);
+      yield await benchTimeline(browser);
       yield* benchPageLoad(browser);
       yield await benchWorker(browser);
     });
   },
   async *imports() {
-    for (const spans of ['4000', '40000', '400000']) yield* runProgram('imports', spans);
+    for (const spans of pickCases(['4000', '40000', '400000'])) yield* runProgram('imports', spans);
     yield* benchInBrowser(benchImports);
   },
   async *legibility() {
+    // This loads every lesson, which the other sections do not need.
+    const { measureDiagramSizes } = await import('./legibility/diagram-sizes.ts');
     yield* benchInBrowser(async function* (browser) {
       yield* runProgram('legibility', JSON.stringify(await measureDiagramSizes(browser)));
     });
@@ -65,6 +73,7 @@ async function* benchInBrowser(
     process.exitCode = 1;
     return;
   }
+  const { chromium } = await import('@playwright/test');
   const browser = await chromium.launch({ executablePath: path, args: BROWSER_ARGS });
   try {
     yield* bench(browser);

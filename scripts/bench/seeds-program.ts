@@ -13,6 +13,7 @@ import type { SeedRange } from '../../sim-core/explore/tally.ts';
 import { prepareRun, type PreparedRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { cpuStopwatch, printFigures, type Figures } from './figure.ts';
+import { pickSize } from './workload.ts';
 
 /** The slowest race detection among the lessons' runs of 250 to 350 events. */
 const RACED = { scenario: 'ring/resize', variant: 'as-written' };
@@ -24,7 +25,10 @@ const SLOWEST = { scenario: 'ring/jobs', variant: 'on-raft' };
  * Seeds per thread. The estimate is the warm-up time plus the sample's time, scaled to the
  * remaining seeds.
  */
-const SEEDS = { all: 5000, warmUp: 100, sample: 400 };
+const SEEDS = pickSize(
+  { all: 5000, warmUp: 100, sample: 400 },
+  { all: 5000, warmUp: 1, sample: 1 },
+);
 
 if (isMainThread) {
   printFigures(benchRaces());

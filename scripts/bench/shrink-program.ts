@@ -9,6 +9,7 @@ import { findFailingRun } from '../../scenarios/testing/failing.ts';
 import { shrink } from '../../sim-core/explore/shrink.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { median, printFigures } from './figure.ts';
+import { pickCases } from './workload.ts';
 
 interface Timing {
   readonly seconds: number;
@@ -21,13 +22,16 @@ interface Timing {
  */
 const SLOWEST = ['raft/figure-8', 'raft/partial-partition', 'store/ring-lookup'];
 
+const LESSONS = pickCases(SCENARIOS);
+
 if (isMainThread) {
   const next = new Int32Array(new SharedArrayBuffer(4));
   const thread = new Worker(new URL(import.meta.url), { workerData: next });
+  const answer = once(thread, 'message');
   await once(thread, 'online');
-  const slowest = SLOWEST.flatMap((id) => SCENARIOS.filter(({ lesson }) => lesson.id === id));
+  const slowest = SLOWEST.flatMap((id) => LESSONS.filter(({ lesson }) => lesson.id === id));
   const ours = [...slowest.flatMap(timeShrinking), ...timeOthers(next)];
-  const [theirs] = (await once(thread, 'message')) as [Timing[]];
+  const [theirs] = (await answer) as [Timing[]];
   const timings = [...ours, ...theirs];
   const times = timings.map(({ seconds }) => seconds);
   printFigures({
@@ -40,7 +44,7 @@ if (isMainThread) {
 
 /** @param next the index of the next lesson that neither thread has taken */
 function timeOthers(next: Int32Array): Timing[] {
-  const others = SCENARIOS.filter(({ lesson }) => !SLOWEST.includes(lesson.id));
+  const others = LESSONS.filter(({ lesson }) => !SLOWEST.includes(lesson.id));
   const take = () => others[Atomics.add(next, 0, 1)];
   const timings: Timing[] = [];
   for (let scenario = take(); scenario; scenario = take()) timings.push(...timeShrinking(scenario));

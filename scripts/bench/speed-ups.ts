@@ -2,9 +2,10 @@
 import { runTasks, toComparison, type Builds, type ResultPair } from './compare.ts';
 import type { Figures } from './figure.ts';
 import type { FaultSearch, Task, VariantName } from './tasks.ts';
+import { pickCases, pickSize } from './workload.ts';
 
 /**
- * The twenty variants on which `check` took the most CPU time at `BASELINE_COMMIT`. All variants
+ * The twenty variants on which `check` took the most CPU time at commit 5236de6d. All variants
  * were timed on 4 seeds per parameter choice, and the slowest 70 again on 12 seeds.
  */
 const SLOWEST_VARIANTS: readonly VariantName[] = [
@@ -31,9 +32,9 @@ const SLOWEST_VARIANTS: readonly VariantName[] = [
 ];
 
 /** The default of `check`. */
-const CHECK_SEEDS = 200;
+const CHECK_SEEDS = pickSize(200, 25);
 
-const RAFT_ROUNDS = { warmUp: 2, timed: 10 };
+const RAFT_ROUNDS = pickSize({ warmUp: 2, timed: 10 }, { warmUp: 0, timed: 1 });
 
 /** Searches with faults. The ring's search is limited to its first 182,045 states. */
 const SEARCHES: readonly { name: string; rounds: number; search: FaultSearch }[] = [
@@ -44,7 +45,7 @@ const SEARCHES: readonly { name: string; rounds: number; search: FaultSearch }[]
       scenario: 'ring/resize',
       variant: 'repaired',
       budgets: { crashes: 1, losses: 0 },
-      depth: 19,
+      depth: pickSize(19, 6),
     },
   },
   {
@@ -65,15 +66,18 @@ export async function* compareRuns(builds: Builds): AsyncIterable<Figures> {
     const timed = (await runTasks(builds, tasks)).slice(RAFT_ROUNDS.warmUp);
     yield toComparison(`kernel.raft.${mode}`, 'eventsPerCpuSecond', timed);
   }
-  const jobs = SLOWEST_VARIANTS.map((name): Task => ({ do: 'check', ...name, seeds: CHECK_SEEDS }));
+  const variants = pickSize(SLOWEST_VARIANTS, [
+    { scenario: 'store/put-versus-update', variant: 'both-update' },
+  ]);
+  const jobs = variants.map((name): Task => ({ do: 'check', ...name, seeds: CHECK_SEEDS }));
   yield toComparison('check.slowestTwenty', 'cpuSeconds', await runTasks(builds, jobs));
 }
 
 /** Every round starts new processes, so each time includes compiling the hot code. */
 export async function* compareSearches(builds: Builds): AsyncIterable<Figures> {
-  for (const { name, rounds, search } of SEARCHES) {
+  for (const { name, rounds, search } of pickCases(SEARCHES)) {
     const pairs: ResultPair[] = [];
-    for (let round = 0; round < rounds; round++) {
+    for (let round = 0; round < pickSize(rounds, 1); round++) {
       pairs.push(...(await runTasks(builds, [{ do: 'search', ...search }])));
     }
     yield {

@@ -11,16 +11,18 @@ import { twoPhase } from '../../scenarios/models/two-phase.ts';
 import { searchAll, searchStates } from '../../sim-core/explore/states/search.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { cpuStopwatch, median, printFigures, type Figures } from './figure.ts';
+import { pickCases, pickSize } from './workload.ts';
 
-const ROUNDS = 7;
+const ROUNDS = pickSize(7, 1);
 
 /** Time limit for finding a minimal counterexample. */
 const TIMEOUT_SECONDS = 2;
 
-printFigures(benchModel('election', election, 3));
+printFigures(benchModel('election', election, pickSize(3, 2)));
 printFigures(benchModel('twoPhase5', twoPhase, 5));
-printFigures(benchModel('paxos2x3', paxos, 3));
-for (const model of MODELS) printFigures(Object.fromEntries(benchCounterexamples(model)));
+printFigures(benchModel('paxos2x3', paxos, pickSize(3, 2)));
+for (const model of pickSize(MODELS, [twoPhase]))
+  printFigures(Object.fromEntries(benchCounterexamples(model)));
 printFigures(benchLessons());
 
 /** `firstSeconds` is measured with a cold JIT compiler. The other times are medians. */
@@ -60,7 +62,7 @@ function benchCounterexamples(model: Model): (readonly [name: string, seconds: n
  * reports the slowest successful search.
  */
 function benchLessons(): Figures {
-  const races = SCENARIOS.flatMap(searchViolations);
+  const races = pickCases(SCENARIOS).flatMap(searchViolations);
   const found = races.filter(({ reach }) => reach === 'violation').map(({ seconds }) => seconds);
   return {
     'states.shortest.lessons.found': found.length,

@@ -10,6 +10,7 @@ import { countDistinctStates } from '../../sim-core/explore/swarm/distinct-state
 import { SWARM_DEFAULTS, type SwarmOptions } from '../../sim-core/explore/swarm/report.ts';
 import type { MinimalModel, Scenario } from '../../sim-core/lesson/scenario.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
+import { pickSize } from './workload.ts';
 
 const SHARDS = 8;
 
@@ -25,8 +26,14 @@ benchSwarm('ringWithFaults', getFixedModel(RING, 'ring/resize'), {
 
 function benchSwarm(name: string, model: MinimalModel, more: Partial<SwarmOptions> = {}): void {
   const claims = model.claims.map((claim) => claim.name);
-  const options = { ...SWARM_DEFAULTS, seed: 1, claims, ...more };
-  const effort = { shards: SHARDS, searchesEach: SWARM_DEFAULTS.searches / SHARDS };
+  const options = {
+    ...SWARM_DEFAULTS,
+    seed: 1,
+    steps: pickSize(SWARM_DEFAULTS.steps, 50),
+    claims,
+    ...more,
+  };
+  const effort = { shards: SHARDS, searchesEach: pickSize(SWARM_DEFAULTS.searches / SHARDS, 1) };
   const elapsed = cpuStopwatch();
   const { ofOneShard, ofAllShards } = countDistinctStates(model, options, effort);
   printFigures({

@@ -1,6 +1,6 @@
 /**
- * Task runner. It reads one task per line of standard input, and prints each result. This file is
- * also bundled with the engine of an earlier commit, so it may use only the exports that both have.
+ * Task runner. It reads one task per line of standard input, and prints each result. The results
+ * are compared with those of an earlier commit's runner, so their format must not change.
  */
 import { createHash } from 'node:crypto';
 import { writeSync } from 'node:fs';

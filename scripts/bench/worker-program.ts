@@ -1,6 +1,6 @@
 /**
  * Worker script of `benchWorker`, for a browser or Node. For each message it model checks a
- * three-server Raft election, in chunks as the page does.
+ * Raft election, in chunks as the page does.
  */
 import { inChunks, STATES_PER_BATCH } from '../../app/worker/chunks.ts';
 import { DEFAULT_SEARCH_BYTES } from '../../app/worker/search-messages.ts';
@@ -14,9 +14,9 @@ interface Port {
 }
 
 /** Posts the reports, and then the number of distinct states per second. */
-export function serve(port: Port): void {
+export function serve(port: Port, servers: number): void {
   port.addEventListener('message', () => {
-    port.postMessage(measureElection((report) => port.postMessage(report)));
+    port.postMessage(measureElection(servers, (report) => port.postMessage(report)));
   });
 }
 
@@ -24,9 +24,9 @@ export function serve(port: Port): void {
  * Returns distinct states per second, from building the state machines to the last report.
  * @param onReport receives the report of each chunk
  */
-function measureElection(onReport: (report: SearchReport) => void): number {
+function measureElection(servers: number, onReport: (report: SearchReport) => void): number {
   const began = performance.now();
-  const config = election.build(election.variants[0].id, 3);
+  const config = election.build(election.variants[0].id, servers);
   const search = searchStates(config, { mostBytes: DEFAULT_SEARCH_BYTES });
   for (const _ of inChunks(() => search.advance(STATES_PER_BATCH))) onReport(search.report());
   const { reach, states } = search.report();

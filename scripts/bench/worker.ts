@@ -6,15 +6,19 @@ import type { Browser } from '@playwright/test';
 import { Worker as Thread } from 'node:worker_threads';
 import { bundle } from '../bundle.ts';
 import { median, type Figures } from './figure.ts';
+import { pickSize } from './workload.ts';
 
-const ROUNDS = 5;
+/** The number of servers in the election. */
+const SERVERS = pickSize(3, 2);
+const ROUNDS = pickSize(5, 1);
 
 /**
  * The figures named `first` are for the first search in a new worker. The page runs every search in
  * a new worker.
  */
 export async function benchWorker(browser: Browser): Promise<Figures> {
-  const script = await bundle('scripts/bench/worker-program.ts', 'iife');
+  const program = await bundle('scripts/bench/worker-program.ts', 'iife');
+  const script = `${program}\nconst serve = (port) => bundle.serve(port, ${SERVERS});`;
   const page = await browser.newPage();
   const rounds: { readonly node: Speeds; readonly page: Speeds }[] = [];
   try {
@@ -40,7 +44,7 @@ export async function benchWorker(browser: Browser): Promise<Figures> {
 type Speeds = readonly number[];
 
 async function runInNode(script: string): Promise<Speeds> {
-  const serving = `${script}\nbundle.serve(require('node:worker_threads').parentPort);`;
+  const serving = `${script}\nserve(require('node:worker_threads').parentPort);`;
   const thread = new Thread(serving, { eval: true, execArgv: [] });
   const speeds: number[] = [];
   await new Promise((done, fail) => {
@@ -57,7 +61,7 @@ async function runInNode(script: string): Promise<Speeds> {
  * helper that the page lacks.
  */
 async function runInPage(script: string): Promise<Speeds> {
-  const worker = new Worker(URL.createObjectURL(new Blob([script, '\nbundle.serve(self);'])));
+  const worker = new Worker(URL.createObjectURL(new Blob([script, '\nserve(self);'])));
   const speeds: number[] = [];
   await new Promise((done, fail) => {
     worker.addEventListener('error', ({ message }) => fail(new Error(message)));

@@ -21,9 +21,9 @@ export function openRecording(text: string): Recording {
   return found.value;
 }
 
-/** A file of 48 MB with 464,000 events, just under the size limit. */
-export function largeRecording(): string {
-  return buildRecordingFile(Array.from({ length: 116_000 }, (_, number) => round(number)).flat());
+/** By default, a file of 48 MB with 464,000 events, just under the size limit. */
+export function largeRecording(rounds = 116_000): string {
+  return buildRecordingFile(Array.from({ length: rounds }, (_, number) => round(number)).flat());
 }
 
 /** One AppendEntries round trip between the leader and a follower. */

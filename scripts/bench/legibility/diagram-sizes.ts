@@ -4,6 +4,7 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { ROOT } from '../../command.ts';
 import { withBuiltPage } from '../built-page.ts';
 import { WINDOW, type DiagramSize, type DiagramSizes } from './size.ts';
+import { pickCases } from '../workload.ts';
 
 export function measureDiagramSizes(browser: Browser): Promise<DiagramSizes> {
   return withBuiltPage(ROOT, async ({ home }) => {
@@ -11,7 +12,7 @@ export function measureDiagramSizes(browser: Browser): Promise<DiagramSizes> {
     try {
       await page.goto(home);
       const sizes: Record<string, DiagramSize> = {};
-      for (const { id, title } of SCENARIOS.map(({ lesson }) => lesson)) {
+      for (const { id, title } of pickCases(SCENARIOS).map(({ lesson }) => lesson)) {
         sizes[id] = await page.evaluate(openAndMeasure, { id, title });
       }
       return sizes;
