@@ -1,7 +1,7 @@
 /**
  * Inspector sweep. Opens the inspector on real events of every lesson, and then goes to the end of
- * the run. Each distinct statechart of the lessons' first variants is drawn. With
- * `LIGHTCONE_CHARTS=all`, which the soak test sets, every statechart of every variant is drawn.
+ * the run. Each distinct statechart of the lessons' first variants is drawn. The soak test lists
+ * lessons in `LIGHTCONE_CHARTS`, to draw every statechart of all their variants instead.
  */
 import { expect, type Page } from '@playwright/test';
 import { getCatalogue, openLink, getState } from './automation.ts';
@@ -21,13 +21,13 @@ interface SampledStep {
   readonly part: string;
 }
 
-const args = process.env['LIGHTCONE_CHARTS'] === 'all' ? ['all'] : [];
+const args = process.env['LIGHTCONE_CHARTS']?.split(',') ?? [];
 
 test('every lesson shows its inspector and statecharts, and goes to its end', async ({ page }) => {
   test.slow();
   const runs = await runScript<SampledRun[]>('scripts/machine-steps.ts', ...args);
   await open(page);
-  const lessons = (await getCatalogue(page)).map(({ id }) => id);
+  const lessons = args.length > 0 ? args : (await getCatalogue(page)).map(({ id }) => id);
   expect(new Set(runs.map(({ scenario }) => scenario))).toEqual(new Set(lessons));
   for (const run of runs) await test.step(run.scenario, () => inspectRun(page, run));
 });

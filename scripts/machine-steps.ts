@@ -4,7 +4,7 @@
  *
  *     (no argument)    each lesson's first variant, with the state machines that no earlier lesson
  *                      has (if there are none, with the first that handles an input)
- *     all              every state machine of every variant
+ *     <lesson>...      every state machine of every variant of these lessons
  */
 import { listMachines } from '../sim-core/run/inspect-machines.ts';
 import { buildCluster, runCluster } from '../sim-core/run/run.ts';
@@ -27,8 +27,10 @@ export interface PartStep {
 }
 
 const seen = new Set<string>();
-const includesAll = process.argv[2] === 'all';
-const runs = SCENARIOS.flatMap((scenario) =>
+const named = process.argv.slice(2);
+const includesAll = named.length > 0;
+const scenarios = SCENARIOS.filter(({ lesson }) => !includesAll || named.includes(lesson.id));
+const runs = scenarios.flatMap((scenario) =>
   scenario.lesson.variants
     .filter((_, index) => includesAll || index === 0)
     .map(({ id }) => findSteps(scenario, id)),

@@ -11,6 +11,7 @@
  *                                              `raft/parts` is Raft with any mix of its features
  *     npm run soak -- --runs 100000            a fixed count: the same result on any machine
  *     npm run soak -- --only walks,runs        only these `STAGES`, also with a fixed count
+ *     npm run soak -- locks models/two-phase   only these families, lessons and models
  *     npm run soak -- --shard 3/8 --out 3.json one shard of a fixed count, for `lightcone merge`
  *
  * The soak first draws every state machine of every variant in a browser. It then counts the states
@@ -51,27 +52,35 @@ async function runSoak(args: readonly string[]): Promise<CommandResult> {
   if (!read.ok) return inputError(read.error);
   const options = read.value;
   if (options.minutes !== null) return runTimed(options, options.minutes);
-  const { lessons, faultRuns, seed } = options;
+  const { scope, faultRuns, seed } = options;
   const plannedStages =
     faultRuns > 0
-      ? stages.faultStages(lessons, faultRuns, seed)
-      : options.stages.map((name) => createStage(name, options));
+      ? stages.faultStages(scope.scenarios, faultRuns, seed)
+      : options.stages.flatMap((name) => planStage(name, options));
   if (plannedStages.length > 0) return runCounted(plannedStages, options);
-  return commandResult(
-    'No variant of these lessons has a claim that must hold under all faults.',
-    1,
-  );
+  const reason =
+    faultRuns > 0
+      ? 'No variant of these lessons has a claim that must hold under all faults.'
+      : 'These stages have nothing to check in these lessons or models.';
+  return commandResult(reason, 1);
 }
 
-function createStage(name: StageName, { seed, each, runs }: SoakOptions): Stage {
-  return {
-    charts: stages.drawingStage,
-    states: stages.stateCountStage,
-    seeds: () => stages.seedStage(each),
-    orders: stages.interleavingStage,
-    walks: () => stages.stepperStage(seed),
-    runs: () => stages.randomRunStage(seed, runs),
+/** Returns no stage if the named lessons and models leave it nothing to do. */
+function planStage(name: StageName, { scope, seed, each, runs }: SoakOptions): Stage[] {
+  const { names, scenarios, models } = scope;
+  const lessons = stages.listLessons(scenarios);
+  const stage = {
+    charts: () => stages.drawingStage(lessons),
+    states: () => stages.stateCountStage(models),
+    seeds: () => stages.seedStage(lessons, each),
+    orders: () => stages.interleavingStage(lessons),
+    walks: () => stages.stepperStage(scenarios, seed),
+    runs: () => stages.randomRunStage(scenarios, seed, runs),
   }[name]();
+  if (names.length === 0) return [stage];
+  // The sentence is part of a shard's plan, so `merge` rejects shards with different names.
+  const sentence = `${names.toSorted().join(', ')}: ${stage.sentence}`;
+  return stage.tasks.length > 0 ? [{ ...stage, sentence }] : [];
 }
 
 async function runCounted(
@@ -110,16 +119,19 @@ function createProgress(): ProgressListener {
 
 async function runTimed(options: SoakOptions, minutes: number): Promise<CommandResult> {
   for (const name of options.stages.filter((one) => one !== 'walks' && one !== 'runs')) {
-    const result =
-      name === 'seeds' ? runCheck(options.each) : await runAndPrint([createStage(name, options)]);
+    const planned = planStage(name, options);
+    if (planned.length === 0) continue;
+    const result = name === 'seeds' ? runCheck(options) : await runAndPrint(planned);
     if (result.exit !== 0) return result;
   }
-  return runWalksAndRuns(options.seed, minutes);
+  if (options.scope.scenarios.length === 0) return commandResult('');
+  return runWalksAndRuns(options, minutes);
 }
 
 /** Runs `lightcone check`, which uses all cores and prints its own table. */
-function runCheck(seeds: number): CommandResult {
-  const args = ['--import', 'tsx', 'cli/main.ts', 'check', '--seeds', String(seeds)];
+function runCheck({ scope, each }: SoakOptions): CommandResult {
+  const ids = stages.listLessons(scope.scenarios).map(({ lesson }) => lesson.id);
+  const args = ['lightcone.js', 'check', ...ids, '--seeds', String(each)];
   return commandResult(
     '',
     spawnSync(process.execPath, args, { stdio: 'inherit' }).status === 0 ? 0 : 1,
@@ -129,11 +141,14 @@ function runCheck(seeds: number): CommandResult {
 /**
  * Alternates walks and runs until the time is up and every state machine has taken enough steps.
  */
-function runWalksAndRuns(seed: number, minutes: number): CommandResult {
+function runWalksAndRuns(
+  { scope: { scenarios }, seed }: SoakOptions,
+  minutes: number,
+): CommandResult {
   const started = performance.now();
   const elapsed = () => (performance.now() - started) / 1000;
   const specsByScenario = new Map(
-    SCENARIOS.map((scenario) => [scenario, listTrainingSpecs(scenario, seed)]),
+    scenarios.map((scenario) => [scenario, listTrainingSpecs(scenario, seed)]),
   );
   const first = stages.checkRuns(
     [...specsByScenario].flatMap(([scenario, specs]) =>
@@ -144,7 +159,7 @@ function runWalksAndRuns(seed: number, minutes: number): CommandResult {
   let { counts } = first;
   const walks = startWalks(specsByScenario, seed);
   print(
-    `seed ${seed}, ${minutes} min, ${SCENARIOS.length} scenarios, ${walks.machines} state machines`,
+    `seed ${seed}, ${minutes} min, ${scenarios.length} scenarios, ${walks.machines} state machines`,
   );
   const formatTotals = () =>
     `${counts['runs']} runs, ${counts['events']} events; ${walks.machines} machines, ` +
@@ -154,7 +169,9 @@ function runWalksAndRuns(seed: number, minutes: number): CommandResult {
     if (isLate && walks.minSteps() >= MIN_STEPS) break;
     const divergence = walks.minSteps() < MIN_STEPS ? stages.continueWalks(walks) : null;
     if (divergence !== null) return commandResult(divergence, 1);
-    const done: TaskResult = isLate ? { counts: {} } : stages.runRandomRound(seed, round);
+    const done: TaskResult = isLate
+      ? { counts: {} }
+      : stages.runRandomRound(scenarios, seed, round);
     if ('wrong' in done) return commandResult(done.wrong, 1);
     counts = addCounts(counts, done.counts);
     if (elapsed() - lastPrinted < PROGRESS_SECONDS) continue;

@@ -1,13 +1,16 @@
 /** Command-line options of `npm run soak`. */
 import { parseNumber, readArguments, type Arguments } from '../../cli/arguments.ts';
 import { SHARD_OPTIONS, parseSharding, type Sharding } from '../../cli/shard-file.ts';
+import { MODELS } from '../../scenarios/models/all.ts';
+import type { Model } from '../../scenarios/models/model.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import { formatList } from '../../sim-core/base/format.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import { selectLessons } from '../../sim-core/lesson/select-lessons.ts';
+import type { Lesson } from '../../sim-core/lesson/lesson.ts';
+import { isNamed, selectLessons } from '../../sim-core/lesson/select-lessons.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 
-const STAGES = ['charts', 'states', 'seeds', 'orders', 'walks', 'runs'] as const;
+export const STAGES = ['charts', 'states', 'seeds', 'orders', 'walks', 'runs'] as const;
 export type StageName = (typeof STAGES)[number];
 
 export interface SoakOptions {
@@ -20,10 +23,16 @@ export interface SoakOptions {
   readonly stages: readonly StageName[];
   /** Number of runs with random faults for each variant whose claims must hold under all faults. */
   readonly faultRuns: number;
-  /** The lessons that `--faults` applies to. */
-  readonly lessons: readonly Scenario[];
+  readonly scope: Scope;
   readonly sharding: Sharding | null;
   readonly isJson: boolean;
+}
+
+/** The scenarios and models that the command line names. Without names, it has all of them. */
+export interface Scope {
+  readonly names: readonly string[];
+  readonly scenarios: readonly Scenario[];
+  readonly models: readonly Model[];
 }
 
 const DEFAULT_MINUTES = 5;
@@ -47,13 +56,8 @@ export function parseSoakOptions(
   if (problem !== null) return err(problem);
   const number = (option: string, fallback: number) => Number(values.get(option) ?? fallback);
   const [faultRuns, each] = [number('faults', 0), number('each', 0)];
-  if (names.length > 0 && faultRuns === 0)
-    return err('Lesson names can be used only with --faults.');
-  const named = selectLessons(
-    names,
-    scenarios.map(({ lesson }) => lesson),
-  );
-  if (!named.ok) return named;
+  const scope = selectScope(names, scenarios);
+  if (!scope.ok) return scope;
   const stages = selectStages(values.get('only'), each);
   if (!stages.ok) return stages;
   const sharding = parseSharding(read.value);
@@ -67,9 +71,21 @@ export function parseSoakOptions(
     faultRuns,
     stages: stages.value,
     sharding: sharding.value,
-    lessons: scenarios.filter(({ lesson }) => named.value.includes(lesson)),
+    scope: scope.value,
     isJson: switches.has('json'),
   });
+}
+
+function selectScope(names: readonly string[], scenarios: readonly Scenario[]): Result<Scope> {
+  const known = selectLessons(
+    names.filter((name) => !MODELS.some(isNamed(name))),
+    scenarios.map(({ lesson }) => lesson),
+  );
+  if (!known.ok) return known;
+  const isSelected = (one: Lesson | Model) =>
+    names.length === 0 || names.some((name) => isNamed(name)(one));
+  const models = MODELS.filter(isSelected);
+  return ok({ names, scenarios: scenarios.filter(({ lesson }) => isSelected(lesson)), models });
 }
 
 /** Returns the first option that requires a fixed number of runs. */

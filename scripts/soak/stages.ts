@@ -1,7 +1,7 @@
 /** Soak stages, each divided into tasks. */
 import { spawnSync } from 'node:child_process';
 import { SCENARIOS as LESSONS } from '../../scenarios/all.ts';
-import { MODELS } from '../../scenarios/models/all.ts';
+import type { Model } from '../../scenarios/models/model.ts';
 import { listStateCounts, compareWithPublished } from '../../scenarios/models/counts.ts';
 import {
   canEnumerate,
@@ -34,28 +34,34 @@ const COMBINATION_ODDS = 10;
 const RUNS_PER_ROUND = 50;
 const MAX_ORDERS = 20_000;
 
+export function listLessons(scenarios: readonly Scenario[]): Scenario[] {
+  return scenarios.filter((scenario) => scenario !== RAFT_PARTS);
+}
+
 /**
  * Draws the state machines of all variants. The regular browser tests cover only each lesson's
  * first variant.
  */
-export function drawingStage(): Stage {
+export function drawingStage(lessons: readonly Scenario[]): Stage {
   const draw = async (): Promise<TaskResult> => {
     const { path, sentence } = await findBrowser();
     if (path === null) return { wrong: sentence };
     process.stderr.write(`${sentence}\n`);
-    const env = { ...process.env, LIGHTCONE_BROWSER: path, LIGHTCONE_CHARTS: 'all' };
+    const ids = lessons.map(({ lesson }) => lesson.id).join();
+    const env = { ...process.env, LIGHTCONE_BROWSER: path, LIGHTCONE_CHARTS: ids };
     const sweep = 'e2e/every-statechart.slow.test.ts';
     const { program, args } = tool('playwright', 'test', sweep, '--timeout=0');
     // Playwright's output contains timings, so it is not part of the result.
     const { status } = spawnSync(program, args, { cwd: ROOT, env, stdio: ['ignore', 2, 2] });
     return status === 0 ? { counts: {} } : { wrong: `${sweep} failed.` };
   };
-  return createStage('charts', 'Every state machine of every variant was drawn.', [draw]);
+  const tasks = lessons.length > 0 ? [draw] : [];
+  return createStage('charts', 'Every state machine of every variant was drawn.', tasks);
 }
 
 /** Checks the published state counts. `npm test` checks only the small ones. */
-export function stateCountStage(): Stage {
-  const tasks = MODELS.flatMap(listStateCounts).map((count) => (): TaskResult => {
+export function stateCountStage(models: readonly Model[]): Stage {
+  const tasks = models.flatMap(listStateCounts).map((count) => (): TaskResult => {
     const wrong = compareWithPublished(count);
     if (wrong.length > 0) return { wrong: formatFailure(count.name, wrong) };
     return { counts: { counts: 1, states: count.states } };
@@ -68,7 +74,7 @@ export function stateCountStage(): Stage {
 }
 
 /** Runs the equivalent of `lightcone check`, one lesson per task. */
-export function seedStage(seeds: number): Stage {
+export function seedStage(lessons: readonly Scenario[], seeds: number): Stage {
   const check = (scenario: Scenario) => (): TaskResult => {
     const { lesson } = scenario;
     const variants = lesson.variants.map(({ id }) => id);
@@ -82,15 +88,15 @@ export function seedStage(seeds: number): Stage {
     return { wrong: formatFailure(`lightcone check ${lesson.id} --seeds ${seeds}`, sentences) };
   };
   const sentence = `All {expectations} expectations are met with seeds 1 to ${seeds}.`;
-  return { ...createStage('seeds', sentence, LESSONS.map(check)), size: seeds };
+  return { ...createStage('seeds', sentence, lessons.map(check)), size: seeds };
 }
 
 /**
  * Checks the expectations over all interleavings of each minimal model that is small enough to
  * enumerate.
  */
-export function interleavingStage(): Stage {
-  const tasks = LESSONS.flatMap((scenario) => {
+export function interleavingStage(lessons: readonly Scenario[]): Stage {
+  const tasks = lessons.flatMap((scenario) => {
     const { lesson } = scenario;
     const variants = lesson.variants.map(({ id }) => id).filter((id) => canEnumerate(scenario, id));
     return variants.map((variant) => (): TaskResult => {
@@ -105,7 +111,7 @@ export function interleavingStage(): Stage {
   return createStage('orders', sentence, tasks);
 }
 
-export function stepperStage(seed: number): Stage {
+export function stepperStage(scenarios: readonly Scenario[], seed: number): Stage {
   const walk = (scenario: Scenario) => (): TaskResult => {
     const specs = listTrainingSpecs(scenario, seed);
     const checked = checkRuns(specs.map((spec) => [scenario, spec]));
@@ -118,7 +124,7 @@ export function stepperStage(seed: number): Stage {
     return { counts: { charts: walks.machines, steps: walks.steps() } };
   };
   const sentence = 'The steppers agree on {steps} steps of {charts} state machines.';
-  return createStage('walks', sentence, SCENARIOS.map(walk));
+  return createStage('walks', sentence, scenarios.map(walk));
 }
 
 /** Walks the next batch of steps. Returns a failure message, or null. */
@@ -127,20 +133,33 @@ export function continueWalks(walks: Walks): string | null {
   return diverged && formatFailure(`${diverged.machine}: the steppers diverge.`, diverged.parting);
 }
 
-export function randomRunStage(seed: number, runs: number): Stage {
-  const tasks = Array.from({ length: Math.ceil(runs / RUNS_PER_ROUND) }, (_, round) => {
+export function randomRunStage(scenarios: readonly Scenario[], seed: number, runs: number): Stage {
+  const rounds = scenarios.length > 0 ? Math.ceil(runs / RUNS_PER_ROUND) : 0;
+  const tasks = Array.from({ length: rounds }, (_, round) => {
     return () =>
-      runRandomRound(seed, round, Math.min(RUNS_PER_ROUND, runs - round * RUNS_PER_ROUND));
+      runRandomRound(
+        scenarios,
+        seed,
+        round,
+        Math.min(RUNS_PER_ROUND, runs - round * RUNS_PER_ROUND),
+      );
   });
   const sentence = 'No failures in {runs} random runs, with {events} events.';
   return { ...createStage('runs', sentence, tasks), size: runs };
 }
 
-export function runRandomRound(seed: number, round: number, runs = RUNS_PER_ROUND): TaskResult {
+export function runRandomRound(
+  scenarios: readonly Scenario[],
+  seed: number,
+  round: number,
+  runs = RUNS_PER_ROUND,
+): TaskResult {
+  const lessons = listLessons(scenarios);
   return checkRuns(
     Array.from({ length: runs }, (_, n) => {
       const pick = createPicker(seed, `run ${round}.${n}`);
-      const scenario = pick.below(COMBINATION_ODDS) === 0 ? RAFT_PARTS : pick(LESSONS);
+      const isCombination = pick.below(COMBINATION_ODDS) === 0 && scenarios.includes(RAFT_PARTS);
+      const scenario = isCombination || lessons.length === 0 ? RAFT_PARTS : pick(lessons);
       return [scenario, randomSpec(scenario, pick)];
     }),
   );

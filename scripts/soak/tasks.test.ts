@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { reportSoak } from '../../cli/soak-result.ts';
 import { parseSoakOptions } from './options.ts';
 import { toPlannedStage, runStages, type Stage } from './tasks.ts';
-import { randomRunStage } from './stages.ts';
+import { randomRunStage, SCENARIOS } from './stages.ts';
 
 describe.each([1, 2, 3, 8, 30])('%i machines', (machines) => {
   test('run every task once', async () => {
@@ -28,8 +28,10 @@ test('a task that throws fails', async () => {
 });
 
 test('the number of random runs is exact', async () => {
-  expect(randomRunStage(1, 101).tasks).toHaveLength(3);
-  expect((await runSharded([randomRunStage(1, 3)], 2)).out).toMatch(/in 3 random runs, with [1-9]/);
+  expect(randomRunStage(SCENARIOS, 1, 101).tasks).toHaveLength(3);
+  expect((await runSharded([randomRunStage(SCENARIOS, 1, 3)], 2)).out).toMatch(
+    /in 3 random runs, with [1-9]/,
+  );
 });
 
 describe('option parsing', () => {
@@ -50,6 +52,7 @@ describe('option parsing', () => {
     ['--minutes 5 --shard 3/8', '--shard needs a fixed count. Use --runs'],
     ['--runs many', '--runs should be a whole number'],
     ['--only walk', '--only takes a comma-separated list'],
+    ['models/two-faze', 'Unknown lesson'],
     ['--only seeds', 'needs a seed count'],
     ['--shards 3/8', 'Did you mean --shard'],
   ])('rejects %s', (line, message) => {

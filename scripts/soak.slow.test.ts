@@ -1,0 +1,36 @@
+/** Every stage and mode of `npm run soak` works, on one lesson and one model. */
+import { expect, test } from 'vitest';
+import { STAGES, type StageName } from './soak/options.ts';
+import { runNpmScript } from './testing/npm-script.ts';
+
+const LESSON = 'store/put-versus-update';
+
+const RESULTS: Record<StageName, RegExp> = {
+  charts: /Every state machine of every variant was drawn/,
+  states: /All 1 published state counts match, with 34 states/,
+  seeds: /All [1-9]\d* expectations are met with seeds 1 to 50/,
+  orders: /All [1-9][\d,]* interleavings/,
+  walks: /The steppers agree on [1-9][\d,]* steps of [1-9]/,
+  runs: /No failures in 20 random runs, with [1-9]/,
+};
+
+test('every stage passes', async () => {
+  const options = ['--each=50', '--runs=20', `--only=${STAGES.join()}`];
+  const output = await soak(LESSON, 'models/transaction-commit', ...options);
+  for (const stage of STAGES) expect(output).toMatch(RESULTS[stage]);
+});
+
+test('runs with random faults pass', async () => {
+  expect(await soak('raft/election', '--faults=2')).toMatch(/no failures in 2 runs with faults/);
+});
+
+test('a timed soak continues until every state machine has taken enough steps', async () => {
+  const output = await soak(LESSON, '--minutes=0.001', '--seed=1', '--each=50');
+  expect(output).toMatch(/^Passed after .*: [1-9]\d* runs, .* 100000\+ steps each/m);
+});
+
+async function soak(...args: string[]): Promise<string> {
+  const { code, output } = await runNpmScript('soak', ...args);
+  expect(code, output).toBe(0);
+  return output;
+}
