@@ -2,13 +2,14 @@
  * A temporary build of the `lightcone` command from the working tree. A mutant's edits are applied
  * while the sources are read, so no source file changes.
  */
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, normalizePath, type Plugin } from 'vite';
 import { ROOT, runCommand, type CommandResult } from '../command.ts';
+import library from '../library.ts';
 import { applyEdit, type Edit } from '../mutants/list.ts';
 import { inlineQuickJS } from '../quickjs-assets.ts';
+import { linkPackages, withTemporaryFolder } from '../source-copy.ts';
 import { readOutcome, type Outcome } from './outcome.ts';
 import type { SuiteCommand } from './suite.ts';
 
@@ -22,14 +23,11 @@ export interface Product {
 const LIMIT_SECONDS = 1200;
 
 /** Builds the command, passes it to `work`, and removes it again. */
-export async function withProduct<Result>(
+export function withProduct<Result>(
   edits: readonly Edit[],
   work: (product: Product) => Promise<Result>,
 ): Promise<Result> {
-  const folder = mkdtempSync(join(tmpdir(), 'lightcone-detection-'));
-  const remove = (): void => rmSync(folder, { recursive: true, force: true });
-  process.once('exit', remove);
-  try {
+  return withTemporaryFolder(async (folder) => {
     await buildInto(folder, edits);
     const run: Product['run'] = (args) =>
       runCommand({
@@ -42,15 +40,12 @@ export async function withProduct<Result>(
       const { code, output } = await run([...command.args, ...cores, '--json']);
       return readOutcome(command, code, output);
     };
-    return await work({ run, test });
-  } finally {
-    process.off('exit', remove);
-    remove();
-  }
+    return work({ run, test });
+  });
 }
 
 async function buildInto(folder: string, edits: readonly Edit[]): Promise<void> {
-  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
+  linkPackages(folder);
   writeFileSync(join(folder, 'package.json'), readFileSync(join(ROOT, 'package.json')));
   await build({
     configFile: false,
@@ -58,20 +53,7 @@ async function buildInto(folder: string, edits: readonly Edit[]): Promise<void> 
     publicDir: false,
     logLevel: 'error',
     plugins: [plantEdits(edits), inlineQuickJS()],
-    build: {
-      ssr: true,
-      outDir: join(folder, 'lib'),
-      minify: false,
-      target: 'es2023',
-      rolldownOptions: {
-        input: { command: 'cli/main.ts', 'check-worker': 'cli/check-worker.ts' },
-        output: {
-          keepNames: true,
-          entryFileNames: '[name].js',
-          chunkFileNames: '[name]-[hash].js',
-        },
-      },
-    },
+    build: { ...library.build, outDir: join(folder, 'lib') },
   });
 }
 

@@ -31,10 +31,8 @@ export async function runTests(
   const options = [
     '--reporter=json',
     `--outputFile.json=${report}`,
-    // This cache is keyed by a file's content, so only the mutated files are compiled again.
-    '--experimental.fsModuleCache',
+    // By default both caches are in `node_modules`, which the copy shares with the working tree.
     `--experimental.fsModuleCachePath=${join(root, '.cache/modules')}`,
-    // The cache of results is in `node_modules`, which the copy shares with the working tree.
     '--no-cache',
   ];
   const { code, output, late } = await runCommand({

@@ -11,7 +11,7 @@ const TESTS_PER_RUN = 100;
 /** Plants a mutant, and removes it again. Returns the first test that fails, or null. */
 export async function tryMutant(
   setup: TestSetup,
-  { edits, tests }: Mutant,
+  { edits, tests }: Pick<Mutant, 'edits' | 'tests'>,
 ): Promise<Result<TestResult | null>> {
   const originals = new Map<string, string>();
   try {
