@@ -7,6 +7,7 @@ import { startAutomation } from './routes/automation/automation.ts';
 import { startPageState } from './routes/automation/page-state.ts';
 import { watchUncaughtErrors } from './ui/failures/uncaught.ts';
 import { load, trackPending } from './ui/page/loads.ts';
+import { resetState } from './ui/page/state.ts';
 import { startStorage } from './ui/page/storage.ts';
 import { startPlayback } from './routes/lab/playback.ts';
 import { startAsking } from './session/asking.ts';
@@ -34,7 +35,7 @@ if (location.search === '?files' && location.hash.length < 3) {
   void load(async () => (await import('./panels/share/served-files.ts')).openServedFiles())();
 }
 /** The page is not idle until it has rendered. */
-const markRendered = trackPending();
+let markRendered = trackPending();
 // Must come after the URL listener, because the page is idle only once the URL is written.
 startPageState();
 
@@ -43,9 +44,19 @@ if (document.readyState === 'loading') addEventListener('DOMContentLoaded', show
 else show();
 
 function show(): void {
-  const root = document.getElementById('root');
-  if (!root) return;
-  createRoot(root).render(
+  const element = document.getElementById('root');
+  if (!element) return;
+  const root = createRoot(element);
+  // For `e2e/shared-page.ts`. This is not part of the automation API.
+  Reflect.set(window, Symbol.for('lightcone.restart'), {
+    unmount: () => root.unmount(),
+    resetState,
+    mount() {
+      markRendered = trackPending();
+      show();
+    },
+  });
+  root.render(
     <>
       <RootErrorBoundary>
         <App />

@@ -2,7 +2,6 @@
  * Active course. Tracks a lesson's position in the course and the step after it. The course is
  * stored on this device for the next visit.
  */
-import { createStore } from 'zustand/vanilla';
 import { CARDS } from '../../scenarios/cards.ts';
 import { startsWithQuestion, decodeLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
@@ -15,6 +14,7 @@ import { StoredValue } from '../ui/page/storage.ts';
 import { hasSpec } from '../model/run/open-run.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { current } from './current.ts';
+import { createStore, onReset } from '../ui/page/state.ts';
 
 /** A course step that has a link. */
 interface CourseStop {
@@ -49,6 +49,7 @@ export const course = createStore<{ readonly open: Course | null }>(() => ({
 
 /** The id of the course that the user entered in this tab. Two tabs can be in different courses. */
 let enteredId: string | null = null;
+onReset(() => (enteredId = null));
 
 lastCourse.subscribe((last, before) => {
   if ((last ?? before)?.id === enteredId) enteredId = last?.id ?? null;

@@ -1,5 +1,4 @@
 /** Session store: the current route, the open run, and the notices about it. */
-import { createStore } from 'zustand/vanilla';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { ExploreFields, Link, LinkView } from '../../sim-core/spec/link.ts';
 import type { Replay } from '../../sim-core/spec/replay.ts';
@@ -10,6 +9,7 @@ import { NO_HISTORY, type EditHistory } from './undo/history.ts';
 import type { QuestionState } from '../model/run/question-state.ts';
 import type { OpenRun, OpenRecording } from '../model/run/open-run.ts';
 import type { PageRoute, PageName } from './routes.ts';
+import { createStore } from '../ui/page/state.ts';
 
 /** An error that prevents showing what was requested, with links that let the user continue. */
 export interface PageProblem {

@@ -2,10 +2,10 @@
  * Gallery filter. It is stored in the URL, so that Back and reload restore it:
  * `#/?theme=consensus&system=raft&find=split+vote`.
  */
-import { createStore } from 'zustand/vanilla';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import type { LessonCard, Theme } from '../../sim-core/lesson/lesson.ts';
 import { SYSTEMS, THEMES } from '../../scenarios/cards.ts';
+import { createStore } from '../ui/page/state.ts';
 
 export interface GalleryFilter {
   readonly words: string;

@@ -3,7 +3,6 @@
  * this state and the run spec, and the link holds both. Derived values are computed, never stored.
  * An action is a function from the state to the changed fields.
  */
-import { createStore } from 'zustand/vanilla';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../model/run/arrangement.ts';
 import type { Excerpt } from '../model/figure/recording/excerpt.ts';
@@ -14,6 +13,7 @@ import type { Axis, TimeScale, TimedRun } from '../model/axis/axis.ts';
 import { getTimeScale } from '../model/axis/time-scale.ts';
 import { keepVisible, reveal, type TimeView } from '../model/axis/view.ts';
 import { findEntry } from '../../sim-core/trace/relatives.ts';
+import { createStore } from '../ui/page/state.ts';
 
 export const TABS = [
   ...(['store', 'waits', 'majorities'] as const),

@@ -1,5 +1,5 @@
 /** Presentation mode: large text and no panels. The mode persists across lessons. */
-import { createStore } from 'zustand/vanilla';
+import { createStore } from '../ui/page/state.ts';
 
 export interface Presenting {
   readonly on: boolean;

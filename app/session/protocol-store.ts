@@ -1,8 +1,8 @@
 /** The state of a user's protocol. The modules in `protocol/` are loaded on demand. */
-import { createStore } from 'zustand/vanilla';
 import type { Problem } from '../../sim-core/base/result.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import type { PartialSpec } from '../../sim-core/spec/schema.ts';
+import { createStore } from '../ui/page/state.ts';
 
 export interface ProtocolState {
   /** The source in the link that was followed, or the one last given to `runSource`. */

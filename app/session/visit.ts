@@ -41,6 +41,7 @@ import { NO_HISTORY } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
 import { loadLinkParser, tryParseLink } from './link-parser.ts';
+import { onReset } from '../ui/page/state.ts';
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
 export async function follow(hash: string): Promise<void> {
@@ -119,6 +120,7 @@ export function followFile(hash: string, notices: readonly string[] = []): void 
 }
 
 let fromFile: { readonly hash: string; readonly notices: readonly string[] } | null = null;
+onReset(() => (fromFile = null));
 
 const QUESTIONS_ARE_OFF = 'Questions are off in this tab. “Predict it first” turns them back on.';
 

@@ -1,6 +1,7 @@
 /** Canvas colour palette, read from the theme's CSS custom properties. */
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Tone } from '../text/tone.ts';
+import { onReset } from '../../ui/page/state.ts';
 
 /** Colour tokens, with the fallback values used when no theme is loaded. */
 const TOKENS = {
@@ -80,6 +81,7 @@ export function toneColor(tone: Tone, palette: Palette): string {
 }
 
 let current: Palette | null = null;
+onReset(() => (current = null));
 
 /** Returns the current theme's colours. The object is the same until they change. */
 export function palette(): Palette {

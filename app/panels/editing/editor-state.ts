@@ -1,9 +1,9 @@
 /** Editor state: the selected tool and the open menu. Neither is stored in the URL. */
-import { createStore } from 'zustand/vanilla';
 import type { EditTarget } from './offers/edit-context.ts';
 import type { ToolId } from './tools.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
 import type { OpenRun, OpenRecording } from '../../model/run/open-run.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface EditorState {
   /** The tool that a click applies, until it is deselected. */

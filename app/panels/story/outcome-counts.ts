@@ -2,13 +2,13 @@
  * State of a lesson's outcome table. It persists while the user opens runs from the table, and
  * counting stops when the user leaves the lesson.
  */
-import { createStore } from 'zustand/vanilla';
 import { canonical } from '../../../sim-core/base/json.ts';
 import type { OutcomeTable } from '../../../sim-core/lesson/lesson.ts';
 import type { RunSpec, Settings } from '../../../sim-core/spec/spec.ts';
 import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
 import { runSeeds, type WorkerPool } from '../../session/worker-pool.ts';
 import { current } from '../../session/current.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 /** Seeds per cell. */
 export const SEEDS = 50;

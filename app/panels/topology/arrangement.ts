@@ -1,8 +1,8 @@
 /** The user's arrangement of nodes. It is kept per variant while the page is open. */
-import { createStore } from 'zustand/vanilla';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import type { Layout, StageSize, LayoutShape } from './layout.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface NodeArrangement {
   /** Null selects the default shape for the run. */

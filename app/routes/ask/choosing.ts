@@ -1,10 +1,10 @@
 /** Selected choices, before they are submitted as the answer. */
-import { createStore } from 'zustand/vanilla';
 import { beginStory } from '../../session/story-steps.ts';
 import type { Confidence } from '../../../sim-core/teaching/answer.ts';
 import { prefersReducedMotion } from '../../ui/page/motion.ts';
 import { current } from '../../session/current.ts';
 import { openInLab, predict } from '../../session/asking.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface ChoiceState {
   /** Indices of the selected choices. A prediction has at most one. */

@@ -1,8 +1,8 @@
 /** The heading of a gallery section, which opens and folds the section. */
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Theme } from '../../../sim-core/lesson/lesson.ts';
 import { ChevronIcon } from '../../ui/controls/icons.tsx';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface TopicHeadingProps {
   readonly id: string;

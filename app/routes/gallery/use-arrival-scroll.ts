@@ -10,9 +10,11 @@ import {
   isGallery,
   writeGallery,
 } from '../../session/gallery-filter.ts';
+import { onReset } from '../../ui/page/state.ts';
 
 /** The gallery's URL and scroll position when the user last opened a card. */
 let departure: { readonly hash: string; readonly top: number } | null = null;
+onReset(() => (departure = null));
 
 export function rememberScroll({ target }: MouseEvent): void {
   if (!(target instanceof Element) || !target.closest('[data-card]')) return;

@@ -3,7 +3,6 @@
  *
  *     steps → concept → the fix and its steps → the course's questions → next lesson
  */
-import { createStore } from 'zustand/vanilla';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { describeNextStop } from '../../panels/story/next-stop.ts';
 import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
@@ -18,6 +17,7 @@ import { parsePageRoute } from '../../session/routes.ts';
 import { beginStory, hasNextStep, stepAt, stepInStory } from '../../session/story-steps.ts';
 import { findStoryView, getOpeningAxis } from '../../model/run/story-view.ts';
 import { vary } from '../../session/change-run.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 /** A text that replaces the step's caption. */
 export interface TextSlide {

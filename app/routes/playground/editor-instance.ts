@@ -1,5 +1,4 @@
 /** The page's one code editor, connected to the workspace and the language service. */
-import { createStore } from 'zustand/vanilla';
 import { protocolStore } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
 import { CodeEditor } from './editor/code-editor.ts';
@@ -7,6 +6,7 @@ import { openSourceFile } from './files.ts';
 import { askLanguageService, startLanguageService } from './language/client.ts';
 import type { TypeProblem } from './language/service.ts';
 import { editText, runText, workspace } from './workspace.ts';
+import { createStore, onReset } from '../../ui/page/state.ts';
 
 export const typeProblems = createStore<readonly TypeProblem[]>(() => []);
 
@@ -45,6 +45,7 @@ async function checkTypes(): Promise<void> {
 }
 
 editor.open(workspace.getState().text);
+onReset(() => editor.forgetView());
 editor.setReadOnly(isReadOnly());
 protocolStore.subscribe(() => editor.setReadOnly(isReadOnly()));
 workspace.subscribe(({ text }, before) => {

@@ -1,6 +1,6 @@
 /** Follows the file of `lightcone open ./mine.ts`, which sends each save as a server-sent event. */
-import { createStore } from 'zustand/vanilla';
 import { runSource } from '../../session/protocol/run-source.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface WatchedFile {
   /** Null until the first event. */

@@ -2,7 +2,6 @@
  * The text in the editor. An edit is saved as a draft at once, and runs after a pause in typing.
  * An example, a file or a link's code becomes a draft only when the user edits it.
  */
-import { createStore } from 'zustand/vanilla';
 import { trackPending } from '../../ui/page/loads.ts';
 import { runSource } from '../../session/protocol/run-source.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
@@ -10,6 +9,7 @@ import { IS_WATCHING } from '../../session/watching.ts';
 import { deleteDraft, drafts, saveDraft } from './drafts.ts';
 import { STARTER } from './examples.ts';
 import { keepOverReload, readKeptText } from './reload.ts';
+import { createStore, onReset } from '../../ui/page/state.ts';
 
 export interface Workspace {
   readonly text: string;
@@ -71,6 +71,7 @@ let cancelRun: () => void = () => undefined;
 /** The last source that the editor and the session agreed on. */
 let submitted: string | null = null;
 let keptText = IS_WATCHING ? null : readKeptText();
+onReset(() => (keptText = null));
 
 function showText(text: string): void {
   cancelRun();

@@ -1,6 +1,6 @@
 /** A teacher's own question. The answer is stored immediately. */
 import { useId, useState, type KeyboardEvent } from 'react';
-import { createStore, useStore } from 'zustand';
+import { useStore } from 'zustand';
 import type { CustomAnswer } from '../../../sim-core/teaching/answer.ts';
 import { MAX_ANSWER_LENGTH } from '../../../sim-core/teaching/submission.ts';
 import {
@@ -12,6 +12,7 @@ import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
 import { findAnswer, note, notebook, notePrediction, noteText } from '../../session/notebook.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface OwnQuestionProps {
   readonly pack: Pack;

@@ -1,9 +1,9 @@
 /** Course drafts. Every change can be undone, and the draft is stored for the next visit. */
-import { createStore } from 'zustand/vanilla';
 import type { Pack, Solution, Step } from '../../../sim-core/teaching/pack.ts';
 import { isSameData } from '../../ui/page/merge.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
 import { hasSameContent, mergeDrafts, withDraft } from './merge-drafts.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface Row {
   /** Stable for the life of the draft, even if the row moves. */

@@ -1,5 +1,4 @@
 /** Courses opened on this device. Each is stored as the text of its file and parsed like one. */
-import { createStore } from 'zustand/vanilla';
 import { COURSES } from '../../../scenarios/courses/all.ts';
 import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
@@ -10,6 +9,7 @@ import { mergeLists } from '../../ui/page/merge.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
 import { leaveCourse } from '../../session/course.ts';
 import { resolveSameOrigin } from './same-origin.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface Packs {
   /** Newest first, with only the newest copy of each course. */

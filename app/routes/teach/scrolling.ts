@@ -3,9 +3,11 @@
  * After Back, the browser restores the previous position.
  */
 import type { MouseEvent } from 'react';
+import { onReset } from '../../ui/page/state.ts';
 
 /** True initially, because the user arrives from another route. */
 let shouldReset = true;
+onReset(() => (shouldReset = true));
 
 export function goTo(hash: string): void {
   shouldReset = true;

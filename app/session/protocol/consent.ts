@@ -5,6 +5,7 @@
  */
 import { StoredValue } from '../../ui/page/storage.ts';
 import { createTabFlag } from '../../ui/page/tab-flag.ts';
+import { onReset } from '../../ui/page/state.ts';
 
 /** The oldest code is forgotten when the total length exceeds this. */
 const MAX_STORED_LENGTH = 200_000;
@@ -20,6 +21,7 @@ const confirmed = new StoredValue<readonly string[]>({
 /** Set while a sandbox works. If it is set when the page loads, the tab has crashed. */
 const busyFlag = createTabFlag('lightcone.sandbox-busy');
 let hasCrashed = busyFlag.isSet();
+onReset(() => (hasCrashed = false));
 let busySandboxes = 0;
 
 addEventListener('pagehide', () => busyFlag.set(hasCrashed));

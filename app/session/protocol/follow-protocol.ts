@@ -16,8 +16,10 @@ import {
   type ProtocolLink,
   type ProtocolState,
 } from '../protocol-store.ts';
+import { onReset } from '../../ui/page/state.ts';
 
 let waiting: { readonly link: ProtocolLink; readonly hash: string } | null = null;
+onReset(() => (waiting = null));
 
 /** Returns the link in the address bar, if its code is shown without a run. */
 export function getWaitingLink(): ProtocolLink | null {

@@ -15,9 +15,14 @@ import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../clien
 import { current, type SessionState } from '../current.ts';
 import { forgetCode, rememberCode, trackBusySandbox } from './consent.ts';
 import { NO_PROTOCOL, protocolStore } from '../protocol-store.ts';
+import { onReset } from '../../ui/page/state.ts';
 
 /** The code that may run, and its engine. */
 const engines = new Map<string, EngineKind>();
+onReset(() => {
+  engines.clear();
+  closeIdleSandboxes();
+});
 
 registerSandbox(
   (code) =>

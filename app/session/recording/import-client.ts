@@ -4,11 +4,17 @@ import type { Imported } from '../../../sim-core/formats/imports/open.ts';
 import { FetchError, trackPending } from '../../ui/page/loads.ts';
 import type { ImportRequest, ImportResponse } from '../../worker/imports/messages.ts';
 import { imports } from './import-state.ts';
+import { onReset } from '../../ui/page/state.ts';
 
 /** The worker that has parsed the open recording's files, if their options can change. */
 let kept: { readonly files: readonly File[]; readonly worker: Worker } | null = null;
 
 let spare: Worker | null = null;
+onReset(() => {
+  kept?.worker.terminate();
+  spare?.terminate();
+  kept = spare = null;
+});
 
 /** Starts a worker while the user is still choosing or dragging the files. */
 export function prepareImport(): void {

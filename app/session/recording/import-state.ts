@@ -1,8 +1,8 @@
 /** Store for the files that the page is reading, and for those of the open recording. */
-import { createStore } from 'zustand/vanilla';
 import type { Choices, ImportOptions } from '../../../sim-core/formats/imports/source.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import type { ImportProgress } from '../../worker/imports/messages.ts';
+import { createStore } from '../../ui/page/state.ts';
 
 export interface ImportState {
   /** Null unless files are being read. */

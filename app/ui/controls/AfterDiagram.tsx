@@ -5,8 +5,10 @@
 import { startTransition, useEffect, useState, type ReactNode } from 'react';
 import { drawOnNextFrame, cancelDraw } from '../page/frames.ts';
 import { trackPending } from '../page/loads.ts';
+import { onReset } from '../page/state.ts';
 
 let isDrawn = false;
+onReset(() => (isDrawn = false));
 
 export function AfterDiagram({ children }: { readonly children: ReactNode }) {
   const [shown, setShown] = useState(isDrawn);

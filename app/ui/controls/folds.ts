@@ -1,5 +1,5 @@
 /** Expanded state of the inspector's sections. It lasts until the page is reloaded. */
-import { createStore } from 'zustand/vanilla';
+import { createStore } from '../page/state.ts';
 
 export type FoldName =
   | 'about'

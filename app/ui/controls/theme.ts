@@ -1,7 +1,7 @@
 /** Colour theme. It follows the system setting until the user chooses one. The choice is stored. */
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { StoredValue } from '../page/storage.ts';
+import { createStore, onReset } from '../page/state.ts';
 
 export type ColourTheme = 'light' | 'dark';
 
@@ -47,7 +47,9 @@ export function startTheme(): void {
   theme.subscribe(applyTheme);
   theme.setState({ system: system(), chosen: storedTheme.getState() });
   storedTheme.subscribe((chosen) => theme.setState({ chosen }));
-  dark.addEventListener('change', () => theme.setState({ system: system() }));
+  const followSystem = (): void => theme.setState({ system: system() });
+  dark.addEventListener('change', followSystem);
+  onReset(followSystem);
 }
 
 export function switchTheme(): void {

@@ -1,7 +1,7 @@
 /**
  * Errors outside any section. They are shown in a banner above the run, and the page keeps working.
  */
-import { createStore } from 'zustand/vanilla';
+import { createStore } from '../page/state.ts';
 
 export interface PageErrorState {
   readonly error: Error | null;

@@ -3,6 +3,8 @@
  * Firefox silently ignore changes after the 200th. A held key would reach these limits in a few
  * seconds.
  */
+import { onReset } from './state.ts';
+
 export type HistoryMode = 'push' | 'replace';
 
 /**
@@ -44,6 +46,7 @@ const BURST = 60;
 export const MIN_WRITE_INTERVAL = 300;
 
 let writeTimes: number[] = [];
+onReset(() => (writeTimes = []));
 
 /** @param times the times of the writes in the last ten seconds, oldest first */
 export function canWrite(times: readonly number[], now: number): boolean {

@@ -3,7 +3,8 @@
  * read, and every tab picks up the other tabs' writes. If storage is full or blocked, the value
  * stays in memory, and is merged with the stored value as soon as a write succeeds.
  */
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { createStore, onReset } from './state.ts';
 
 export interface StorageFormat<T> {
   readonly key: string;
@@ -44,6 +45,10 @@ export class StoredValue<T> {
   constructor(format: StorageFormat<T>) {
     this.format = format;
     this.value = this.saved = format.empty();
+    onReset(() => {
+      this.text = this.replaced = null;
+      this.value = this.saved = format.empty();
+    });
     this.store = createStore<T>(() => this.value);
     this.getState = this.store.getState;
     this.getInitialState = this.store.getInitialState;

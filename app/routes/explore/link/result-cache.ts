@@ -3,6 +3,7 @@
  * When it exceeds a limit, it drops the results that were stored first.
  */
 import { useEffect, useState, type Dispatch, type SetStateAction } from 'react';
+import { onReset } from '../../../ui/page/state.ts';
 
 export interface ResultCache {
   get(key: string): unknown;
@@ -18,6 +19,7 @@ export function createResultCache(maxBytes: number): ResultCache {
     total -= entries.get(key)?.bytes ?? 0;
     entries.delete(key);
   };
+  onReset(() => entries.forEach((_, key) => remove(key)));
   return {
     get: (key) => entries.get(key)?.value,
     set(key, value) {

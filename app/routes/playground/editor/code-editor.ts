@@ -57,6 +57,11 @@ export class CodeEditor {
     };
   }
 
+  /** Makes the next `mount` restore neither the focus nor the scroll position. */
+  forgetView(): void {
+    this.restore = null;
+  }
+
   /** Shows another file, with a new undo history. */
   open(text: string): void {
     const readOnly = this.readOnly.of(EditorState.readOnly.of(this.isReadOnly));

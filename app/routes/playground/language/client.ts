@@ -1,6 +1,6 @@
 /** The page's side of the language service. TypeScript is large, so it is fetched on request. */
-import { createStore } from 'zustand/vanilla';
 import type { LanguageAnswers, LanguageRequest } from './service.ts';
+import { createStore, onReset } from '../../../ui/page/state.ts';
 
 export type LanguageStatus = 'off' | 'loading' | 'ready' | 'failed';
 
@@ -8,10 +8,11 @@ export const languageStatus = createStore<LanguageStatus>(() => 'off');
 
 /** Starts the worker unless it is running. After a failed download, this tries again. */
 export function startLanguageService(): void {
+  if (languageStatus.getState() !== 'ready') languageStatus.setState('loading');
   if (worker) return;
   worker = new Worker(new URL('./typescript.ts', import.meta.url), { type: 'module' });
   worker.addEventListener('message', ({ data: { id, value } }: MessageEvent<LanguageReply>) => {
-    languageStatus.setState('ready');
+    if (waiting.has(id)) languageStatus.setState('ready');
     waiting.get(id)?.(value);
     waiting.delete(id);
   });
@@ -23,7 +24,6 @@ export function startLanguageService(): void {
     for (const resolve of waiting.values()) resolve(null);
     waiting.clear();
   });
-  languageStatus.setState('loading');
 }
 
 /** Resolves to null if the service is not running, or cannot analyse the text. */
@@ -32,7 +32,7 @@ export function askLanguageService<Method extends keyof LanguageAnswers>(
   request: LanguageRequest,
 ): Promise<LanguageAnswers[Method] | null> {
   return new Promise((resolve) => {
-    if (!worker) return resolve(null);
+    if (!worker || languageStatus.getState() === 'off') return resolve(null);
     const id = ++lastId;
     // The reply with this id answers this method.
     waiting.set(id, (value) => resolve(value as LanguageAnswers[Method] | null));
@@ -54,3 +54,4 @@ export interface LanguageReply {
 let worker: Worker | null = null;
 let lastId = 0;
 const waiting = new Map<number, (value: unknown) => void>();
+onReset(() => waiting.clear());
