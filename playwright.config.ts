@@ -5,7 +5,6 @@ import { BROWSER_ARGS } from './scripts/browser.ts';
 /** An uncommon port. If it is in use, Playwright reports an error and stops. */
 const PORT = Number(process.env['LIGHTCONE_PORT'] ?? 41_730);
 const ADDRESS = `http://127.0.0.1:${PORT}/`;
-const HOST_ARGS = `--host 127.0.0.1 --port ${PORT}`;
 
 /** Set by `npm test`. If unset, Playwright uses its bundled browser. */
 const executablePath = process.env['LIGHTCONE_BROWSER'];
@@ -50,12 +49,7 @@ export default defineConfig({
   timeout: 15 * MINUTE,
   expect: { timeout: 3 * MINUTE },
   reporter: [['list']],
-  webServer: {
-    command: `node scripts/prepare.js && npx vite preview ${HOST_ARGS} --strictPort`,
-    url: ADDRESS,
-    reuseExistingServer: false,
-    timeout: 15 * MINUTE,
-  },
+  globalSetup: './e2e/global-setup.ts',
   use: {
     actionTimeout: 3 * MINUTE,
     baseURL: ADDRESS,
@@ -67,9 +61,6 @@ export default defineConfig({
     contextOptions: { reducedMotion: 'reduce' },
     locale: 'en-GB',
     timezoneId: 'UTC',
-    // Disables compression. Otherwise the preview server compresses every script again for every
-    // test.
-    extraHTTPHeaders: { 'accept-encoding': 'identity' },
     launchOptions: {
       args: [...BROWSER_ARGS, `--disable-features=${DISABLED_FEATURES.join()}`],
       ...(executablePath ? { executablePath } : {}),

@@ -1,7 +1,8 @@
 /** Accessibility. axe reports no violations on any route, in either theme, wide or narrow. */
 import { expect, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { answerQuestion, waitForIdle, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { answerQuestion, waitForIdle, open } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 

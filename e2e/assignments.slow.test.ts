@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { solve } from '../scenarios/testing/assignment-answers.ts';
 import { findAxeViolations } from './axe.ts';
-import { open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open } from './page-actions.ts';
 
 const GRADED = { timeout: 120_000 };
 

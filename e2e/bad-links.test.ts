@@ -4,7 +4,8 @@
  */
 import { expect } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
-import { getFingerprint, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { getFingerprint, open } from './page-actions.ts';
 
 const GOOD = '#/store/put-versus-update?variant=both-put&seed=5';
 const BAD: readonly (readonly [what: string, hash: string, sentence: RegExp])[] = [

@@ -1,7 +1,8 @@
 /** Bundle size. The scripts needed for the first render are small and contain no state machines. */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { plainTest } from './fixtures.ts';
 
 /** In kB (1,000 bytes), gzipped. */
 const MAX_KB = 250;
@@ -9,27 +10,27 @@ const MAX_KB = 250;
 const MAX_CARDS_KB = 60;
 
 for (const route of ['gallery', 'lab']) {
-  test(`the ${route} first loads at most 250 kB of JavaScript`, { tag: '@smoke' }, () => {
+  plainTest(`the ${route} first loads at most 250 kB of JavaScript`, { tag: '@smoke' }, () => {
     const size = getGzipSize(findInitialScripts(route).filter((file) => !isCards(file)));
     expect(size).toBeGreaterThan(100);
     expect(size).toBeLessThanOrEqual(MAX_KB);
   });
 }
 
-test('the cards of all lessons are one file, with a limit of its own', () => {
+plainTest('the cards of all lessons are one file, with a limit of its own', () => {
   const cards = findInitialScripts('gallery').filter(isCards);
   expect(cards).toHaveLength(1);
   expect(getGzipSize(cards)).toBeLessThanOrEqual(MAX_CARDS_KB);
 });
 
-test('a worker that shows one family loads none of the others', () => {
+plainTest('a worker that shows one family loads none of the others', () => {
   const families = readdirSync('dist/assets').filter((file) => /^scenarios-.*\.js$/.test(file));
   expect(families.length).toBeGreaterThan(2);
   const worker = read(assets().find((file) => file.includes('/worker-')) ?? '');
   expect(worker).not.toMatch(/import\s*["'`{][^;]*scenarios-/);
 });
 
-test('XState is bundled only with the worker, which runs the state machines', () => {
+plainTest('XState is bundled only with the worker, which runs the state machines', () => {
   for (const script of findInitialScripts('lab')) expect(read(script)).not.toContain('xstate.');
   const worker = read(assets().find((file) => file.includes('/worker-')) ?? '');
   const imported = [...worker.matchAll(/from"\.\/([^"]+)"/g)].map(([, file]) =>
@@ -38,7 +39,7 @@ test('XState is bundled only with the worker, which runs the state machines', ()
   expect([worker, ...imported].some((script) => script.includes('xstate.'))).toBe(true);
 });
 
-test('popovers and dialogs load after the first diagram: use `OverlayButton.tsx`', () => {
+plainTest('popovers and dialogs load after the first diagram: use `OverlayButton.tsx`', () => {
   // Radix puts focus guards around every popover, dialog and menu.
   const hasOverlays = (file: string): boolean => read(file).includes('data-radix-focus-guard');
   expect(findInitialScripts('lab').filter(hasOverlays)).toEqual([]);

@@ -1,7 +1,8 @@
 /** Challenges by keyboard alone. Each test uses only the keys that the page's instructions name. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 test('make it happen: drop a message', { tag: '@smoke' }, async ({ page }) => {
   await openRun(page, 'make/lost-booking', 'Select the message, then press Delete.');

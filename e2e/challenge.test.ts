@@ -1,6 +1,7 @@
 /** Lesson challenges. The story and the verdict both report that a challenge is solved, and why. */
 import { expect } from '@playwright/test';
-import { waitForIdle, open, test, verdict } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, open, verdict } from './page-actions.ts';
 
 test('an edit solves a challenge, and undo reverts that', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=1&tab=events');

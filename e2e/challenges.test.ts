@@ -3,7 +3,8 @@
  * points.
  */
 import { expect } from '@playwright/test';
-import { openTables, waitForIdle, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { openTables, waitForIdle, open } from './page-actions.ts';
 
 test('one edit breaks a run, and the edit is graded immediately', async ({ page }) => {
   await open(page, '#/challenges?play=make/lost-booking');

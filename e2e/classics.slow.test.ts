@@ -3,7 +3,8 @@ import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { getCatalogue, getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
-import { getFingerprint, getShareLink, open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { getFingerprint, getShareLink, open, waitForIdle } from './page-actions.ts';
 
 const LESSON = '#/classics/lamport-clocks?variant=max-plus-one&seed=1';
 const SOURCE = readFileSync('scenarios/classics/lamport-clocks/protocol.ts', 'utf8');

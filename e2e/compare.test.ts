@@ -5,7 +5,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
-import { openTables, waitForIdle, currentRow, getFingerprint, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { openTables, waitForIdle, currentRow, getFingerprint, open } from './page-actions.ts';
 
 const PUT = '#/store/put-versus-update?variant=both-put&seed=7';
 const PAIR = `${PUT}&with-variant=compare-and-swap`;

@@ -4,13 +4,13 @@
  * the senders.
  */
 import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import {
   openTables,
   waitForIdle,
   getFingerprint,
   inspector,
   open,
-  test,
   verdict,
 } from './page-actions.ts';
 

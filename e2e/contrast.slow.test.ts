@@ -1,7 +1,8 @@
 /** Contrast of selected controls on hover, and of a lesson's answer, measured in both themes. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { openLink } from './automation.ts';
-import { answerQuestion, waitForIdle, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { answerQuestion, waitForIdle, open } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=1';
 

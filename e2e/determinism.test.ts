@@ -2,7 +2,8 @@
 import { expect, type Page } from '@playwright/test';
 import { getCatalogue, checkInPage, openLink, runInPage, getState } from './automation.ts';
 import { runCli, runScript } from './node.ts';
-import { getFingerprint, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { getFingerprint, open } from './page-actions.ts';
 
 interface FingerprintedSpec {
   readonly spec: object;

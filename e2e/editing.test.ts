@@ -4,14 +4,13 @@
  */
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
+import { collectBrowserErrors, freshTest, plainTest, test } from './fixtures.ts';
 import {
   dockInspector,
   waitForIdle,
   getFingerprint,
   inspector,
-  collectBrowserErrors,
   open,
-  test,
   verdict,
 } from './page-actions.ts';
 
@@ -135,20 +134,23 @@ test('a tool previews its edit, and works in a table', { tag: '@smoke' }, async 
   ]);
 });
 
-test('a network change made at the end of a run applies to the whole run', async ({ page }) => {
-  await open(page, RACE);
-  await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name: 'More' }).click();
-  // Once the page is idle, the menu must already be open.
-  await waitForIdle(page);
-  expect(await page.getByRole('menu').count()).toBe(1);
-  await page
-    .getByRole('menuitem', { name: 'Loss and latency, from the start' })
-    .press('ArrowRight');
-  await page.getByRole('menuitem', { name: 'Latency: 20 to 80 ms' }).press('Enter');
-  await expect(previousRunNote(page)).toContainText(/^\d+ events .* from before/);
-});
+freshTest(
+  'a network change made at the end of a run applies to the whole run',
+  async ({ page }) => {
+    await open(page, RACE);
+    await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name: 'More' }).click();
+    // Once the page is idle, the menu must already be open.
+    await waitForIdle(page);
+    expect(await page.getByRole('menu').count()).toBe(1);
+    await page
+      .getByRole('menuitem', { name: 'Loss and latency, from the start' })
+      .press('ArrowRight');
+    await page.getByRole('menuitem', { name: 'Latency: 20 to 80 ms' }).press('Enter');
+    await expect(previousRunNote(page)).toContainText(/^\d+ events .* from before/);
+  },
+);
 
-test('by touch on a phone: use a tool, and long-press for a menu', async ({ browser }) => {
+plainTest('by touch on a phone: use a tool, and long-press for a menu', async ({ browser }) => {
   const context = await browser.newContext({
     hasTouch: true,
     isMobile: true,

@@ -1,32 +1,36 @@
 /** Embedded runs. Checks the size and behaviour that docs/embedding.md promises. */
-import { expect, test as anyTest, type FrameLocator, type Page } from '@playwright/test';
-import { pauseClock, test } from './page-actions.ts';
+import { expect, type FrameLocator, type Page } from '@playwright/test';
+import { freshTest, plainTest } from './fixtures.ts';
+import { pauseClock } from './page-actions.ts';
 
 const RUN = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict&embed';
 
-test('an embed fills its frame at every size, and hides what does not fit', async ({ page }) => {
-  await embed(page, RUN);
-  for (const [width, height] of SIZES) {
-    await page.locator('iframe').evaluate(
-      (frame, [w, h]) => {
-        frame.style.width = `${w}px`;
-        frame.style.height = `${h}px`;
-      },
-      [width, height],
-    );
-    const frame = await waitForFrame(page);
-    await expect.poll(() => getOverflow(frame)).toEqual([0, 0]);
-    await expect(frame.getByRole('img', { name: /^Space-time/ })).toBeInViewport();
-    await expect(frame.getByRole('button', { name: /^(Play|Play again)$/ })).toBeInViewport();
-    const labLink = frame.getByRole('link', { name: 'Open in Lightcone' });
-    await expect(labLink).toBeInViewport({ ratio: 1 });
-    await expect(frame.getByRole('list', { name: 'Legend' })).toBeVisible({
-      visible: height >= 420,
-    });
-    const title = await frame.getByRole('heading', { level: 1 }).boundingBox();
-    expect((title?.height ?? 0) > 1).toBe(height >= 240);
-  }
-});
+freshTest(
+  'an embed fills its frame at every size, and hides what does not fit',
+  async ({ page }) => {
+    await embed(page, RUN);
+    for (const [width, height] of SIZES) {
+      await page.locator('iframe').evaluate(
+        (frame, [w, h]) => {
+          frame.style.width = `${w}px`;
+          frame.style.height = `${h}px`;
+        },
+        [width, height],
+      );
+      const frame = await waitForFrame(page);
+      await expect.poll(() => getOverflow(frame)).toEqual([0, 0]);
+      await expect(frame.getByRole('img', { name: /^Space-time/ })).toBeInViewport();
+      await expect(frame.getByRole('button', { name: /^(Play|Play again)$/ })).toBeInViewport();
+      const labLink = frame.getByRole('link', { name: 'Open in Lightcone' });
+      await expect(labLink).toBeInViewport({ ratio: 1 });
+      await expect(frame.getByRole('list', { name: 'Legend' })).toBeVisible({
+        visible: height >= 420,
+      });
+      const title = await frame.getByRole('heading', { level: 1 }).boundingBox();
+      expect((title?.height ?? 0) > 1).toBe(height >= 240);
+    }
+  },
+);
 
 const SIZES = [
   [280, 180],
@@ -36,7 +40,7 @@ const SIZES = [
   [1200, 700],
 ] as const;
 
-test('an embed keeps the theme set by its host page', { tag: '@smoke' }, async ({ page }) => {
+freshTest('an embed keeps the theme set by its host page', { tag: '@smoke' }, async ({ page }) => {
   await embed(page, `${RUN}&theme=dark`);
   const frame = await waitForFrame(page);
   await expect(frame.locator('html[data-theme=dark]')).toBeAttached();
@@ -48,31 +52,34 @@ for (const sandbox of [null, 'allow-scripts allow-same-origin']) {
   const where = sandbox === null ? 'without a sandbox' : `in a sandbox (${sandbox})`;
 
   // The browser logs errors for whatever a sandbox forbids, so console errors are not checked.
-  anyTest(`an embed never navigates or messages its host, ${where}`, async ({ page, context }) => {
-    await embed(page, RUN, sandbox);
-    const frame = await waitForFrame(page);
-    const before = page.url();
-    context.on('page', (opened) => void opened.close());
-    for (const link of await frame.getByRole('link').all()) {
-      await expect(link).toHaveAttribute('target', '_blank');
-      await expect(link).toHaveAttribute('rel', /noopener/);
-      await link.click();
-    }
-    await frame.getByRole('img', { name: /^Space-time/ }).focus();
-    for (const key of ['v', 'r', '.', 'c', 'Delete', '?', '/', 'Escape']) {
-      await page.keyboard.press(key);
-    }
-    for (const hash of HOSTILE) {
-      await frame.locator('body').evaluate((_body, next) => (location.hash = next), hash);
-      await waitForFrame(page);
-      const hrefs = await frame
-        .getByRole('link')
-        .evaluateAll((links) => links.map((link) => String(link.getAttribute('href'))));
-      for (const href of hrefs) expect(href).toMatch(/^(http:\/\/127\.0\.0\.1:\d+\/)?#\//);
-    }
-    expect(page.url()).toBe(before);
-    expect(await page.evaluate(() => document.body.dataset['messages'])).toBeUndefined();
-  });
+  plainTest(
+    `an embed never navigates or messages its host, ${where}`,
+    async ({ page, context }) => {
+      await embed(page, RUN, sandbox);
+      const frame = await waitForFrame(page);
+      const before = page.url();
+      context.on('page', (opened) => void opened.close());
+      for (const link of await frame.getByRole('link').all()) {
+        await expect(link).toHaveAttribute('target', '_blank');
+        await expect(link).toHaveAttribute('rel', /noopener/);
+        await link.click();
+      }
+      await frame.getByRole('img', { name: /^Space-time/ }).focus();
+      for (const key of ['v', 'r', '.', 'c', 'Delete', '?', '/', 'Escape']) {
+        await page.keyboard.press(key);
+      }
+      for (const hash of HOSTILE) {
+        await frame.locator('body').evaluate((_body, next) => (location.hash = next), hash);
+        await waitForFrame(page);
+        const hrefs = await frame
+          .getByRole('link')
+          .evaluateAll((links) => links.map((link) => String(link.getAttribute('href'))));
+        for (const href of hrefs) expect(href).toMatch(/^(http:\/\/127\.0\.0\.1:\d+\/)?#\//);
+      }
+      expect(page.url()).toBe(before);
+      expect(await page.evaluate(() => document.body.dataset['messages'])).toBeUndefined();
+    },
+  );
 }
 
 /** URL fragments of hostile links. */
@@ -85,7 +92,7 @@ const HOSTILE = [
   '#/store/counter?embed&find=%3Cscript%3Ealert(1)%3C/script%3E',
 ];
 
-test('the wheel scrolls the host page, and zooms the diagram with Ctrl', async ({ page }) => {
+freshTest('the wheel scrolls the host page, and zooms the diagram with Ctrl', async ({ page }) => {
   await page.clock.install();
   await embed(page, RUN);
   const frame = await waitForFrame(page);
@@ -109,14 +116,14 @@ test('the wheel scrolls the host page, and zooms the diagram with Ctrl', async (
   await expect.poll(() => getHash(frame)).toMatch(/&from=\d+&until=\d+/);
 });
 
-anyTest('a sandbox that is too strict shows the missing flag', async ({ page }) => {
+plainTest('a sandbox that is too strict shows the missing flag', async ({ page }) => {
   await embed(page, RUN, 'allow-scripts');
   await expect(page.frameLocator('iframe').locator('body')).toContainText('allow-same-origin');
 });
 
 // Without `allow-popups-to-escape-sandbox`, the opened tab could not download files (see
 // docs/embedding.md).
-anyTest('a file can be saved in the tab that a sandboxed frame opens', async ({ page }) => {
+plainTest('a file can be saved in the tab that a sandboxed frame opens', async ({ page }) => {
   const flags = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
   await embed(page, RUN, flags);
   const opened = page.waitForEvent('popup');
@@ -129,7 +136,7 @@ anyTest('a file can be saved in the tab that a sandboxed frame opens', async ({ 
   expect((await saved).suggestedFilename()).toMatch(/\.json$/);
 });
 
-test('Tab moves through an embed and out of it', async ({ page }) => {
+freshTest('Tab moves through an embed and out of it', async ({ page }) => {
   await embed(page, RUN);
   await waitForFrame(page);
   await page.getByRole('button', { name: 'Before' }).focus();

@@ -1,7 +1,8 @@
 /** Embedded questions. Every lesson's question fits the frame that Share suggests for it. */
 import { expect, type Page } from '@playwright/test';
 import { getCatalogue, openLink } from './automation.ts';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 test('every question and its diagram fit the suggested frames', async ({ page }) => {
   test.slow();

@@ -6,7 +6,8 @@
 import { expect, type Page } from '@playwright/test';
 import { getCatalogue, openLink, getState } from './automation.ts';
 import { runScript } from './node.ts';
-import { waitForIdle, currentRow, inspector, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, currentRow, inspector, open } from './page-actions.ts';
 
 interface SampledRun {
   readonly scenario: string;

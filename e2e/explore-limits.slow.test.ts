@@ -4,7 +4,8 @@
 import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
-import { waitForIdle, test, verdict } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { countSimulationWorkers, waitForIdle, verdict } from './page-actions.ts';
 
 const FAILS = 'store/put-versus-update?variant=both-update&seed=1';
 
@@ -118,7 +119,7 @@ test('leaving the page ends a search', async ({ page }) => {
   await expect(checker.getByRole('progressbar')).toBeVisible();
   await page.getByRole('link', { name: 'Back to the run' }).click();
   await waitForIdle(page);
-  await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
+  await expect.poll(() => countSimulationWorkers(page)).toBeLessThanOrEqual(1);
 });
 
 /**

@@ -2,7 +2,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 /** Few seeds and a coarse curve, so that the page is soon idle. */
 const BRIEF = 'seeds.count=20&races.curve=3000';

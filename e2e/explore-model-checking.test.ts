@@ -1,7 +1,8 @@
 /** Explore. Shrinks a long failing run to a few steps, and then model-checks the fix. */
 import { expect, type Page } from '@playwright/test';
 import { runCli } from './node.ts';
-import { waitForIdle, open, test, verdict } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { countSimulationWorkers, waitForIdle, open, verdict } from './page-actions.ts';
 
 const LESSON = 'proxy/fast-worker';
 
@@ -41,7 +42,7 @@ test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, as
   ).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Witness' })).toBeVisible();
   // Leaving Explore terminates its Web Workers. Only the lab's remains.
-  await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
+  await expect.poll(() => countSimulationWorkers(page)).toBeLessThanOrEqual(1);
 });
 
 test('a vacuous claim is not green, and an observation is not red', async ({ page }) => {

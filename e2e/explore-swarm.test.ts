@@ -1,6 +1,7 @@
 /** Search harder: a swarm in the Explore page's model-checking section. */
 import { expect, type Page } from '@playwright/test';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { countSimulationWorkers, open, waitForIdle } from './page-actions.ts';
 
 /** Few seeds and a coarse curve, so that the page is soon idle. */
 const BRIEF = 'seeds.count=20&races.curve=3000';
@@ -19,7 +20,7 @@ test('a swarm’s counterexample opens, and survives Back', { tag: '@smoke' }, a
   await checker.getByRole('link', { name: 'Open as a run' }).click();
   await waitForIdle(page);
   await expect(page.getByRole('heading', { name: 'Witness' })).toBeVisible();
-  await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
+  await expect.poll(() => countSimulationWorkers(page)).toBeLessThanOrEqual(1);
   await page.goBack();
   await expect(heading).toHaveText(text);
 });
@@ -32,7 +33,7 @@ test('a swarm without a violation claims no proof', async ({ page }) => {
   await expect(checker.getByRole('list', { name: 'Claims' })).not.toContainText(/holds|never/);
 });
 
-test('a stopped swarm keeps its result, and its link repeats it', async ({ page }) => {
+freshTest('a stopped swarm keeps its result, and its link repeats it', async ({ page }) => {
   await open(page, '#/explore/models/two-phase');
   const checker = getChecker(page);
   await holdResults(page);
@@ -59,7 +60,7 @@ test('a full swarm runs after the link of a stopped swarm', async ({ page }) => 
   await expect(page).not.toHaveURL(/check\.stop/);
 });
 
-test('a full swarm runs after Stop', async ({ page }) => {
+freshTest('a full swarm runs after Stop', async ({ page }) => {
   const link = '#/explore/models/two-phase?check.run=swarm';
   await open(page, '#/explore/models/two-phase');
   const checker = getChecker(page);

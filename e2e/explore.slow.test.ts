@@ -1,7 +1,8 @@
 /** Explore. Covers reordered messages, the probability along a run, and outcomes over seeds. */
 import { expect, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { waitForIdle, open, test, verdict } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, open, verdict } from './page-actions.ts';
 
 const RUN = 'store/put-versus-update?variant=both-update&seed=1';
 

@@ -4,11 +4,12 @@
  */
 import { expect, type Page, type Route } from '@playwright/test';
 import { getState } from './automation.ts';
-import { dockInspector, waitForIdle, inspector, open, pauseClock, test } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { dockInspector, waitForIdle, inspector, open, pauseClock } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-test('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserErrors }) => {
+freshTest('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserErrors }) => {
   await page.route(/Topology-.*\.js$/, (route) =>
     fulfilScript(route, 'export default function Topology() { throw new Error("no such node"); }'),
   );
@@ -25,60 +26,62 @@ test('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserE
   clearErrors(browserErrors);
 });
 
-test('the page keeps working if the statechart layout fails to load', async ({
-  page,
-  browserErrors,
-}) => {
-  await page.route(/elk-worker.*\.js$/, (route) => route.abort());
-  await open(page, `${LAB}&selected=20&at=20`);
-  await expect(inspector(page).getByRole('alert')).toContainText('“State machine” failed to load.');
-  await expect(diagram(page)).toBeVisible();
-  await page.unroute(/elk-worker.*\.js$/);
-  await inspector(page).getByRole('button', { name: 'Reload the page' }).click();
-  await expect(inspector(page).getByRole('img', { name: /^State machine of/ })).toBeVisible();
-  clearErrors(browserErrors);
-});
-
-test('a failure to load the overlays is reported only when one is opened', async ({
-  page,
-  browserErrors,
-}) => {
-  await page.route(/\/overlays-.*\.js$/, (route) => route.abort());
-  await open(page, LAB);
-  await expect(page.getByRole('alert')).toHaveCount(0);
-  const button = page.getByRole('button', { name: 'Compare', exact: true });
-  await button.click();
-  await expect(page.getByRole('alert')).toContainText('failed to load');
-  await expect(button).toHaveAttribute('aria-expanded', 'false');
-  await expect(diagram(page)).toBeVisible();
-  clearErrors(browserErrors);
-});
-
-test('a menu, list or comparison that fails to load breaks nothing else', async ({
-  page,
-  browserErrors,
-}) => {
-  const blockedScripts = /(?:LaneMenu|LanesList|EditMenu|Compare)-.*\.js$/;
-  await page.route(blockedScripts, (route) => route.abort());
-  const actions: readonly (() => Promise<void>)[] = [
-    () => page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click(),
-    () => page.getByRole('button', { name: 'Lanes', exact: true }).click(),
-    () => inspector(page).getByRole('button', { name: 'More …' }).click(),
-    () => page.evaluate(() => void (location.hash += '&with-variant=both-put')),
-  ];
-  for (const action of actions) {
-    await page.goto('about:blank');
-    await open(page, LAB);
-    await dockInspector(page);
-    await action();
-    await expect(page.getByRole('alert')).toContainText('failed to load');
+freshTest(
+  'the page keeps working if the statechart layout fails to load',
+  async ({ page, browserErrors }) => {
+    await page.route(/elk-worker.*\.js$/, (route) => route.abort());
+    await open(page, `${LAB}&selected=20&at=20`);
+    await expect(inspector(page).getByRole('alert')).toContainText(
+      '“State machine” failed to load.',
+    );
     await expect(diagram(page)).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeInViewport();
-  }
-  clearErrors(browserErrors);
-});
+    await page.unroute(/elk-worker.*\.js$/);
+    await inspector(page).getByRole('button', { name: 'Reload the page' }).click();
+    await expect(inspector(page).getByRole('img', { name: /^State machine of/ })).toBeVisible();
+    clearErrors(browserErrors);
+  },
+);
 
-test('a link shows an error if the worker fails to load', async ({ page, browserErrors }) => {
+freshTest(
+  'a failure to load the overlays is reported only when one is opened',
+  async ({ page, browserErrors }) => {
+    await page.route(/\/overlays-.*\.js$/, (route) => route.abort());
+    await open(page, LAB);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+    const button = page.getByRole('button', { name: 'Compare', exact: true });
+    await button.click();
+    await expect(page.getByRole('alert')).toContainText('failed to load');
+    await expect(button).toHaveAttribute('aria-expanded', 'false');
+    await expect(diagram(page)).toBeVisible();
+    clearErrors(browserErrors);
+  },
+);
+
+freshTest(
+  'a menu, list or comparison that fails to load breaks nothing else',
+  async ({ page, browserErrors }) => {
+    const blockedScripts = /(?:LaneMenu|LanesList|EditMenu|Compare)-.*\.js$/;
+    await page.route(blockedScripts, (route) => route.abort());
+    const actions: readonly (() => Promise<void>)[] = [
+      () => page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click(),
+      () => page.getByRole('button', { name: 'Lanes', exact: true }).click(),
+      () => inspector(page).getByRole('button', { name: 'More …' }).click(),
+      () => page.evaluate(() => void (location.hash += '&with-variant=both-put')),
+    ];
+    for (const action of actions) {
+      await page.goto('about:blank');
+      await open(page, LAB);
+      await dockInspector(page);
+      await action();
+      await expect(page.getByRole('alert')).toContainText('failed to load');
+      await expect(diagram(page)).toBeVisible();
+      await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeInViewport();
+    }
+    clearErrors(browserErrors);
+  },
+);
+
+freshTest('a link shows an error if the worker fails to load', async ({ page, browserErrors }) => {
   await page.route(/worker-.*\.js$/, (route) => route.abort());
   await page.goto(`./${LAB}`);
   await expect(page.getByRole('alert')).toContainText('Part of Lightcone failed to load');
@@ -149,7 +152,7 @@ test.describe('with the style sheet of an extension', () => {
   // The page's security policy does not apply to an extension's style sheet.
   test.use({ bypassCSP: true });
 
-  test('the diagram can be exported', async ({ page }) => {
+  freshTest('the diagram can be exported', async ({ page }) => {
     await page.route('http://elsewhere.test/extension.css', (route) =>
       route.fulfill({ contentType: 'text/css', body: 'body { letter-spacing: 0 }' }),
     );
@@ -179,7 +182,7 @@ for (const [browser, limit] of [
   // Chromium's real limit is 200, which would only make the test slower.
   ['Chromium, which fails silently', { after: 100, throws: false }],
 ] as const) {
-  test(`holding a key ends at the right URL in ${browser}`, async ({ page }) => {
+  freshTest(`holding a key ends at the right URL in ${browser}`, async ({ page }) => {
     // Use a fake clock, so that the key repeats at the same rate on a slow machine.
     await page.clock.install({ time: 0 });
     await page.addInitScript(limitHistory, limit);
@@ -201,7 +204,7 @@ for (const [browser, limit] of [
 /** Key repeat interval, in milliseconds. */
 const REPEAT = 33;
 
-test('a URL update that the browser rejects is retried', async ({ page }) => {
+freshTest('a URL update that the browser rejects is retried', async ({ page }) => {
   await open(page, `${LAB}&at=3`);
   await page.evaluate(() => {
     const replace = history.replaceState.bind(history);

@@ -4,7 +4,8 @@
  */
 import { deflateRawSync } from 'node:zlib';
 import { expect } from '@playwright/test';
-import { getFingerprint, inspector, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { getFingerprint, inspector, open } from './page-actions.ts';
 
 const CRASH = { do: 'fault', at: 30_000, fault: { type: 'crash', node: 'server' } };
 const RESTART = { do: 'fault', at: 60_000, fault: { type: 'restart', node: 'server' } };

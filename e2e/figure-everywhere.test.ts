@@ -2,7 +2,8 @@
 import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 const LESSON = '#/store/put-versus-update';
 

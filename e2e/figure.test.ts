@@ -1,7 +1,8 @@
 /** The figure that a run opens as: its axis and window, its numbered steps, and links to it. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
-import { dockInspector, inspector, open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { dockInspector, inspector, open, waitForIdle } from './page-actions.ts';
 
 const ELECTION = '#/raft/election?seed=3';
 

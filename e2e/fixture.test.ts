@@ -1,6 +1,10 @@
 /** The `lightcone/playwright` fixture, as documented in docs/api.md. */
+import { mergeTests } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { expect, test, type LessonFixtures } from '../package/playwright/fixture.ts';
+import { expect, test as lessonTest, type LessonFixtures } from '../package/playwright/fixture.ts';
+import { plainTest } from './fixtures.ts';
+
+const test = mergeTests(plainTest, lessonTest);
 
 test('the documented test works without a server', { tag: '@smoke' }, async ({ openLesson }) => {
   const body = /async \(\{ openLesson \}\) => \{\n(.*?)\n\}\);/s;

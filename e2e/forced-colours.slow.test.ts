@@ -3,7 +3,8 @@
  * controls and playback progress must stay visible.
  */
 import { expect, type Locator } from '@playwright/test';
-import { answerQuestion, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { answerQuestion, open } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=1&at=40&selected=40&tab=events';
 

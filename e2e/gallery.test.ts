@@ -1,6 +1,7 @@
 /** The home page: starter lessons, topics, search and filters, and their persistence. */
 import { expect, type Page } from '@playwright/test';
-import { waitForIdle, open, test } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { waitForIdle, open } from './page-actions.ts';
 
 test('the home page offers the tour, six lessons and folded topics', async ({ page }) => {
   await open(page);
@@ -156,7 +157,7 @@ test('an unknown theme shows a notice and all lessons', async ({ page }) => {
   await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
 });
 
-test('the visible cards have their thumbnails once the page is idle', async ({ page }) => {
+freshTest('the visible cards have their thumbnails once the page is idle', async ({ page }) => {
   await page.goto('./');
   await page.waitForSelector('body[data-idle]');
   expect(await page.locator('li canvas').count()).toBeGreaterThan(5);

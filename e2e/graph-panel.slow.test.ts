@@ -1,7 +1,8 @@
 /** The graph that a protocol draws with `me.draw.vertex` and `me.draw.edge`. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 /** Runs a protocol that makes the given drawings, and moves the playhead to the end. */
 async function draw(page: Page, first: string, later = ''): Promise<void> {

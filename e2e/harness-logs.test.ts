@@ -1,6 +1,7 @@
 /** Importing logs in the formats that test harnesses write. */
 import { expect, type Page } from '@playwright/test';
-import { openTables, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, openTables } from './page-actions.ts';
 
 const LOG = [
   '{"at":1714644000123456789,"kind":"send","node":"default/client",' +
@@ -26,7 +27,7 @@ test('a truncated log is reported as truncated, whatever its extension', async (
 });
 
 async function openLog(page: Page, name: string, text: string): Promise<void> {
-  await page.goto('/');
+  await open(page);
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
   await page.getByLabel('Run file').setInputFiles(file);
 }

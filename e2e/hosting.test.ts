@@ -1,20 +1,22 @@
 /** Hosting. The page works under any path of any host, and from `npm start`. */
-import { expect, test as plain } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { spawn } from 'node:child_process';
-import { createServer, type Server } from 'node:http';
+import { createServer } from 'node:http';
 import { readFileSync } from 'node:fs';
-import { cp, mkdtemp, readFile, rm, symlink } from 'node:fs/promises';
+import { cp, mkdtemp, rm, symlink } from 'node:fs/promises';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { extname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { getFingerprint, test } from './page-actions.ts';
+import { freshTest, plainTest } from './fixtures.ts';
+import { getFingerprint } from './page-actions.ts';
+import { serve } from './static-host.ts';
 
 const RACE = '#/store/put-versus-update?seed=1';
 
-test('the build works under a subpath', { tag: '@smoke' }, async ({ page }) => {
+freshTest('the build works under a subpath', { tag: '@smoke' }, async ({ page }) => {
   const server = await serve('dist', '/courses/2026/lightcone/');
   try {
     const { port } = server.address() as AddressInfo;
@@ -27,13 +29,13 @@ test('the build works under a subpath', { tag: '@smoke' }, async ({ page }) => {
   }
 });
 
-plain('a page opened from disk explains what to do', async ({ page }) => {
+plainTest('a page opened from disk explains what to do', async ({ page }) => {
   await page.goto(pathToFileURL('dist/index.html').href);
   await expect(page.getByRole('heading', { name: 'Lightcone has not started' })).toBeVisible();
   await expect(page.getByRole('listitem').first()).toContainText(/as a local file\..* npm start/s);
 });
 
-test('two copies on one host install as two apps', () => {
+plainTest('two copies on one host install as two apps', () => {
   const manifest = JSON.parse(readFileSync('dist/manifest.webmanifest', 'utf8')) as WebManifest;
   const apps = ['a', 'b'].map((course) =>
     getAppId(manifest, `https://host.test/courses/${course}/`),
@@ -55,32 +57,35 @@ function getAppId({ id, start_url }: WebManifest, folder: string): string {
   return id === undefined ? start.href : new URL(id, start.origin).href;
 }
 
-test('npm start builds and serves the page, on the next port if one is taken', async ({ page }) => {
-  const folder = await copySources();
-  const blocker = createServer().listen(0, 'localhost');
-  await once(blocker, 'listening');
-  const { port } = blocker.address() as AddressInfo;
-  const server = await startNpmServer(folder, 'start', '--', '--port', String(port));
-  try {
-    expect(Number(new URL(server.address).port)).toBeGreaterThan(port);
-    await page.goto(server.address);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-      /distributed systems simulator/,
-    );
-    // The production build has a handful of files, whereas the dev server serves hundreds.
-    const files = await page.evaluate(() => performance.getEntriesByType('resource').length);
-    expect(files).toBeLessThan(50);
-    // Leave the page, so that pending requests do not fail when the server stops.
-    await page.goto('about:blank');
-  } finally {
-    const output = await server.interrupt();
-    expect(output).not.toMatch(/npm err/i);
-    blocker.close();
-    await rm(folder, { recursive: true });
-  }
-});
+freshTest(
+  'npm start builds and serves the page, on the next port if one is taken',
+  async ({ page }) => {
+    const folder = await copySources();
+    const blocker = createServer().listen(0, 'localhost');
+    await once(blocker, 'listening');
+    const { port } = blocker.address() as AddressInfo;
+    const server = await startNpmServer(folder, 'start', '--', '--port', String(port));
+    try {
+      expect(Number(new URL(server.address).port)).toBeGreaterThan(port);
+      await page.goto(server.address);
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+        /distributed systems simulator/,
+      );
+      // The production build has a handful of files, whereas the dev server serves hundreds.
+      const files = await page.evaluate(() => performance.getEntriesByType('resource').length);
+      expect(files).toBeLessThan(50);
+      // Leave the page, so that pending requests do not fail when the server stops.
+      await page.goto('about:blank');
+    } finally {
+      const output = await server.interrupt();
+      expect(output).not.toMatch(/npm err/i);
+      blocker.close();
+      await rm(folder, { recursive: true });
+    }
+  },
+);
 
-test('npm run dev serves the sources', async ({ page }) => {
+freshTest('npm run dev serves the sources', async ({ page }) => {
   const server = await startNpmServer('.', 'run', 'dev');
   try {
     await page.goto(server.address);
@@ -156,28 +161,3 @@ async function startNpmServer(cwd: string, ...args: readonly string[]): Promise<
     },
   };
 }
-
-/** Starts a plain file server. Like a static host, it knows nothing about the app. */
-async function serve(folder: string, base: string): Promise<Server> {
-  const server = createServer((request, response) => {
-    const path = new URL(request.url ?? '/', 'http://host').pathname;
-    const name = path === base ? 'index.html' : path.replace(base, '');
-    readFile(join(folder, name)).then(
-      (content) => response.setHeader('content-type', TYPES[extname(name)] ?? '').end(content),
-      () => response.writeHead(404).end(),
-    );
-  });
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  return server;
-}
-
-const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-  '.woff2': 'font/woff2',
-  '.webmanifest': 'application/manifest+json',
-};

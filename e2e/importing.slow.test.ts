@@ -3,7 +3,8 @@ import { expect, type Page } from '@playwright/test';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { open, openTables, test, verdict, waitForIdle } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { open, openTables, verdict, waitForIdle } from './page-actions.ts';
 
 const manual = readFileSync('docs/importing.md', 'utf8');
 const EXAMPLES = new Map(
@@ -16,35 +17,38 @@ function toUpload(name: string, text = EXAMPLES.get(name)!) {
 
 const bar = (page: Page) => page.getByRole('region', { name: 'Imported file' });
 
-test('a dropped folder offers its runs, and nothing leaves the browser', async ({ page }, info) => {
-  const files = {
-    'store/1/history.txt': EXAMPLES.get('history.txt')!,
-    'store/2/history.edn.gz': gzipSync(EXAMPLES.get('history.edn')!),
-    'store/2/rate.png': 'not a picture',
-  };
-  for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(info.outputPath(name)), { recursive: true });
-    writeFileSync(info.outputPath(name), content);
-  }
-  await open(page, '#/');
-  const requests: string[] = [];
-  page.on('request', (request) => requests.push(`${request.method()} ${request.url()}`));
-  // Only the browser itself can put a folder into a drop.
-  const browser = await page.context().newCDPSession(page);
-  const data = { items: [], files: [info.outputPath('store')], dragOperationsMask: 1 };
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
-    await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
-  }
-  await expect(verdict(page, 'Key x is not linearizable')).toBeVisible();
-  await bar(page).getByRole('combobox', { name: 'Input' }).selectOption('store/1');
-  await expect(verdict(page, 'The register is linearizable')).toBeVisible();
-  const assets = `GET ${new URL(page.url()).origin}/assets/`;
-  expect(requests.filter((request) => !request.startsWith(assets))).toEqual([]);
+freshTest(
+  'a dropped folder offers its runs, and nothing leaves the browser',
+  async ({ page }, info) => {
+    const files = {
+      'store/1/history.txt': EXAMPLES.get('history.txt')!,
+      'store/2/history.edn.gz': gzipSync(EXAMPLES.get('history.edn')!),
+      'store/2/rate.png': 'not a picture',
+    };
+    for (const [name, content] of Object.entries(files)) {
+      mkdirSync(dirname(info.outputPath(name)), { recursive: true });
+      writeFileSync(info.outputPath(name), content);
+    }
+    await open(page, '#/');
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(`${request.method()} ${request.url()}`));
+    // Only the browser itself can put a folder into a drop.
+    const browser = await page.context().newCDPSession(page);
+    const data = { items: [], files: [info.outputPath('store')], dragOperationsMask: 1 };
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
+      await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
+    }
+    await expect(verdict(page, 'Key x is not linearizable')).toBeVisible();
+    await bar(page).getByRole('combobox', { name: 'Input' }).selectOption('store/1');
+    await expect(verdict(page, 'The register is linearizable')).toBeVisible();
+    const assets = `GET ${new URL(page.url()).origin}/assets/`;
+    expect(requests.filter((request) => !request.startsWith(assets))).toEqual([]);
 
-  await page.goto('./#/teach');
-  await page.getByLabel('Run folder').setInputFiles(join(info.outputPath('store'), '2'));
-  await expect(verdict(page, 'Key x is not linearizable')).toBeVisible();
-});
+    await page.goto('./#/teach');
+    await page.getByLabel('Run folder').setInputFiles(join(info.outputPath('store'), '2'));
+    await expect(verdict(page, 'Key x is not linearizable')).toBeVisible();
+  },
+);
 
 test('a counter is checked only on request, and the initial value can change', async ({ page }) => {
   const lines = ['0 :invoke :add 1', '0 :ok :add 1', '0 :invoke :read nil', '0 :ok :read 6'];
@@ -89,7 +93,7 @@ test('an error names the line, and a refusal names the format', async ({ page })
   await expect(page.getByRole('alert')).toContainText('This is an ITF trace');
 });
 
-test('reading shows its progress, and can be cancelled', async ({ page }) => {
+freshTest('reading shows its progress, and can be cancelled', async ({ page }) => {
   await open(page, '#/');
   // The worker's script never arrives, so the reading lasts until it is cancelled.
   await page.route('**/assets/import-worker-*.js', () => undefined);

@@ -1,7 +1,8 @@
 /** Insets below the lanes: the logs of Figure 8, and the cycle of a deadlock. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
-import { open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open } from './page-actions.ts';
 
 test('Figure 8 has five grids that lead to their steps', { tag: '@smoke' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -4,7 +4,8 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { waitForIdle, inspector, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, inspector, open } from './page-actions.ts';
 
 /** A sends its update and waits. */
 const SENT = '#/store/put-versus-update?variant=both-update&seed=1&selected=36';

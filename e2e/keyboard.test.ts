@@ -1,5 +1,6 @@
 /** Keyboard-only use of the whole app. */
 import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import {
   openTables,
   waitForIdle,
@@ -7,7 +8,6 @@ import {
   getFingerprint,
   inspector,
   open,
-  test,
   verdict,
 } from './page-actions.ts';
 

@@ -1,16 +1,15 @@
 /** The main workflow. A user finds a race, inspects it, changes it and shares it. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getCatalogue, openLink, getState } from './automation.ts';
+import { collectBrowserErrors, freshTest, test } from './fixtures.ts';
 import {
   waitForIdle,
   currentRow,
   getFingerprint,
   inspector,
-  collectBrowserErrors,
   open,
   pauseClock,
   getShareLink,
-  test,
   verdict,
 } from './page-actions.ts';
 
@@ -66,7 +65,7 @@ test('a user steps through a run, and scrubs back', async ({ page }) => {
   expect((await getState(page)).at).toBeLessThan(before - 20_000);
 });
 
-test('a user plays a run to its end', async ({ page }) => {
+freshTest('a user plays a run to its end', async ({ page }) => {
   await page.clock.install();
   await open(page, RACE);
   await pauseClock(page);
@@ -82,7 +81,7 @@ test('a user plays a run to its end', async ({ page }) => {
 test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('a run plays on the first visit, and can be paused', async ({ page }) => {
+  freshTest('a run plays on the first visit, and can be paused', async ({ page }) => {
     await page.clock.install();
     await pauseClock(page);
     await page.goto('./#/store/put-versus-update?variant=both-update&seed=1');
@@ -227,19 +226,20 @@ test('an embedded run has the diagram, playback controls and a link out', async 
   await expect(labLink).not.toHaveAttribute('href', /embed/);
 });
 
-test('the link out of an embed points to the current moment, also by keyboard', async ({
-  page,
-}) => {
-  await page.clock.install();
-  await open(page, `${RACE}&embed`);
-  await pauseClock(page);
-  await page.getByRole('button', { name: 'Play again' }).click();
-  const labLink = page.getByRole('link', { name: /Open in Lightcone/ });
-  const initialHref = await labLink.getAttribute('href');
-  await advanceUntilMoved(page);
-  await labLink.focus();
-  await expect(labLink).not.toHaveAttribute('href', initialHref ?? '');
-});
+freshTest(
+  'the link out of an embed points to the current moment, also by keyboard',
+  async ({ page }) => {
+    await page.clock.install();
+    await open(page, `${RACE}&embed`);
+    await pauseClock(page);
+    await page.getByRole('button', { name: 'Play again' }).click();
+    const labLink = page.getByRole('link', { name: /Open in Lightcone/ });
+    const initialHref = await labLink.getAttribute('href');
+    await advanceUntilMoved(page);
+    await labLink.focus();
+    await expect(labLink).not.toHaveAttribute('href', initialHref ?? '');
+  },
+);
 
 test('an embed stays embedded when its state is read and opened again', async ({ page }) => {
   await open(page, `${RACE}&embed`);

@@ -1,6 +1,7 @@
 /** Arranging the diagram's lanes, and switching its axis. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { waitForIdle, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, open } from './page-actions.ts';
 
 const RACE = '#/raft/replication?seed=1';
 

@@ -2,8 +2,9 @@
  * Layout of the lab. Covers collapsing and resizing panels, small screens, and empty and error
  * states.
  */
-import { expect, test as plain, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
+import { freshTest, plainTest, test } from './fixtures.ts';
 import {
   dockInspector,
   openTables,
@@ -11,7 +12,6 @@ import {
   waitForIdle,
   inspector,
   open,
-  test,
   verdict,
 } from './page-actions.ts';
 
@@ -176,21 +176,24 @@ test('a search without results says so, and offers to show all lessons', async (
   await expect(page.getByRole('button', { name: 'Consensus' })).toBeVisible();
 });
 
-test('without a canvas, the lab shows a notice and the tables still work', async ({ page }) => {
-  await page.addInitScript(() => {
-    HTMLCanvasElement.prototype.getContext = () => null;
-  });
-  await open(page, LAB);
-  await expect(
-    page.getByText('The diagram needs canvas, which this browser does not provide.'),
-  ).toBeVisible();
-  await openTables(page);
-  await expect(entries(page)).toBeVisible();
-  await page.getByRole('tab', { name: 'Events' }).click();
-  await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
-});
+freshTest(
+  'without a canvas, the lab shows a notice and the tables still work',
+  async ({ page }) => {
+    await page.addInitScript(() => {
+      HTMLCanvasElement.prototype.getContext = () => null;
+    });
+    await open(page, LAB);
+    await expect(
+      page.getByText('The diagram needs canvas, which this browser does not provide.'),
+    ).toBeVisible();
+    await openTables(page);
+    await expect(entries(page)).toBeVisible();
+    await page.getByRole('tab', { name: 'Events' }).click();
+    await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
+  },
+);
 
-test('a worker crash is reported as a bug in Lightcone', async ({ page, browserErrors }) => {
+freshTest('a worker crash is reported as a bug in Lightcone', async ({ page, browserErrors }) => {
   await page.route(/worker-.*\.js$/, (route) =>
     route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("no memory left");' }),
   );
@@ -203,27 +206,27 @@ test('a worker crash is reported as a bug in Lightcone', async ({ page, browserE
   (browserErrors as string[]).length = 0;
 });
 
-test('a component that fails to load is reported, and the link is kept', async ({
-  page,
-  browserErrors,
-}) => {
-  await open(page, LAB);
-  await page.route(/Topology-.*\.js$/, (route) => route.abort());
-  await page.getByRole('radio', { name: 'Topology' }).click();
-  await expect(page.getByRole('alert')).toContainText('failed to load');
-  await page.unroute(/Topology-.*\.js$/);
-  await page.getByRole('button', { name: 'Reload the page' }).click();
-  await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
-  // The browser is expected to log the error too.
-  (browserErrors as string[]).length = 0;
-});
+freshTest(
+  'a component that fails to load is reported, and the link is kept',
+  async ({ page, browserErrors }) => {
+    await open(page, LAB);
+    await page.route(/Topology-.*\.js$/, (route) => route.abort());
+    await page.getByRole('radio', { name: 'Topology' }).click();
+    await expect(page.getByRole('alert')).toContainText('failed to load');
+    await page.unroute(/Topology-.*\.js$/);
+    await page.getByRole('button', { name: 'Reload the page' }).click();
+    await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
+    // The browser is expected to log the error too.
+    (browserErrors as string[]).length = 0;
+  },
+);
 
 // Uses Playwright's base fixture, which ignores browser errors. Requests are expected to fail when
 // scripts cannot run.
-plain.describe('without JavaScript', () => {
-  plain.use({ javaScriptEnabled: false });
+plainTest.describe('without JavaScript', () => {
+  plainTest.use({ javaScriptEnabled: false });
 
-  plain('the page says what it needs, and why', async ({ page }) => {
+  plainTest('the page says what it needs, and why', async ({ page }) => {
     await page.goto('./');
     await expect(page.getByRole('heading', { name: 'Lightcone' })).toBeVisible();
     await expect(page.getByText(/so it needs JavaScript/)).toBeVisible();

@@ -2,7 +2,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { findAxeViolations } from './axe.ts';
-import { getFingerprint, open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { getFingerprint, open, waitForIdle } from './page-actions.ts';
 
 test('the whole path works by keyboard', { tag: '@smoke' }, async ({ page }) => {
   await walkPath(page, async (control) => {

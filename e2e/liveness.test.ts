@@ -2,7 +2,8 @@
 import { expect, type Page } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { findAxeViolations } from './axe.ts';
-import { open, test, verdict, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, verdict, waitForIdle } from './page-actions.ts';
 
 const DUEL = 'steps 26 to 51 repeat with higher values of ballot and promised';
 

@@ -1,6 +1,7 @@
 /** The majorities panel, in a run that removes two servers at once. */
 import { expect } from '@playwright/test';
-import { chooseVariant, openTables, waitForIdle, open, test, verdict } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { chooseVariant, openTables, waitForIdle, open, verdict } from './page-actions.ts';
 
 test('stepping through the presented story shows the two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show&present&time=0');

@@ -1,6 +1,7 @@
 /** A recording with more lanes than fit: scrolling, long names and folded groups. */
 import { expect } from '@playwright/test';
-import { test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open } from './page-actions.ts';
 
 const CLIENTS = Array.from({ length: 60 }, (_, n) => `production/eu-west/checkout-client/${n}`);
 
@@ -13,7 +14,7 @@ const RECORDING = {
 };
 
 test('clients unfold, scroll behind the axis and fold again, by keyboard', async ({ page }) => {
-  await page.goto('/');
+  await open(page);
   const buffer = Buffer.from(JSON.stringify(RECORDING));
   const file = { name: 'crowd.json', mimeType: 'application/json', buffer };
   await page.locator('input[type=file]:not([webkitdirectory])').first().setInputFiles(file);

@@ -6,7 +6,7 @@
 import { expect } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
 import { createServer, type ViteDevServer } from 'vite';
-import { test } from './page-actions.ts';
+import { freshTest } from './fixtures.ts';
 
 /**
  * Chromium may anti-alias text and lines slightly differently on another machine. The smallest
@@ -16,7 +16,7 @@ const TOLERANCE = { threshold: 0.2, maxDiffPixels: 18 } as const;
 
 let server: ViteDevServer;
 
-test.beforeAll(async () => {
+freshTest.beforeAll(async () => {
   server = await createServer({
     root: fileURLToPath(new URL('..', import.meta.url)),
     logLevel: 'error',
@@ -26,9 +26,9 @@ test.beforeAll(async () => {
   await server.listen();
 });
 
-test.afterAll(() => server.close());
+freshTest.afterAll(() => server.close());
 
-test('every mark matches its snapshot, in both themes', async ({ page }) => {
+freshTest('every mark matches its snapshot, in both themes', async ({ page }) => {
   for (const theme of ['light', 'dark']) {
     await page.goto(new URL(`scripts/marks/page.html?${theme}`, getUrl(server)).href);
     await expect(page.locator('body[data-drawn]')).toBeAttached();

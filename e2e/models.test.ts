@@ -2,9 +2,10 @@
 import { expect } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
-import { getFingerprint, open, test, verdict, waitForIdle } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { getFingerprint, open, verdict, waitForIdle } from './page-actions.ts';
 
-test(
+freshTest(
   'the gallery loads the models on demand, and opens one',
   { tag: '@smoke' },
   async ({ page }) => {

@@ -3,31 +3,37 @@ import { expect, type Page } from '@playwright/test';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
-import { open, test } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { open } from './page-actions.ts';
 
 const HISTORY = `{:process 0, :type :invoke, :f :add, :value 2}
 {:process 0, :type :ok, :f :add, :value 2}
 {:process 1, :type :invoke, :f :read, :value nil}
 {:process 1, :type :ok, :f :read, :value 0}`;
 
-test('a served history opens with its flags, and exports as Mermaid and EDN', async ({ page }) => {
-  const args = ['lightcone.js', 'open', '-', '--model', 'counter', '--port', '4290'];
-  const child = spawn(process.execPath, args, { stdio: ['pipe', 'pipe', 'ignore'] });
-  try {
-    child.stdin.end(HISTORY);
-    const [greeting] = await once(child.stdout, 'data');
-    await page.goto(/http\S+/.exec(String(greeting))?.[0] ?? '');
-    await chooseTab(page, 'Mermaid');
-    const diagram = page.getByRole('textbox', { name: 'Diagram' });
-    await expect(diagram).toHaveValue(/read: returns 0[^]*not linearizable/);
-    await page.getByRole('radio', { name: 'This view' }).click();
-    await expect(diagram).toHaveValue(/read: returns 0[^]*The events from/);
-    await page.getByRole('tab', { name: 'Jepsen' }).click();
-    await expect(page.getByRole('paragraph').filter({ hasText: '--model counter' })).toBeVisible();
-  } finally {
-    child.kill('SIGINT');
-  }
-});
+freshTest(
+  'a served history opens with its flags, and exports as Mermaid and EDN',
+  async ({ page }) => {
+    const args = ['lightcone.js', 'open', '-', '--model', 'counter', '--port', '4290'];
+    const child = spawn(process.execPath, args, { stdio: ['pipe', 'pipe', 'ignore'] });
+    try {
+      child.stdin.end(HISTORY);
+      const [greeting] = await once(child.stdout, 'data');
+      await page.goto(/http\S+/.exec(String(greeting))?.[0] ?? '');
+      await chooseTab(page, 'Mermaid');
+      const diagram = page.getByRole('textbox', { name: 'Diagram' });
+      await expect(diagram).toHaveValue(/read: returns 0[^]*not linearizable/);
+      await page.getByRole('radio', { name: 'This view' }).click();
+      await expect(diagram).toHaveValue(/read: returns 0[^]*The events from/);
+      await page.getByRole('tab', { name: 'Jepsen' }).click();
+      await expect(
+        page.getByRole('paragraph').filter({ hasText: '--model counter' }),
+      ).toBeVisible();
+    } finally {
+      child.kill('SIGINT');
+    }
+  },
+);
 
 test('a lesson’s history downloads as EDN, with its initial value', async ({ page }) => {
   await open(page, '#/store/counter?seed=7');

@@ -2,7 +2,8 @@
  * A lesson's outcome table. It shows a rate for each choice and variant, and each rate opens a run.
  */
 import { expect } from '@playwright/test';
-import { waitForIdle, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, open } from './page-actions.ts';
 
 const LESSON = 'raft/disruptive-server';
 

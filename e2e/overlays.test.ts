@@ -1,11 +1,12 @@
 /** Buttons whose popover or window loads after the first diagram. */
 import { expect } from '@playwright/test';
-import { open, test } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { open } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
 for (const name of ['Compare', 'Share']) {
-  test(
+  freshTest(
     `${name} opens its overlay, and gets the focus back`,
     { tag: '@smoke' },
     async ({ page }) => {

@@ -1,66 +1,14 @@
 /**
- * Shared fixture and helpers. They open a URL, wait until the page is idle, and fail the test on
- * any browser error. Elements are found by role and name, and `data-idle` is the only signal to
- * wait for.
+ * Actions that many tests share. Elements are found by role and name, and `data-idle` is the only
+ * signal to wait for.
  */
-import {
-  expect,
-  test as base,
-  type BrowserContext,
-  type Locator,
-  type Page,
-} from '@playwright/test';
-
-/** A test that fails if a page logged an error, threw one, or violated its security policy. */
-export const test = base.extend<{ browserErrors: readonly string[] }>({
-  browserErrors: [
-    async ({ context }, use) => {
-      const browserErrors = collectBrowserErrors(context);
-      await use(browserErrors);
-      expect(browserErrors).toEqual([]);
-      for (const page of context.pages()) expect(await findBareTextNodes(page)).toEqual([]);
-    },
-    { auto: true },
-  ],
-});
-
-/**
- * Returns the text nodes that React manages directly, which are those with siblings and no wrapper
- * element. A browser's translator would replace such nodes and break React. See
- * `app/ui/jsx/jsx-runtime.ts`.
- */
-function findBareTextNodes(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => {
-    const walker = document.createTreeWalker(document, NodeFilter.SHOW_TEXT);
-    const bare: string[] = [];
-    for (let text = walker.nextNode(); text; text = walker.nextNode()) {
-      const isReactOwned = Object.keys(text).some((key) => key.startsWith('__reactFiber'));
-      if (isReactOwned && text.textContent?.trim()) bare.push(text.textContent);
-    }
-    return bare;
-  });
-}
-
-/**
- * Collects errors, warnings and failed requests. Call it for a context that a test opens itself.
- */
-export function collectBrowserErrors(context: BrowserContext): readonly string[] {
-  const browserErrors: string[] = [];
-  context.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) browserErrors.push(message.text());
-  });
-  context.on('weberror', (error) => browserErrors.push(String(error.error())));
-  context.on('requestfailed', (request) => {
-    // Navigating away aborts pending requests, such as the one for the icon.
-    if (request.failure()?.errorText === 'net::ERR_ABORTED') return;
-    browserErrors.push(`request failed: ${request.url()}`);
-  });
-  return browserErrors;
-}
+import { expect, type Locator, type Page } from '@playwright/test';
+import { isWaitingForLink } from './shared-page.ts';
 
 /** Opens a route such as `#/store/counter?seed=7`, relative to the site root. */
 export async function open(page: Page, hash = ''): Promise<void> {
-  await page.goto(`./${hash}`);
+  // A URL without a fragment would load the page again.
+  await page.goto(hash === '' && isWaitingForLink(page) ? './#' : `./${hash}`);
   await waitForIdle(page);
 }
 
@@ -150,4 +98,9 @@ export async function getShareLink(page: Page): Promise<string> {
   await expect(dialog).toBeHidden();
   await waitForIdle(page);
   return link;
+}
+
+/** Omits the workers for statechart layout and TypeScript, which an earlier test can have started. */
+export function countSimulationWorkers(page: Page): number {
+  return page.workers().filter((one) => !/\/(elk-worker|typescript)/.test(one.url())).length;
 }

@@ -1,7 +1,8 @@
 /** Panning and zooming the diagram by wheel, drag, touch and minimap. */
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
-import { waitForIdle, open, pauseClock, test } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { waitForIdle, open, pauseClock } from './page-actions.ts';
 
 const RACE = '#/raft/leader-in-the-minority?seed=1&from=0&until=3390000';
 
@@ -67,9 +68,9 @@ test('Safari’s trackpad pinch events zoom the diagram', async ({ page }) => {
 test.describe('on a phone, in the dark theme', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
   // The clock is paused during a gesture, because a long press opens a menu.
-  test.beforeEach(({ page }) => page.clock.install());
+  freshTest.beforeEach(({ page }) => page.clock.install());
 
-  test('two fingers zoom, and a tap fits the run again', async ({ page, context }) => {
+  freshTest('two fingers zoom, and a tap fits the run again', async ({ page, context }) => {
     await open(page, RACE);
     const before = await getVisibleInterval(page);
     const { x, y, width, height } = await getBox(diagram(page));
@@ -82,7 +83,7 @@ test.describe('on a phone, in the dark theme', () => {
     expect(await getVisibleInterval(page)).toEqual({ from: NaN, until: NaN });
   });
 
-  test('one finger pans along the run and scrolls the lanes', async ({ page, context }) => {
+  freshTest('one finger pans along the run and scrolls the lanes', async ({ page, context }) => {
     await page.setViewportSize({ width: 390, height: 420 });
     await open(page, RACE.replace('from=0', 'from=1000000'));
     const before = await getVisibleInterval(page);

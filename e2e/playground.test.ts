@@ -2,7 +2,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { findAxeViolations } from './axe.ts';
-import { getFingerprint, getShareLink, open, test, waitForIdle } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { getFingerprint, getShareLink, open, waitForIdle } from './page-actions.ts';
 
 const SOURCE = `import { protocol } from 'lightcone';
 export default protocol<{ ping: object }>('Ping', (sim) => {
@@ -90,26 +91,27 @@ test('errors in a handler and in a claim appear at their lines', async ({ page }
   await expect(page.locator('.cm-line[data-error]')).toContainText('sim.always');
 });
 
-test('the language service loads on focus, and a type error does not block the run', async ({
-  page,
-}) => {
-  const requests: string[] = [];
-  page.on('request', (request) => requests.push(request.url()));
-  await open(page, '#/playground');
-  expect(requests.join()).not.toContain('/typescript-');
-  await write(page, `${SOURCE}const n: number = 'one';\n`);
-  await expect(errors(page)).toContainText('Line 10: Type error.');
-  await expect(page.locator('.cm-lintRange-error')).toHaveText('n');
-  await expect(heading(page)).toHaveText('Ping');
-  expect(requests.join()).toContain('/typescript-');
-  expect(requests.join()).not.toContain('/xstate-declarations-');
-  await code(page).getByText('note', { exact: true }).first().hover();
-  await expect(page.locator('.cm-help')).toContainText(/^[A-Z].*\(method\) .*note/s);
-  await page.keyboard.type('protocol.len');
-  await expect(page.getByRole('option', { name: /^length/ })).toBeVisible();
-  await write(page, "import { createMachine } from 'xstate';\ncreateMachine({ id: 1 });");
-  await expect(errors(page)).toContainText('Line 2: Type error.');
-});
+freshTest(
+  'the language service loads on focus, and a type error does not block the run',
+  async ({ page }) => {
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(request.url()));
+    await open(page, '#/playground');
+    expect(requests.join()).not.toContain('/typescript-');
+    await write(page, `${SOURCE}const n: number = 'one';\n`);
+    await expect(errors(page)).toContainText('Line 10: Type error.');
+    await expect(page.locator('.cm-lintRange-error')).toHaveText('n');
+    await expect(heading(page)).toHaveText('Ping');
+    expect(requests.join()).toContain('/typescript-');
+    expect(requests.join()).not.toContain('/xstate-declarations-');
+    await code(page).getByText('note', { exact: true }).first().hover();
+    await expect(page.locator('.cm-help')).toContainText(/^[A-Z].*\(method\) .*note/s);
+    await page.keyboard.type('protocol.len');
+    await expect(page.getByRole('option', { name: /^length/ })).toBeVisible();
+    await write(page, "import { createMachine } from 'xstate';\ncreateMachine({ id: 1 });");
+    await expect(errors(page)).toContainText('Line 2: Type error.');
+  },
+);
 
 test('a selected event highlights its line, while the text is the text that ran', async ({
   page,
@@ -125,7 +127,7 @@ test('a selected event highlights its line, while the text is the text that ran'
   await expect(selected).toHaveCount(0);
 });
 
-test('typing fires no shortcut, Ctrl+Enter runs at once, and Tab leaves', async ({ page }) => {
+freshTest('typing fires no shortcut, Ctrl+Enter runs at once, and Tab leaves', async ({ page }) => {
   await openWith(page, SOURCE);
   const fingerprint = await getFingerprint(page);
   await page.keyboard.type('// r v x ?');
@@ -174,7 +176,7 @@ test('two tabs that edit one draft keep both texts', async ({ page, context }) =
   await expect(await listDrafts(page)).toHaveText([/^First/, /^Other/]);
 });
 
-test('full storage is reported, and the protocol still runs', async ({ page }) => {
+freshTest('full storage is reported, and the protocol still runs', async ({ page }) => {
   await page.addInitScript(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException('', 'QuotaExceededError');
@@ -239,23 +241,26 @@ test('damaged or newer code gets its error', async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText('needs version 99');
 });
 
-test('watch mode follows a file, read-only, and shares links without ?watch', async ({ page }) => {
-  let source = SOURCE;
-  // Each response ends at once, so the browser reports a lost connection and reconnects.
-  await page.route('**/saves', (route) => {
-    const body = `retry: 1000\ndata: ${JSON.stringify({ name: 'mine.ts', source })}\n\n`;
-    return route.fulfill({ contentType: 'text/event-stream', body });
-  });
-  await page.goto('./?watch#/playground');
-  await expect(heading(page)).toHaveText('Ping');
-  await expect(page.getByText('Following mine.ts.')).toBeVisible();
-  await expect(page.getByText('The connection is lost.')).toBeVisible();
-  await expect(code(page)).toHaveAttribute('aria-readonly', 'true');
-  source = retitle('Saved');
-  await expect(heading(page)).toHaveText('Saved');
-  await expect(code(page)).toContainText('Saved');
-  expect(await getShareLink(page)).not.toContain('watch');
-});
+freshTest(
+  'watch mode follows a file, read-only, and shares links without ?watch',
+  async ({ page }) => {
+    let source = SOURCE;
+    // Each response ends at once, so the browser reports a lost connection and reconnects.
+    await page.route('**/saves', (route) => {
+      const body = `retry: 1000\ndata: ${JSON.stringify({ name: 'mine.ts', source })}\n\n`;
+      return route.fulfill({ contentType: 'text/event-stream', body });
+    });
+    await page.goto('./?watch#/playground');
+    await expect(heading(page)).toHaveText('Ping');
+    await expect(page.getByText('Following mine.ts.')).toBeVisible();
+    await expect(page.getByText('The connection is lost.')).toBeVisible();
+    await expect(code(page)).toHaveAttribute('aria-readonly', 'true');
+    source = retitle('Saved');
+    await expect(heading(page)).toHaveText('Saved');
+    await expect(code(page)).toContainText('Saved');
+    expect(await getShareLink(page)).not.toContain('watch');
+  },
+);
 
 test('the editor can be resized and collapsed, and keeps its undo history', async ({ page }) => {
   await openWith(page, SOURCE);

@@ -4,7 +4,8 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
-import { dockInspector, waitForIdle, open, pauseClock, test, verdict } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { dockInspector, waitForIdle, open, pauseClock, verdict } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 const LONG = '#/raft/forgotten-vote?seed=1';
@@ -81,7 +82,7 @@ test.describe('on a short screen', () => {
 test.describe('in a background tab, which gets no animation frames', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('playback starts when the tab becomes visible', async ({ page }) => {
+  freshTest('playback starts when the tab becomes visible', async ({ page }) => {
     await page.clock.install({ time: 0 });
     await page.goto('./');
     await pauseClock(page);
@@ -98,7 +99,7 @@ test.describe('in a background tab, which gets no animation frames', () => {
     expect(at).toBeLessThan(start.at + 2_000);
   });
 
-  test('a link to a moment shows that moment', async ({ page }) => {
+  freshTest('a link to a moment shows that moment', async ({ page }) => {
     await page.clock.install({ time: 0 });
     await page.goto('./');
     await pauseClock(page);
@@ -119,7 +120,7 @@ test('the view follows the playhead when the slider moves', async ({ page }) => 
   expect(parseWindow(link).until).toBeGreaterThanOrEqual(at);
 });
 
-test('playing clears the verdict’s witness and the selection', async ({ page }) => {
+freshTest('playing clears the verdict’s witness and the selection', async ({ page }) => {
   await page.clock.install();
   await open(page, RACE);
   await verdict(page, 'silent conflict').click();
@@ -134,7 +135,7 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
   test.describe(`opening a related variant, motion: ${reducedMotion}`, () => {
     test.use({ contextOptions: { reducedMotion }, viewport: { width: 1280, height: 560 } });
 
-    test('starts at the beginning of its story and of its figure', async ({ page }) => {
+    freshTest('starts at the beginning of its story and of its figure', async ({ page }) => {
       await page.clock.install();
       await open(page, `${RACE}&speed=0.25&at=68&claim=silent-conflict`);
       await pauseClock(page);

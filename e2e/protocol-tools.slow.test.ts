@@ -3,7 +3,8 @@ import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { checkInPage, getState, openLink } from './automation.ts';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 const CODE = deflateRawSync(readFileSync('examples/two-phase-commit.ts')).toString('base64url');
 const LINK = `#/playground/protocol?code=1.${CODE}&variant=no-log`;

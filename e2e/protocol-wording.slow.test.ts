@@ -2,36 +2,40 @@
 import { expect } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
-import { open, test } from './page-actions.ts';
+import { freshTest } from './fixtures.ts';
+import { open } from './page-actions.ts';
 
 const INTERNALS = /\$(?:set|map|runtime|ghost|start)|bug in Lightcone/;
 
-test('the story, the inspector and Explore describe a protocol in its own words', async ({
-  page,
-}) => {
-  const source = await readFile(new URL('../examples/two-phase-commit.ts', import.meta.url));
-  const code = `1.${deflateRawSync(source).toString('base64url')}`;
-  await page.addInitScript((own) => {
-    if (window === top) localStorage.setItem('lightcone.confirmed-code', own);
-  }, code);
-  await open(page, `#/playground/protocol?variant=no-log&code=${code}&seed=35`);
-  const body = page.locator('body');
-  await page.getByRole('button', { name: 'Story', exact: true }).click();
-  await expect(body).toContainText('P2 sets outcome = "abort"');
-  await expect(body).not.toContainText('Predict it first');
-  await page.keyboard.press('Escape');
+freshTest(
+  'the story, the inspector and Explore describe a protocol in its own words',
+  async ({ page }) => {
+    const source = await readFile(new URL('../examples/two-phase-commit.ts', import.meta.url));
+    const code = `1.${deflateRawSync(source).toString('base64url')}`;
+    await page.addInitScript((own) => {
+      if (window === top) localStorage.setItem('lightcone.confirmed-code', own);
+    }, code);
+    await open(page, `#/playground/protocol?variant=no-log&code=${code}&seed=35`);
+    const body = page.locator('body');
+    await page.getByRole('button', { name: 'Story', exact: true }).click();
+    await expect(body).toContainText('P2 sets outcome = "abort"');
+    await expect(body).not.toContainText('Predict it first');
+    await page.keyboard.press('Escape');
 
-  await page.getByRole('button', { name: /^Verdict: “all decide alike” is false/ }).click();
-  await expect(page.getByRole('group', { name: 'Transitions taken' })).toContainText('handler in');
-  await expect(body).toContainText(/ · line \d+/);
-  for (const name of ['Tables', 'Topology']) {
-    await page.getByText(name, { exact: true }).first().click();
-    await expect(page.locator('body[data-idle]')).not.toContainText(INTERNALS);
-  }
+    await page.getByRole('button', { name: /^Verdict: “all decide alike” is false/ }).click();
+    await expect(page.getByRole('group', { name: 'Transitions taken' })).toContainText(
+      'handler in',
+    );
+    await expect(body).toContainText(/ · line \d+/);
+    for (const name of ['Tables', 'Topology']) {
+      await page.getByText(name, { exact: true }).first().click();
+      await expect(page.locator('body[data-idle]')).not.toContainText(INTERNALS);
+    }
 
-  await page.getByRole('button', { name: 'Explore', exact: true }).click();
-  await page.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(body).toContainText('Its parameters are participants = 3.');
-  await expect(body).toContainText('a commit: happens in 7 steps', { timeout: 40_000 });
-  await expect(body).not.toContainText(INTERNALS);
-});
+    await page.getByRole('button', { name: 'Explore', exact: true }).click();
+    await page.getByRole('button', { name: 'Run the model checker' }).click();
+    await expect(body).toContainText('Its parameters are participants = 3.');
+    await expect(body).toContainText('a commit: happens in 7 steps', { timeout: 40_000 });
+    await expect(body).not.toContainText(INTERNALS);
+  },
+);

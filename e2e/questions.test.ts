@@ -4,7 +4,8 @@
  */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getCatalogue, openLink } from './automation.ts';
-import { waitForIdle, open, test, verdict } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, open, verdict } from './page-actions.ts';
 
 test('every lesson asks a question, takes an answer, and samples 100 runs', async ({ page }) => {
   test.slow();

@@ -1,12 +1,12 @@
 /** Well-known races. A user inspects each race, switches to its fix and shares both runs. */
 import { expect, type Page } from '@playwright/test';
+import { test } from './fixtures.ts';
 import {
   chooseVariant,
   getFingerprint,
   inspector,
   open,
   getShareLink,
-  test,
   verdict,
 } from './page-actions.ts';
 

@@ -1,13 +1,14 @@
-/** Executes the links, test and command that the docs and the page offer for copying, verbatim. */
+/** Executes the links and command that the docs and the page offer for copying, verbatim. */
 import { expect, type Page } from '@playwright/test';
 import { exec } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { openTables, waitForIdle, getFingerprint, open, test } from './page-actions.ts';
+import { plainTest, test } from './fixtures.ts';
+import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts';
 
 const lessons = readFileSync('docs/lessons.md', 'utf8');
 
-test('the three-line test passes in an ordinary project', async ({ browser, baseURL }) => {
+plainTest('the three-line test passes in an ordinary project', async ({ browser, baseURL }) => {
   const [example = ''] = findCodeBlocks('ts', readFileSync('docs/api.md', 'utf8'));
   expect(example.split('\n')).toHaveLength(3);
   const page = await browser.newPage({ baseURL: baseURL ?? '', reducedMotion: 'reduce' });

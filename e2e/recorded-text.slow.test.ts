@@ -1,6 +1,7 @@
 /** Text from a file stays text in every panel. It keeps its case, and long values are cut. */
 import { expect } from '@playwright/test';
-import { openTables, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, openTables } from './page-actions.ts';
 
 const TEXT = 'a *b* `c` {value} [d](https://e.example) <a href="#f">g</a> quorum';
 const LONG = `${'x'.repeat(400)}end`;
@@ -23,7 +24,7 @@ const RECORDING = {
 };
 
 test('the panels show a recording’s texts as they were written', async ({ page }) => {
-  await page.goto('/');
+  await open(page);
   const buffer = Buffer.from(JSON.stringify(RECORDING));
   await page.getByLabel('Run file').setInputFiles({ name: 'a.json', mimeType: '', buffer });
   const chip = page.getByRole('banner').getByRole('button', { name: /^Verdict/ });

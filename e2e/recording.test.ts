@@ -1,12 +1,13 @@
 /** Imported recordings. Viewing works, and features that need a run spec are absent. */
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { openTables, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, openTables } from './page-actions.ts';
 
 const FILE = 'docs/recording-etcd.json';
 
 test.beforeEach(async ({ page }) => {
-  await page.goto('/');
+  await open(page);
   await page.getByLabel('Run file').setInputFiles(FILE);
   await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
 });

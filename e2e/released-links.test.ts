@@ -3,7 +3,8 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { waitForIdle, getFingerprint, open, getShareLink, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, getFingerprint, open, getShareLink } from './page-actions.ts';
 
 const FIGURE_8 = '#/raft/figure-8?variant=counts-old-terms&seed=181&fp=b4d90289c18a4a5d&v=2';
 

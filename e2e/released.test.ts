@@ -1,7 +1,8 @@
 /** Compatibility with the browser storage and the files that an earlier release wrote. */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { getFingerprint, open, test, verdict } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { getFingerprint, open, verdict } from './page-actions.ts';
 
 const DATA = 'compatibility/testdata';
 
@@ -10,7 +11,7 @@ const STORED = JSON.parse(readFileSync(`${DATA}/storage-09a683c.json`, 'utf8')) 
 /** Also has the `link` and `fingerprint` of the playground's last run. */
 const WITH_CODE = JSON.parse(readFileSync(`${DATA}/storage-9150c62.json`, 'utf8'));
 
-test('stored packs, answers, name and draft are used', { tag: '@smoke' }, async ({ page }) => {
+freshTest('stored packs, answers, name and draft are used', { tag: '@smoke' }, async ({ page }) => {
   await restoreStorage(page);
   await open(page, '#/teach?course=databases');
   await expect(page.getByRole('heading', { name: 'Databases, spring 2027' })).toBeVisible();
@@ -30,7 +31,7 @@ test('stored packs, answers, name and draft are used', { tag: '@smoke' }, async 
   await expect(page.getByRole('radio', { name: 'Choice 2 is correct' })).toBeChecked();
 });
 
-test('the stored theme, panels, course and "Show me" choice are used', async ({ page }) => {
+freshTest('the stored theme, panels, course and "Show me" choice are used', async ({ page }) => {
   await restoreStorage(page);
   // The stored `lightcone.shown` skips the question. Without it, this link would show no verdict.
   await open(page, '#/store/put-versus-update');
@@ -44,28 +45,29 @@ test('the stored theme, panels, course and "Show me" choice are used', async ({ 
   await expect(page.getByText('Which client was told that its car is gone?')).toBeInViewport();
 });
 
-test('stored protocols, confirmed code, assignments and ticked answers are used', async ({
-  page,
-}) => {
-  await restoreStorage(page, WITH_CODE);
-  // The code was confirmed, so it runs without a click. The editor has a later, unfinished edit.
-  await open(page, WITH_CODE.link);
-  expect(await getFingerprint(page)).toBe(WITH_CODE.fingerprint);
-  await expect(page.getByRole('textbox', { name: 'Protocol source' })).toContainText("'ping';");
-  await page.getByRole('button', { name: 'Drafts', exact: true }).click();
-  const drafts = page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
-  await expect(drafts).toHaveText([/^Second/, /^Ping/]);
+freshTest(
+  'stored protocols, confirmed code, assignments and ticked answers are used',
+  async ({ page }) => {
+    await restoreStorage(page, WITH_CODE);
+    // The code was confirmed, so it runs without a click. The editor has a later, unfinished edit.
+    await open(page, WITH_CODE.link);
+    expect(await getFingerprint(page)).toBe(WITH_CODE.fingerprint);
+    await expect(page.getByRole('textbox', { name: 'Protocol source' })).toContainText("'ping';");
+    await page.getByRole('button', { name: 'Drafts', exact: true }).click();
+    const drafts = page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
+    await expect(drafts).toHaveText([/^Second/, /^Ping/]);
 
-  await open(page, '#/assignments?open=two-phase-commit');
-  const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save the file' }).click();
-  const draft = WITH_CODE.localStorage['lightcone.assignment.two-phase-commit'];
-  expect(readFileSync(await (await saved).path(), 'utf8')).toBe(draft);
+    await open(page, '#/assignments?open=two-phase-commit');
+    const saved = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save the file' }).click();
+    const draft = WITH_CODE.localStorage['lightcone.assignment.two-phase-commit'];
+    expect(readFileSync(await (await saved).path(), 'utf8')).toBe(draft);
 
-  await open(page, '#/teach?course=syllabus');
-  await expect(page.getByText(/\b1 of \d+ answered/)).toBeVisible();
-  await expect(page.getByLabel(/^Your name or number/)).toHaveValue('Grace');
-});
+    await open(page, '#/teach?course=syllabus');
+    await expect(page.getByText(/\b1 of \d+ answered/)).toBeVisible();
+    await expect(page.getByLabel(/^Your name or number/)).toHaveValue('Grace');
+  },
+);
 
 test('a released run file replays exactly', async ({ page }) => {
   await openFile(page, 'run.json');

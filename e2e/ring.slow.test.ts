@@ -1,5 +1,6 @@
 /** The ring family's main case, in which a member crashes while the ring is resized. */
 import { expect, type Page } from '@playwright/test';
+import { freshTest } from './fixtures.ts';
 import {
   dockInspector,
   openTables,
@@ -7,40 +8,42 @@ import {
   getFingerprint,
   open,
   getShareLink,
-  test,
   verdict,
 } from './page-actions.ts';
 
-test('a user crashes a member in phase 1, in the original ring and in the fixed one', async ({
-  page,
-}) => {
-  await open(page, '#/ring/resize?variant=as-written&seed=5&at=40');
-  await openTables(page);
-  await dockInspector(page);
-  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
+freshTest(
+  'a user crashes a member in phase 1, in the original ring and in the fixed one',
+  async ({ page }) => {
+    await open(page, '#/ring/resize?variant=as-written&seed=5&at=40');
+    await openTables(page);
+    await dockInspector(page);
+    await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
 
-  // Start the resize earlier than the operator does in this run.
-  await runCommand(page, 'Master resize fire');
-  await expect(edits(page).getByRole('listitem')).toHaveText([/^Master’s resize fires at \d+/]);
-  await runCommand(page, 'crash A');
-  await expect(edits(page).getByRole('listitem').nth(1)).toHaveText(/^A crashes at \d+/);
-  await page.keyboard.press('End');
-  const ring = page.getByRole('region', { name: 'Ring' });
-  await expect(ring.getByRole('heading')).toHaveText('B, C and D are blocked by A, which is down');
-  await expect(ring.getByRole('button', { name: 'Master phase 1' })).toBeVisible();
-  const stuck = { link: await getShareLink(page), fingerprint: await getFingerprint(page) };
+    // Start the resize earlier than the operator does in this run.
+    await runCommand(page, 'Master resize fire');
+    await expect(edits(page).getByRole('listitem')).toHaveText([/^Master’s resize fires at \d+/]);
+    await runCommand(page, 'crash A');
+    await expect(edits(page).getByRole('listitem').nth(1)).toHaveText(/^A crashes at \d+/);
+    await page.keyboard.press('End');
+    const ring = page.getByRole('region', { name: 'Ring' });
+    await expect(ring.getByRole('heading')).toHaveText(
+      'B, C and D are blocked by A, which is down',
+    );
+    await expect(ring.getByRole('button', { name: 'Master phase 1' })).toBeVisible();
+    const stuck = { link: await getShareLink(page), fingerprint: await getFingerprint(page) };
 
-  await page.getByRole('combobox', { name: 'variant' }).selectOption({ label: 'retransmission' });
-  await waitForIdle(page);
-  await page.keyboard.press('End');
-  await expect(ring.getByRole('heading')).toHaveText('All 24 jobs are done, each once');
-  const repaired = { link: await getShareLink(page), fingerprint: await getFingerprint(page) };
+    await page.getByRole('combobox', { name: 'variant' }).selectOption({ label: 'retransmission' });
+    await waitForIdle(page);
+    await page.keyboard.press('End');
+    await expect(ring.getByRole('heading')).toHaveText('All 24 jobs are done, each once');
+    const repaired = { link: await getShareLink(page), fingerprint: await getFingerprint(page) };
 
-  for (const { link, fingerprint } of [stuck, repaired]) {
-    await page.goto(link);
-    expect(await getFingerprint(page)).toBe(fingerprint);
-  }
-});
+    for (const { link, fingerprint } of [stuck, repaired]) {
+      await page.goto(link);
+      expect(await getFingerprint(page)).toBe(fingerprint);
+    }
+  },
+);
 
 async function runCommand(page: Page, query: string): Promise<void> {
   await page.keyboard.press('Control+k');

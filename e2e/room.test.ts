@@ -2,12 +2,12 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
+import { test } from './fixtures.ts';
 import {
   dockInspector,
   inspector,
   open,
   tablesButton,
-  test,
   verdict,
   waitForIdle,
 } from './page-actions.ts';

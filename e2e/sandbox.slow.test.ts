@@ -2,7 +2,7 @@
  * The sandbox for a user's protocol, in Chromium and Firefox. Playwright cannot drive the system's
  * Firefox, so Puppeteer drives both. The only server that the code tries to reach is a local mock.
  */
-import { chromium, expect, test as base } from '@playwright/test';
+import { chromium, expect } from '@playwright/test';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -12,6 +12,7 @@ import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { BROWSER_ARGS, findSystemFirefox } from '../scripts/browser.ts';
 import type { PageState } from './automation.ts';
 import { runCli } from './node.ts';
+import { plainTest } from './fixtures.ts';
 
 const EXAMPLE = readFileSync('examples/two-phase-commit.ts', 'utf8');
 
@@ -98,7 +99,7 @@ async function expectUnconfirmed(tab: Page): Promise<void> {
 }
 
 for (const name of ['Chromium', 'Firefox'] as const) {
-  const test = base.extend<{ tab: Page }>({
+  const test = plainTest.extend<{ tab: Page }>({
     tab: async ({ baseURL }, provide) => {
       const browser = await launch(name);
       try {

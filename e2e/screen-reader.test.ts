@@ -3,7 +3,8 @@
  * events.
  */
 import { expect, type Page } from '@playwright/test';
-import { waitForIdle, currentRow, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, currentRow, open } from './page-actions.ts';
 
 const LESSON = '#/store/counter?seed=2&tab=events';
 

@@ -2,11 +2,12 @@
  * Security. The page loads nothing from other origins, runs only its own code, and treats all
  * outside input as text.
  */
-import { expect, test as plain, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { parse, type AnyNode } from 'acorn';
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
-import { waitForIdle, open, test } from './page-actions.ts';
+import { freshTest, plainTest } from './fixtures.ts';
+import { waitForIdle, open } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
@@ -29,11 +30,11 @@ const POLICY =
   "default-src 'self'; script-src 'self'; style-src 'self'; frame-src 'self'; " +
   "object-src 'none'; base-uri 'none'; form-action 'none'";
 
-test('no route violates the policy or has an inline style or script', async ({ page }) => {
+freshTest('no route violates the policy or has an inline style or script', async ({ page }) => {
   await listenForViolations(page);
   await open(page);
   for (const route of ROUTES) {
-    await test.step(route, async () => {
+    await freshTest.step(route, async () => {
       await navigate(page, route);
       await expectClean(page);
     });
@@ -54,24 +55,28 @@ test('no route violates the policy or has an inline style or script', async ({ p
   }
 });
 
-plain('the policy is strict, and the browser enforces it', { tag: '@smoke' }, async ({ page }) => {
-  await listenForViolations(page);
-  await open(page);
-  const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
-  await expect(policy).toHaveAttribute('content', POLICY);
-  await page.evaluate(() => {
-    const script = document.createElement('script');
-    script.textContent = 'document.body.dataset.injected = "yes"';
-    const style = document.createElement('style');
-    style.textContent = 'body { display: none }';
-    document.head.append(script, style);
-  });
-  await expect(page.locator('body')).toBeVisible();
-  await expect(page.locator('body')).not.toHaveAttribute('data-injected');
-  expect(await getViolations(page)).toEqual(
-    expect.arrayContaining(['script-src-elem', 'style-src-elem']),
-  );
-});
+plainTest(
+  'the policy is strict, and the browser enforces it',
+  { tag: '@smoke' },
+  async ({ page }) => {
+    await listenForViolations(page);
+    await open(page);
+    const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
+    await expect(policy).toHaveAttribute('content', POLICY);
+    await page.evaluate(() => {
+      const script = document.createElement('script');
+      script.textContent = 'document.body.dataset.injected = "yes"';
+      const style = document.createElement('style');
+      style.textContent = 'body { display: none }';
+      document.head.append(script, style);
+    });
+    await expect(page.locator('body')).toBeVisible();
+    await expect(page.locator('body')).not.toHaveAttribute('data-injected');
+    expect(await getViolations(page)).toEqual(
+      expect.arrayContaining(['script-src-elem', 'style-src-elem']),
+    );
+  },
+);
 
 /**
  * Lists the uses of the global `eval` and the calls of `Function`. Strings do not count, because
@@ -95,7 +100,7 @@ function findEvaluations(script: string): string[] {
   return found;
 }
 
-test('nothing in the page or its workers evaluates text', () => {
+plainTest('nothing in the page or its workers evaluates text', () => {
   expect(findEvaluations('eval(a); (0, eval)(b); new Function(c); "eval(d)"')).toHaveLength(3);
   expect(findEvaluations('a = { eval }; b[eval(c)]; class D { eval(e) { eval(e) } }')).toEqual([
     'eval',
@@ -119,7 +124,7 @@ const HOSTILE =
   '\u202Egnp.exe\u202C \u2066left\u2069 שלום مرحبا 👩🏽‍💻🇺🇳' +
   'x'.repeat(300);
 
-test('input from a link is treated as text', async ({ page }) => {
+freshTest('input from a link is treated as text', async ({ page }) => {
   // A name of the maximum length, with the same kinds of content.
   const name = `<b data-hostile>\u202Egnp\u202C שלום 👩🏽‍💻${'x'.repeat(64)}`.slice(0, 64);
   const links = [
@@ -133,14 +138,14 @@ test('input from a link is treated as text', async ({ page }) => {
   ];
   await open(page);
   for (const link of links) {
-    await test.step(decodeURIComponent(link).slice(0, 60), async () => {
+    await freshTest.step(decodeURIComponent(link).slice(0, 60), async () => {
       await navigate(page, link);
       await expectHarmless(page);
     });
   }
 });
 
-test('typed input is treated as text', async ({ page }) => {
+freshTest('typed input is treated as text', async ({ page }) => {
   await open(page);
   await page.getByRole('searchbox', { name: 'Search lessons' }).fill(HOSTILE);
   await expect(page.getByText(/^No lesson matches/)).toBeVisible();
@@ -152,7 +157,7 @@ test('typed input is treated as text', async ({ page }) => {
   await expectHarmless(page);
 });
 
-test('input from a file is treated as text', async ({ page }) => {
+freshTest('input from a file is treated as text', async ({ page }) => {
   await open(page);
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter', seed: 1 } };
   for (const file of [
@@ -172,7 +177,7 @@ test('input from a file is treated as text', async ({ page }) => {
   }
 });
 
-test('a scenario’s node names and stored values are treated as text', async ({ page }) => {
+freshTest('a scenario’s node names and stored values are treated as text', async ({ page }) => {
   // A link cannot rename a node, so the scenario is patched in every script of the page.
   const value = HOSTILE.replaceAll(/[\u202a-\u202e\u2066-\u2069]/g, '');
   // A name with an angle bracket is rejected before the run starts.

@@ -2,7 +2,8 @@
 import { expect, type Download, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
-import { openTables, waitForIdle, getFingerprint, open, test } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict';
 
@@ -91,7 +92,7 @@ test('a saved run file opens again, by button and by drag and drop', async ({ pa
   await waitForIdle(page);
 });
 
-test('UTF-16 files and percent-encoded links open', async ({ page }) => {
+freshTest('UTF-16 files and percent-encoded links open', async ({ page }) => {
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter', seed: 3 } };
   await open(page, '#/');
   const utf16 = Buffer.from(`\ufeff${JSON.stringify(run)}`, 'utf16le');

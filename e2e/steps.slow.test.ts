@@ -1,7 +1,8 @@
 /** Links that contain an explicit list of steps, opened in the lab. */
 import { expect } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { dockInspector, waitForIdle, getFingerprint, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { dockInspector, waitForIdle, getFingerprint, open } from './page-actions.ts';
 
 /** An earlier output of `lightcone shrink "#/raft/forgotten-vote"`. */
 const STEPS =

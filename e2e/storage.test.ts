@@ -5,9 +5,10 @@
 import { expect, type BrowserContext, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
-import { waitForIdle, open, test } from './page-actions.ts';
+import { freshTest } from './fixtures.ts';
+import { waitForIdle, open } from './page-actions.ts';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+freshTest.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const LESSON = '#/store/put-versus-update';
 const COURSE = '#/teach?course=ninety-minutes';
@@ -24,7 +25,7 @@ const PACK = JSON.stringify({
   solutions: { who: { choice: 2 } },
 });
 
-test('answers from two tabs are both stored', { tag: '@smoke' }, async ({ context }) => {
+freshTest('answers from two tabs are both stored', { tag: '@smoke' }, async ({ context }) => {
   const course = await openTab(context, COURSE);
   const first = await openTab(context, LESSON);
   const second = await openTab(context, '#/store/counter');
@@ -35,7 +36,7 @@ test('answers from two tabs are both stored', { tag: '@smoke' }, async ({ contex
   await expect(course.getByText(/^2 of \d+ answered/)).toBeVisible();
 });
 
-test('two tabs edit one draft, and each undoes only its own edits', async ({ context }) => {
+freshTest('two tabs edit one draft, and each undoes only its own edits', async ({ context }) => {
   const first = await openTab(context, '#/teach?make');
   const second = await openTab(context, '#/teach?make');
   expect(await readStorage(first)).toEqual({});
@@ -53,71 +54,78 @@ test('two tabs edit one draft, and each undoes only its own edits', async ({ con
   expect(await findAxeViolations(second)).toEqual([]);
 });
 
-test('tabs share the theme, the name and the packs, but not their course', async ({ context }) => {
-  const first = await openTab(context, COURSE);
-  const second = await openTab(context, '#/teach');
-  await first.getByRole('button', { name: /dark/i }).click();
-  await expect(second.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await openFile(second, PACK);
-  await second.getByLabel('Why?').fill('Because.');
-  await second.getByLabel(/^Your name/).fill('Ada');
-  await expect(first.getByRole('button', { name: 'Leave the course' })).toBeVisible();
-  await open(first, '#/teach');
-  await expect(first.getByLabel(/^Your name/)).toHaveValue('Ada');
-  await first.getByRole('button', { name: 'Remove Mine' }).click();
-  await expect(second.getByRole('alert')).toContainText('That course is not on this device.');
-  expect(await readStorage(second)).toMatchObject({ 'lightcone.course': 'null' });
-});
+freshTest(
+  'tabs share the theme, the name and the packs, but not their course',
+  async ({ context }) => {
+    const first = await openTab(context, COURSE);
+    const second = await openTab(context, '#/teach');
+    await first.getByRole('button', { name: /dark/i }).click();
+    await expect(second.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await openFile(second, PACK);
+    await second.getByLabel('Why?').fill('Because.');
+    await second.getByLabel(/^Your name/).fill('Ada');
+    await expect(first.getByRole('button', { name: 'Leave the course' })).toBeVisible();
+    await open(first, '#/teach');
+    await expect(first.getByLabel(/^Your name/)).toHaveValue('Ada');
+    await first.getByRole('button', { name: 'Remove Mine' }).click();
+    await expect(second.getByRole('alert')).toContainText('That course is not on this device.');
+    expect(await readStorage(second)).toMatchObject({ 'lightcone.course': 'null' });
+  },
+);
 
-test('a course whose pack is unreadable can be left, and opening writes nothing', async ({
-  page,
-}) => {
-  const stored = {
-    'lightcone.course': '{"id":"gone","title":"Gone","stops":[]}',
-    'lightcone.packs': '["{\\"version\\":2}"]',
-    'lightcone.answers': '{"answers":[{"less',
-  };
-  await page.addInitScript((items) => Object.assign(localStorage, items), stored);
-  await open(page, '#/teach');
-  await expect(page.getByText('cannot read 1 stored course')).toBeVisible();
-  expect(await readStorage(page)).toEqual(stored);
-  expect(await download(page, 'Save the unreadable data')).toBe(stored['lightcone.answers']);
-  await page.getByRole('button', { name: 'Leave the course' }).click();
-  expect(await readStorage(page)).toEqual({ ...stored, 'lightcone.course': 'null' });
-});
+freshTest(
+  'a course whose pack is unreadable can be left, and opening writes nothing',
+  async ({ page }) => {
+    const stored = {
+      'lightcone.course': '{"id":"gone","title":"Gone","stops":[]}',
+      'lightcone.packs': '["{\\"version\\":2}"]',
+      'lightcone.answers': '{"answers":[{"less',
+    };
+    await page.addInitScript((items) => Object.assign(localStorage, items), stored);
+    await open(page, '#/teach');
+    await expect(page.getByText('cannot read 1 stored course')).toBeVisible();
+    expect(await readStorage(page)).toEqual(stored);
+    expect(await download(page, 'Save the unreadable data')).toBe(stored['lightcone.answers']);
+    await page.getByRole('button', { name: 'Leave the course' }).click();
+    expect(await readStorage(page)).toEqual({ ...stored, 'lightcone.course': 'null' });
+  },
+);
 
-test('full storage is reported wherever work is done, until there is room', async ({ page }) => {
-  await open(page, LESSON);
-  await fillStorage(page);
-  const warning = (subject: string) =>
-    page.getByRole('alert').filter({ hasText: new RegExp(`${subject} cannot be saved.* full`) });
-  await answerLesson(page);
-  await expect(warning('answers')).toBeVisible();
-  expect(await download(page, 'Save answers as a file')).toContain('store/put-versus-update');
-  await answerChallenge(page);
-  await expect(warning('answers')).toBeVisible();
+freshTest(
+  'full storage is reported wherever work is done, until there is room',
+  async ({ page }) => {
+    await open(page, LESSON);
+    await fillStorage(page);
+    const warning = (subject: string) =>
+      page.getByRole('alert').filter({ hasText: new RegExp(`${subject} cannot be saved.* full`) });
+    await answerLesson(page);
+    await expect(warning('answers')).toBeVisible();
+    expect(await download(page, 'Save answers as a file')).toContain('store/put-versus-update');
+    await answerChallenge(page);
+    await expect(warning('answers')).toBeVisible();
 
-  await open(page, '#/teach?make');
-  await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
-  await expect(warning('draft')).toBeVisible();
-  await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
-  await openFile(page, await download(page, 'Save draft as a file'));
-  await expect(warning('courses')).toBeVisible();
-  await page.getByRole('radio').first().check();
-  await expect(page.getByRole('listitem').getByRole('alert')).toBeVisible();
-  await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
-  expect(await findAxeViolations(page)).toEqual([]);
+    await open(page, '#/teach?make');
+    await page.getByRole('button', { name: 'Add a multiple-choice question' }).click();
+    await expect(warning('draft')).toBeVisible();
+    await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
+    await openFile(page, await download(page, 'Save draft as a file'));
+    await expect(warning('courses')).toBeVisible();
+    await page.getByRole('radio').first().check();
+    await expect(page.getByRole('listitem').getByRole('alert')).toBeVisible();
+    await expect(page.getByText(/stored (only )?on this device/)).toBeHidden();
+    expect(await findAxeViolations(page)).toEqual([]);
 
-  await page.evaluate(() => localStorage.clear());
-  await expect(page.getByRole('alert')).toHaveCount(0);
-  await page.reload();
-  await expect(page.getByText('1 of 1 answered')).toBeVisible();
-  await open(page, '#/teach');
-  await expect(page.getByText('3 answers, stored only on this device')).toBeVisible();
-});
+    await page.evaluate(() => localStorage.clear());
+    await expect(page.getByRole('alert')).toHaveCount(0);
+    await page.reload();
+    await expect(page.getByText('1 of 1 answered')).toBeVisible();
+    await open(page, '#/teach');
+    await expect(page.getByText('3 answers, stored only on this device')).toBeVisible();
+  },
+);
 
 for (const failure of ['throws', 'is null']) {
-  test(`answers stay in the tab if localStorage ${failure}`, async ({ page }) => {
+  freshTest(`answers stay in the tab if localStorage ${failure}`, async ({ page }) => {
     await page.addInitScript((isNull) => {
       const get = () => {
         if (isNull) return null;
@@ -136,34 +144,37 @@ for (const failure of ['throws', 'is null']) {
   });
 }
 
-test('a saved file restores answers, points and name, but only on request', async ({ page }) => {
-  await open(page, LESSON);
-  await answerLesson(page);
-  await answerChallenge(page);
-  await open(page, '#/teach');
-  await page.getByLabel(/^Your name/).fill('Ada');
-  const file = await download(page, 'Save as a file');
-  await page.evaluate(() => localStorage.clear());
-  await page.reload();
+freshTest(
+  'a saved file restores answers, points and name, but only on request',
+  async ({ page }) => {
+    await open(page, LESSON);
+    await answerLesson(page);
+    await answerChallenge(page);
+    await open(page, '#/teach');
+    await page.getByLabel(/^Your name/).fill('Ada');
+    const file = await download(page, 'Save as a file');
+    await page.evaluate(() => localStorage.clear());
+    await page.reload();
 
-  await openFile(page, file);
-  const restore = page.getByRole('button', { name: 'Restore my answers' });
-  await expect(restore).toBeVisible();
-  expect(await readStorage(page)).toEqual({});
-  await restore.click();
-  await page.getByRole('button', { name: 'Undo' }).click();
-  expect(await readStorage(page)).toMatchObject({ 'lightcone.answers': '{"answers":[]}' });
-  await restore.dblclick();
-  await expect(page.getByText('2 new answers restored.')).toBeVisible();
-  expect(await findAxeViolations(page)).toEqual([]);
-  await open(page, '#/challenges');
-  await expect(page.getByRole('banner')).toContainText('6 points');
-  await open(page, COURSE);
-  await expect(page.getByText(/^1 of \d+ answered/)).toBeVisible();
-  await expect(page.getByLabel(/^Your name/)).toHaveValue('Ada');
-});
+    await openFile(page, file);
+    const restore = page.getByRole('button', { name: 'Restore my answers' });
+    await expect(restore).toBeVisible();
+    expect(await readStorage(page)).toEqual({});
+    await restore.click();
+    await page.getByRole('button', { name: 'Undo' }).click();
+    expect(await readStorage(page)).toMatchObject({ 'lightcone.answers': '{"answers":[]}' });
+    await restore.dblclick();
+    await expect(page.getByText('2 new answers restored.')).toBeVisible();
+    expect(await findAxeViolations(page)).toEqual([]);
+    await open(page, '#/challenges');
+    await expect(page.getByRole('banner')).toContainText('6 points');
+    await open(page, COURSE);
+    await expect(page.getByText(/^1 of \d+ answered/)).toBeVisible();
+    await expect(page.getByLabel(/^Your name/)).toHaveValue('Ada');
+  },
+);
 
-test('a restored free text replaces the stored one only on request', async ({ page }) => {
+freshTest('a restored free text replaces the stored one only on request', async ({ page }) => {
   await open(page, '#/teach');
   await openFile(page, PACK);
   await page.getByLabel('Why?').fill('Written here.');
@@ -177,7 +188,7 @@ test('a restored free text replaces the stored one only on request', async ({ pa
   await expect(page.getByLabel('Why?')).toHaveValue('Written at home.');
 });
 
-test('a second answer to a lesson does not replace the first', async ({ context }) => {
+freshTest('a second answer to a lesson does not replace the first', async ({ context }) => {
   const first = await openTab(context, LESSON);
   const second = await openTab(context, LESSON);
   await answerLesson(first, 0);
@@ -192,20 +203,21 @@ test('a second answer to a lesson does not replace the first', async ({ context 
   });
 });
 
-test('a course’s question counts the first choice, and arrow keys do not choose', async ({
-  page,
-}) => {
-  await open(page, '#/teach');
-  await openFile(page, PACK);
-  await page.getByRole('radio', { name: 'Ada' }).press('ArrowUp');
-  await page.keyboard.press('ArrowUp');
-  await page.keyboard.press('Space');
-  await expect(page.getByText('The correct answer is: neither.')).toBeVisible();
-  await page.getByRole('radio', { name: 'neither' }).check();
-  await expect(page.getByText('Your first answer counts: Bob')).toBeVisible();
-  await page.reload();
-  await expect(page.getByRole('radio', { name: 'Bob' })).toBeChecked();
-});
+freshTest(
+  'a course’s question counts the first choice, and arrow keys do not choose',
+  async ({ page }) => {
+    await open(page, '#/teach');
+    await openFile(page, PACK);
+    await page.getByRole('radio', { name: 'Ada' }).press('ArrowUp');
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Space');
+    await expect(page.getByText('The correct answer is: neither.')).toBeVisible();
+    await page.getByRole('radio', { name: 'neither' }).check();
+    await expect(page.getByText('Your first answer counts: Bob')).toBeVisible();
+    await page.reload();
+    await expect(page.getByRole('radio', { name: 'Bob' })).toBeChecked();
+  },
+);
 
 async function openTab(context: BrowserContext, hash: string): Promise<Page> {
   const page = await context.newPage();

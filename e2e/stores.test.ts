@@ -1,6 +1,7 @@
 /** State panels beside the timeline. They follow the playhead and link back to the events. */
 import { expect, type Page } from '@playwright/test';
-import { openTables, waitForIdle, inspector, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { openTables, waitForIdle, inspector, open } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 /** The server is down when C sends its request. */

@@ -1,7 +1,8 @@
 /** The Story axis, on which a lesson opens: panning, zooming, playback and links. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 const LESSON = '#/raft/leader-in-the-minority?seed=1';
 /** A run that continues after its figure. */

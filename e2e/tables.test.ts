@@ -1,6 +1,7 @@
 /** The tables. Covers searching, selecting and copying rows, and expanding truncated text. */
 import { expect, type Page } from '@playwright/test';
-import { openTables, waitForIdle, currentRow, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { openTables, waitForIdle, currentRow, open } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 const EVENTS = `${RACE}&tab=events`;

@@ -3,7 +3,8 @@ import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
-import { waitForIdle, open, test, verdict } from './page-actions.ts';
+import { freshTest, test } from './fixtures.ts';
+import { waitForIdle, open, verdict } from './page-actions.ts';
 
 test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/teach');
@@ -114,23 +115,24 @@ test('steps can be reordered by mouse and by keyboard, and changes can be undone
   await expect(rows).toHaveText(['A counter', 'The last seat', 'A mailbox']);
 });
 
-test('a pack loads from the page’s own host, and an invalid one changes nothing', async ({
-  page,
-}) => {
-  const pack = { format: 'lightcone-pack', version: 1, id: 'mine', title: 'Mine', steps: [] };
-  await page.route('**/courses/mine.json', (route) => route.fulfill({ json: pack }));
-  // The link includes the full stop of the sentence that it was copied from.
-  await open(page, '#/teach?pack=courses/mine.json.');
-  await expect(page.getByRole('heading', { name: 'Mine' })).toBeVisible();
-  expect(page.url()).toMatch(/#\/teach\?course=mine$/);
-  await open(page, '#/teach?packed=1.abc');
-  await expect(page.getByRole('alert')).toContainText('damaged or cut off');
-  await expect(page.getByRole('link', { name: 'Mine' })).toBeVisible();
-  await drop(page, JSON.stringify({ ...pack, version: 2 }));
-  await expect(page.getByRole('alert').first()).toContainText(
-    'created by a newer version of Lightcone',
-  );
-});
+freshTest(
+  'a pack loads from the page’s own host, and an invalid one changes nothing',
+  async ({ page }) => {
+    const pack = { format: 'lightcone-pack', version: 1, id: 'mine', title: 'Mine', steps: [] };
+    await page.route('**/courses/mine.json', (route) => route.fulfill({ json: pack }));
+    // The link includes the full stop of the sentence that it was copied from.
+    await open(page, '#/teach?pack=courses/mine.json.');
+    await expect(page.getByRole('heading', { name: 'Mine' })).toBeVisible();
+    expect(page.url()).toMatch(/#\/teach\?course=mine$/);
+    await open(page, '#/teach?packed=1.abc');
+    await expect(page.getByRole('alert')).toContainText('damaged or cut off');
+    await expect(page.getByRole('link', { name: 'Mine' })).toBeVisible();
+    await drop(page, JSON.stringify({ ...pack, version: 2 }));
+    await expect(page.getByRole('alert').first()).toContainText(
+      'created by a newer version of Lightcone',
+    );
+  },
+);
 
 test('the semester course has goals, readings, notes and model answers', async ({ page }) => {
   await open(page, '#/teach?course=semester');

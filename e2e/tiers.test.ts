@@ -3,10 +3,11 @@
  * without a smoke test must be named `*.slow.test.ts`. Such a file is a broad sweep, or its feature
  * has a smoke test in another file.
  */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
+import { plainTest } from './fixtures.ts';
 
-test('a test file has a smoke test unless it is named slow', { tag: '@smoke' }, () => {
+plainTest('a test file has a smoke test unless it is named slow', { tag: '@smoke' }, () => {
   const files = readdirSync('e2e').filter((file) => file.endsWith('.test.ts'));
   const untagged = files.filter(
     (file) => !/tag: '@smoke'/.test(readFileSync(`e2e/${file}`, 'utf8')),

@@ -2,7 +2,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
-import { waitForIdle, inspector, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, inspector, open } from './page-actions.ts';
 
 /** The leader has just sent the client's second write to the others. */
 const LOGS = '#/raft/replication?variant=after-one&seed=7&show=topology&at=340';

@@ -1,7 +1,8 @@
 /** The tour, by mouse, by keyboard and by touch. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { open, test, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 /** The steps before the drop, with the number of shapes that each one highlights. */
 const READING_STEPS = [

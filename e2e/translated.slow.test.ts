@@ -4,28 +4,32 @@
  * without a translator.
  */
 import { expect, type Page } from '@playwright/test';
-import { openTables, waitForIdle, open, test, verdict } from './page-actions.ts';
+import { freshTest } from './fixtures.ts';
+import { openTables, waitForIdle, open, verdict } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=19';
 
-test('a translated lab shows the same text as an untranslated one', async ({ page, context }) => {
-  const untranslated = await context.newPage();
-  await page.addInitScript(translate);
-  await open(page, LAB);
-  await open(untranslated, LAB);
-  const pages = [page, untranslated];
-  await expect(page.locator('font').first()).toBeAttached();
-  for (const [actionName, act] of Object.entries(ACTIONS)) {
-    await test.step(actionName, async () => {
-      for (const each of pages) {
-        await act(each);
-        await waitForIdle(each);
-      }
-      const [translated, original] = await Promise.all(pages.map(getPageText));
-      expect(translated, actionName).toBe(original);
-    });
-  }
-});
+freshTest(
+  'a translated lab shows the same text as an untranslated one',
+  async ({ page, context }) => {
+    const untranslated = await context.newPage();
+    await page.addInitScript(translate);
+    await open(page, LAB);
+    await open(untranslated, LAB);
+    const pages = [page, untranslated];
+    await expect(page.locator('font').first()).toBeAttached();
+    for (const [actionName, act] of Object.entries(ACTIONS)) {
+      await freshTest.step(actionName, async () => {
+        for (const each of pages) {
+          await act(each);
+          await waitForIdle(each);
+        }
+        const [translated, original] = await Promise.all(pages.map(getPageText));
+        expect(translated, actionName).toBe(original);
+      });
+    }
+  },
+);
 
 /** Actions that change, remove and insert text. */
 const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {

@@ -6,7 +6,8 @@ import { deflateRawSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { runCli } from './node.ts';
-import { waitForIdle, inspector, open, test } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { waitForIdle, inspector, open } from './page-actions.ts';
 
 /**
  * A's update is executed twice, the second time after B's. B then reads the value that it had

@@ -1,6 +1,7 @@
 /** The wait-for graph. Covers a deadlocked pool, an expired lease and two blocking sends. */
 import { expect, type Page } from '@playwright/test';
-import { chooseVariant, waitForIdle, open, test, verdict } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { chooseVariant, waitForIdle, open, verdict } from './page-actions.ts';
 
 const POOL = '#/queries/pool-deadlock?variant=any-order&seed=1&tab=waits&at=0';
 const LEASE = '#/locks/lease?variant=lease&seed=2&tab=events';

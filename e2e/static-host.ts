@@ -1,0 +1,32 @@
+/** A plain file server. Like a static host, it knows nothing about the app. */
+import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import { createServer, type Server } from 'node:http';
+import { extname, join } from 'node:path';
+
+export async function serve(folder: string, base: string, port = 0): Promise<Server> {
+  const server = createServer((request, response) => {
+    const path = new URL(request.url ?? '/', 'http://host').pathname;
+    const name = path === base ? 'index.html' : path.replace(base, '');
+    // No file changes during a test, so a reload or a new Web Worker needs no request.
+    response.setHeader('cache-control', 'max-age=3600');
+    readFile(join(folder, name)).then(
+      (content) => response.setHeader('content-type', TYPES[extname(name)] ?? '').end(content),
+      () => response.writeHead(404).end(),
+    );
+  });
+  server.listen(port, '127.0.0.1');
+  await once(server, 'listening');
+  return server;
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.wasm': 'application/wasm',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+  '.webmanifest': 'application/manifest+json',
+};
