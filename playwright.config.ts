@@ -34,6 +34,9 @@ const DISABLED_FEATURES = [
   'ThirdPartyStoragePartitioning',
 ];
 
+/** Most pages and Web Workers end before optimised code pays off, so V8 optimises only hot code. */
+const V8_FLAGS = '--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000';
+
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'test-results',
@@ -62,7 +65,11 @@ export default defineConfig({
     locale: 'en-GB',
     timezoneId: 'UTC',
     launchOptions: {
-      args: [...BROWSER_ARGS, `--disable-features=${DISABLED_FEATURES.join()}`],
+      args: [
+        ...BROWSER_ARGS,
+        `--js-flags=${V8_FLAGS}`,
+        `--disable-features=${DISABLED_FEATURES.join()}`,
+      ],
       ...(executablePath ? { executablePath } : {}),
     },
     // Tracing takes a third of the time. To debug a failure, use `npx playwright test --trace on`.

@@ -5,7 +5,7 @@ import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { countSimulationWorkers, waitForIdle, verdict } from './page-actions.ts';
+import { BRIEF, countSimulationWorkers, waitForIdle, verdict } from './page-actions.ts';
 
 const FAILS = 'store/put-versus-update?variant=both-update&seed=1';
 
@@ -134,11 +134,9 @@ function stopAfterThousandRuns(coverage: Element): void {
   }).observe(coverage, { childList: true, characterData: true, subtree: true });
 }
 
-/**
- * Opens Explore. Does not wait for the page to be idle, because 10,000 seeds run in the background.
- */
+/** Opens Explore. Does not wait for the sections that compute in the background. */
 async function explore(page: Page, link: string): Promise<void> {
-  await page.goto(`./#/explore/${link}`);
+  await page.goto(`./#/explore/${link}&${BRIEF}`);
   await expect(section(page, 'All states').getByRole('group')).toBeVisible();
 }
 

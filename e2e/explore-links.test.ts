@@ -3,10 +3,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
 import { test } from './fixtures.ts';
-import { open, waitForIdle } from './page-actions.ts';
+import { BRIEF, open, waitForIdle } from './page-actions.ts';
 
-/** Few seeds and a coarse curve, so that the page is soon idle. */
-const BRIEF = 'seeds.count=20&races.curve=3000';
 const BUGGY = `#/explore/models/two-phase?variant=forgets-a-vote&${BRIEF}`;
 /** Without a limit on timeouts, this search ends only at the memory limit. */
 const ENDLESS = `#/explore/models/election?${BRIEF}&check.timeouts.raft/electionTimeout=any`;

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { runCli } from './node.ts';
 import { test } from './fixtures.ts';
-import { countSimulationWorkers, waitForIdle, open, verdict } from './page-actions.ts';
+import { BRIEF, countSimulationWorkers, waitForIdle, open, verdict } from './page-actions.ts';
 
 const LESSON = 'proxy/fast-worker';
 
@@ -46,7 +46,7 @@ test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, as
 });
 
 test('a vacuous claim is not green, and an observation is not red', async ({ page }) => {
-  await open(page, '#/explore/store/counter?variant=compare-and-swap&seed=3');
+  await open(page, `#/explore/store/counter?${BRIEF}&variant=compare-and-swap&seed=3`);
   const checker = section(page, 'All states');
   const claims = checker.getByRole('list', { name: 'Claims' });
   await checker.getByRole('button', { name: 'Run the model checker' }).click();
@@ -60,13 +60,16 @@ test('a vacuous claim is not green, and an observation is not red', async ({ pag
 
   await open(
     page,
-    '#/explore/store/counter?variant=compare-and-swap&seed=3&claim=conflict-refused',
+    `#/explore/store/counter?seeds.count=20&variant=compare-and-swap&seed=3&claim=conflict-refused`,
   );
   await expect(
     page.getByRole('img', { name: /^Probability that it does not happen/ }),
   ).toBeVisible();
 
-  await open(page, '#/explore/kvs/two-caches?seed=1&claim=append-stream-is-a-prefix');
+  await open(
+    page,
+    `#/explore/kvs/two-caches?seeds.count=20&seed=1&claim=append-stream-is-a-prefix`,
+  );
   await expect(page.getByRole('img', { name: 'Not exercised in these runs' })).toBeVisible();
   await checker.getByRole('button', { name: 'Run the model checker' }).click();
   await expect(checker.getByRole('heading', { name: 'Not exercised', exact: true })).toBeVisible();
@@ -75,7 +78,7 @@ test('a vacuous claim is not green, and an observation is not red', async ({ pag
 test('a search names its disabled timer once, and labels the axes of its shape', async ({
   page,
 }) => {
-  await open(page, '#/explore/store/counter?variant=compare-and-swap&seed=3');
+  await open(page, `#/explore/store/counter?${BRIEF}&variant=compare-and-swap&seed=3`);
   const checker = section(page, 'All states');
   await expect(checker).toContainText('except that store/timeout cannot fire');
   await expect(checker.getByRole('spinbutton', { name: 'Other timeouts' })).toBeVisible();
@@ -88,7 +91,7 @@ test('a search names its disabled timer once, and labels the axes of its shape',
 });
 
 test('the claim list separates violations from correct behaviour', async ({ page }) => {
-  await open(page, '#/explore/raft/forgotten-vote?seed=1');
+  await open(page, `#/explore/raft/forgotten-vote?${BRIEF}&seed=1`);
   const claims = page.getByRole('combobox', { name: 'Claim', exact: true });
   const group = (title: string) => claims.locator(`optgroup[label="${title}"]`);
   await expect(group('Violations')).toContainText(/✕ [^(]*term \(happened/);

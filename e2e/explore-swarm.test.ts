@@ -1,13 +1,10 @@
 /** Search harder: a swarm in the Explore page's model-checking section. */
 import { expect, type Page } from '@playwright/test';
 import { freshTest, test } from './fixtures.ts';
-import { countSimulationWorkers, open, waitForIdle } from './page-actions.ts';
-
-/** Few seeds and a coarse curve, so that the page is soon idle. */
-const BRIEF = 'seeds.count=20&races.curve=3000';
+import { BRIEF, countSimulationWorkers, open, waitForIdle } from './page-actions.ts';
 
 test('a swarm’s counterexample opens, and survives Back', { tag: '@smoke' }, async ({ page }) => {
-  await open(page, '#/explore/models/two-phase?variant=forgets-a-vote');
+  await open(page, `#/explore/models/two-phase?${BRIEF}&variant=forgets-a-vote`);
   const checker = getChecker(page);
   await checker.getByRole('button', { name: 'Search harder' }).click();
   const heading = checker.getByRole('heading', { name: /^Found by search \d+$/ });
@@ -26,7 +23,7 @@ test('a swarm’s counterexample opens, and survives Back', { tag: '@smoke' }, a
 });
 
 test('a swarm without a violation claims no proof', async ({ page }) => {
-  await open(page, '#/explore/models/two-phase?check.run=swarm');
+  await open(page, `#/explore/models/two-phase?${BRIEF}&check.run=swarm`);
   const checker = getChecker(page);
   await expect(checker.getByRole('heading', { name: 'Not found in 64 searches' })).toBeVisible();
   await expect(checker).toContainText('a violation may still be possible');
@@ -34,7 +31,7 @@ test('a swarm without a violation claims no proof', async ({ page }) => {
 });
 
 freshTest('a stopped swarm keeps its result, and its link repeats it', async ({ page }) => {
-  await open(page, '#/explore/models/two-phase');
+  await open(page, `#/explore/models/two-phase?${BRIEF}`);
   const checker = getChecker(page);
   await holdResults(page);
   await checker.getByRole('button', { name: 'Search harder' }).click();
@@ -50,7 +47,7 @@ freshTest('a stopped swarm keeps its result, and its link repeats it', async ({ 
 });
 
 test('a full swarm runs after the link of a stopped swarm', async ({ page }) => {
-  const link = '#/explore/models/two-phase?check.run=swarm';
+  const link = `#/explore/models/two-phase?${BRIEF}&check.run=swarm`;
   const heading = getChecker(page).getByRole('heading', { level: 3 });
   await open(page, `${link}&check.stop=2`);
   await expect(heading).toHaveText('Not found in 2 searches');
@@ -61,8 +58,8 @@ test('a full swarm runs after the link of a stopped swarm', async ({ page }) => 
 });
 
 freshTest('a full swarm runs after Stop', async ({ page }) => {
-  const link = '#/explore/models/two-phase?check.run=swarm';
-  await open(page, '#/explore/models/two-phase');
+  const link = `#/explore/models/two-phase?${BRIEF}&check.run=swarm`;
+  await open(page, `#/explore/models/two-phase?${BRIEF}`);
   const checker = getChecker(page);
   const release = await holdResults(page);
   await checker.getByRole('button', { name: 'Search harder' }).click();

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { open, verdict, waitForIdle } from './page-actions.ts';
+import { BRIEF, open, verdict, waitForIdle } from './page-actions.ts';
 
 const DUEL = 'steps 26 to 51 repeat with higher values of ballot and promised';
 
@@ -25,7 +25,7 @@ async function search(page: Page): Promise<void> {
 }
 
 test('the duelling proposers are found and shown as a lasso', async ({ page }) => {
-  await open(page, '#/explore/classics/paxos?variant=distinguished-proposer&seed=1');
+  await open(page, `#/explore/classics/paxos?${BRIEF}&variant=distinguished-proposer&seed=1`);
   const section = livelocks(page);
   await search(page);
   await expect(section).toContainText(/a value is chosen in time: no fair cycle \(all \d+ states/);
@@ -50,8 +50,8 @@ test('the duelling proposers are found and shown as a lasso', async ({ page }) =
 
 test('a model without an eventually claim says so, and offers no search', async ({ page }) => {
   const section = livelocks(page);
-  for (const query of ['', '?liveness.run=search']) {
-    await open(page, `#/explore/models/two-phase${query}`);
+  for (const query of ['', '&liveness.run=search']) {
+    await open(page, `#/explore/models/two-phase?${BRIEF}${query}`);
     await expect(section.getByRole('combobox')).toBeVisible();
     await waitForIdle(page);
     expect(await section.getByRole('button').allInnerTexts()).toEqual([]);

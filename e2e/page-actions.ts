@@ -5,6 +5,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { isWaitingForLink } from './shared-page.ts';
 
+/** Link fields for Explore: few seeds and a coarse curve, so that the page is soon idle. */
+export const BRIEF = 'seeds.count=20&races.curve=3000';
+
 /** Opens a route such as `#/store/counter?seed=7`, relative to the site root. */
 export async function open(page: Page, hash = ''): Promise<void> {
   // A URL without a fragment would load the page again.
@@ -14,7 +17,8 @@ export async function open(page: Page, hash = ''): Promise<void> {
 
 /** Waits until nothing is computing, loading or animating. */
 export async function waitForIdle(page: Page): Promise<void> {
-  await expect(page.locator('body[data-idle]')).toBeAttached();
+  // `expect` would take a snapshot of the whole accessibility tree after each unsuccessful poll.
+  await page.locator('body[data-idle]').waitFor({ state: 'attached' });
 }
 
 /**

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { checkInPage, getState, openLink } from './automation.ts';
 import { test } from './fixtures.ts';
-import { open, waitForIdle } from './page-actions.ts';
+import { BRIEF, open, waitForIdle } from './page-actions.ts';
 
 const CODE = deflateRawSync(readFileSync('examples/two-phase-commit.ts')).toString('base64url');
 const LINK = `#/playground/protocol?code=1.${CODE}&variant=no-log`;
@@ -35,7 +35,7 @@ test('seeds, Back, comparison, the inspector and check work', async ({ page }) =
 });
 
 test('Explore works', async ({ page }) => {
-  await openLink(page, `${LINK.replace('#/', '#/explore/')}&claim=all-decide-alike`);
+  await openLink(page, `${LINK.replace('#/', '#/explore/')}&claim=all-decide-alike&${BRIEF}`);
   await page.getByRole('link', { name: 'Minimal counterexample for that run' }).click();
   await expect(page.getByRole('button', { name: 'Save as a test' })).toBeVisible();
   await page.getByRole('button', { name: 'Run the model checker' }).click();

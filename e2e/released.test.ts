@@ -96,6 +96,8 @@ test('a released course pack opens with its steps and solutions', async ({ page 
 
 async function restoreStorage(page: Page, values = STORED): Promise<void> {
   await page.addInitScript((stored) => {
+    // The frame that runs a protocol has no storage.
+    if (window !== top) return;
     Object.assign(localStorage, stored.localStorage);
     Object.assign(sessionStorage, stored.sessionStorage);
   }, values);

@@ -98,12 +98,21 @@ async function expectUnconfirmed(tab: Page): Promise<void> {
   expect(await tab.evaluate(() => document.body.dataset['fingerprint'] ?? null)).toBeNull();
 }
 
-for (const name of ['Chromium', 'Firefox'] as const) {
+plainTest.describe('Chromium', () => defineTests('Chromium'));
+plainTest.describe('Firefox', () => defineTests('Firefox'));
+
+function defineTests(name: 'Chromium' | 'Firefox'): void {
+  // One process runs these tests, so that the browser starts once. Each test has a new context.
+  plainTest.describe.configure({ mode: 'default' });
+  let browser: Browser;
+  plainTest.beforeAll(async () => void (browser = await launch(name)));
+  plainTest.afterAll(() => browser.close());
+
   const test = plainTest.extend<{ tab: Page }>({
     tab: async ({ baseURL }, provide) => {
-      const browser = await launch(name);
+      const context = await browser.createBrowserContext();
       try {
-        const tab = await browser.newPage();
+        const tab = await context.newPage();
         if (name === 'Chromium') {
           await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
         }
@@ -112,12 +121,12 @@ for (const name of ['Chromium', 'Firefox'] as const) {
         await settle(tab);
         await provide(tab);
       } finally {
-        await browser.close();
+        await context.close();
       }
     },
   });
 
-  test(`${name}: code runs only after a click, and gives Node’s fingerprint`, async ({ tab }) => {
+  test('code runs only after a click, and gives Node’s fingerprint', async ({ tab }) => {
     const link = linkTo();
     const explored = link.replace('#/', '#/explore/');
     const routes = ['&present', '&with-seed=4', '&ask'].map((view) => link + view);
@@ -140,7 +149,7 @@ for (const name of ['Chromium', 'Firefox'] as const) {
     expect(await countFrames(tab)).toBe(0);
   });
 
-  test(`${name}: code reaches no server, storage or channel`, async ({ tab }) => {
+  test('code reaches no server, storage or channel', async ({ tab }) => {
     const reached = new Set<string>();
     const mock = createServer(({ url = '' }, response) => {
       reached.add(url);
@@ -157,7 +166,7 @@ for (const name of ['Chromium', 'Firefox'] as const) {
       const link = linkTo(unguarded(writeProbe(`${address}/sandbox`)) + proof);
       expect(await openProbe(tab, link, PROBE_ATTEMPTS[name])).toMatchObject({ place: 'lab' });
       // An ordinary worker gets through with the same probe. The sandbox has had longer to do so.
-      const control = await tab.browser().newPage();
+      const control = await tab.browserContext().newPage();
       await control.goto(address);
       await control.evaluate(`window.workers = []; ${LISTEN}`);
       await expect(async () => {
@@ -174,7 +183,7 @@ for (const name of ['Chromium', 'Firefox'] as const) {
     }
   });
 
-  test(`${name}: endless loops, floods and forgeries are stopped`, async ({ tab }) => {
+  test('endless loops, floods and forgeries are stopped', async ({ tab }) => {
     const intercept = (body: string): string =>
       unguarded(`const post = MessagePort.prototype.postMessage;
         MessagePort.prototype.postMessage = function (data) { ${body}; post.call(this, data); };`);
@@ -201,9 +210,7 @@ for (const name of ['Chromium', 'Firefox'] as const) {
     expect(await open(tab, linkTo(), true)).toMatchObject({ place: 'lab' });
   });
 
-  test(`${name}: an embed runs in QuickJS without a click, and confirms nothing`, async ({
-    tab,
-  }) => {
+  test('an embed runs in QuickJS without a click, and confirms nothing', async ({ tab }) => {
     const greedy = `const kept = []; for (;;) kept.push(new Array(1e6).fill(0));`;
     expect((await open(tab, linkTo(greedy, '&embed'))).problem).toMatch(/memory/);
     const prelude = `if ('postMessage' in globalThis) throw new Error('This is not QuickJS.');`;

@@ -169,7 +169,7 @@ freshTest('input from a file is treated as text', async ({ page }) => {
     { ...run, view: { claim: HOSTILE.slice(0, 60) } },
   ]) {
     const chooser = page.waitForEvent('filechooser');
-    await open(page);
+    await open(page, '#/');
     await page.getByRole('button', { name: 'Open a file' }).click();
     const buffer = Buffer.from(JSON.stringify(file));
     await (await chooser).setFiles({ name: `${HOSTILE.slice(0, 40)}.json`, mimeType: '', buffer });
