@@ -7,6 +7,7 @@ import { checkDocuments } from './scripts/tidy/documents.ts';
 import { formatFinding, type TidyRule } from './scripts/tidy/finding.ts';
 import { checkNames } from './scripts/tidy/names.ts';
 import { PAGE, checkPageImports } from './scripts/tidy/page-imports.ts';
+import { checkPageState } from './scripts/tidy/page-state.ts';
 import { readRepository } from './scripts/tidy/repository.ts';
 import { checkLineLengths } from './scripts/tidy/sizes.ts';
 import { checkFolderSizes, checkCycles, checkLayerOrder } from './scripts/tidy/folders.ts';
@@ -19,6 +20,7 @@ describe('this repository', () => {
     ['contains no banned patterns', checkBans],
     ['has specific file names and header comments', checkNames],
     ['has no overlong lines', checkLineLengths],
+    ['can reset the state of the page', checkPageState],
   ])('%s', (_, rule) => {
     expect(applyRule(rule)).toEqual([]);
   });
@@ -166,6 +168,16 @@ describe('the page import check', () => {
   it('ignores type imports', () => {
     const types = `import type { b } from '../sim-core/protocols/store/index.ts';`;
     expect(checkPageImports([main, { path: 'app/a.ts', source: types }])).toEqual([]);
+  });
+});
+
+describe('the page state rule', () => {
+  it.each([
+    `import { createStore, useStore } from 'zustand';`,
+    'let last = 0;',
+    'export const seen = new Set<string>();',
+  ])('reports %s', (source) => {
+    expect(checkPageState('app/session/a.ts', source)).toHaveLength(1);
   });
 });
 
