@@ -7,8 +7,10 @@ import type { Result } from '../../sim-core/base/result.ts';
 import { decodeLink, isReserved, type ParsedLink } from '../../sim-core/spec/link.ts';
 import type { parseLink } from '../../sim-core/spec/schema.ts';
 import { load } from '../ui/page/loads.ts';
+import { onReset } from '../ui/page/state.ts';
 
 let parser: typeof parseLink | null = null;
+onReset(() => (parser = null));
 
 /** Returns the result of `parseLink`, or null if the link needs `loadLinkParser`. */
 export function tryParseLink(hash: string): Result<ParsedLink> | null {
