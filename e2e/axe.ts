@@ -10,8 +10,8 @@ export async function findAxeViolations(page: Page, within = 'html'): Promise<re
   const { violations } = await new AxeBuilder({ page, ...source })
     .include(within)
     // These two options halve the time. Passes are not listed, and no second page is opened for the
-    // report.
-    .options({ resultTypes: ['violations'] })
+    // report. Only a disabled, experimental rule would read preloaded style sheets.
+    .options({ resultTypes: ['violations'], preload: { assets: ['media'] } })
     .setLegacyMode()
     .analyze();
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join()}`);

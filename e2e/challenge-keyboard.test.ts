@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { open, waitForIdle } from './page-actions.ts';
+import { hasFocus, open, waitForIdle } from './page-actions.ts';
 
 test('make it happen: drop a message', { tag: '@smoke' }, async ({ page }) => {
   await openRun(page, 'make/lost-booking', 'Select the message, then press Delete.');
@@ -142,8 +142,9 @@ async function press(page: Page, control: Locator): Promise<void> {
 
 /** Presses a key until the control has the focus. */
 async function moveTo(page: Page, control: Locator, key = 'Tab'): Promise<void> {
+  await control.waitFor({ state: 'attached' });
   for (let presses = 0; presses < MAX_PRESSES; presses++) {
-    if (await control.evaluate((element) => element === document.activeElement)) break;
+    if (await hasFocus(control)) break;
     await page.keyboard.press(key);
   }
   await expect(control).toBeFocused();

@@ -92,21 +92,19 @@ async function expectContrast(element: Locator): Promise<void> {
  * measured once.
  */
 async function findSelectedControls(page: Page): Promise<readonly Locator[]> {
-  const styles = new Set<string>();
-  const found: Locator[] = [];
-  for (const control of await page.locator(SELECTED).all()) {
-    const style = await control.evaluate((element) => {
+  const controls = page.locator(SELECTED);
+  const styles = await controls.evaluateAll((all) =>
+    all.map((element) => {
       element.scrollIntoView({ block: 'nearest' });
       const { x, y, width, height } = element.getBoundingClientRect();
       const topElement = document.elementFromPoint(x + width / 2, y + height / 2);
       const isVisible = topElement !== null && element.contains(topElement);
       return isVisible ? `${element.parentElement?.className} ${element.className}` : '';
-    });
-    if (style === '' || styles.has(style)) continue;
-    styles.add(style);
-    found.push(control);
-  }
-  return found;
+    }),
+  );
+  return styles.flatMap((style, index) =>
+    style !== '' && styles.indexOf(style) === index ? [controls.nth(index)] : [],
+  );
 }
 
 const TRANSPARENT = 'rgba(0, 0, 0, 0)';

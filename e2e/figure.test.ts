@@ -202,10 +202,11 @@ async function listTooltips(page: Page): Promise<ReadonlyMap<string, Point>> {
   const names = page.getByRole('list', { name: 'Nodes' }).getByRole('listitem');
   const [upper, lower] = [await names.nth(-2).boundingBox(), await names.last().boundingBox()];
   const y = (upper!.y + lower!.y + lower!.height) / 2 - box.y;
+  const element = (await diagram(page).elementHandle())!;
   const tooltips = new Map<string, Point>();
   for (let x = 0; x < box.width; x += 12) {
     await page.mouse.move(box.x + x, box.y + y);
-    const text = await diagram(page).innerText();
+    const text = await element.innerText();
     if (text !== '' && !tooltips.has(text)) tooltips.set(text, { x, y });
   }
   return tooltips;

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { getFingerprint, open, waitForIdle } from './page-actions.ts';
+import { getFingerprint, hasFocus, open, waitForIdle } from './page-actions.ts';
 
 test('the whole path works by keyboard', { tag: '@smoke' }, async ({ page }) => {
   await walkPath(page, async (control) => {
@@ -183,8 +183,9 @@ async function walkPath(page: Page, activate: (control: Locator) => Promise<void
 }
 
 async function tabTo(page: Page, control: Locator): Promise<void> {
+  await control.waitFor({ state: 'attached' });
   for (let presses = 0; presses < 80; presses++) {
-    if (await control.evaluate((element) => element === document.activeElement)) return;
+    if (await hasFocus(control)) return;
     await page.keyboard.press('Tab');
   }
   await expect(control).toBeFocused();

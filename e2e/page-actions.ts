@@ -47,6 +47,11 @@ export async function getFingerprint(page: Page): Promise<string> {
   return (await body.getAttribute('data-fingerprint')) ?? '';
 }
 
+/** `evaluateAll` needs fewer round trips to the browser than `evaluate`, which matters in a loop. */
+export function hasFocus(control: Locator): Promise<boolean> {
+  return control.evaluateAll(([element]) => element === document.activeElement);
+}
+
 /** The selected row of the table of events. */
 export function currentRow(page: Page) {
   return page.getByRole('grid', { name: 'Events' }).getByRole('row', { selected: true });
