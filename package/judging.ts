@@ -150,7 +150,7 @@ function readHistory(
   }
   const text = JSON.stringify({ format: FORMAT, version: VERSION, ...history }, quoteBigInt);
   const read = parseOwnHistory(text, options);
-  return read.ok ? read : err(read.error.replace(/, on line \d+:/, ':'));
+  return read.ok ? read : err(read.error.replace(`, on line ${read.line}:`, ':'));
 }
 
 /** `process.hrtime.bigint()` gives times that `JSON.stringify` rejects. */

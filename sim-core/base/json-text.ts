@@ -11,7 +11,7 @@
 import { printParseErrorCode, visit, type JSONVisitor } from 'jsonc-parser';
 import type { Json } from './json.ts';
 import { quoted } from './quoted.ts';
-import { ok, err, type Result } from './result.ts';
+import { ok, ProblemError, type Result } from './result.ts';
 
 /** Maximum nesting depth of lists and objects. */
 export const MAX_DEPTH = 64;
@@ -57,7 +57,7 @@ function parse(visitor: Visitor): Result<JsonText> {
   try {
     visit(text, visitor, { allowTrailingComma: true });
   } catch (problem) {
-    if (problem instanceof JsonSyntaxError) return err(problem.message);
+    if (problem instanceof ProblemError) return problem.result;
     throw problem;
   }
   const value = JSON.parse(applyEdits(text, edits)) as Json;
@@ -160,8 +160,7 @@ class Visitor implements JSONVisitor {
         this.edits.push({ offset, length: 0, content: ',' });
         return;
       }
-      if (this.isTruncated(position))
-        throw new JsonSyntaxError(describeTruncation(this.lines.at(-1) ?? 1));
+      if (this.isTruncated(position)) rejectTruncation(this.lines.at(-1) ?? 1);
     }
     this.reject(PARSE_ERRORS[name] ?? this.describeToken(position), position);
   };
@@ -234,21 +233,20 @@ class Visitor implements JSONVisitor {
 
   private reject(message: string, [offset, , line, column]: TokenPosition): never {
     const end = offset < this.text.length ? '' : ', but the input ends here';
-    throw new JsonSyntaxError(
+    throw new ProblemError(
       `Line ${this.lineNumber(line)}, column ${column + 1}: ${message}${end}.`,
+      { code: 'syntax-error', line: this.lineNumber(line) },
     );
   }
 }
 
-function describeTruncation(line: number): string {
-  return (
+function rejectTruncation(line: number): never {
+  throw new ProblemError(
     `Line ${line} is incomplete: the file ends in the middle of an event. ` +
-    'If the file was truncated, delete that event to read the others.'
+      'If the file was truncated, delete that event to read the others.',
+    { code: 'syntax-error', line },
   );
 }
-
-/** Aborts the scan. Caught in `parse`. */
-class JsonSyntaxError extends Error {}
 
 const INVALID_JSON = 'invalid JSON: names and strings need double quotes';
 const INVALID_NUMBER = 'JSON does not support this number: omit it or use null';

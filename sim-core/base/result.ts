@@ -62,3 +62,13 @@ export function getDetails<Code>({ code, line }: Details<Code> = {}): {
 export function withLine(line: number, message: string, code?: ErrorCode): Problem {
   return toProblem({ error: line === 0 ? message : `Line ${line}: ${message}`, code, line });
 }
+
+/** Carries a problem out of nested calls, to the function that returns it as a result. */
+export class ProblemError extends Error {
+  readonly result: Result<never>;
+
+  constructor(message: string, details?: Details) {
+    super(message);
+    this.result = err(message, details);
+  }
+}

@@ -1,6 +1,6 @@
 /** Turns a program into a scenario. From here on, the engine treats it like any lesson. */
 import { canonical } from '../../base/json.ts';
-import { err, ok, type Details, type Result } from '../../base/result.ts';
+import { err, ok, ProblemError, type Result } from '../../base/result.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import { buildCluster } from '../../run/run.ts';
 import { describeError, UsageError } from '../program/errors.ts';
@@ -26,7 +26,7 @@ export function createScenario(program: Program, code: string | null): Result<Sc
   try {
     return ok(assemble(program, code));
   } catch (error) {
-    if (error instanceof BuildError) return err(error.message, error.details);
+    if (error instanceof ProblemError) return error.result;
     if (!(error instanceof UsageError)) throw error;
     return err(describeError(error, ''));
   }
@@ -53,7 +53,7 @@ function assemble(program: Program, code: string | null): Scenario {
   const built = variants.map((variant): BuiltVariant => {
     const build = unwrap(find(variant.id, {}));
     const model = find(variant.id, 'explore');
-    if (!model.ok) throw new BuildError(`${model.error} ${ONLY_IN_MODEL}`, model);
+    if (!model.ok) throw new ProblemError(`${model.error} ${ONLY_IN_MODEL}`, model);
     return { variant, declaration: build.declaration, claims: createClaims(build) };
   });
   const lesson = createLesson(program.title, built, code);
@@ -92,14 +92,5 @@ function withoutTiming(build: Build): Build {
 
 function unwrap(build: Result<Build>): Build {
   if (build.ok) return build.value;
-  throw new BuildError(build.error, build);
-}
-
-class BuildError extends Error {
-  readonly details: Details;
-
-  constructor(message: string, details: Details) {
-    super(message);
-    this.details = details;
-  }
+  throw new ProblemError(build.error, build);
 }

@@ -5,7 +5,7 @@
 import { isObject, type Fields } from '../../base/fields.ts';
 import { readJsonLog, type JsonText, type LogSyntax } from '../../base/json-text.ts';
 import type { Json } from '../../base/json.ts';
-import { ok, err, type Result } from '../../base/result.ts';
+import { err, ok, withLine, type Result } from '../../base/result.ts';
 
 export interface FileLayout extends LogSyntax {
   /** Defaults for the fields that a header may omit. */
@@ -38,11 +38,12 @@ export function readEventFile(text: string, layout: FileLayout): Result<JsonText
     return err(
       `The object on line ${lineOf(0)} has its own “events”, so it should be the whole file. ` +
         'Put each such object in a separate file.',
+      { line: lineOf(0) },
     );
   }
   const misplaced = events.findIndex((event) => isHeader(event) && hasAny(event, ['format']));
   if (misplaced >= 0) {
-    return err(`Line ${lineOf(start + misplaced)}: only the first line may be a header.`);
+    return err(withLine(lineOf(start + misplaced), 'only the first line may be a header.'));
   }
   return ok({
     value: { ...layout.defaults, ...header, events },

@@ -5,9 +5,8 @@
  */
 import { canonical, type Json } from '../../base/json.ts';
 import { suggest } from '../../base/nearest.ts';
-import { count } from '../../base/format.ts';
 import { quoted } from '../../base/quoted.ts';
-import { ok, err, type Result } from '../../base/result.ts';
+import { ok, type Result } from '../../base/result.ts';
 import type { HistoryOperation } from '../../checkers/history.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import {
@@ -26,22 +25,22 @@ import {
   type Fields,
 } from '../../base/fields.ts';
 import { integerToText } from './event-file.ts';
+import { describePosition, refuseEvent, type FindLine } from './event-position.ts';
 import type { Notices } from './recording/notices.ts';
 import { parseTimestamp, TIMESTAMP_DESCRIPTION } from './timestamp.ts';
 
 /**
  * @param lineOf returns an event's line number, for error messages
- * @param notices collects ignored fields and events
+ * @param notices collects ignored fields
  */
 export function collectOperations(
   events: readonly Json[],
   model: AnyModel,
-  lineOf: (event: number) => number,
+  lineOf: FindLine,
   notices: Notices,
-): Result<readonly HistoryOperation[]> {
-  const describePosition = (index: number) => `Event ${index}, on line ${lineOf(index)}`;
+): Result<{ readonly operations: readonly HistoryOperation[]; readonly faults: number }> {
   const collector = new OperationCollector(model, (field, index) => {
-    notices.ignore(describePosition(index), `an event has no field ${quoted(field)}`);
+    notices.ignore(describePosition(index, lineOf), `an event has no field ${quoted(field)}`);
   });
   let faults = 0;
   for (const [index, event] of events.entries()) {
@@ -50,10 +49,9 @@ export function collectOperations(
       continue;
     }
     const problem = collector.add(event, index);
-    if (problem !== null) return err(`${describePosition(index)}: ${problem}`);
+    if (problem !== null) return refuseEvent(index, lineOf, problem);
   }
-  if (faults > 0) notices.add(`Skipped ${count(faults, 'nemesis event')}: faults are not calls.`);
-  return ok(collector.operations);
+  return ok({ operations: collector.operations, faults });
 }
 
 /** An error message without the event's position, or null if the event is valid. */

@@ -2,6 +2,7 @@
  * History files: Lightcone's format in JSON or JSON Lines, described in `docs/history-format.md`.
  * An invalid file is rejected as a whole, with the position of its first error.
  */
+import { count } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { suggest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
@@ -68,6 +69,8 @@ export interface HistoryOptions {
   readonly model?: AnyModel;
   /** Not yet validated against the model. Other keys keep the file's values. */
   readonly initial?: InitialStates;
+  /** True if the caller draws the nemesis's events, so no notice says that they are skipped. */
+  readonly showsFaults?: boolean;
 }
 
 export function readHistoryDocument(text: string): Result<HistoryDocument> {
@@ -89,12 +92,15 @@ export function parseHistory(text: string, overrides: HistoryOptions = {}): Resu
   if (!initial.ok) return initial;
   const events = readEvents(header['events']);
   if (!events.ok) return events;
-  const operations = collectOperations(events.value, model.value, lineOf, notices);
-  if (!operations.ok) return operations;
+  const collected = collectOperations(events.value, model.value, lineOf, notices);
+  if (!collected.ok) return collected;
+  const { operations, faults } = collected.value;
+  if (faults > 0 && !overrides.showsFaults)
+    notices.add(`Skipped ${count(faults, 'nemesis event')}: faults are not calls.`);
   return ok({
     model: model.value,
     initial: initial.value,
-    operations: operations.value,
+    operations,
     notices: notices.messages(),
   });
 }

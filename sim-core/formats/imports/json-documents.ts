@@ -10,7 +10,7 @@ import type { Fields } from '../../base/fields.ts';
 import { MAX_DEPTH } from '../../base/json-text.ts';
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { ok, ProblemError, type Result } from '../../base/result.ts';
 import type { TextFile } from './source.ts';
 
 export interface JsonDocuments {
@@ -43,15 +43,12 @@ export function readJsonDocuments(
   try {
     return ok(new Scanner(file, field, compact).read());
   } catch (problem) {
-    if (problem instanceof Refusal) return err(problem.message);
+    if (problem instanceof ProblemError) return problem.result;
     throw problem;
   }
 }
 
 type Compact = (value: Fields) => Fields;
-
-/** Aborts the scan. Caught in `readJsonDocuments`. */
-class Refusal extends Error {}
 
 /** An object, a list, or a list of entries. */
 type Container = 'object' | 'list' | 'entries';
@@ -238,7 +235,7 @@ class Scanner {
       lineStart = end + 1;
     }
     const where = `${quoted(this.file.name)}, line ${line}, column ${at - lineStart + 1}`;
-    throw new Refusal(`${where}: ${message}`);
+    throw new ProblemError(`${where}: ${message}`, { code: 'syntax-error', line });
   }
 }
 
@@ -254,12 +251,12 @@ function findError(text: string): { offset: number; length: number } {
   const onError = (_code: number, offset: number, length: number): never => {
     token = { offset, length };
     // The parser would otherwise recover and read on.
-    throw new Refusal();
+    throw new ProblemError('');
   };
   try {
     visit(text, { onError }, { disallowComments: true });
   } catch (problem) {
-    if (!(problem instanceof Refusal)) throw problem;
+    if (!(problem instanceof ProblemError)) throw problem;
   }
   return token;
 }

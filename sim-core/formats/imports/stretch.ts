@@ -42,7 +42,7 @@ export function selectStretch(draft: Draft, options: ImportOptions): Result<Stre
   const range = `from ${format(from)} to ${format(until)}`;
   if (until - from > MAX_LENGTH)
     return err(`The stretch ${range} is longer than the limit of ${format(MAX_LENGTH)}.`);
-  const { kept, tooLong } = cutDraft(draft, { from: origin + from, until: origin + until });
+  const { kept, omitted } = cutDraft(draft, { from: origin + from, until: origin + until });
   if (from > until || kept.events.length === 0) {
     return err(
       `The stretch from ${format(from)} to ${format(options.until ?? until)} has no events. ` +
@@ -57,7 +57,6 @@ export function selectStretch(draft: Draft, options: ImportOptions): Result<Stre
   const shown =
     `Only the stretch ${range} of ${format(total)} is shown, ` +
     `and its times count from ${format(begins - origin)}.`;
-  const omitted = describeTooLong(tooLong);
   const verdicts = kept.verdicts.map((verdict, index) => {
     const culprit = events[draft.verdicts[index]?.culprit ?? -1];
     if (!culprit || verdict.culprit !== undefined) return verdict;
@@ -66,7 +65,7 @@ export function selectStretch(draft: Draft, options: ImportOptions): Result<Stre
     const title = `${verdict.title ?? verdict.claim} (outside this stretch)`;
     return { ...others, title, sentence: `${sentence} ${where}`, witness: [] };
   });
-  const summary = [draft.summary, shown, ...(tooLong.length > 0 ? [omitted] : [])].join(' ');
+  const summary = [draft.summary, shown, ...omitted].join(' ');
   return ok({ draft: { ...kept, summary, verdicts }, begins, choice: { from, until, total } });
 }
 
@@ -100,7 +99,7 @@ function chooseStretch({ events, verdicts, content }: Draft, origin: number): Ra
 function cutDraft(
   draft: Draft,
   { from, until }: Range,
-): { kept: Draft; tooLong: readonly DraftEvent[] } {
+): { kept: Draft; omitted: readonly string[] } {
   const { events } = draft;
   const starts = events.map(({ kind, cause = -1 }, event) => {
     return cause >= 0 && (kind === 'end' || kind === 'deliver' || kind === 'lose') ? cause : event;
@@ -132,13 +131,13 @@ function cutDraft(
     return { at: shownAt, kind: 'note', node, data, line, details };
   });
   const verdicts = draft.verdicts.map((verdict) => renumberVerdict(verdict, positions));
-  return { kept: { ...draft, events: kept.concat(notes), verdicts }, tooLong: notes };
+  const example = notes.find((_, index) => tooLong[index]?.outcome === 'fail') ?? notes[0];
+  const omitted = example ? [describeTooLong(notes.length, String(example.data))] : [];
+  return { kept: { ...draft, events: kept.concat(notes), verdicts }, omitted };
 }
 
-function describeTooLong(notes: readonly DraftEvent[]): string {
-  const texts = notes.map(({ data }) => String(data));
-  const example = texts.find((text) => text.includes(' failed after ')) ?? texts[0];
-  const operations = count(notes.length, 'operation');
+function describeTooLong(total: number, example: string): string {
+  const operations = count(total, 'operation');
   return `Too long for a bar, and listed as notes: ${operations}, such as “${example}”.`;
 }
 

@@ -5,17 +5,17 @@ import { ok, err, type Result } from '../../../base/result.ts';
 import type { Json } from '../../../base/json.ts';
 import type { NodeInfo } from '../../../trace/columns.ts';
 import type { Fields } from '../../../base/fields.ts';
+import { refuseEvent, type FindLine } from '../event-position.ts';
 import { checkShape, describeWrongKind, type OnUnknownField } from './check.ts';
 import { normalize } from './normalize.ts';
 import type { Notices } from './notices.ts';
-import type { DescribePosition } from './read-events.ts';
 import { MAX_NODES } from './recording.ts';
 import { LANE } from './shapes.ts';
 
 export function readLanes(
   listed: readonly Json[] | undefined,
   events: readonly Fields[],
-  describePosition: DescribePosition,
+  lineOf: FindLine,
   notices: Notices,
 ): Result<readonly NodeInfo[]> {
   const lanes = new Map<string, Lane>();
@@ -28,9 +28,7 @@ export function readLanes(
   }
   const unlisted = addNamedLanes(lanes, events, listed === undefined);
   if (unlisted)
-    return err(
-      `${describePosition(unlisted.event)}: ${describeUnlistedNode(unlisted.name, lanes)}`,
-    );
+    return refuseEvent(unlisted.event, lineOf, describeUnlistedNode(unlisted.name, lanes));
   if (lanes.size > MAX_NODES) {
     return err(`This recording has ${lanes.size} nodes. The limit is ${MAX_NODES}.`);
   }

@@ -4,12 +4,12 @@
  */
 import { count } from '../../../base/format.ts';
 import { quoted } from '../../../base/quoted.ts';
-import { ok, err, type Result } from '../../../base/result.ts';
+import { ok, type Result } from '../../../base/result.ts';
 import type { EventKind } from '../../../trace/event.ts';
 import type { Fields } from '../../../base/fields.ts';
+import { refuseEvent, type FindLine } from '../event-position.ts';
 import { isMessageEvent } from './defaults.ts';
 import type { Notices } from './notices.ts';
-import type { DescribePosition } from './read-events.ts';
 
 export interface Log {
   /** Number of events that came from the file. They come first. */
@@ -34,10 +34,10 @@ export function compareEvents({ times, remainders }: Log, a: number, b: number):
 export function openLog(
   events: readonly Fields[],
   { times, remainders }: Pick<Log, 'times' | 'remainders'>,
-  describePosition: DescribePosition,
+  lineOf: FindLine,
   notices: Notices,
 ): Result<Log> {
-  const ids = indexIds(events, describePosition);
+  const ids = indexIds(events, lineOf);
   if (!ids.ok) return ids;
   const causes = events.map(({ cause }) => {
     return cause === undefined ? -1 : (ids.value.get(String(cause)) ?? -1);
@@ -52,14 +52,14 @@ export function openLog(
     ids: ids.value,
   };
   const invalid = events.findIndex((_, event) => checkMessage(log, event) !== null);
-  if (invalid >= 0) return err(`${describePosition(invalid)}: ${checkMessage(log, invalid)}`);
+  if (invalid >= 0) return refuseEvent(invalid, lineOf, checkMessage(log, invalid)!);
   reportMissingCauses(log, notices);
   return ok(log);
 }
 
 function indexIds(
   events: readonly Fields[],
-  describePosition: DescribePosition,
+  lineOf: FindLine,
 ): Result<ReadonlyMap<string, number>> {
   const ids = new Map<string, number>();
   for (const [event, { id }] of events.entries()) {
@@ -67,9 +67,7 @@ function indexIds(
     const name = String(id);
     const other = ids.get(name);
     if (other !== undefined) {
-      return err(
-        `${describePosition(event)}: event ${other} already has the “id” ${quoted(name)}.`,
-      );
+      return refuseEvent(event, lineOf, `event ${other} already has the “id” ${quoted(name)}.`);
     }
     ids.set(name, event);
   }

@@ -2,9 +2,10 @@
 import type { Json } from '../../../base/json.ts';
 import { nearest, suggest } from '../../../base/nearest.ts';
 import { quoted } from '../../../base/quoted.ts';
-import { ok, err, type Result } from '../../../base/result.ts';
+import { ok, type Result } from '../../../base/result.ts';
 import { EVENT_KINDS, type EventKind } from '../../../trace/event.ts';
 import { isObject, type Fields } from '../../../base/fields.ts';
+import { describePosition, refuseEvent, type FindLine } from '../event-position.ts';
 import { checkShape, describeWrongKind, type OnUnknownField, type Problem } from './check.ts';
 import { checkFault } from './faults.ts';
 import type { Kind } from './kinds.ts';
@@ -12,21 +13,18 @@ import { normalizeEvents } from './normalize.ts';
 import type { Notices } from './notices.ts';
 import { EVENTS, FACTS, PART_STATE } from './shapes.ts';
 
-/** Describes an event's position: "Event 3, on line 7". */
-export type DescribePosition = (event: number) => string;
-
 export function checkEvents(
   written: readonly Json[],
-  describePosition: DescribePosition,
+  lineOf: FindLine,
   notices: Notices,
 ): Result<readonly Fields[]> {
   const events = normalizeEvents(written);
   let index = 0;
   const onUnknownField: OnUnknownField = (message) =>
-    notices.ignore(describePosition(index), message);
+    notices.ignore(describePosition(index, lineOf), message);
   for (; index < events.length; index++) {
     const problem = checkEvent(events[index] ?? null, onUnknownField);
-    if (problem !== null) return err(`${describePosition(index)}: ${problem}`);
+    if (problem !== null) return refuseEvent(index, lineOf, problem);
   }
   return ok(events as readonly Fields[]);
 }

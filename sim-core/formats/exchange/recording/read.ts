@@ -13,6 +13,7 @@ import type { LinkKind } from '../../../spec/spec.ts';
 import type { NodeInfo } from '../../../trace/columns.ts';
 import { isObject, type Fields } from '../../../base/fields.ts';
 import { readEventFile, type FileLayout } from '../event-file.ts';
+import { refuseEvent, type FindLine } from '../event-position.ts';
 import { checkShape, pickValid } from './check.ts';
 import { correctClockSkew } from './clocks.ts';
 import { addImplied } from './implied.ts';
@@ -22,7 +23,7 @@ import { normalize, normalizeHeader } from './normalize.ts';
 import { Notices } from './notices.ts';
 import { orderEvents } from './order.ts';
 import { readAnnotations, type AnnotationHeader } from './read-annotations.ts';
-import { checkEvents, type DescribePosition } from './read-events.ts';
+import { checkEvents } from './read-events.ts';
 import { readVerdicts, type FindEvent } from './read-verdicts.ts';
 import {
   FORMAT,
@@ -47,23 +48,22 @@ export function readRecording(text: string): Result<Recording> {
   if (problem !== null) return err(problem);
   // The header has been validated.
   const header = pickValid(HEADER, value as Fields) as unknown as Header;
-  const describePosition: DescribePosition = (event) => `Event ${event}, on line ${lineOf(event)}`;
-  const events = checkEvents(header.events, describePosition, notices);
+  const events = checkEvents(header.events, lineOf, notices);
   if (!events.ok) return events;
-  const nodes = readLanes(header.nodes, events.value, describePosition, notices);
+  const nodes = readLanes(header.nodes, events.value, lineOf, notices);
   if (!nodes.ok) return nodes;
   // A step of logical time takes one millisecond of trace time (`STEP`).
   const timed: TimeFields = header.time === 'logical' ? { ...header, unit: 'ms' } : header;
-  const times = readTimes(timed, events.value, describePosition, notices);
+  const times = readTimes(timed, events.value, lineOf, notices);
   if (!times.ok) return times;
-  const log = openLog(events.value, times.value, describePosition, notices);
+  const log = openLog(events.value, times.value, lineOf, notices);
   if (!log.ok) return log;
   return buildRecording({
     head: header,
     span: times.value,
     nodes: nodes.value,
     log: log.value,
-    placeOf: describePosition,
+    lineOf,
     notices,
   });
 }
@@ -105,24 +105,17 @@ interface ParsedLog {
   readonly span: Pick<Times, 'begins' | 'ends'>;
   readonly nodes: readonly NodeInfo[];
   readonly log: Log;
-  readonly placeOf: DescribePosition;
+  readonly lineOf: FindLine;
   readonly notices: Notices;
 }
 
-function buildRecording({
-  head,
-  span,
-  nodes,
-  log,
-  placeOf,
-  notices,
-}: ParsedLog): Result<Recording> {
+function buildRecording({ head, span, nodes, log, lineOf, notices }: ParsedLog): Result<Recording> {
   correctClockSkew(log, notices);
   const begins = span.begins ?? minTime(log.times);
   log.times.forEach((at, event) => (log.times[event] = at - begins));
   const outOfRange = log.times.findIndex((at) => at < 0 || at > MAX_DURATION);
   if (outOfRange >= 0)
-    return err(`${placeOf(outOfRange)}: ${describeOutOfRange(log.times[outOfRange] ?? 0)}`);
+    return refuseEvent(outOfRange, lineOf, describeOutOfRange(log.times[outOfRange] ?? 0));
   const ends = Math.max(maxTime(log.times), (span.ends ?? begins) - begins);
   if (ends > MAX_DURATION) return err(`The recording “ends” too late: ${describeOutOfRange(ends)}`);
   addImplied(log, ends, notices);
@@ -130,10 +123,10 @@ function buildRecording({
   if ('circular' in found) {
     const cause = log.causes[found.circular];
     const problem = `its cause, event ${cause}, can only happen after it. The events form a cycle.`;
-    return err(`${placeOf(found.circular)}: ${problem}`);
+    return refuseEvent(found.circular, lineOf, problem);
   }
   const traced = buildTrace({ nodes, log, order: found.order, ends });
-  if ('problem' in traced) return err(`${placeOf(traced.event)}: ${traced.problem}`);
+  if ('problem' in traced) return refuseEvent(traced.event, lineOf, traced.problem);
   const findEvent: FindEvent = (id) => traced.positions[log.ids.get(id) ?? -1];
   const verdicts = readVerdicts(head.verdicts ?? [], findEvent, notices);
   if (!verdicts.ok) return verdicts;

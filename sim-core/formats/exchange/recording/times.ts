@@ -7,9 +7,9 @@ import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { ok, err, type Result } from '../../../base/result.ts';
 import type { Micros } from '../../../base/time.ts';
+import { refuseEvent, type FindLine } from '../event-position.ts';
 import { parseTimestamp, TICKS_PER_UNIT, type Timestamp } from '../timestamp.ts';
 import type { Notices } from './notices.ts';
-import type { DescribePosition } from './read-events.ts';
 import type { TimeUnit } from './recording.ts';
 
 /** The fields of a recording's header that concern time. */
@@ -32,7 +32,7 @@ export interface Times {
 export function readTimes(
   header: TimeFields,
   events: readonly Fields[],
-  describePosition: DescribePosition,
+  lineOf: FindLine,
   notices: Notices,
 ): Result<Times> {
   const written = [...events.map(({ at }) => at), header.begins, header.ends];
@@ -46,8 +46,10 @@ export function readTimes(
     }
     const [micros, remainder] = roundToMicros(parseTimestamp(time)!, unit);
     if (!Number.isSafeInteger(micros)) {
-      const position = index < events.length ? describePosition(index) : 'In the recording';
-      return err(`${position}: the time ${quoted(time)} is too large for the unit “${unit}”.`);
+      const problem = `the time ${quoted(time)} is too large for the unit “${unit}”.`;
+      return index < events.length
+        ? refuseEvent(index, lineOf, problem)
+        : err(`In the recording: ${problem}`);
     }
     times.push(micros);
     while (remainders.length < index) remainders.push(0);

@@ -5,7 +5,7 @@
  */
 import { MAX_DEPTH } from '../../../base/json-text.ts';
 import type { Json } from '../../../base/json.ts';
-import { err, ok, type Result } from '../../../base/result.ts';
+import { err, ok, withLine, type Problem, type Result } from '../../../base/result.ts';
 import { convertAtom, convertMap, convertSet, unescape } from './atoms.ts';
 
 export interface EdnEntries {
@@ -53,7 +53,7 @@ class EdnReader {
   /** The line on which the latest entry starts. */
   entryLine = 1;
   isCut = false;
-  error: string | null = null;
+  error: Problem | null = null;
   private line = 1;
   private entryStart = 0;
   private readonly stack: Frame[] = [];
@@ -172,7 +172,7 @@ class EdnReader {
   }
 
   private fail(line: number, problem: string): undefined {
-    this.error = `Line ${line}: ${problem}`;
+    this.error = withLine(line, problem, 'syntax-error');
     return undefined;
   }
 }

@@ -2,7 +2,7 @@
 import { coerceKeyword, isObject, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
-import { err, ok, type Result } from '../../../base/result.ts';
+import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { parseTimestamp, TICKS_PER_UNIT } from '../../exchange/timestamp.ts';
 import { toText } from '../edn/atoms.ts';
 
@@ -42,7 +42,7 @@ export const NANOSECONDS = 1_000_000_000n;
 export function readEntries(values: readonly Located[], perSecond: bigint): Result<Entry[]> {
   const entries: Entry[] = [];
   for (const { value: fields, line } of values) {
-    const refuse = (problem: string) => err(`Line ${line}: ${problem}`);
+    const refuse = (problem: string) => err(withLine(line, problem));
     if (!isObject(fields)) return refuse(`an entry must be a map, not ${quoted(fields)}.`);
     const { type: written, f, key = null, value = null, error = null, ...others } = fields;
     const keyword = coerceKeyword(toName(written ?? null), TYPES);

@@ -58,7 +58,7 @@ function readText(text: string, notices: readonly string[]): Result<Source> {
     toHistory,
     convert(options, report) {
       const isJudged = (options.model ?? document.header['model'] ?? NO_MODEL) !== NO_MODEL;
-      const file = isJudged ? validate(text, events.value, options) : ok(null);
+      const file = isJudged ? validate(text, events.value, options, true) : ok(null);
       if (!file.ok) return file;
       const history = draw(document, events.value, notices);
       if (!history.ok) return history;
@@ -76,13 +76,18 @@ function validate(
   text: string,
   events: readonly Json[],
   { model: name, initial: common, initialByKey }: ImportOptions,
+  showsFaults = false,
 ): Result<HistoryFile> {
   const model = name === undefined ? ok(null) : findModel(name);
   if (!model.ok) return model;
   const keys = events.filter(isObject).filter((event) => event['operation'] !== undefined);
   const filled = common === undefined ? [] : keys.map(({ key }) => [toText(key ?? ''), common]);
   const initial = { ...Object.fromEntries(filled), ...initialByKey };
-  return parseHistory(text, { initial, ...(model.value ? { model: model.value } : {}) });
+  return parseHistory(text, {
+    initial,
+    showsFaults,
+    ...(model.value ? { model: model.value } : {}),
+  });
 }
 
 const OPERATION_NAMES = MODELS.flatMap(({ operations }) => Object.keys(operations));
@@ -159,13 +164,8 @@ function toCheck(history: History, file: HistoryFile): Check {
   const { warnings } = reviewHistory(file, 'holds');
   return {
     file: { ...file, operations },
-    notices: [...file.notices.filter(isAboutCheck), ...warnings],
+    notices: [...file.notices, ...warnings],
     summary: `${describeHistory(history)}, ${describeCheck(model, states)}.`,
     choice: states.every((state) => isEqualJson(state, common)) ? { initial: common } : {},
   };
-}
-
-/** The checker skips the nemesis's events, but the diagram shows them. */
-function isAboutCheck(notice: string): boolean {
-  return !notice.startsWith('Skipped ');
 }

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
-import { err, ok, type Result } from '../../../base/result.ts';
+import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { convertAtom } from '../edn/atoms.ts';
 import { readEdnPrefix } from '../edn/read.ts';
 import type { TextFile } from '../source.ts';
@@ -40,7 +40,7 @@ export function readLines(file: TextFile): Result<{ values: Located[]; notices: 
     } else if (value !== null) values.push({ value, line });
     else if (match) {
       const rest = text.slice(match.index + match[0].length).trim();
-      return err(`Line ${line}: the value must be EDN, such as [1 2], not ${quoted(rest)}.`);
+      return err(withLine(line, `the value must be EDN, such as [1 2], not ${quoted(rest)}.`));
     }
   }
   const last = values.at(-1)?.line ?? 0;

@@ -2,7 +2,7 @@
 import type { Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
-import { err, ok, type Result } from '../../../base/result.ts';
+import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import type { HistoryOperation } from '../../../checkers/history.ts';
 import { groupBy } from '../../../checkers/linearizability-parts.ts';
 import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
@@ -66,7 +66,7 @@ export function toCheckerInput(
   for (const operation of operations) {
     const { process: node, key, begun, outcome } = operation;
     const args = toArguments(model, operation);
-    if (!args) return err(`Line ${events[begun]?.line}: ${describeMisfit(model, operation)}`);
+    if (!args) return err(withLine(events[begun]!.line!, describeMisfit(model, operation)));
     const name = toName(model, operation);
     const process = unknowns.get(node) ?? 0;
     if (outcome === 'info') unknowns.set(node, process + 1);

@@ -1,7 +1,7 @@
 /** Pairing of invocations with completions, and the keys and lanes of the resulting operations. */
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
-import { err, ok, type Result } from '../../../base/result.ts';
+import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { isEqualJson, isList } from '../../../checkers/models/model.ts';
 import { toText } from '../edn/atoms.ts';
 import type { Entry } from './entries.ts';
@@ -22,7 +22,8 @@ export function pairEntries(entries: readonly Entry[]): Result<Call[]> {
   for (const [position, entry] of entries.entries()) {
     const { line, process, type, isNemesis } = entry;
     const call = open.get(process);
-    const refuse = (problem: string) => err(`Line ${line}: process ${quoted(process)} ${problem}`);
+    const refuse = (problem: string) =>
+      err(withLine(line, `process ${quoted(process)} ${problem}`));
     if (type === 'invoke') {
       if (isNemesis) continue;
       if (call) {

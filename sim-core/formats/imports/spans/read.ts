@@ -27,7 +27,8 @@ export function readSpans(files: readonly SpanFile[], report: ReportProgress): R
     if (!documents.ok) return documents;
     const spans = read(documents.value);
     const nameless = spans.find(({ id }) => id === '');
-    if (nameless) return err(`${quoted(file.name)}, line ${nameless.line}: ${NO_ID}`);
+    if (nameless)
+      return err(`${quoted(file.name)}, line ${nameless.line}: ${NO_ID}`, { line: nameless.line });
     if (documents.value.cut) cuts.push(documents.value.cut);
     lists.push(spans);
   }
