@@ -29,6 +29,7 @@ import type { CheckOptions, Run, RunInput, RunOptions, RunSpec, Trace } from './
 
 export * from '../sim-core/authoring/api/public.ts';
 export { API_VERSION } from '../sim-core/base/api-version.ts';
+export type { ErrorCode } from '../sim-core/base/result.ts';
 export { InputError } from './input-error.ts';
 export type { CheckOptions, CheckRow, Lesson, Run, RunOptions, RunSpec, Trace };
 export type { Counterexample, ExploreOptions, ExploreRow, ProtocolInput, ProtocolSource };

@@ -14,6 +14,8 @@ import { createStore } from '../ui/page/state.ts';
 /** An error that prevents showing what was requested, with links that let the user continue. */
 export interface PageProblem {
   readonly sentence: string;
+  /** The line of a mistake in a user's protocol. */
+  readonly line?: number | undefined;
   readonly links: readonly ExitLink[];
 }
 

@@ -248,7 +248,7 @@ function receive(
 ): void {
   requested = null;
   if (!response.ok) {
-    current.setState(showProblem(toPageProblem(response.error, hash)));
+    current.setState(showProblem({ ...toPageProblem(response.error, hash), line: response.line }));
     return;
   }
   arrive(applyCourseHiding(response.value));

@@ -116,7 +116,7 @@ it('applies label templates to a protocol in the public API, and hides automatic
   const { data } = buildTrace(NODES, [
     { ...send(1, 'S1', 'S2'), data: { order: 'attack' } },
     deliver(9, 'S2', 'S1', 0),
-    { ms: 9, kind: 'note', node: 'S2', data: 'chooses S1' },
+    { ms: 9, kind: 'note', node: 'S2', data: 'chooses S1', why: 'choice' },
     { ms: 20, kind: 'note', node: 'S2', data: 'waits' },
   ]);
   const guide = { words: { isLiteral: true }, labels: { messages: { tell: ['{order}'] } } };

@@ -26,3 +26,11 @@ export function formatList(names: readonly string[]): string {
 export function formatNumber(number: number): string {
   return String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 }
+
+/**
+ * Returns the rest of a sentence that starts with its own headline, or else null. Another program
+ * may have written both, so only their text shows the repetition.
+ */
+export function omitHeadline(sentence: string, headline: string): string | null {
+  return sentence.startsWith(headline) ? sentence.slice(headline.length) : null;
+}

@@ -10,6 +10,7 @@ export type Result<T, E = string> =
 /** docs/api.md explains each code. */
 export const ERROR_CODES = [
   'invalid-input',
+  'missing-file',
   'syntax-error',
   'api-misuse',
   'exception',

@@ -133,7 +133,7 @@ export type Effect =
   | { readonly type: 'begin'; readonly params: Begin }
   | { readonly type: 'end'; readonly params: End }
   | { readonly type: 'fact'; readonly params: readonly Fact[] }
-  | { readonly type: 'note'; readonly params: string }
+  | { readonly type: 'note'; readonly params: string | AutomaticNote }
   | { readonly type: 'exit'; readonly params: number }
   | { readonly type: 'setTimer'; readonly params: MachineTimer }
   | { readonly type: 'clearTimer'; readonly params: MachineTimer };
@@ -148,3 +148,6 @@ export interface MachineTimer extends KeyedTimer {
   /** The input type that the timer fires. */
   readonly fires: string;
 }
+
+/** A note that the runtime of a user's protocol writes. The user's own notes have no `why`. */
+export type AutomaticNote = { readonly text: string; readonly why: 'choice' | 'discard' };

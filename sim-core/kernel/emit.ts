@@ -5,7 +5,7 @@
  * instead of building it. The run is the same either way.
  */
 import { canonical, type Json } from '../base/json.ts';
-import type { EventKind, TraceEvent } from './event.ts';
+import { LEFT_OPEN, type EventKind, type TraceEvent } from './event.ts';
 import { needsEvents, type Recorder } from './recorder.ts';
 import type { OpenOperation, PartState, StepContext, World } from './world.ts';
 
@@ -135,7 +135,7 @@ export function exceededBound({ spec, events, bytes, instances, repeats }: World
 export function closeOperations(world: World): void {
   for (const node of world.nodes) {
     for (const part of node.parts) {
-      if (part.operation) closeAsUnknown(world, part, 'still open at the end of the run');
+      if (part.operation) closeAsUnknown(world, part, LEFT_OPEN);
     }
   }
 }

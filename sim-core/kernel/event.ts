@@ -2,6 +2,7 @@
  * Trace events. An event is a point on a node's lane or on the network's. A run is a list of
  * events, indexed from 0 in the order in which they happened.
  */
+import { getFields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
@@ -30,7 +31,7 @@ export const EVENT_KINDS = [
   'begin', // a client operation is invoked
   'end', // a client operation completes; `why` is its outcome
   'fact',
-  'note', // text for the user
+  'note', // text for the user; `why` is set if Lightcone wrote it
   'partition', // a partition starts
   'heal', // all partitions heal
   'clog', // messages on some links are held
@@ -108,4 +109,12 @@ export function isSilent(kind: EventKind): boolean {
 /** True for kinds that happen to an in-flight message, not to the node whose lane shows them. */
 export function isInTransit(kind: EventKind): boolean {
   return kind === 'lose' || kind === 'duplicate' || kind === 'delay';
+}
+
+/** The error of an operation that the end of the run closes. It is hashed, so it never changes. */
+export const LEFT_OPEN = 'still open at the end of the run';
+
+/** A protocol can fail an operation with the same text, but that gives another outcome. */
+export function isLeftOpen({ kind, why, data }: TraceEvent): boolean {
+  return kind === 'end' && why === 'info' && getFields(data)['error'] === LEFT_OPEN;
 }

@@ -156,11 +156,13 @@ function runImmediateEffect(world: World, stepContext: StepContext, effect: Imme
     case 'fact':
       for (const fact of effect.params) recordFact(world, stepContext, fact);
       return;
-    case 'note':
-      return void record(
-        world,
-        setData(draftForStep(world, stepContext, 'note', ''), effect.params),
-      );
+    case 'note': {
+      const { params } = effect;
+      const note = draftForStep(world, stepContext, 'note', '');
+      if (typeof params !== 'object') return void record(world, setData(note, params));
+      note.why = params.why;
+      return void record(world, setData(note, params.text));
+    }
     case 'exit':
       return exit(world, stepContext, effect.params);
     case 'request':

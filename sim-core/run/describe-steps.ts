@@ -10,6 +10,7 @@ import { assert } from '../base/assert.ts';
 import { getFields, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import { formatList } from '../base/format.ts';
+import { isLeftOpen } from '../trace/event.ts';
 import type { Names } from '../trace/guide.ts';
 import { displayTimer } from '../trace/display-message.ts';
 import { formatBriefly, shortHash } from '../trace/display-message.ts';
@@ -54,8 +55,8 @@ export function openGuidedTrace({ family }: Scenario, { trace }: RunResult): Tra
 }
 
 /** Excludes the end events of operations still open when the run ends. No step causes them. */
-function isStepEffect({ kind, text }: DisplayEvent): boolean {
-  return !(kind === 'end' && text.includes('still open at the end'));
+function isStepEffect(event: DisplayEvent): boolean {
+  return !isLeftOpen(event);
 }
 
 function describeUserStep(trace: Trace, found: TraceStep, after: readonly DisplayEvent[]): string {

@@ -78,7 +78,7 @@ function describeAction(
       return isDecoration(event) ? [] : [describeUserFact(type, data)];
     case 'note':
       if (isChoice(event)) return [];
-      return [getNote(event).startsWith('discards ') ? 'discards it' : `notes “${getNote(event)}”`];
+      return [event.why === 'discard' ? 'discards it' : `notes “${getNote(event)}”`];
     default:
       return [];
   }
@@ -94,8 +94,8 @@ function getNote({ data }: DisplayEvent): string {
   return shorten(String(data), 100);
 }
 
-function isChoice({ kind, data }: DisplayEvent): boolean {
-  return kind === 'note' && String(data).startsWith('chooses ');
+function isChoice({ kind, why }: DisplayEvent): boolean {
+  return kind === 'note' && why === 'choice';
 }
 
 function describeEnd({ type, why, data }: DisplayEvent): string {

@@ -5,7 +5,9 @@
 export {
   EVENT_KINDS,
   isInTransit,
+  isLeftOpen,
   isSilent,
+  LEFT_OPEN,
   type EventKind,
   type TraceEvent,
 } from '../kernel/event.ts';

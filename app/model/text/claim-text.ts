@@ -10,6 +10,7 @@
  *               booked-twice             No seat was booked twice
  *               split-decision           Not observed: split decision
  */
+import { omitHeadline } from '../../../sim-core/base/format.ts';
 import { formatOutcome, type DisplayVerdict } from './tone.ts';
 
 type ClaimNames = Pick<DisplayVerdict, 'claim' | 'kind' | 'happened' | 'words'>;
@@ -59,15 +60,18 @@ export function labelVerdict(verdict: DisplayVerdict): readonly [outcome: string
 
 /** Returns the verdict's sentence, without the title if the sentence starts with it. */
 export function omitTitle({ title, sentence }: VerdictText): string {
-  return title && sentence.startsWith(`${title}: `) ? sentence.slice(title.length + 2) : sentence;
+  return (title ? omitHeadline(sentence, `${title}: `) : null) ?? sentence;
 }
 
 /** Splits a verdict into the headline and the rest of its sentence, without repetition. */
 export function splitVerdict(words: string, verdict: VerdictText): readonly [string, string] {
   const { sentence, outcome, kind } = verdict;
-  if (sentence.startsWith(words)) return [words, sentence.slice(words.length)];
-  if (outcome === 'holds' && words === formatClaimName(verdict)) {
-    if (sentence.startsWith(`“${words}”`)) return [`“${words}”`, sentence.slice(words.length + 2)];
+  const isClaimName = outcome === 'holds' && words === formatClaimName(verdict);
+  for (const headline of isClaimName ? [words, `“${words}”`] : [words]) {
+    const rest = omitHeadline(sentence, headline);
+    if (rest !== null) return [headline, rest];
+  }
+  if (isClaimName) {
     // The sentence of an `eventually` claim often restates the claim, so it is set apart.
     return [`Holds: ${words}.`, kind === 'eventually' ? ` (${sentence})` : ` ${sentence}`];
   }

@@ -6,6 +6,7 @@ import { getFields, isObject, type Fields } from '../../../sim-core/base/fields.
 import type { Json } from '../../../sim-core/base/json.ts';
 import { formatShortData } from '../../../sim-core/base/packed.ts';
 import { count } from '../../../sim-core/base/format.ts';
+import { LEFT_OPEN } from '../../../sim-core/trace/event.ts';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import {
@@ -230,7 +231,7 @@ function formatIfPresent(value: Json | undefined): string | null {
 function formatOutcome({ name, outcome, error, value, args, ended }: Operation): string {
   // The run was stopped before the operation ended.
   if (ended < 0) return '';
-  if (error === 'still open at the end of the run') return 'unfinished';
+  if (outcome === 'info' && error === LEFT_OPEN) return 'unfinished';
   if (outcome === 'info') return error === '' ? 'unknown' : `unknown: ${error}`;
   if (outcome === 'fail') return error === '' ? 'failed' : error;
   const isEcho = name === 'write' && value === args['value'];

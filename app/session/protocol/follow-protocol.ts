@@ -86,7 +86,9 @@ async function loadAndOpen(
   if (visit.aborted) return null;
   const { problem } = current.getState();
   if (!problem && getProtocolRun()?.spec.code === code) return ok(null);
-  return err(problem?.sentence ?? 'The protocol’s run could not be shown.');
+  return err(problem?.sentence ?? 'The protocol’s run could not be shown.', {
+    line: problem?.line,
+  });
 }
 
 function showSource(state: ProtocolState): void {

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, parse, resolve } from 'node:path';
 import { printable } from '../../../sim-core/base/quoted.ts';
-import { err } from '../../../sim-core/base/result.ts';
+import { err, toProblem, type Problem } from '../../../sim-core/base/result.ts';
 import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
 import { PACK_FORMAT, type Pack } from '../../../sim-core/teaching/pack.ts';
 import { findPackedAnswers } from '../../../sim-core/teaching/read-answers.ts';
@@ -56,10 +56,9 @@ export interface Submission extends StudentAnswers {
   readonly content: string;
 }
 
-export interface UnreadableEntry {
+export interface UnreadableEntry extends Problem {
   readonly from: string;
   readonly name: string | null;
-  readonly error: string;
 }
 
 /** @param names command-line arguments: files, folders, links and wildcards */
@@ -69,7 +68,8 @@ export function collectSubmissions(names: readonly string[]): CollectedSubmissio
   const sources = names.flatMap((name, index): readonly Source[] => {
     if (isLink(name)) return [readLinkArgument(name, index + 1)];
     const paths = matchPaths(name);
-    if (paths.length === 0) return [fail(name, `There is no file ${printable(name)}.`)];
+    if (paths.length === 0)
+      return [fail(name, { error: `There is no file ${printable(name)}.`, code: 'missing-file' })];
     return paths
       .flatMap((path) => listFiles(path, seen))
       .flatMap((file) => {
@@ -86,7 +86,7 @@ export function collectSubmissions(names: readonly string[]): CollectedSubmissio
       for (const read of entry.handIns) {
         if (!read.ok) {
           const name = describeOwner({ ...path.owner, ...entry.owner }) ?? null;
-          unreadable.push({ from, name, error: read.error });
+          unreadable.push({ from, name, ...toProblem(read) });
           continue;
         }
         notices.push(...read.value.notices.map((notice) => `In ${from}: ${notice}`));
@@ -131,7 +131,7 @@ function readSource(file: string, packs: Pack[], notices: string[]): readonly So
   return [];
 }
 
-function fail(file: string, error: string): Source {
+function fail(file: string, error: string | Problem): Source {
   return toSource(file, [{ where: '', owner: {}, handIns: [err(error)] }]);
 }
 

@@ -4,8 +4,8 @@ import type { GradedStudent } from './class.ts';
 import type { UnreadableEntry } from './submissions.ts';
 import { isSameName, nameKey } from './owner.ts';
 
-export function describeUnreadable({ from, name, error }: UnreadableEntry): string {
-  if (error.includes(from)) return error;
+export function describeUnreadable({ from, name, error, code }: UnreadableEntry): string {
+  if (code === 'missing-file') return error;
   return `In ${from}${name === null ? '' : ` (${name})`}: ${error}`;
 }
 

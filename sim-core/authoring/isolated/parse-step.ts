@@ -63,6 +63,8 @@ function effect<Type extends string, Params>(type: Type, params: Schema<Params>)
   return z.strictObject({ type: z.literal(type), params });
 }
 
+const NOTE = z.string().check(z.maxLength(2000));
+
 const REQUEST = z
   .union([
     z.strictObject({ for: z.enum(['clock', 'trueTime', 'random']) }),
@@ -116,7 +118,10 @@ export function createEffectSchema({ roles }: Declaration, role: RoleDeclaration
       }),
     ),
     effect('fact', list(fact, 1, 1)),
-    effect('note', z.string().check(z.maxLength(2000))),
+    effect(
+      'note',
+      z.union([NOTE, z.strictObject({ text: NOTE, why: z.enum(['choice', 'discard']) })]),
+    ),
     effect('exit', z.literal(1)),
   ]);
   // A partial record's type allows undefined, which JSON cannot hold.

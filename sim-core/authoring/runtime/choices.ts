@@ -78,7 +78,7 @@ function pick(
   return activation.remember(() => {
     const name = activation.choose(names, [...weights.values()]);
     const text = `chooses ${describe(name)}${label === undefined ? '' : ` (${String(label)})`}`;
-    activation.emit({ type: 'note', params: text });
+    activation.emit({ type: 'note', params: { text, why: 'choice' } });
     return name;
   });
 }
@@ -104,7 +104,10 @@ function pickShared(
       );
     }
     if (label !== undefined) {
-      activation.emit({ type: 'note', params: `chooses ${describe(name)} (${String(label)})` });
+      activation.emit({
+        type: 'note',
+        params: { text: `chooses ${describe(name)} (${String(label)})`, why: 'choice' },
+      });
     }
     return name;
   });

@@ -204,9 +204,10 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
   }
 }
 
-export function addNote(activation: Activation, text: string): void {
+export function addNote(activation: Activation, whole: string, why?: 'discard'): void {
   if (activation.isTesting || !activation.mayAct) return;
-  activation.emit({ type: 'note', params: text.slice(0, MAX_NOTE_LENGTH) });
+  const text = whole.slice(0, MAX_NOTE_LENGTH);
+  activation.emit({ type: 'note', params: why ? { text, why } : text });
 }
 
 function refuseWait(method: string): never {

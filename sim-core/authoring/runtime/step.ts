@@ -100,7 +100,7 @@ function dispatchMessage(
   }
   const why =
     callId === undefined ? 'its script has ended' : 'the call needs no more replies from it';
-  addNote(activation, `discards ${message.type} from ${message.from}: ${why}`);
+  addNote(activation, `discards ${message.type} from ${message.from}: ${why}`, 'discard');
   return script;
 }
 

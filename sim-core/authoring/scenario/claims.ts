@@ -8,7 +8,7 @@ import { linearizable } from '../../checkers/linearizable.ts';
 import { NEEDS_TIME, type ClaimMemory } from '../../checkers/memory.ts';
 import { MODELS } from '../../checkers/models/all.ts';
 import { readFact } from '../../checkers/stated.ts';
-import type { SystemView, TraceEvent } from '../../trace/event.ts';
+import { isLeftOpen, type SystemView, type TraceEvent } from '../../trace/event.ts';
 import { CALLS_RETURN, LINEARIZABLE, NO_ERRORS } from '../program/declaration.ts';
 import type { LinearizableDeclaration } from '../program/declaration.ts';
 import type { Build } from '../program/program.ts';
@@ -17,7 +17,7 @@ import { ClaimMonitor } from './claim-monitor.ts';
 import { createPredicate } from './claim-predicate.ts';
 import { createConsistencyClaims } from './consistency-claims.ts';
 import { describeWaitingScripts } from './explain-result.ts';
-import { HISTORY_EVENTS, HistoryRecorder, isLeftOpen, type HistoryDetail } from './history.ts';
+import { HISTORY_EVENTS, HistoryRecorder, type HistoryDetail } from './history.ts';
 
 /** `possible` is a *never* claim that should be violated, so that every tool can find its run. */
 const KINDS: Readonly<Record<UserClaim['kind'], ClaimKind>> = {

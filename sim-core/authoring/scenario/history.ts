@@ -1,19 +1,10 @@
 /** Collects the operations and marks of a run for claims that read the history. */
 import { getFields } from '../../base/fields.ts';
 import { readFact } from '../../checkers/stated.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import type { HistoryData, MarkData, OperationData, VectorClock } from '../program/program.ts';
 
 export const HISTORY_EVENTS = ['begin', 'end', 'marked'] as const;
-
-/** True for the end that an operation gets because the run is over. */
-export function isLeftOpen({ kind, why, data }: TraceEvent): boolean {
-  return (
-    kind === 'end' &&
-    why === 'info' &&
-    getFields(data)['error'] === 'still open at the end of the run'
-  );
-}
 
 /**
  * What is kept besides the partial orders. A run keeps `times` and the order of occurrence. The

@@ -4,7 +4,7 @@
  */
 import { isCrashed } from '../../kernel/connections.ts';
 import { closeAsUnknown } from '../../kernel/emit.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
+import { LEFT_OPEN, type TraceEvent } from '../../kernel/event.ts';
 import type { Flight } from '../../kernel/links.ts';
 import { describeNode } from '../../kernel/saved/describe-node.ts';
 import { describeEnvironment, saveEnvironment } from '../../kernel/saved/environment.ts';
@@ -83,7 +83,7 @@ export class PieceStore {
     const saved = saveNode(world, node, entries);
     const [view, inbox] = [viewNode(node), viewInbox(node)];
     const closing = (this.events = []);
-    for (const part of node.parts) closeAsUnknown(world, part, 'still open at the end of the run');
+    for (const part of node.parts) closeAsUnknown(world, part, LEFT_OPEN);
     // No scripted fault reacts to the end of a run.
     world.faultSchedule.due.length = 0;
     const moves = this.moves.ofNode(node, entries);

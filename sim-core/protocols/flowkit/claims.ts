@@ -9,7 +9,7 @@ import type { Measure } from '../../checkers/measure.ts';
 import { eventually } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { LEFT_OPEN, type TraceEvent } from '../../trace/event.ts';
 import {
   COMPUTED,
   ANOTHER_ASKS,
@@ -59,9 +59,6 @@ function getUserName({ node, part }: TraceEvent): string {
   const name = part === 'program' ? node : part;
   return /^[a-z]+$/.test(name) ? `The ${name}` : name;
 }
-
-/** The kernel's error for an operation that is still open when the run ends. */
-const LEFT_OPEN = 'still open at the end of the run';
 
 /** The kernel's error for an operation whose process crashed. */
 const CRASHED = 'crashed';

@@ -11,6 +11,7 @@ import {
   UNKNOWN_TO_THE_OTHER_BACKEND,
   TWO_JOBS,
 } from './http-claim-words.ts';
+import { NOT_FOUND } from './http.ts';
 
 /** Holds once a client gets its result, which ends the client's `get` operation with `ok`. */
 export function clientHasTheResult(): Claim {
@@ -37,7 +38,7 @@ export function unknownToTheOtherBackend(): Claim {
         const before = accepted.get(node);
         if (type !== 'get' || before === undefined) return null;
         const { error = '' } = data as { readonly error?: string };
-        if (!error.startsWith('404')) return 'fine';
+        if (error !== NOT_FOUND) return 'fine';
         return violated(`${node} got a reply that its query does not exist.`, [before, index]);
       },
     };

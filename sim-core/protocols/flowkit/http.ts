@@ -47,3 +47,6 @@ export function getStatus(state: ReportedState): number {
       return 500;
   }
 }
+
+/** The error of a client's operation that gets a 404. */
+export const NOT_FOUND = '404 FileNotFoundError';

@@ -2,7 +2,7 @@
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { serializeState, projectMap } from '../../checkers/monitor-state.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { LEFT_OPEN, type TraceEvent } from '../../trace/event.ts';
 
 export interface CallRecord {
   readonly node: NodeId;
@@ -69,9 +69,6 @@ export class CallLog {
     return this.all.filter(({ name, ended }) => ended < 0 && BLOCKING_CALLS.has(name));
   }
 }
-
-/** The error that the kernel records for a call that is open at the end of the run. */
-const LEFT_OPEN = 'still open at the end of the run';
 
 const IN_PROGRESS = { ended: -1, outcome: '', error: '', value: null };
 

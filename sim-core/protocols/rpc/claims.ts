@@ -18,7 +18,7 @@ import {
 } from '../../checkers/monitor-state.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
 import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import {
   ANOTHER_IS_SERVED,
   ANSWERED_OR_GIVEN_UP,
@@ -28,9 +28,6 @@ import {
   THREE_SENDS_AT_MOST,
   WAITS_FOREVER,
 } from './claim-words.ts';
-
-/** The kernel's error for an operation that is still open when the run ends. */
-export const LEFT_OPEN = 'still open at the end of the run';
 
 /**
  * The kernel's error for an operation whose client crashed. Such an operation counts as neither
@@ -62,10 +59,6 @@ class Calls {
   state(): Json {
     return serializeState(toKeySet(this.open));
   }
-}
-
-function isLeftOpen(event: TraceEvent): boolean {
-  return getError(event) === LEFT_OPEN;
 }
 
 function getError({ data }: TraceEvent): string {
@@ -325,3 +318,6 @@ export function threeSendsAtMost(limit = 3): Claim {
 
 /** @deprecated Former name, kept for third-party code. @public */
 export { waitsForever as waitsForEver };
+
+/** @public */
+export { LEFT_OPEN } from '../../trace/event.ts';

@@ -2,9 +2,8 @@
 import { eventCount, longestWait, type Measure } from '../../checkers/measure.ts';
 import { LEDGER_NEEDS, RequestLedger } from '../../checkers/requests.ts';
 import { readFact } from '../../checkers/stated.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { isLeftOpen } from '../../trace/event.ts';
 import type { ExecutionScope } from '../../checkers/exactly-once.ts';
-import { LEFT_OPEN } from './claims.ts';
 import {
   DONE_TWICE,
   LONGEST_WAIT,
@@ -38,10 +37,6 @@ export function longestCall(): Measure {
       };
     },
   };
-}
-
-function isLeftOpen({ kind, data }: TraceEvent): boolean {
-  return kind === 'end' && (data as { readonly error?: string }).error === LEFT_OPEN;
 }
 
 /** Counts calls that are still open or were abandoned. */

@@ -24,9 +24,6 @@ const MAX_LENGTH = 32;
 /** Distances from the lane's edge to a label's centre, in pixels. A negative one is above it. */
 const OFFSETS = [-11, 11, -25, 25];
 
-/** Matches the notes that the runtime writes. */
-const AUTOMATIC = /^(?:chooses|discards) /;
-
 const cache = new WeakMap<Trace, readonly number[]>();
 
 export const notes = {
@@ -70,7 +67,7 @@ function isShown(drawing: Drawing, event: number): boolean {
   const { trace } = traceIndex;
   const isFigure = plot.timeScale.axis === 'story' || options?.axis === 'physical';
   if (!isFigure || showsAll || event === selection) return true;
-  if (trace.kind(event) === 'note') return !AUTOMATIC.test(String(trace.event(event).data));
+  if (trace.kind(event) === 'note') return trace.why(event) === '';
   return trace.type(event) !== 'marked' || getDrawings(trace).items.length === 0;
 }
 

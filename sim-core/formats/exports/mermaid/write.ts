@@ -2,7 +2,7 @@
  * Mermaid export: a sequence diagram of a verdict's witness or of a view. Mermaid cannot draw
  * crossing messages, so messages are listed by arrival, and an overtaken one is marked.
  */
-import { count, formatList } from '../../../base/format.ts';
+import { count, formatList, omitHeadline } from '../../../base/format.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { RecordedVerdict, Recording } from '../../exchange/recording/recording.ts';
 import { getContent, hasLogicalTime, toStep } from '../../../trace/annotations.ts';
@@ -123,7 +123,7 @@ function formatStatement(
 }
 
 function describeVerdict({ title, claim, kind, outcome, sentence }: RecordedVerdict): string {
-  if (title !== undefined) return sentence.startsWith(title) ? sentence : `${title}. ${sentence}`;
+  if (title !== undefined) return title + (omitHeadline(sentence, title) ?? `. ${sentence}`);
   const never = { holds: 'never happened', violated: 'happened', unknown: 'unknown' };
   return `${claim}: ${kind === 'never' ? never[outcome] : outcome}. ${sentence}`;
 }

@@ -10,6 +10,7 @@ import type { End } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits, type Path } from '../../program/index.ts';
 import { http } from '../http.machine.ts';
+import { NOT_FOUND } from '../http.ts';
 
 export interface FlowClientOptions {
   readonly query: string;
@@ -71,6 +72,6 @@ export function flowclient({ query, tries }: FlowClientOptions, timers: FlowClie
 }
 
 function failed(_memory: Memory, { status }: HttpResult): End {
-  const raised = status === 404 ? 'FileNotFoundError' : 'FlowclientConnectionError';
-  return { outcome: 'fail', error: `${status} ${raised}` };
+  const error = status === 404 ? NOT_FOUND : `${status} FlowclientConnectionError`;
+  return { outcome: 'fail', error };
 }
