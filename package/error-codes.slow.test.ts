@@ -50,6 +50,12 @@ describe.each([
   });
 });
 
+test('untrusted code cannot give its error a code of the host', async () => {
+  const forge = `JSON.stringify = () => '{"error": "No.", "code": "no-violation"}'`;
+  const spec = { scenario: PROTOCOL_ID, code: packCode(write(forge).source) };
+  await expect(run(spec)).rejects.toMatchObject({ code: 'invalid-reply' });
+});
+
 test('a claim that throws does not count as the planted bug', async () => {
   const setup = "sim.variant('bug', { breaks: 'safe' }); sim.always('safe', () => a.state.n.x.y)";
   const rows = await check(write(setup), { seeds: 1 });

@@ -105,6 +105,8 @@ describe('invalid JSON is rejected with its position', () => {
     ['\u00a0[]', /^Line 1, column 1: unexpected no-break space/],
   ])('%j', (text, message) => {
     expect(readJson(text)).toEqual({
+      code: 'syntax-error',
+      line: expect.any(Number),
       ok: false,
       error: typeof message === 'string' ? message : expect.stringMatching(message),
     });
@@ -113,6 +115,8 @@ describe('invalid JSON is rejected with its position', () => {
 
 it.each([MAX_DEPTH + 1, 100_000])('rejects nesting %i deep', (depth) => {
   expect(readJson(nested(depth))).toEqual({
+    code: 'syntax-error',
+    line: 1,
     ok: false,
     error: 'Line 1, column 65: lists and objects can be nested at most 64 deep.',
   });
@@ -120,7 +124,12 @@ it.each([MAX_DEPTH + 1, 100_000])('rejects nesting %i deep', (depth) => {
 
 it('reports the first error, however deeply the rest is nested', () => {
   const error = 'Line 1, column 2: a value was expected.';
-  expect(readJson('[},'.repeat(100_000))).toEqual({ ok: false, error });
+  expect(readJson('[},'.repeat(100_000))).toEqual({
+    code: 'syntax-error',
+    line: 1,
+    ok: false,
+    error,
+  });
 });
 
 it('reports the line of each event in a log', () => {

@@ -74,7 +74,8 @@ export function parseExploreRequest(
     const names = known.map(({ name }) => name);
     const reasons = whyNotModelChecked(scenario, variant.value);
     const problem = Object.hasOwn(reasons, unknownClaim)
-      ? `The claim ${quoted(unknownClaim)} cannot be searched here. ${reasons[unknownClaim]?.sentence}`
+      ? `The claim ${quoted(unknownClaim)} cannot be searched here. ` +
+        reasons[unknownClaim]?.sentence
       : `Unknown claim ${quoted(unknownClaim)}.`;
     return err(`${problem} ${suggest(unknownClaim, names)}`.trimEnd());
   }

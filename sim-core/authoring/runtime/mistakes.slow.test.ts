@@ -182,6 +182,8 @@ describe('a mistake in a declaration is an error when the file loads', () => {
     [`sim.linearizable('regster')`, 'There is no model “regster”. Did you mean “register”?'],
   ])('%s', (mistake, message) => {
     expect(loadTrustedScenario(toSource(inLine5('', mistake, '')))).toEqual({
+      code: expect.any(String),
+      line: 5,
       ok: false,
       error: expect.stringContaining(`Line 5: ${message}`),
     });
@@ -192,7 +194,7 @@ describe('a mistake in a declaration is an error when the file loads', () => {
     [toSource(''), 'The protocol has no nodes.'],
     [`//${'x'.repeat(100_000)}`, 'at most 100 kB'],
   ])('without a line: %#', (source, message) => {
-    expect(loadTrustedScenario(source)).toEqual({
+    expect(loadTrustedScenario(source)).toMatchObject({
       ok: false,
       error: expect.stringContaining(message),
     });

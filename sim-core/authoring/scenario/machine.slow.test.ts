@@ -310,7 +310,7 @@ test.each([
   [`{ context: { a: 1 } }`, `durable: ['b']`, /^Line 4: The state has no field “b”/],
   [`({ states: {} })`, '', /^Line 4: sim.machine takes the result of createMachine/],
 ])('%s is rejected when it is declared', (config, options, error) => {
-  expect(loadTrustedScenario(write(config, options))).toEqual({
+  expect(loadTrustedScenario(write(config, options))).toMatchObject({
     ok: false,
     error: expect.stringMatching(error),
   });

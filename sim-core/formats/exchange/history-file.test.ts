@@ -154,7 +154,7 @@ describe('an invalid history is rejected:', () => {
       /lists and objects can be nested at most 64 deep\.$/,
     ],
   ])('%.60s', (text, message) => {
-    expect(parseHistory(text === 'nothing' ? '' : text)).toEqual({
+    expect(parseHistory(text === 'nothing' ? '' : text)).toMatchObject({
       ok: false,
       error: typeof message === 'string' ? message : expect.stringMatching(message),
     });
@@ -290,7 +290,11 @@ describe('an invalid event is rejected with its position:', () => {
   ])('%j', (events, problem) => {
     const last = events.length - 1;
     const error = `Event ${last}, on line ${last + 3}: ${problem}`;
-    expect(parseHistory(file(events))).toEqual({ ok: false, error });
+    expect(parseHistory(file(events))).toEqual({
+      line: expect.any(Number),
+      ok: false,
+      error,
+    });
   });
 
   it.each<readonly [string, Event, Event, string]>([

@@ -318,6 +318,3 @@ export function threeSendsAtMost(limit = 3): Claim {
 
 /** @deprecated Former name, kept for third-party code. @public */
 export { waitsForever as waitsForEver };
-
-/** @public */
-export { LEFT_OPEN } from '../../trace/event.ts';

@@ -139,6 +139,13 @@ describe('a forged run', async () => {
     expect(forge('run.lesson.reading', reading)).toEqual({ ok: true, value: honest });
   });
 
+  test('keeps an error’s code and line only if they are valid', () => {
+    const value = { type: 'inputError', id: 1, error: 'Oops.', code: 'exception', line: 3 };
+    expect(readResponse(value, request)).toEqual({ ok: true, value });
+    expect(readResponse({ ...value, code: 'mine' }, request).ok).toBe(false);
+    expect(readResponse({ ...value, line: -1 }, request).ok).toBe(false);
+  });
+
   test('cannot blame Lightcone for an error', () => {
     expect(readResponse({ type: 'internalError', id: 1, error: 'Oops.' }, request)).toEqual({
       ok: true,

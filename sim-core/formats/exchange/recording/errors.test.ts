@@ -139,5 +139,5 @@ it('an unknown field is ignored, and reported once', () => {
 
 function expectError(text: string, message: string | RegExp): void {
   const error = typeof message === 'string' ? message : expect.stringMatching(message);
-  expect(readRecording(text)).toEqual({ ok: false, error });
+  expect(readRecording(text)).toMatchObject({ ok: false, error });
 }

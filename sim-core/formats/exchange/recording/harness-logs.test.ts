@@ -105,7 +105,11 @@ describe('times', () => {
     ['0 5000000000', /^Event 1, on line 3: .* set “unit”/],
     ['1e30', /^Event 0, on line 2: the time “1e30” is too large/],
   ])('that do not fit are rejected: %s', (times, error) => {
-    expect(readRecording(notes(times))).toEqual({ ok: false, error: expect.stringMatching(error) });
+    expect(readRecording(notes(times))).toEqual({
+      line: expect.any(Number),
+      ok: false,
+      error: expect.stringMatching(error),
+    });
   });
 });
 
@@ -140,6 +144,8 @@ it('names may contain slashes', () => {
 
 it('the error for a truncated last line names the line', () => {
   expect(readRecording(LINES.join('\n').slice(0, -9))).toEqual({
+    code: 'syntax-error',
+    line: 7,
     ok: false,
     error: expect.stringMatching(/^Line 7 is incomplete: /),
   });

@@ -48,7 +48,12 @@ describe('errors', () => {
     ['[{:a 1}\n {:a "2}\n {:a 3}]', 'Line 2: this entry does not end.'],
     ['['.repeat(100_000), `Line 1: values are nested more than ${MAX_DEPTH} deep`],
   ])('names the line of error %#', (text, error) => {
-    expect(readEdn(text)).toEqual({ ok: false, error: expect.stringContaining(error) });
+    expect(readEdn(text)).toEqual({
+      code: 'syntax-error',
+      line: expect.any(Number),
+      ok: false,
+      error: expect.stringContaining(error),
+    });
   });
 });
 

@@ -87,7 +87,7 @@ describe('syntaxes', () => {
     ['lines', '0 :invoke :read nil\n0 :invoke :read nil\n', 'the one on line 1 has not completed'],
     ['lines', 'x\n0 :invoke :cas [1\n', 'Line 2: the value must be EDN'],
   ])('refuses bad %s, case %#', (syntax, text, error) => {
-    expect(open(text, syntax)).toEqual({ ok: false, error: expect.stringContaining(error) });
+    expect(open(text, syntax)).toMatchObject({ ok: false, error: expect.stringContaining(error) });
   });
 });
 
@@ -175,6 +175,7 @@ describe('models', () => {
   it('names the line of an operation that the chosen model lacks', () => {
     const source = unwrap(open(STALE + call(0, 'cas', '[1 2]')));
     expect(source.toHistory?.({ model: 'register' })).toEqual({
+      line: 7,
       ok: false,
       error: 'Line 7: the model register has no operation “cas”. Choose another model.',
     });
