@@ -16,7 +16,7 @@ import type { DisplayNames } from '../trace/guide.ts';
 import { displayTimer } from '../trace/display-message.ts';
 import { describePattern, describeNode } from './describe-pattern.ts';
 import { formatListOrNone } from './resolve.ts';
-import { describeRule, formatRange, formatRatio } from './describe-rule.ts';
+import { describeRule, formatRange, formatRatio } from '../network/describe-rule.ts';
 
 /** "S1 crashes", "a partition between S1, S2 and S3, S4, S5" */
 export function describeFault(fault: Fault): string {

@@ -2,7 +2,7 @@
 import { unreachable } from '../base/assert.ts';
 import type { Range, Ratio } from '../base/integers.ts';
 import { formatTime } from '../base/time.ts';
-import type { LinkFilter, Latency, Rule } from '../network/rules.ts';
+import type { LinkFilter, Latency, Rule } from './rules.ts';
 
 /** "loss 1 in 50 from A to B" */
 export function describeRule(rule: Rule): string {
