@@ -12,7 +12,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'sim-core/base': ['jsonc-parser'],
   'sim-core/network': ['sim-core/base'],
   'sim-core/kernel': ['sim-core/base', 'sim-core/network', 'xstate'],
-  'sim-core/trace': ['sim-core/base', 'sim-core/kernel', 'fflate'],
+  'sim-core/trace': ['sim-core/base', 'sim-core/network', 'sim-core/kernel', 'fflate'],
   'sim-core/checkers': ['sim-core/base', 'sim-core/trace'],
   'sim-core/conditions': ['sim-core/base'],
   'sim-core/protocols': [

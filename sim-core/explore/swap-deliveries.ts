@@ -4,6 +4,7 @@ import { runCluster } from '../run/run.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { lightCone } from '../trace/causality.ts';
+import { isHoldReason } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Race } from './races.ts';
 
@@ -64,10 +65,8 @@ function findDueEvent(trace: Trace, delivery: number): number {
   const sent = trace.cause(delivery);
   for (let event = sent; event < delivery; event++) {
     const isSameMessage = trace.cause(event) === sent && trace.copy(event) === trace.copy(delivery);
-    const isHeld = trace.kind(event) === 'delay' && HOLD_REASONS.has(trace.why(event));
+    const isHeld = trace.kind(event) === 'delay' && isHoldReason(trace.why(event));
     if (isSameMessage && isHeld) return event;
   }
   return delivery;
 }
-
-const HOLD_REASONS: ReadonlySet<string> = new Set(['partition', 'clog']);

@@ -118,3 +118,23 @@ export const LEFT_OPEN = 'still open at the end of the run';
 export function isLeftOpen({ kind, why, data }: TraceEvent): boolean {
   return kind === 'end' && why === 'info' && getFields(data)['error'] === LEFT_OPEN;
 }
+
+/** True if a delay for this reason has no length, but lasts until a fault is repaired. */
+export function isHoldReason(why: string): boolean {
+  return why === 'partition' || why === 'clog';
+}
+
+interface CrashData {
+  readonly unsynced?: 'lost' | 'torn';
+  /** The effect that a scripted crash within a step followed. */
+  readonly after?: { readonly part: string; readonly effect: string; readonly n: number };
+  /** The position of a crash that was a decision within a step. */
+  readonly crashPoint?: number;
+  /** The code with which a process exited by itself. */
+  readonly exit?: number;
+}
+
+/** Reads the data of a `crash` event. In a recording it is not validated, so only display it. */
+export function readCrash(data: Json): CrashData {
+  return (data ?? {}) as CrashData;
+}

@@ -6,7 +6,7 @@ import { unreachable } from '../base/assert.ts';
 import { canonical, type LooseJson } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import { later, type Micros } from '../base/time.ts';
-import type { Fault } from '../network/faults.ts';
+import { isUncloggedBy, type Fault, type FaultOfType } from '../network/faults.ts';
 import type { LinkFilter, Rule } from '../network/rules.ts';
 import type { Partition } from '../network/partitions.ts';
 import { drawPartition } from '../network/random-partition.ts';
@@ -149,10 +149,7 @@ function emit(
 
 // Partitions and clogs.
 
-function resolvePartition(
-  world: World,
-  partition: Extract<Fault, { type: 'partition' }>['wall'],
-): Partition {
+function resolvePartition(world: World, partition: FaultOfType<'partition'>['wall']): Partition {
   if (partition.type !== 'drawn') return partition;
   const key = canonical(partition as unknown as LooseJson);
   return drawPartition(partition, world.choices, key, countDrawn(world, key));
@@ -178,36 +175,28 @@ function healAll(world: World, cause: number): boolean {
   return true;
 }
 
-function clog(world: World, { from, to }: LinkFilter, cause: number): boolean {
-  const linkFilter = createLinkFilter(from, to);
+function clog(world: World, links: LinkFilter, cause: number): boolean {
+  const linkFilter = createLinkFilter(links);
   emit(world, 'clog', { cause, data: linkFilter });
   world.clogs = [...world.clogs, linkFilter];
   clogsChanged(world);
   return true;
 }
 
-function unclog(world: World, { from, to }: LinkFilter, cause: number): boolean {
-  const isEveryLink = from === undefined && to === undefined;
-  const rest = isEveryLink ? [] : world.clogs.filter((one) => one.from !== from || one.to !== to);
+function unclog(world: World, links: LinkFilter, cause: number): boolean {
+  const rest = world.clogs.filter((one) => !isUncloggedBy(one, links));
   if (rest.length === world.clogs.length) return false;
-  emit(world, 'unclog', { cause, data: createLinkFilter(from, to) });
+  emit(world, 'unclog', { cause, data: createLinkFilter(links) });
   world.clogs = rest;
   clogsChanged(world);
   return true;
 }
 
-function createLinkFilter(
-  from: NodeId | undefined,
-  to: NodeId | undefined,
-): { from?: NodeId; to?: NodeId } {
+function createLinkFilter({ from, to }: LinkFilter): { from?: NodeId; to?: NodeId } {
   return { ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) };
 }
 
-function swizzle(
-  world: World,
-  fault: Extract<Fault, { readonly type: 'swizzle' }>,
-  cause: number,
-): boolean {
+function swizzle(world: World, fault: FaultOfType<'swizzle'>, cause: number): boolean {
   const key = canonical(fault as unknown as LooseJson);
   const nth = countDrawn(world, key);
   drawSwizzle(fault, world.choices, nth).forEach(({ at, fault: one }, n) => {

@@ -269,12 +269,7 @@ function dropAndReset(world: World, flight: Flight, why: 'you' | 'loss'): void {
   severLink(world, flight.link, recordLoss(world, flight, why));
 }
 
-function delayFlight(
-  world: World,
-  flight: Flight,
-  why: 'retransmission' | 'partition' | 'clog' | 'you',
-  by: Micros | null,
-): void {
+function delayFlight(world: World, flight: Flight, why: Reason, by: Micros | null): void {
   const { link } = flight;
   if (why === 'retransmission') {
     flight.attempts++;

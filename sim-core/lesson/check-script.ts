@@ -13,10 +13,9 @@ import { formatTime, type Micros } from '../base/time.ts';
 import type { Intervention, TimerName } from '../kernel/interventions.ts';
 import type { ScriptedFault, TimedFault } from '../kernel/script.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../network/faults.ts';
-import type { LinkFilter } from '../network/rules.ts';
-import { listPartitionNodes } from '../network/partitions.ts';
 import { parseScripted } from '../spec/schema.ts';
 
+import { getDescriptor } from '../trace/faults/descriptors.ts';
 import { describeFault, describeIntervention, describeScripted } from './describe-fault.ts';
 
 /** The nodes of a run, with their parts and the timers of each part. */
@@ -170,29 +169,7 @@ function getPatternNodes({ node, peer, after }: Extract<ScriptedFault, { when: u
 }
 
 function getFaultNodes(fault: Fault): readonly NodeId[] {
-  switch (fault.type) {
-    case 'partition':
-      return listPartitionNodes(fault.wall);
-    case 'clog':
-    case 'unclog':
-      return getEndpoints(fault);
-    case 'swizzle':
-      return fault.nodes;
-    case 'reset':
-      return fault.between;
-    case 'weather':
-      return fault.rules.flatMap(getEndpoints);
-    case 'liveness':
-      return fault.core;
-    case 'heal':
-      return [];
-    default:
-      return [fault.node];
-  }
-}
-
-function getEndpoints({ from, to }: LinkFilter): readonly NodeId[] {
-  return [from, to].filter((name) => name !== undefined);
+  return getDescriptor(fault).listNodes(fault);
 }
 
 // Faults that change whether a node is running.

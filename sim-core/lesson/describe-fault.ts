@@ -3,49 +3,22 @@
  * They have no initial capital or full stop. The caller adds both if a description stands alone.
  */
 import { unreachable } from '../base/assert.ts';
-import type { NodeId } from '../base/names.ts';
 import { count } from '../base/format.ts';
 import { formatTime, type Micros } from '../base/time.ts';
 import type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
-import { FROZEN_CLOCK_PPM, type Fault } from '../network/faults.ts';
+import type { Fault } from '../network/faults.ts';
 import { describeMessage } from '../network/interventions.ts';
-import type { LinkFilter } from '../network/rules.ts';
-import type { RandomPartition, Partition } from '../network/partitions.ts';
+import { getDescriptor } from '../trace/faults/descriptors.ts';
+import { describeNode, describeUnsynced, joinNodes } from '../trace/faults/phrases.ts';
 import type { DisplayNames } from '../trace/guide.ts';
 import { displayTimer } from '../trace/display-message.ts';
-import { describePattern, describeNode } from './describe-pattern.ts';
-import { formatListOrNone } from './resolve.ts';
-import { describeRule, formatRange, formatRatio } from '../network/describe-rule.ts';
+import { describePattern } from './describe-pattern.ts';
+import { formatRatio } from '../network/describe-rule.ts';
 
 /** "S1 crashes", "a partition between S1, S2 and S3, S4, S5" */
 export function describeFault(fault: Fault): string {
-  switch (fault.type) {
-    case 'partition':
-      return describePartition(fault.wall);
-    case 'heal':
-      return 'all partitions heal';
-    case 'clog':
-      return `${describeLinks(fault)} are held`;
-    case 'unclog':
-      return `${describeLinks(fault)} are released`;
-    case 'swizzle':
-      return (
-        `${formatListOrNone(fault.nodes)} are clogged in turn, within ` +
-        `${formatTime(fault.over)}`
-      );
-    case 'reset':
-      return `the connection between ${fault.between.map(describeNode).join(' and ')} breaks`;
-    case 'weather':
-      return describeConditions(fault.rules.map(describeRule));
-    case 'liveness':
-      return (
-        `${formatListOrNone(fault.core.map(describeNode))} recover, and all other faults become ` +
-        'permanent'
-      );
-    default:
-      return describeNodeFault(fault);
-  }
+  return getDescriptor(fault).describe(fault);
 }
 
 /** "drop put 1 from A to server", "S1 crashes at 400 ms" */
@@ -136,92 +109,6 @@ function describeStepList({ steps, smallest, goesOn }: Steps): string {
   return `follow ${count(steps.length, 'step')}${of}, ${then}`;
 }
 
-function describePartition(partition: Partition | RandomPartition): string {
-  switch (partition.type) {
-    case 'groups':
-      return describeSides(partition.groups);
-    case 'oneWay':
-      return `a one-way partition from ${joinNodes(partition.from)} to ${joinNodes(partition.to)}`;
-    case 'isolate':
-      return `a partition around ${describeNode(partition.node)}`;
-    case 'bridge':
-      return `${describeSides(partition.sides)}, with ${describeNode(partition.node)} as a bridge`;
-    case 'majorityRing':
-      return `a partition in which each of ${joinNodes(partition.ring)} sees a different majority`;
-    case 'drawn':
-      return describeRandomPartition(partition);
-    default:
-      return unreachable(partition);
-  }
-}
-
-function describeSides(sides: readonly (readonly NodeId[])[]): string {
-  return `a partition between ${sides.map(joinNodes).join(' and ')}`;
-}
-
-function describeRandomPartition({ shape, of, node = '' }: RandomPartition): string {
-  const among = `of ${joinNodes(of)}`;
-  switch (shape) {
-    case 'isolate':
-      return `a random partition around one ${among}`;
-    case 'halves':
-      return `a random partition between two halves ${among}`;
-    case 'bridge':
-      return `a random partition with one ${among} as a bridge`;
-    case 'majorityRing':
-      return `a random partition in which each ${among} sees a different majority`;
-    case 'reaches':
-      return `a random one-way partition from ${describeNode(node)} to some ${among}`;
-    default:
-      return unreachable(shape);
-  }
-}
-
-type NodeFault = Extract<Fault, { readonly node: NodeId }>;
-
-function describeNodeFault(fault: NodeFault): string {
-  const node = describeNode(fault.node);
-  switch (fault.type) {
-    case 'crash':
-      return `${node} crashes${describeUnsynced(fault.unsynced)}`;
-    case 'restart':
-      return `${node} restarts${fault.disk ? ' with an empty disk' : ''}`;
-    case 'pause':
-      return `${node} is paused`;
-    case 'resume':
-      return `${node} resumes`;
-    case 'clockStep':
-      return describeClockStep(node, fault.by);
-    case 'clockDrift':
-      return describeDrift(node, fault.ppm);
-    case 'slowSync':
-      return `${node}’s disk takes ${formatRange(fault.range)} to sync`;
-    default:
-      return unreachable(fault);
-  }
-}
-
-function describeClockStep(node: string, by: Micros): string {
-  return `${node}’s clock jumps ${by < 0 ? 'back' : 'forward'} by ${formatTime(Math.abs(by))}`;
-}
-
-function describeDrift(node: string, ppm: number): string {
-  if (ppm === 0) return `${node}’s clock stops drifting`;
-  if (ppm === FROZEN_CLOCK_PPM) return `${node}’s clock stops`;
-  return `${node}’s clock ${ppm < 0 ? 'loses' : 'gains'} ${Math.abs(ppm)} µs per second`;
-}
-
-function describeUnsynced(unsynced: 'lost' | 'torn' | undefined): string {
-  if (unsynced === undefined) return '';
-  return unsynced === 'lost' ? ', losing its unsynced writes' : ', tearing its unsynced writes';
-}
-
-function describeConditions(rules: readonly string[]): string {
-  return rules.length === 0
-    ? 'the network returns to its initial conditions'
-    : `the network changes: ${rules.join(', ')}`;
-}
-
 function describeSwarm({ kinds, nodes, until }: Extract<Intervention, { do: 'swarm' }>): string {
   const where = nodes === undefined ? '' : ` on ${joinNodes(nodes)}`;
   return `random faults until ${formatTime(until)}${where}: ${kinds.join(', ')}`;
@@ -235,14 +122,4 @@ function describeInterval({
   readonly until: Micros;
 }): string {
   return `from ${formatTime(from)} to ${formatTime(until)}`;
-}
-
-function describeLinks({ from, to }: LinkFilter): string {
-  if (from === undefined && to === undefined) return 'all messages';
-  const source = from === undefined ? '' : ` from ${describeNode(from)}`;
-  return `messages${source}${to === undefined ? '' : ` to ${describeNode(to)}`}`;
-}
-
-function joinNodes(nodes: readonly NodeId[]): string {
-  return nodes.map(describeNode).join(', ');
 }

@@ -1,7 +1,7 @@
 /** Text descriptions of event patterns, which trigger faults. */
 import type { EventKind } from '../kernel/event.ts';
 import type { Pattern } from '../kernel/pattern.ts';
-import { THAT_NODE, THAT_PEER } from '../network/faults.ts';
+import { describeNode } from '../trace/faults/phrases.ts';
 
 /** "the 2nd fact leads of S1 with term 3, after the 1st crash of S2" */
 export function describePattern(pattern: Pattern): string {
@@ -36,11 +36,6 @@ function describeNodeAndType({ node, part, peer, type = '' }: Pattern): string[]
     node === undefined ? '' : `of ${describePart(node, part)}`,
     peer === undefined ? '' : `from ${describeNode(peer)}`,
   ];
-}
-
-/** Returns a node's name, or a description of a placeholder that the trigger fills in. */
-export function describeNode(node: string): string {
-  return node === THAT_NODE ? 'that node' : node === THAT_PEER ? 'that peer' : node;
 }
 
 /** Nouns for the event kinds whose names are not nouns. */

@@ -1,8 +1,8 @@
 /**
  * Faults as data: things that an operator or a failure does to a run at one instant. Lasting
  * network behaviour, such as latency and loss, is set by rules, which a `weather` fault overrides
- * temporarily. A fault comes from a scenario's script or a spec's interventions, and its schema is
- * in `spec/fault-schema.ts`.
+ * temporarily. A fault comes from a scenario's script or a spec's interventions. Each has a
+ * descriptor in `trace/faults/descriptors.ts`.
  */
 import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
@@ -58,6 +58,8 @@ export type Fault =
    */
   | { readonly type: 'liveness'; readonly core: readonly NodeId[] };
 
+export type FaultOfType<Type> = Extract<Fault, { readonly type: Type }>;
+
 /**
  * The `ppm` of a frozen clock, as in a virtual machine during migration. At a thousandth of normal
  * speed, no timer fires.
@@ -67,6 +69,11 @@ export const FROZEN_CLOCK_PPM = -999_000;
 /** Placeholders for the node and peer of the event that triggered a `when`. */
 export const THAT_NODE = '$node';
 export const THAT_PEER = '$peer';
+
+/** True if an `unclog` with the second filter removes a clog with the first. */
+export function isUncloggedBy(links: LinkFilter, { from, to }: LinkFilter): boolean {
+  return (from === undefined && to === undefined) || (links.from === from && links.to === to);
+}
 
 export function partition(...groups: readonly (readonly NodeId[])[]): Fault {
   return { type: 'partition', wall: { type: 'groups', groups } };

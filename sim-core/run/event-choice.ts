@@ -2,14 +2,12 @@
  * Mapping from a trace event to the scheduling choice that caused it: a named entry of the event
  * queue, or a fault.
  */
-import type { Range } from '../base/integers.ts';
-import type { LooseJson } from '../base/json.ts';
 import { respawnName } from '../kernel/lifecycle.ts';
 import type { ScheduledChoice } from '../kernel/scheduler.ts';
 import type { Fault } from '../network/faults.ts';
 import { messageKey } from '../network/interventions.ts';
-import type { Partition } from '../network/partitions.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import { readCrash, type TraceEvent } from '../trace/event.ts';
+import { FAULT_EVENTS, readFault } from '../trace/faults/descriptors.ts';
 import type { Trace } from '../trace/trace.ts';
 
 /**
@@ -41,9 +39,7 @@ export function findChoice(trace: Trace, event: TraceEvent): ScheduledChoice | n
       if (event.cause >= 0 && trace.kind(event.cause) === 'step') return null;
       return node < event.peer ? { take: `connect ${node}<>${event.peer}` } : null;
     case 'linkDown':
-      return isReset(trace, event)
-        ? { fault: { type: 'reset', between: [node, event.peer] } }
-        : null;
+      return isReset(trace, event) ? { fault: FAULT_EVENTS[kind].toFault(event) } : null;
     default: {
       if (isRespawned(trace, event)) return { take: respawnName(node) };
       const fault = findFault(trace, event);
@@ -86,36 +82,17 @@ function isReset(trace: Trace, { index, node, peer, cause }: TraceEvent): boolea
 /** True if a supervisor restarts a process that exited. */
 function isRespawned(trace: Trace, { kind, cause }: TraceEvent): boolean {
   if (kind !== 'restart' || cause < 0 || trace.kind(cause) !== 'crash') return false;
-  return 'exit' in ((trace.event(cause).data ?? {}) as object);
+  return readCrash(trace.event(cause).data).exit !== undefined;
 }
 
 /** Returns the fault behind an event. Repairs made by liveness mode are not separate faults. */
 function findFault(trace: Trace, event: TraceEvent): Fault | null {
-  const { kind, node, cause } = event;
+  const { kind, cause, data } = event;
   if (cause >= 0 && trace.kind(cause) === 'liveness') return null;
-  const data = (event.data ?? {}) as { readonly [field: string]: LooseJson };
-  switch (kind) {
-    case 'partition':
-      return { type: 'partition', wall: event.data as unknown as Partition };
-    case 'crash':
-      // A crash or exit within a step is part of that step.
-      if ('after' in data || 'crashPoint' in data || 'exit' in data) return null;
-      return { type: kind, node, ...data } as Fault;
-    case 'clock':
-      return { type: 'by' in data ? 'clockStep' : 'clockDrift', node, ...data } as Fault;
-    case 'slowSync':
-      return { type: kind, node, range: event.data as unknown as Range };
-    case 'restart':
-    case 'pause':
-    case 'resume':
-      return { type: kind, node, ...data } as Fault;
-    case 'heal':
-    case 'clog':
-    case 'unclog':
-    case 'weather':
-    case 'liveness':
-      return { type: kind, ...data } as Fault;
-    default:
-      return null;
+  if (kind === 'crash') {
+    // A crash or exit within a step is part of that step.
+    const { after, crashPoint, exit } = readCrash(data);
+    if ((after ?? crashPoint ?? exit) !== undefined) return null;
   }
+  return readFault(event);
 }

@@ -3,7 +3,7 @@
  * outcomes. Losses and delays caused by a partition or a crashed recipient recur by themselves.
  */
 import { getFields } from '../base/fields.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import { isHoldReason, type TraceEvent } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
 import { findChoice, getMessageKey } from './event-choice.ts';
 import { isPlainStart } from './steps.ts';
@@ -53,7 +53,7 @@ function addDecisions(step: Step, { kind, data }: TraceEvent): Step | null {
 function toStep(trace: Trace, event: TraceEvent): Step | null {
   const { kind, why } = event;
   if (kind === 'linkDown' && !isReset(trace, event)) return null;
-  const isStopped = why === 'partition' || why === 'clog' || why === 'down' || why === 'closed';
+  const isStopped = isHoldReason(why) || why === 'down' || why === 'closed';
   if ((kind === 'delay' || kind === 'lose') && isStopped) return { take: getMessageKey(event) };
   const choice = findChoice(trace, event);
   return choice && 'take' in choice && choice.fate === 'deliver' ? { take: choice.take } : choice;

@@ -3,7 +3,7 @@
  * types are defined in `network/`.
  */
 import * as z from 'zod/mini';
-import { FROZEN_CLOCK_PPM, type Fault } from '../network/faults.ts';
+import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
 import type { RandomPartition, Partition } from '../network/partitions.ts';
 import {
@@ -191,81 +191,68 @@ export const unsynced = oneOf('The “unsynced” of a crash', ['lost', 'torn'])
 const onNode = <const Type extends Fault['type']>(type: Type, what: string) =>
   record(`A ${what}`, { type: z.literal(type), node: node(`The node of a ${what}`) });
 
-const FAULTS = [
-  'partition',
-  'heal',
-  'clog',
-  'unclog',
-  'swizzle',
-  'reset',
-  'weather',
-  'crash',
-  'restart',
-  'pause',
-  'resume',
-  'clockStep',
-  'clockDrift',
-  'slowSync',
-  'liveness',
-];
+const FAULTS = {
+  partition: record('A partition fault', { type: z.literal('partition'), wall: partition }),
+  heal: record('A heal', { type: z.literal('heal') }),
+  clog: record('A clog', { type: z.literal('clog'), ...between('a clog') }),
+  unclog: record('An unclog', { type: z.literal('unclog'), ...between('an unclog') }),
+  swizzle: record('A swizzle', {
+    type: z.literal('swizzle'),
+    nodes: nodes('The nodes of a swizzle'),
+    over: micros('The duration of a swizzle'),
+  }),
+  reset: record('A reset', {
+    type: z.literal('reset'),
+    between: z
+      .tuple([node('An endpoint of a reset'), node('An endpoint of a reset')], {
+        error: 'A reset needs two different nodes.',
+      })
+      .check(z.refine(([a, b]) => a !== b, { error: 'A reset needs two different nodes.' })),
+  }),
+  weather: record('A change of network conditions', {
+    type: z.literal('weather'),
+    rules: listOf('The rules of a change of network conditions', rule, MAX_RULES),
+  }),
+  crash: record('A crash', {
+    type: z.literal('crash'),
+    node: node('The node of a crash'),
+    unsynced: z.exactOptional(unsynced),
+  }),
+  restart: record('A restart', {
+    type: z.literal('restart'),
+    node: node('The node of a restart'),
+    disk: z.exactOptional(oneOf('The disk of a restart', ['empty'])),
+  }),
+  pause: onNode('pause', 'pause'),
+  resume: onNode('resume', 'resume'),
+  clockStep: record('A clock step', {
+    type: z.literal('clockStep'),
+    node: node('The node of a clock step'),
+    by: integer('The “by” of a clock step, in microseconds,', -MAX_MICROS, MAX_MICROS),
+  }),
+  clockDrift: record('A clock drift', {
+    type: z.literal('clockDrift'),
+    node: node('The node of a clock drift'),
+    ppm: integer('The “ppm” of a clock drift', FROZEN_CLOCK_PPM, MAX_DRIFT),
+  }),
+  slowSync: record('A slow sync', {
+    type: z.literal('slowSync'),
+    node: node('The node of a slow sync'),
+    range: range('The range of a slow sync'),
+  }),
+  liveness: record('A liveness fault', {
+    type: z.literal('liveness'),
+    core: nodes('The core of a liveness fault'),
+  }),
+} satisfies { readonly [Type in Fault['type']]: z.ZodMiniType<FaultOfType<Type>> };
+
+type FaultSchema = (typeof FAULTS)[Fault['type']];
 
 export const fault: z.ZodMiniType<Fault> = z.discriminatedUnion(
   'type',
-  [
-    record('A partition fault', { type: z.literal('partition'), wall: partition }),
-    record('A heal', { type: z.literal('heal') }),
-    record('A clog', { type: z.literal('clog'), ...between('a clog') }),
-    record('An unclog', { type: z.literal('unclog'), ...between('an unclog') }),
-    record('A swizzle', {
-      type: z.literal('swizzle'),
-      nodes: nodes('The nodes of a swizzle'),
-      over: micros('The duration of a swizzle'),
-    }),
-    record('A reset', {
-      type: z.literal('reset'),
-      between: z
-        .tuple([node('An endpoint of a reset'), node('An endpoint of a reset')], {
-          error: 'A reset needs two different nodes.',
-        })
-        .check(z.refine(([a, b]) => a !== b, { error: 'A reset needs two different nodes.' })),
-    }),
-    record('A change of network conditions', {
-      type: z.literal('weather'),
-      rules: listOf('The rules of a change of network conditions', rule, MAX_RULES),
-    }),
-    record('A crash', {
-      type: z.literal('crash'),
-      node: node('The node of a crash'),
-      unsynced: z.exactOptional(unsynced),
-    }),
-    record('A restart', {
-      type: z.literal('restart'),
-      node: node('The node of a restart'),
-      disk: z.exactOptional(oneOf('The disk of a restart', ['empty'])),
-    }),
-    onNode('pause', 'pause'),
-    onNode('resume', 'resume'),
-    record('A clock step', {
-      type: z.literal('clockStep'),
-      node: node('The node of a clock step'),
-      by: integer('The “by” of a clock step, in microseconds,', -MAX_MICROS, MAX_MICROS),
-    }),
-    record('A clock drift', {
-      type: z.literal('clockDrift'),
-      node: node('The node of a clock drift'),
-      ppm: integer('The “ppm” of a clock drift', FROZEN_CLOCK_PPM, MAX_DRIFT),
-    }),
-    record('A slow sync', {
-      type: z.literal('slowSync'),
-      node: node('The node of a slow sync'),
-      range: range('The range of a slow sync'),
-    }),
-    record('A liveness fault', {
-      type: z.literal('liveness'),
-      core: nodes('The core of a liveness fault'),
-    }),
-  ],
-  { error: unknownKind('A fault', 'type', FAULTS) },
+  // Zod needs to know that the list is not empty.
+  Object.values(FAULTS) as [FaultSchema, ...FaultSchema[]],
+  { error: unknownKind('A fault', 'type', Object.keys(FAULTS)) },
 );
 
 /** True if no node is in two of the lists. */

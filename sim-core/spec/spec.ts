@@ -32,7 +32,7 @@ export type Settings = { readonly [name: string]: number | string };
  * Types used in specs and scripts, re-exported for code that does not import the kernel or network.
  */
 export type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
-export type { Fault } from '../network/faults.ts';
+export type { Fault, FaultOfType } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';
 export type { LinkFilter, LinkKind, Rule } from '../network/rules.ts';
 export { separates, type RandomPartition, type Partition } from '../network/partitions.ts';

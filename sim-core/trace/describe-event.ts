@@ -1,20 +1,17 @@
 /** Describes an event in full, as part of a sentence: "at 7.204 ms, server handles put". */
 import { getFields } from '../base/fields.ts';
 import { formatTime } from '../base/time.ts';
-import type { EventKind, TraceEvent } from './event.ts';
+import type { TraceEvent } from './event.ts';
+import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from './faults/descriptors.ts';
 
 export function describeTraceEvent(event: TraceEvent): string {
-  return `at ${formatTime(event.at)}, ${DESCRIBERS[event.kind](event)}${describeData(event)}`;
+  const { kind } = event;
+  const describe = isFaultEvent(kind) ? FAULT_EVENTS[kind].summarise : DESCRIBERS[kind];
+  return `at ${formatTime(event.at)}, ${describe(event)}${describeData(event)}`;
 }
 
-type Describer = (event: TraceEvent) => string;
-
-const DESCRIBERS: Readonly<Record<EventKind, Describer>> = {
+const DESCRIBERS: ByOtherKind<(event: TraceEvent) => string> = {
   start: ({ node }) => `${node} starts`,
-  crash: ({ node }) => `${node} crashes`,
-  restart: ({ node }) => `${node} restarts`,
-  pause: ({ node }) => `${node} is paused`,
-  resume: ({ node }) => `${node} resumes`,
   take: (event) => `${formatLocation(event)} starts processing ${event.type}`,
   step: (event) => `${formatLocation(event)} handles ${event.type}`,
   call: (event) => `${formatLocation(event)} passes ${event.type} to ${event.peerPart}`,
@@ -36,16 +33,7 @@ const DESCRIBERS: Readonly<Record<EventKind, Describer>> = {
   end: ({ node, type, why }) => `${node}’s ${type} ends: ${why}`,
   fact: (event) => `${formatLocation(event)} reports ${event.type}`,
   note: (event) => `${formatLocation(event)} logs a note`,
-  partition: () => 'a partition starts',
-  heal: () => 'all partitions heal',
-  clog: () => 'links are clogged',
-  unclog: () => 'links are unclogged',
-  linkDown: ({ node, peer }) => `the connection between ${node} and ${peer} breaks`,
   linkUp: ({ node, peer }) => `${node} and ${peer} reconnect`,
-  weather: () => 'the network conditions change',
-  clock: ({ node }) => `the clock of ${node} changes`,
-  slowSync: ({ node }) => `the disk of ${node} changes speed`,
-  liveness: () => 'the core nodes recover, and all other faults become permanent',
   blocked: (event) => `${formatLocation(event)} blocks in ${event.type}`,
   unblocked: (event) => `${formatLocation(event)} is unblocked`,
   bound: ({ why }) => `the run is cut off (${why})`,

@@ -4,11 +4,14 @@
  */
 export {
   EVENT_KINDS,
+  isHoldReason,
   isInTransit,
   isLeftOpen,
   isSilent,
   LEFT_OPEN,
+  readCrash,
   type EventKind,
+  type Reason,
   type TraceEvent,
 } from '../kernel/event.ts';
 export type { OperationOutcome } from '../kernel/effects.ts';

@@ -10,9 +10,10 @@ import { formatData } from '../base/packed.ts';
 import { printable } from '../base/quoted.ts';
 import { toStep } from './annotations.ts';
 import type { EventKind, TraceEvent } from './event.ts';
+import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from './faults/descriptors.ts';
 import { isLogEdge, listSenders } from './relatives.ts';
 import type { DisplayEvent, NodeSnapshot, Trace } from './trace.ts';
-import { describeSkipped, describeUserFact, formatUserCall, SLEEP_TIMER } from './user-events.ts';
+import { describeUserFact, formatUserCall, SLEEP_TIMER } from './user-events.ts';
 import { describeScript } from './user-script.ts';
 
 /** Event kinds that are omitted by default, because they add little to the previous line. */
@@ -100,9 +101,10 @@ function what(event: DisplayEvent): string {
   const { kind, type, part, copy, said } = event;
   const copyLabel = copy === 0 ? '' : ` (copy ${copy})`;
   const labelled = { ...event, what: `${type}${copyLabel}`, where: part };
-  if (!said?.isLiteral) return FORMATTERS[kind](labelled).trimEnd();
+  const format = isFaultEvent(kind) ? FAULT_EVENTS[kind].transcribe : FORMATTERS[kind];
+  if (!said?.isLiteral) return format(labelled).trimEnd();
   const text = Object.keys(getFields(said.data)).length === 0 ? '' : formatData(said.data);
-  return (USER_FORMATTERS[kind] ?? FORMATTERS[kind])({ ...labelled, text }).trimEnd();
+  return (USER_FORMATTERS[kind] ?? format)({ ...labelled, text }).trimEnd();
 }
 
 /** An event with its full message name and its part. */
@@ -111,12 +113,10 @@ interface LabelledEvent extends TraceEvent {
   readonly where: string;
 }
 
-const FORMATTERS: Readonly<Record<EventKind, (event: LabelledEvent) => string>> = {
+type Formatter = (event: LabelledEvent) => string;
+
+const FORMATTERS: ByOtherKind<Formatter> = {
   start: () => 'start',
-  crash: ({ data }) => `✕ ${formatCrash(data)}`,
-  restart: ({ data }) => `↻ restart${data === null ? '' : ', disk empty'}`,
-  pause: () => '‖ pause',
-  resume: () => '▸ resume',
   take: ({ where, type }) => `${where}: processing ${type}`,
   step: ({ where, type }) => `${where}: ${type}`,
   call: ({ where, peerPart, type, text }) => `${where} -> ${peerPart}: ${type} ${text}`,
@@ -137,23 +137,14 @@ const FORMATTERS: Readonly<Record<EventKind, (event: LabelledEvent) => string>> 
   end: ({ type, why, text }) => `] ${type} ${why} ${text === '{}' ? '' : text}`,
   fact: ({ type, text }) => `: ${type} ${text}`,
   note: ({ data }) => `# ${String(data)}`,
-  partition: ({ text }) => `partition ${text}`,
-  heal: ({ text }) => (text === '' ? 'all partitions heal' : `partition heals ${text}`),
-  clog: ({ text }) => `clog ${text}`,
-  unclog: ({ text }) => `unclog ${text}`,
-  linkDown: () => '✕ connection broken',
   linkUp: () => 'reconnected',
-  weather: ({ text }) => `network ${text}`,
-  clock: ({ text }) => `clock ${text}`,
-  slowSync: ({ text }) => `disk ${text}`,
-  liveness: ({ text }) => `liveness ${text}`,
   blocked: ({ where, text }) => `${where}: blocked ${text}`,
   unblocked: ({ where }) => `${where}: unblocked`,
   bound: ({ why }) => `the run is cut off: ${why}`,
 };
 
 /** A node of a user's protocol has one part, which needs no name. */
-const USER_FORMATTERS: Partial<typeof FORMATTERS> = {
+const USER_FORMATTERS: Partial<Record<EventKind, Formatter>> = {
   step: ({ type }) => `${type}:`,
   timerSet: ({ type, text }) => `${type} set ${text}`,
   timerFired: ({ type, peerPart: key }) =>
@@ -163,19 +154,6 @@ const USER_FORMATTERS: Partial<typeof FORMATTERS> = {
   begin: ({ type, data }) => `[ ${formatUserCall(type, data)}`,
   fact: ({ type, data }) => `: ${describeUserFact(type, data)}`,
 };
-
-/** Describes a crash, including a mid-step crash point or torn writes. */
-function formatCrash(data: Json): string {
-  const { after, exit, unsynced } = (data ?? {}) as {
-    readonly after?: Json;
-    readonly exit?: number;
-    readonly unsynced?: string;
-  };
-  if (exit !== undefined) return `exit ${exit}`;
-  const torn = unsynced === 'torn' ? ', unsynced writes torn' : '';
-  const when = after === undefined ? describeSkipped(data) : ` after ${canonical(after)}`;
-  return `crash${when}${torn}`;
-}
 
 function formatArgs(data: Json): string {
   const { args } = data as { readonly args: Json };

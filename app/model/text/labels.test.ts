@@ -1,12 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
-import {
-  getDelayLabel,
-  isErrorReply,
-  getLossLabel,
-  getMessageLabels,
-  getOperationLabels,
-} from './labels.ts';
+import { isErrorReply, getMessageLabels, getOperationLabels } from './labels.ts';
+import { getDelayLabel, getLossLabel } from './reasons.ts';
 
 const put: Operation = {
   node: 'A',

@@ -145,44 +145,6 @@ export function isErrorReply(type: string, data: Json): boolean {
   return error !== null && error !== 'ENODATA';
 }
 
-/** Returns the label next to a lost message's ✕. */
-export function getLossLabel(why: string): string {
-  switch (why) {
-    case 'loss':
-      return 'lost';
-    case 'partition':
-      return 'lost: partition';
-    case 'you':
-      return 'dropped by you';
-    case 'reset':
-      return 'lost: connection reset';
-    case 'down':
-      return 'lost: node down';
-    case 'full':
-      return 'lost: link full';
-    case 'closed':
-      return 'lost: closed';
-    default:
-      return why === '' ? 'lost' : `lost: ${why}`;
-  }
-}
-
-/** Returns the label of a delayed message. */
-export function getDelayLabel(why: string): string {
-  switch (why) {
-    case 'retransmission':
-      return 'resent';
-    case 'partition':
-      return 'held: partition';
-    case 'clog':
-      return 'held: clogged';
-    case 'you':
-      return 'delayed by you';
-    default:
-      return 'delayed';
-  }
-}
-
 /** Returns a call in full, without its key, and as its name only. */
 function getCallLabels(name: string, fields: Fields): string[] {
   const { alias, key, number, ...args } = fields;

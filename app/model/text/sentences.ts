@@ -1,14 +1,20 @@
 /**
  * Event sentences: the text equivalent of the diagram, for table rows, titles and announcements.
  */
+import { assert } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { formatData, formatWithFields } from '../../../sim-core/base/packed.ts';
+import {
+  FAULT_EVENTS,
+  readFault,
+  isFaultEvent,
+  type ByOtherKind,
+} from '../../../sim-core/trace/faults/descriptors.ts';
 import { describeSkipped, describeUserFact } from '../../../sim-core/trace/user-events.ts';
 import { describeUserTimeout, formatUserCall } from '../../../sim-core/trace/user-events.ts';
 import { formatTime } from '../../../sim-core/base/time.ts';
-import type { Fault } from '../../../sim-core/spec/spec.ts';
 import { describeFault } from '../../../sim-core/lesson/describe-fault.ts';
-import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
+import { readCrash, type EventKind, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import { describeFact } from './fact-sentences.ts';
 import {
   formatResult,
@@ -20,15 +26,17 @@ import {
 } from './format-data.ts';
 import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
 import { toStep } from '../../../sim-core/trace/annotations.ts';
+import { describeReason } from './reasons.ts';
 import { describeRecordedEvent } from './recorded-sentences.ts';
 
 /** Returns a sentence without a full stop: "put from A to server was lost: partition". */
 export function describeEvent(event: DisplayEvent): string {
   const recorded = describeRecordedEvent(event);
   if (recorded !== null) return recorded;
-  if (!event.said?.isLiteral) return SENTENCES[event.kind](withThreadAsSubject(event));
+  const describe = SENTENCES[event.kind] ?? describeFaultEvent;
+  if (!event.said?.isLiteral) return describe(withThreadAsSubject(event));
   // A node of a user's protocol has one part, which needs no name.
-  return (USER_SENTENCES[event.kind] ?? SENTENCES[event.kind])({ ...event, part: '' });
+  return (USER_SENTENCES[event.kind] ?? describe)({ ...event, part: '' });
 }
 
 /** Makes the thread the subject if the node's threads have separate lanes. */
@@ -62,31 +70,18 @@ export function summariseMessage(event: DisplayEvent): string {
   return nameMessage(event);
 }
 
-/** Describes why a message was lost or delayed. */
-export function describeReason(why: string): string {
-  return REASONS.get(why) ?? (why === '' ? 'reason unknown' : why);
-}
+type Sentence = (event: DisplayEvent) => string;
+type Sentences = Partial<Record<EventKind, Sentence>>;
 
-const REASONS: ReadonlyMap<string, string> = new Map([
-  ['loss', 'the link dropped it'],
-  ['you', 'your edit'],
-  ['retransmission', 'it must be retransmitted'],
-  ['clog', 'the link is clogged'],
-  ['reset', 'the connection was reset'],
-  ['down', 'the recipient was down'],
-  ['full', 'the link was full'],
-  ['closed', 'the recipient was closed'],
-]);
-
-const SENTENCES: Readonly<Record<EventKind, (event: DisplayEvent) => string>> = {
+/** A fault needs an entry only if its event says more than the fault's own description. */
+const SENTENCES: ByOtherKind<Sentence> & Sentences = {
   start: ({ node }) => `${node} starts`,
   crash: ({ node, data }) => `${node} ${describeCrash(data)}`,
-  restart: ({ node, data }) => {
-    const isEmpty = getFields(data)['disk'] === 'empty';
-    return `${node} restarts with ${isEmpty ? 'an empty disk' : 'its disk intact'}`;
+  restart: (event) => {
+    const fault = readFault(event);
+    const isEmpty = fault?.type === 'restart' && fault.disk === 'empty';
+    return `${event.node} restarts with ${isEmpty ? 'an empty disk' : 'its disk intact'}`;
   },
-  pause: ({ node }) => `${node} is paused`,
-  resume: ({ node }) => `${node} resumes`,
   take: (event) => `${describePart(event)} starts processing ${event.type}`,
   step: (event) => `${describePart(event)} handles ${event.type}`,
   call: (event) => `${describePart(event)} passes ${event.type} to its ${event.peerPart}`,
@@ -112,25 +107,20 @@ const SENTENCES: Readonly<Record<EventKind, (event: DisplayEvent) => string>> = 
   end: (event) => `${event.node}’s ${event.type} ${describeOutcome(event)}`,
   fact: ({ node, type, data }) => describeFact(node, type, data),
   note: ({ node, data }) => `${node}: ${formatValue(data)}`,
-  partition: ({ data }) => describePartition(data, 'start'),
-  heal: ({ data }) => (data === null ? 'all partitions heal' : describePartition(data, 'heal')),
-  clog: ({ data }) => describeFaultEvent('clog', data),
-  unclog: ({ data }) => describeFaultEvent('unclog', data),
+  partition: (event) => describePartition(event, 'starts'),
+  heal: (event) =>
+    event.data === null ? 'all partitions heal' : describePartition(event, 'heals'),
   linkDown: ({ node, peer }) => `${node} loses its connection to ${peer}`,
   linkUp: ({ node, peer }) => `${node} reconnects to ${peer}`,
-  weather: ({ data }) => describeFaultEvent('weather', { rules: [], ...getFields(data) }),
-  clock: ({ node, data }) => describeClock(node, data),
-  slowSync: ({ node, data }) => describeSlowSync(node, data),
-  liveness: ({ data }) => describeFaultEvent('liveness', { core: [], ...getFields(data) }),
   blocked: (event) =>
     `${describePart(event)} blocks: its thread handles only the input that it awaits`,
   unblocked: (event) => `${describePart(event)} is unblocked`,
   bound: ({ why }) => `the run is cut off: it reached its limit on ${why}`,
 };
 
-const USER_SENTENCES: Partial<typeof SENTENCES> = {
+const USER_SENTENCES: Sentences = {
   crash: ({ node, data }) =>
-    'exit' in getFields(data)
+    readCrash(data).exit !== undefined
       ? `${node} stops after its error`
       : `${node} crashes${describeSkipped(data)}`,
   timerFired: describeUserTimeout,
@@ -157,34 +147,22 @@ function describeRoute(event: DisplayEvent): string {
 
 /** Describes a crash: its cause, its position in the step, and any torn write. */
 function describeCrash(data: Json): string {
-  const { after, exit, unsynced } = getFields(data);
-  if (exit !== undefined) return `exits with code ${String(exit)}`;
-  const { part, effect } = getFields(after ?? null);
-  const where =
-    after === undefined ? '' : ` just after the ${String(effect)} of its ${String(part)}`;
+  const { after, exit, unsynced } = readCrash(data);
+  if (exit !== undefined) return `exits with code ${exit}`;
+  const where = after ? ` just after the ${after.effect} of its ${after.part}` : '';
   return `crashes${where}${unsynced === 'torn' ? ', in the middle of a write' : ''}`;
 }
 
-/** The data of a fault event has the same fields as the fault. */
-function describeFaultEvent(type: Fault['type'], data: Json): string {
-  return describeFault({ type, ...getFields(data) } as unknown as Fault);
+function describeFaultEvent(event: TraceEvent): string {
+  assert(isFaultEvent(event.kind), 'every other kind of event has a sentence');
+  const { summarise, toFault } = FAULT_EVENTS[event.kind];
+  return event.data === null ? summarise(event) : describeFault(toFault(event));
 }
 
-function describePartition(data: Json, verb: 'start' | 'heal'): string {
-  const { type } = getFields(data);
-  if (type === undefined) return `a partition ${verb}s`;
-  const partition = describeFault({ type: 'partition', wall: data } as unknown as Fault);
-  return partition.replace('partition', `partition ${verb}s`);
-}
-
-function describeClock(node: string, data: Json): string {
-  const { by, ppm } = getFields(data);
-  if (typeof ppm === 'number') return describeFaultEvent('clockDrift', { node, ppm });
-  return describeFaultEvent('clockStep', { node, by: by ?? 0 });
-}
-
-function describeSlowSync(node: string, data: Json): string {
-  return describeFaultEvent('slowSync', { node, range: { low: 0, high: 0, ...getFields(data) } });
+function describePartition(event: TraceEvent, verb: 'starts' | 'heals'): string {
+  if (event.data === null) return describeFaultEvent(event);
+  const partition = describeFault(FAULT_EVENTS.partition.toFault(event));
+  return partition.replace('partition', `partition ${verb}`);
 }
 
 /** `put (alias car)`, `RequestVoteReply (vote: no, term 3)`. */

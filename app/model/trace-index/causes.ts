@@ -1,6 +1,7 @@
 /** Causes of an event, and counts of the events in its light cone. */
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import { isInTransit, type EventKind } from '../../../sim-core/trace/event.ts';
+import { isFaultEvent } from '../../../sim-core/trace/faults/descriptors.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { isEventShown, isShown } from '../axis/steps.ts';
 import { findInputSteps } from './changes.ts';
@@ -116,16 +117,11 @@ export function describeNoCause(kind: EventKind): string {
     case 'bound':
       return 'No event caused this. A run stops at its limits, even if events are pending.';
     default:
-      return FAULTS.has(kind)
+      return isFaultEvent(kind)
         ? 'No event caused this. It comes from the scenario’s script or from an edit.'
         : 'No earlier event caused this.';
   }
 }
-
-const FAULTS: ReadonlySet<EventKind> = new Set<EventKind>([
-  ...(['partition', 'heal', 'clog', 'unclog', 'weather', 'linkDown', 'liveness'] as const),
-  ...(['crash', 'restart', 'pause', 'resume', 'clock', 'slowSync'] as const),
-]);
 
 export interface ConeCounts {
   readonly past: number;

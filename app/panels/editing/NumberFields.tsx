@@ -1,9 +1,10 @@
 /** Input fields for the numeric parameters of one intervention. */
 import { useState, type FormEvent } from 'react';
 import { intervene } from '../../session/change-run.ts';
-import { parseNumber, formatNumberField, type NumberField } from './numbers.ts';
+import { parseNumber, formatNumberField } from './numbers.ts';
 import styles from './edit-actions.module.css';
 import controls from '../../ui/style/controls.module.css';
+import type { NumberField } from './offers/number-field.ts';
 
 export interface NumberFieldsProps {
   readonly numbers: readonly NumberField[];

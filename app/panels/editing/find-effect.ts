@@ -2,7 +2,13 @@
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Fault, MessageName, TimerName } from '../../../sim-core/spec/spec.ts';
-import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
+import {
+  EVENT_KINDS,
+  readCrash,
+  type EventKind,
+  type TraceEvent,
+} from '../../../sim-core/trace/event.ts';
+import { getDescriptor, isFaultEvent } from '../../../sim-core/trace/faults/descriptors.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Intervention } from '../../session/undo/history.ts';
 
@@ -53,16 +59,19 @@ function createMatcher(intervention: Intervention): EventMatcher {
       return matchTimer(intervention.timers[0], () => true);
     case 'fault':
       return {
-        kinds: [FAULT_EVENT_KINDS[intervention.fault.type]],
+        kinds: [getDescriptor(intervention.fault).event.kind],
         is: matchFault(intervention.fault, intervention.at),
       };
     case 'when':
-      return { kinds: [FAULT_EVENT_KINDS[intervention.fault.type]], is: ({ cause }) => cause >= 0 };
+      return {
+        kinds: [getDescriptor(intervention.fault).event.kind],
+        is: ({ cause }) => cause >= 0,
+      };
     case 'crashAfter':
       return { kinds: ['crash'], is: ({ data }) => isCrashAfter(data, intervention.crashAfter) };
     case 'swarm':
       return {
-        kinds: [...new Set(Object.values(FAULT_EVENT_KINDS))],
+        kinds: EVENT_KINDS.filter(isFaultEvent),
         is: ({ cause }) => cause < 0,
       };
     case 'steps':
@@ -71,25 +80,6 @@ function createMatcher(intervention: Intervention): EventMatcher {
       return unreachable(intervention);
   }
 }
-
-/** The event kind that records each fault. */
-const FAULT_EVENT_KINDS: Readonly<Record<Fault['type'], EventKind>> = {
-  partition: 'partition',
-  heal: 'heal',
-  clog: 'clog',
-  unclog: 'unclog',
-  swizzle: 'clog',
-  reset: 'linkDown',
-  weather: 'weather',
-  crash: 'crash',
-  restart: 'restart',
-  pause: 'pause',
-  resume: 'resume',
-  clockStep: 'clock',
-  clockDrift: 'clock',
-  slowSync: 'slowSync',
-  liveness: 'liveness',
-};
 
 function matchFault(fault: Fault, at: number): EventMatcher['is'] {
   // The first clog of a swizzle starts slightly after the fault.
@@ -134,6 +124,6 @@ function isCrashAfter(
   crashPoint: { part: string; effect: string; n: number },
 ): boolean {
   const { part, effect, n } = crashPoint;
-  const after = (data as { readonly after?: Json } | null)?.after;
+  const { after } = readCrash(data);
   return after !== undefined && canonical(after) === canonical({ part, effect, n });
 }

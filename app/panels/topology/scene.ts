@@ -9,16 +9,12 @@ import type { MessageSpan, Spans, TimerSpan } from '../../../sim-core/trace/span
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { getFields } from '../../model/text/format-data.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
+import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { findSpanByEvent, getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import {
-  getDelayLabel,
-  getLiteralLabels,
-  getLossLabel,
-  getMessageLabels,
-} from '../../model/text/labels.ts';
+import { getLiteralLabels, getMessageLabels } from '../../model/text/labels.ts';
 import {
   crosses,
   computeCuts,

@@ -4,8 +4,8 @@
  */
 import { formatTime } from '../../../sim-core/base/time.ts';
 import type { ToolId } from '../../../sim-core/teaching/challenge.ts';
+import { FAULT_DURATION } from '../../panels/editing/offers/edit.ts';
 import { DELAY } from '../../panels/editing/offers/interventions.ts';
-import { FAULT_DURATION } from '../../panels/editing/offers/node-edits.ts';
 import { findTool, type ToolId as ToolbarId } from '../../panels/editing/tools.ts';
 
 export interface ToolInstructions {

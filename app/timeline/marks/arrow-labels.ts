@@ -14,8 +14,8 @@ import {
 import type { Label, Point, Polyline } from '../../model/canvas/geometry.ts';
 import { findFirst, FONT_SIZE, labelBox, textWidth } from '../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
-import { getDelayLabel, getLossLabel } from '../../model/text/labels.ts';
 import { getLabelsOfMessage } from '../../model/figure/message-labels.ts';
+import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 

@@ -9,9 +9,10 @@
  */
 import { withoutRandomFaults } from '../../kernel/follow-steps.ts';
 import type { RunResult } from '../../run/run.ts';
-import type { Intervention } from '../../spec/spec.ts';
+import type { Intervention, Fault } from '../../spec/spec.ts';
 import { extractSteps } from '../../run/extract-steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
+import { FAULT_EVENTS, getDescriptor, isFaultEvent } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { isPerturbed } from './readability.ts';
 import { getTrace, type Failure, type TracedStep, type Trials, type Work } from './trials.ts';
@@ -141,44 +142,20 @@ function toMessageFault({
   return by === null ? [] : [{ do: 'delay', by, ...message }];
 }
 
-/** Returns the faults that are still in effect at the end of the run, such as `S1 down`. */
+/** Returns a key for each fault that is still in effect at the end of the run. */
 function findUnrepaired(trace: Trace): ReadonlySet<string> {
-  const unrepaired = new Set<string>();
-  const set = (fault: string, isActive: boolean) =>
-    isActive ? unrepaired.add(fault) : unrepaired.delete(fault);
+  const unrepaired = new Map<string, Fault>();
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
-    if (!LASTING_KINDS.has(kind)) continue;
-    const { node, text } = trace.event(index);
-    if (kind === 'crash' || kind === 'restart') set(`${node} down`, kind === 'crash');
-    if (kind === 'crash' || kind === 'pause' || kind === 'resume')
-      set(`${node} paused`, kind === 'pause');
-    if (kind === 'partition' || kind === 'clog') set(`${kind} ${text}`, true);
-    if (kind === 'unclog') set(`clog ${text}`, false);
-    if (kind === 'heal') deleteByPrefix(unrepaired, 'partition ');
-    if (kind === 'unclog' && text === '{}') deleteByPrefix(unrepaired, 'clog ');
-    if (kind !== 'weather' && kind !== 'slowSync' && !text.includes('"ppm"')) continue;
-    // Only the last change counts.
-    deleteByPrefix(unrepaired, `${kind} ${node} `);
-    set(`${kind} ${node} ${text}`, true);
+    if (!isFaultEvent(kind)) continue;
+    const event = trace.event(index);
+    const fault = FAULT_EVENTS[kind].toFault(event);
+    for (const [key, earlier] of unrepaired) {
+      if (getDescriptor(earlier).isEndedBy?.(earlier, fault)) unrepaired.delete(key);
+    }
+    // A node is equally down however it crashed.
+    const key = `${kind} ${event.node} ${kind === 'crash' ? '' : event.text}`;
+    if (getDescriptor(fault).isEndedBy) unrepaired.set(key, fault);
   }
-  return unrepaired;
-}
-
-const LASTING_KINDS: ReadonlySet<string> = new Set([
-  'crash',
-  'restart',
-  'pause',
-  'resume',
-  'partition',
-  'heal',
-  'clog',
-  'unclog',
-  'weather',
-  'slowSync',
-  'clock',
-]);
-
-function deleteByPrefix(unrepaired: Set<string>, prefix: string): void {
-  for (const one of unrepaired) if (one.startsWith(prefix)) unrepaired.delete(one);
+  return new Set(unrepaired.keys());
 }

@@ -18,6 +18,7 @@ import type { TraceEvent } from '../../kernel/event.ts';
 import { listPatternKinds } from '../../kernel/pattern.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
+import { getDescriptor } from '../../trace/faults/descriptors.ts';
 import type { Memories } from './memories.ts';
 import type { LocalStep, Move } from './moves.ts';
 import { BROKEN, type EnvironmentPiece } from './pieces.ts';
@@ -66,9 +67,6 @@ interface Reaction extends LinkInput {
 export function getStepKey(node: number, { n }: EnvironmentPiece): number {
   return node + n * (1 << 24);
 }
-
-/** Faults that release held messages. */
-const RELEASING: ReadonlySet<Fault['type']> = new Set(['heal', 'clog', 'unclog']);
 
 export class SplitSteps {
   /** Approximate memory use. */
@@ -144,7 +142,8 @@ export class SplitSteps {
     const isHeld = events.some(({ kind }) => kind === 'delay');
     return {
       ends: this.breaksConnection(move) ? [move.node] : ends,
-      readsAllMessages: isHeld || (fault !== null && RELEASING.has(fault.type)),
+      readsAllMessages:
+        isHeld || (fault !== null && getDescriptor(fault).releasesMessages === true),
       shares: new Map(),
     };
   }

@@ -1,7 +1,10 @@
 /** Edits that the user can make to a run. Each has a label and a list of interventions. */
-import type { Micros } from '../../../../sim-core/base/time.ts';
-import type { Fault, Intervention } from '../../../../sim-core/spec/spec.ts';
+import { ms, type Micros } from '../../../../sim-core/base/time.ts';
+import type { Fault, Intervention, Rule } from '../../../../sim-core/spec/spec.ts';
 import { capitalise, describeIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
+
+/** Duration of a temporary fault, such as a crash, a partition or dropped replies. */
+export const FAULT_DURATION = ms(50);
 
 export interface Edit {
   /** Kind of edit, used by shortcuts and tools: `drop`, `crash`. */
@@ -36,4 +39,8 @@ export function edit(id: string, short: string, intervention: Intervention, titl
 /** Creates an edit that injects a fault at the given time. */
 export function faultEdit(short: string, at: Micros, fault: Fault, id: string = fault.type): Edit {
   return edit(id, short, { do: 'fault', at, fault });
+}
+
+export function conditionsEdit(short: string, at: number, ...rules: readonly Rule[]): Edit {
+  return faultEdit(short, at, { type: 'weather', rules }, `conditions ${rules[0]?.type ?? 'calm'}`);
 }

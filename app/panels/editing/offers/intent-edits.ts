@@ -8,10 +8,9 @@ import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { getTraceIndex } from '../../../model/trace-index/trace-index.ts';
-import { edit, type Edit, type EditGroup } from './edit.ts';
+import { edit, FAULT_DURATION, type Edit, type EditGroup } from './edit.ts';
 import { formatIntervention } from './format-intervention.ts';
 import { messageAt } from './message.ts';
-import { FAULT_DURATION } from './node-edits.ts';
 import { formatSince, type EditContext } from './edit-context.ts';
 import { armedTimers, formatTimer } from './timers.ts';
 

@@ -1,9 +1,9 @@
 /** Edits of the link between two nodes, or between two groups of lanes. */
-import { ms, formatTime } from '../../../../sim-core/base/time.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Fault } from '../../../../sim-core/spec/spec.ts';
-import { faultEdit, type Edit, type EditGroup } from './edit.ts';
-import { FAULT_DURATION } from './node-edits.ts';
+import { faultEdit, FAULT_DURATION, type Edit, type EditGroup } from './edit.ts';
+import { listFaultEdits } from './fault-editors.ts';
 import { allNodes, type EditContext } from './edit-context.ts';
 
 export type NodePair = readonly [NodeId, NodeId];
@@ -36,9 +36,9 @@ function partitionGroup(
 }
 
 /** Returns the link edits other than partitions. */
-function trafficGroup(context: EditContext, ends: NodePair): EditGroup {
-  const name = `Messages between ${ends.join(' and ')}`;
-  return { about: 'link', name, sections: [linkEdits(context, ends)] };
+function trafficGroup(context: EditContext, [from, to]: NodePair): EditGroup {
+  const name = `Messages between ${from} and ${to}`;
+  return { about: 'link', name, sections: [listFaultEdits('link', { ...context, from, to })] };
 }
 
 /** The nodes on the two sides of a partition. */
@@ -85,32 +85,6 @@ function pairEdits({ at }: EditContext, [one, other]: NodePair): readonly Edit[]
   const partition = { type: 'groups', groups: [[one], [other]] } as const;
   const short = `Partition only ${one} and ${other}`;
   return [faultEdit(short, at, { type: 'partition', wall: partition }, 'partition pair')];
-}
-
-function linkEdits({ run, at }: EditContext, [one, other]: NodePair): readonly Edit[] {
-  const clog = (from: NodeId, to: NodeId) =>
-    faultEdit(`Hold messages from ${from} to ${to}`, at, { type: 'clog', from, to });
-  const bandwidth = { type: 'bandwidth', bytesPerSecond: 10_000, from: one, to: other } as const;
-  const slow = {
-    type: 'latency',
-    latency: { shape: 'fixed', micros: ms(50) },
-    from: one,
-    to: other,
-  } as const;
-  const reset: Fault = { type: 'reset', between: [one, other] };
-  return [
-    clog(one, other),
-    clog(other, one),
-    ...(run.links === 'ordered' ? [faultEdit('Reset the connection', at, reset)] : []),
-    conditionsEdit(`Latency from ${one} to ${other}: 50 ms`, at, slow),
-    conditionsEdit(`Bandwidth from ${one} to ${other}: 10 kB/s`, at, bandwidth),
-  ];
-}
-
-type Rule = Extract<Fault, { type: 'weather' }>['rules'][number];
-
-export function conditionsEdit(short: string, at: number, ...rules: readonly Rule[]): Edit {
-  return faultEdit(short, at, { type: 'weather', rules }, `conditions ${rules[0]?.type ?? 'calm'}`);
 }
 
 /** Lists up to three nodes, and abbreviates a longer list. */

@@ -2,16 +2,16 @@
 import { ratio } from '../../../../sim-core/base/integers.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
 import type { RandomPartition, Intervention } from '../../../../sim-core/spec/spec.ts';
-import { edit, faultEdit, type Edit, type EditGroup } from './edit.ts';
-import { conditionsEdit } from './link-edits.ts';
+import { edit, faultEdit, conditionsEdit, type Edit, type EditGroup } from './edit.ts';
 import { allNodes, formatSince, type EditContext } from './edit-context.ts';
+import { listFaultEdits } from './fault-editors.ts';
 
 export function networkGroup(context: EditContext): EditGroup {
   const name = `The whole network, ${formatSince(context)}`;
   return {
     about: 'network',
     name,
-    sections: [holdAndHealEdits(context), randomPartitionEdits(context)],
+    sections: [listFaultEdits('network', context), randomPartitionEdits(context)],
   };
 }
 
@@ -23,24 +23,6 @@ export function conditionsGroup(context: EditContext): EditGroup {
 export function swarmGroup(context: EditContext): EditGroup {
   const name = 'Random faults, whole run';
   return { about: 'network', name, sections: [swarmEdits(context)] };
-}
-
-function holdAndHealEdits({ run, moment, at }: EditContext): readonly Edit[] {
-  const nodes = allNodes(run);
-  const clogged = moment.intervals.some(({ kind }) => kind === 'clogged');
-  return [
-    ...(moment.partitions.length > 0
-      ? [faultEdit('Heal all partitions', at, { type: 'heal' })]
-      : []),
-    ...(clogged ? [faultEdit('Release held messages', at, { type: 'unclog' })] : []),
-    faultEdit('Hold every message', at, { type: 'clog' }),
-    faultEdit('Hold and release each node in turn', at, {
-      type: 'swizzle',
-      nodes,
-      over: ms(100),
-    }),
-    faultEdit('Heal permanently and require convergence', at, { type: 'liveness', core: nodes }),
-  ];
 }
 
 const SHAPES: Readonly<Record<Exclude<RandomPartition['shape'], 'reaches'>, string>> = {

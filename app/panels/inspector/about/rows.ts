@@ -9,10 +9,11 @@ import type { MessageSpan, Operation, TimerSpan } from '../../../../sim-core/tra
 import { displayValues } from '../../../../sim-core/trace/display-message.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { describeReason } from '../../../model/text/reasons.ts';
 import { countAttempts, describeAttempts } from '../../../model/trace-index/attempts.ts';
 import { requestEvents } from '../../../model/trace-index/requests.ts';
 import { findSpanByEvent } from '../../../model/trace-index/trace-index.ts';
-import { describeReason, getSubject } from '../../../model/text/sentences.ts';
+import { getSubject } from '../../../model/text/sentences.ts';
 import {
   formatResult,
   displayOperation,

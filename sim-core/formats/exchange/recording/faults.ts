@@ -6,25 +6,27 @@ import type { Json } from '../../../base/json.ts';
 import { fault } from '../../../spec/fault-schema.ts';
 import type { EventKind } from '../../../trace/event.ts';
 import { coerceInteger, isObject, type Fields } from '../../../base/fields.ts';
+import { FAULT_EVENTS, isFaultEvent } from '../../../trace/faults/descriptors.ts';
 import { integerToText } from '../event-file.ts';
 import { describeWrongKind, type Problem } from './check.ts';
 
 /** Returns an error message if the event's fault data is invalid, or null. */
 export function checkFault(kind: EventKind, data: Json, node: string): Problem {
-  const toFault = FAULTS[kind];
+  const toFault = findConversion(kind);
   if (!toFault || (kind === 'heal' && data === null)) return null;
   if (!isObject(data)) return describeWrongKind('data', 'an object', data);
   if (data['type'] === 'drawn')
     return 'a recorded partition must name its nodes, so its type cannot be “drawn”.';
   const aliases = new Map<string, string>();
   const alias = (name: Json): Json => findAlias(name, aliases);
-  const result = fault.safeParse(toFault(mapNodes(data, alias), String(alias(node))));
+  const event = { data: mapNodes(data, alias), node: String(alias(node)), peer: '' };
+  const result = fault.safeParse(toFault(event));
   return result.success ? null : (result.error.issues[0]?.message ?? 'the fault is invalid.');
 }
 
 /** Omits null fields, and converts quoted numbers and integer node names, in a fault's data. */
 export function normalizeFault(kind: EventKind, data: Fields): Fields {
-  if (!FAULTS[kind]) return data;
+  if (!findConversion(kind)) return data;
   const present = Object.entries(data).filter(([, value]) => value !== null);
   const fields = present.map(([field, value]) => {
     return [field, NUMBER_FIELDS.has(field) ? coerceInteger(value) : value] as const;
@@ -53,14 +55,10 @@ function findAlias(name: Json, aliases: Map<string, string>): Json {
   return aliases.get(name) ?? name;
 }
 
-/** Converts an event's data to a fault, by event kind. */
-const FAULTS: { readonly [Kind in EventKind]?: (data: Fields, node: string) => object } = {
-  partition: (partition) => ({ type: 'partition', wall: partition }),
-  heal: (partition) => ({ type: 'partition', wall: partition }),
-  clog: (data) => ({ ...data, type: 'clog' }),
-  unclog: (data) => ({ ...data, type: 'unclog' }),
-  weather: (data) => ({ ...data, type: 'weather' }),
-  liveness: (data) => ({ ...data, type: 'liveness' }),
-  clock: (data, node) => ({ ...data, node, type: 'by' in data ? 'clockStep' : 'clockDrift' }),
-  slowSync: (range, node) => ({ type: 'slowSync', node, range }),
-};
+/** Returns the conversion to a fault, or null if this kind of event has no data to validate. */
+function findConversion(kind: EventKind) {
+  if (!isFaultEvent(kind)) return null;
+  // A heal may name the partition that it ends.
+  const { required, toFault } = FAULT_EVENTS[kind === 'heal' ? 'partition' : kind];
+  return required.includes('data') ? toFault : null;
+}

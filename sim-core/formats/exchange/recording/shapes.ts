@@ -2,6 +2,7 @@
 import type { FactFields } from '../../../checkers/stated.ts';
 import { CONTENTS, SPAN_KINDS } from '../../../trace/annotations.ts';
 import { EVENT_KINDS, type EventKind, type FactName } from '../../../trace/event.ts';
+import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from '../../../trace/faults/descriptors.ts';
 import {
   ANYTHING,
   COUNT,
@@ -166,12 +167,8 @@ const BEGIN_FIELDS = { key: TEXT, args: OBJECT, process: COUNT };
 const END_FIELDS = { outcome: oneOf(['ok', 'fail', 'info']), value: ANYTHING, error: TEXT };
 
 /** Required fields besides `at` and `kind`. */
-const REQUIRED_FIELDS: { readonly [Kind in EventKind]: readonly string[] } = {
+const REQUIRED_FIELDS: ByOtherKind<readonly string[]> = {
   start: ['node'],
-  crash: ['node'],
-  restart: ['node'],
-  pause: ['node'],
-  resume: ['node'],
   take: ['node', 'type'],
   step: ['node', 'type'],
   call: ['node', 'type'],
@@ -191,16 +188,7 @@ const REQUIRED_FIELDS: { readonly [Kind in EventKind]: readonly string[] } = {
   end: ['node', 'outcome'],
   fact: ['node', 'type', 'data'],
   note: ['node'],
-  partition: ['data'],
-  heal: [],
-  clog: ['data'],
-  unclog: ['data'],
-  linkDown: ['node', 'peer'],
   linkUp: ['node', 'peer'],
-  weather: ['data'],
-  clock: ['node', 'data'],
-  slowSync: ['node', 'data'],
-  liveness: ['data'],
   blocked: ['node'],
   unblocked: ['node'],
   bound: ['why'],
@@ -220,7 +208,8 @@ function createShape(kind: EventKind): Shape {
     ...COMMON_FIELDS,
     ...(kind in fieldsByKind ? fieldsByKind[kind as keyof typeof fieldsByKind] : PAYLOAD_FIELDS),
   };
-  return { what: `“${kind}”`, fields, required: ['at', 'kind', ...REQUIRED_FIELDS[kind]] };
+  const required = isFaultEvent(kind) ? FAULT_EVENTS[kind].required : REQUIRED_FIELDS[kind];
+  return { what: `“${kind}”`, fields, required: ['at', 'kind', ...required] };
 }
 
 type FactShapes = {

@@ -7,6 +7,7 @@ import type { Partition } from '../../../network/partitions.ts';
 import { readAnnotation } from '../../../trace/annotation-columns.ts';
 import { getContent } from '../../../trace/annotations.ts';
 import { describeTraceEvent } from '../../../trace/describe-event.ts';
+import { FAULT_EVENTS, isFaultEvent } from '../../../trace/faults/descriptors.ts';
 import type { Operation } from '../../../trace/spans.ts';
 import type { DisplayEvent, Trace } from '../../../trace/trace.ts';
 import type { IndexedTrace } from './select.ts';
@@ -121,7 +122,8 @@ function describeOther(event: DisplayEvent): string {
   const partition = isObject(data) && 'type' in data ? (data as unknown as Partition) : null;
   if (kind === 'partition' && partition) return `partition: ${describePartition(partition)}`;
   if (kind === 'heal' && partition) return `partition heals: ${describePartition(partition)}`;
-  const text = kind === 'clock' || kind === 'clog' || kind === 'unclog' ? event.text : '';
+  const hasData = isFaultEvent(kind) && FAULT_EVENTS[kind].sequenceDiagram === 'with data';
+  const text = hasData ? event.text : '';
   return describeTraceEvent({ ...event, text }).replace(/^at [^,]*, /, '');
 }
 

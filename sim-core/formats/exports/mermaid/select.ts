@@ -1,4 +1,5 @@
 /** Selection of the events that a sequence diagram shows, for a witness or for a view. */
+import { FAULT_EVENTS, isFaultEvent } from '../../../trace/faults/descriptors.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import { getContent } from '../../../trace/annotations.ts';
 import type { EventKind } from '../../../trace/event.ts';
@@ -41,11 +42,6 @@ export interface Selection {
   /** The events in the stretch that are left out. */
   readonly omitted: readonly number[];
 }
-
-const FAULTS: ReadonlySet<EventKind> = new Set<EventKind>([
-  ...(['partition', 'heal', 'crash', 'restart', 'pause', 'resume'] as const),
-  ...(['linkDown', 'linkUp', 'clog', 'unclog', 'clock'] as const),
-]);
 
 export function indexTrace(trace: Trace): IndexedTrace {
   const spans = computeSpans(trace);
@@ -95,7 +91,7 @@ export function selectWitness(indexed: IndexedTrace, verdict: RecordedVerdict): 
   const causes = new Set<number>(witness);
   for (const event of causes) if (trace.cause(event) >= 0) causes.add(trace.cause(event));
   const isRelated = (event: number): boolean =>
-    FAULTS.has(trace.kind(event)) ||
+    isShownFault(trace.kind(event)) ||
     causes.has(event) ||
     requests.has(trace.requestNumber(event)) ||
     keys.has(operations.get(event)?.key);
@@ -140,7 +136,7 @@ function listDrawable(
       const until = messages.get(event)?.until ?? -1;
       return until < 0 || until > last;
     }
-    if (forced.has(event) || FAULTS.has(kind)) return true;
+    if (forced.has(event) || isShownFault(kind)) return true;
     if (kind === 'fact') return trace.type(event) === 'leads';
     // A span's note has its duration, and the text of an entry that sends is on its arrows.
     if (kind === 'end') return content !== 'spans';
@@ -168,4 +164,9 @@ function toSelection(
   const isShown = new Set(taken);
   const shown = all.filter((event) => isShown.has(event));
   return { first, last, shown, omitted: all.filter((event) => !isShown.has(event)) };
+}
+
+/** A reconnection counts too, because it ends a fault. */
+function isShownFault(kind: EventKind): boolean {
+  return isFaultEvent(kind) ? FAULT_EVENTS[kind].sequenceDiagram !== 'omitted' : kind === 'linkUp';
 }

@@ -1,0 +1,67 @@
+/** Phrases for the parts of a fault: its nodes, links, partition and unsynced writes. */
+import { unreachable } from '../../base/assert.ts';
+import type { NodeId } from '../../base/names.ts';
+import { THAT_NODE, THAT_PEER } from '../../network/faults.ts';
+import type { Partition, RandomPartition } from '../../network/partitions.ts';
+import type { LinkFilter } from '../../network/rules.ts';
+
+/** Returns a node's name, or a description of a placeholder that the trigger fills in. */
+export function describeNode(node: string): string {
+  return node === THAT_NODE ? 'that node' : node === THAT_PEER ? 'that peer' : node;
+}
+
+export function describeLinks({ from, to }: LinkFilter): string {
+  if (from === undefined && to === undefined) return 'all messages';
+  const source = from === undefined ? '' : ` from ${describeNode(from)}`;
+  return `messages${source}${to === undefined ? '' : ` to ${describeNode(to)}`}`;
+}
+
+export function joinNodes(nodes: readonly NodeId[]): string {
+  return nodes.map(describeNode).join(', ');
+}
+
+export function describeUnsynced(unsynced: 'lost' | 'torn' | undefined): string {
+  if (unsynced === undefined) return '';
+  return unsynced === 'lost' ? ', losing its unsynced writes' : ', tearing its unsynced writes';
+}
+
+export function describePartition(partition: Partition | RandomPartition): string {
+  switch (partition.type) {
+    case 'groups':
+      return describeSides(partition.groups);
+    case 'oneWay':
+      return `a one-way partition from ${joinNodes(partition.from)} to ${joinNodes(partition.to)}`;
+    case 'isolate':
+      return `a partition around ${describeNode(partition.node)}`;
+    case 'bridge':
+      return `${describeSides(partition.sides)}, with ${describeNode(partition.node)} as a bridge`;
+    case 'majorityRing':
+      return `a partition in which each of ${joinNodes(partition.ring)} sees a different majority`;
+    case 'drawn':
+      return describeRandomPartition(partition);
+    default:
+      return unreachable(partition);
+  }
+}
+
+function describeSides(sides: readonly (readonly NodeId[])[]): string {
+  return `a partition between ${sides.map(joinNodes).join(' and ')}`;
+}
+
+function describeRandomPartition({ shape, of, node = '' }: RandomPartition): string {
+  const among = `of ${joinNodes(of)}`;
+  switch (shape) {
+    case 'isolate':
+      return `a random partition around one ${among}`;
+    case 'halves':
+      return `a random partition between two halves ${among}`;
+    case 'bridge':
+      return `a random partition with one ${among} as a bridge`;
+    case 'majorityRing':
+      return `a random partition in which each ${among} sees a different majority`;
+    case 'reaches':
+      return `a random one-way partition from ${describeNode(node)} to some ${among}`;
+    default:
+      return unreachable(shape);
+  }
+}
