@@ -15,6 +15,7 @@
  * Each race costs one run, and the number of races can be quadratic in the length of the run.
  */
 import { assert } from '../base/assert.ts';
+import { getItem } from '../base/checked.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import { buildCluster, runCluster } from '../run/run.ts';
@@ -165,7 +166,7 @@ function* listPairs(trace: Trace, arrivals: readonly Arrival[]): Generator<Race>
       ({ nodeArrivals, index, lastKnown }) => (nodeArrivals[index - back] ?? -1) > lastKnown,
     );
     for (const { event: second, nodeArrivals, index } of remaining) {
-      const first = nodeArrivals[index - back] ?? -1;
+      const first = getItem(nodeArrivals, index - back);
       // A duplicate is created when its original arrives, so the two do not race.
       if (trace.cause(first) !== trace.cause(second)) yield { first, second };
     }

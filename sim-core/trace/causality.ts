@@ -16,6 +16,7 @@
  * In a distributed trace a lane is a service, which is not one thread. There, the past of a span is
  * its ancestors and the future is its descendants, by parents and links.
  */
+import { getItem } from '../base/checked.ts';
 import { getContent } from './annotations.ts';
 import { isInTransit } from './event.ts';
 import { findOwningSpan, listSpanSources, mapSpanTargets } from './relatives.ts';
@@ -60,7 +61,7 @@ export function computeSendPasts(trace: Trace): ReadonlyMap<number, readonly num
     if (!clock) continue;
     clock[lane] = index;
     const received = isReceipt(trace, index) ? pasts.get(getSource(trace, index)) : undefined;
-    received?.forEach((event, other) => (clock[other] = Math.max(clock[other] ?? -1, event)));
+    received?.forEach((event, other) => (clock[other] = Math.max(getItem(clock, other), event)));
     if (sources.has(index) || trace.kind(index) === 'send') pasts.set(index, [...clock]);
   }
   return pasts;
@@ -109,13 +110,13 @@ function computePast(trace: Trace, event: number): number[] {
   const frontier = trace.nodes.map(() => -1);
   const reach = (index: number): void => {
     const lane = trace.lane(index);
-    if (lane >= 0 && index > (frontier[lane] ?? -1)) frontier[lane] = index;
+    if (lane >= 0 && index > getItem(frontier, lane)) frontier[lane] = index;
   };
   if (isInTransit(trace.kind(event))) reach(trace.cause(event));
   else reach(event);
   for (let index = event; index >= 0; index--) {
     const lane = trace.lane(index);
-    const reached = lane >= 0 && index <= (frontier[lane] ?? -1);
+    const reached = lane >= 0 && index <= getItem(frontier, lane);
     if (reached && isReceipt(trace, index)) reach(getSource(trace, index));
   }
   return frontier;

@@ -6,6 +6,7 @@
  *     detail   even: 2 × row number          odd: 2 × n + 1, if the only detail is a
  *     row      copy, request, why, data           number n, such as a timer's length
  */
+import { getUint } from '../base/checked.ts';
 import type { Json } from '../base/json.ts';
 import type { TraceData } from './columns.ts';
 import type { EventKind, TraceEvent } from './event.ts';
@@ -84,7 +85,7 @@ export interface DetailReader {
 }
 
 export function openDetails({ details }: TraceData, text: ReadText): DetailReader {
-  const word = (detail: number, offset: number) => details[2 * detail + offset] ?? 0;
+  const word = (detail: number, offset: number) => getUint(details, 2 * detail + offset);
   const rows = boundedCache(
     (detail): Detail => {
       const textValue = text(word(detail, 3));

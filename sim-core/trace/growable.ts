@@ -2,6 +2,7 @@
  * Growable columns for recording a run. Each is a typed array that doubles in size when it is full.
  */
 import { assert } from '../base/assert.ts';
+import { outOfRange } from '../base/checked.ts';
 import { createNameTable } from '../base/names.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import type { NarrowArray, TextTable } from './columns.ts';
@@ -22,7 +23,7 @@ export class Column<T extends TypedArray> {
   }
 
   at(index: number): number {
-    return this.values[index] ?? 0;
+    return (index < this.length ? this.values[index] : undefined) ?? outOfRange(index, this.length);
   }
 
   put(index: number, value: number): void {
@@ -72,7 +73,7 @@ export class NarrowColumn {
   }
 
   at(index: number): number {
-    return this.values[index] ?? 0;
+    return (index < this.length ? this.values[index] : undefined) ?? outOfRange(index, this.length);
   }
 
   finish(): NarrowArray {

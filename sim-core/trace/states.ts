@@ -2,6 +2,7 @@
  * Node state lookup at any event. Each field's changes are stored in order, so its value is found
  * by binary search without replaying earlier changes.
  */
+import { getUint } from '../base/checked.ts';
 import type { Json } from '../base/json.ts';
 import { FIELD_SEPARATOR, type StateTable, type TraceData } from './columns.ts';
 import { openTexts } from './texts.ts';
@@ -45,7 +46,7 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
   states.fields.forEach((name, number) => {
     // In a truncated trace, some fields have no changes yet.
     if (rows.starts[number] === rows.starts[number + 1]) return;
-    lanes[states.node[number] ?? 0]?.push(createSlot(name, number));
+    lanes[getUint(states.node, number)]?.push(createSlot(name, number));
   });
   return (lane, event) => {
     const state = new SnapshotBuilder();
@@ -58,19 +59,19 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
   };
 
   function getStep(position: number): number {
-    return states.step[rows.order[position] ?? 0] ?? 0;
+    return getUint(states.step, getUint(rows.order, position));
   }
 
   function createSlot(name: string, number: number): Slot {
     const { part, what, field } = parseSlotName(name);
-    const [from, until] = [rows.starts[number] ?? 0, rows.starts[number + 1] ?? 0];
-    const isGone = states.value[rows.order[until - 1] ?? 0] === 0;
+    const [from, until] = [getUint(rows.starts, number), getUint(rows.starts, number + 1)];
+    const isGone = states.value[getUint(rows.order, until - 1)] === 0;
     const gone = isGone ? getStep(until - 1) : data.length;
     return { part, what, field, from, until, appears: getStep(from), gone };
   }
 
   function add(state: SnapshotBuilder, slot: Slot, position: number): void {
-    const ref = states.value[rows.order[position] ?? 0] ?? 0;
+    const ref = getUint(states.value, getUint(rows.order, position));
     state.recordStep(getStep(position));
     if (ref !== 0) state.add(slot, valueOf(ref));
   }
@@ -103,10 +104,10 @@ export function listMachineChanges(
   states.slot.forEach((slot, row) => {
     const { part = '', what, field = '' } = names[slot] ?? {};
     if (what !== 'value' && !(what === 'context' && fields.has(field))) return;
-    const ref = states.value[row] ?? 0;
+    const ref = getUint(states.value, row);
     const value = ref === 0 ? null : valueOf(ref);
-    const lane = states.node[slot] ?? 0;
-    changes.push({ step: states.step[row] ?? 0, lane, part, field, value });
+    const lane = getUint(states.node, slot);
+    changes.push({ step: getUint(states.step, row), lane, part, field, value });
   });
   return changes;
 }
@@ -142,12 +143,13 @@ export function parseSlotName(name: string): FieldName {
 /** Sorts the rows by slot, keeping their order. Slot s begins at position `starts[s]`. */
 function sortBySlot({ slot, fields }: StateTable) {
   const starts = new Uint32Array(fields.length + 1);
-  slot.forEach((one) => (starts[one + 1] = (starts[one + 1] ?? 0) + 1));
-  for (let i = 0; i < fields.length; i++) starts[i + 1] = (starts[i + 1] ?? 0) + (starts[i] ?? 0);
+  slot.forEach((one) => (starts[one + 1] = getUint(starts, one + 1) + 1));
+  for (let i = 0; i < fields.length; i++)
+    starts[i + 1] = getUint(starts, i + 1) + getUint(starts, i);
   const free = starts.slice();
   const order = new Uint32Array(slot.length);
   slot.forEach((one, row) => {
-    const position = free[one] ?? 0;
+    const position = getUint(free, one);
     order[position] = row;
     free[one] = position + 1;
   });

@@ -1,4 +1,5 @@
 /** Reader for the text table of a trace. */
+import { getUint } from '../base/checked.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
 import type { TextTable } from './columns.ts';
 import { boundedCache } from './bounded-cache.ts';
@@ -7,7 +8,7 @@ export type ReadText = (number: number) => string;
 
 export function openTexts({ bytes, starts }: TextTable): ReadText {
   return boundedCache(
-    (number) => decodeUtf8(bytes, starts[number] ?? 0, starts[number + 1] ?? 0),
+    (number) => decodeUtf8(bytes, getUint(starts, number), getUint(starts, number + 1)),
     (text) => text.length,
   );
 }

@@ -1,4 +1,5 @@
 /** Trace reader. Gives random access to events and node states without replaying the run. */
+import { getUint } from '../base/checked.ts';
 import { getFields } from '../base/fields.ts';
 import type { NodeId } from '../base/names.ts';
 import { parseLocation } from './locations.ts';
@@ -151,7 +152,7 @@ function upperBound(values: Uint32Array, length: number, value: number): number 
   let high = length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((values[middle] ?? 0) <= value) low = middle + 1;
+    if (getUint(values, middle) <= value) low = middle + 1;
     else high = middle;
   }
   return low;

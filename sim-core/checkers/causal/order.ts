@@ -2,6 +2,7 @@
  * The causal order for one choice of the write that each read observed. It is the transitive
  * closure of program order and of these reads-from pairs, stored as one vector clock per operation.
  */
+import { getInt } from '../../base/checked.ts';
 import type { HistoryOperation } from '../history.ts';
 import { buildClientChains } from '../search/chains.ts';
 import { sortGraph } from '../sort-graph.ts';
@@ -44,7 +45,7 @@ export class CausalOrder {
     this.cells = operations.length * first.length;
     this.programOrder = listProgramPredecessors(operations);
     for (const write of writes) {
-      const [{ key }, chain] = [this.get(write), chainOf[write] ?? 0];
+      const [{ key }, chain] = [this.get(write), getInt(chainOf, write)];
       const chains = this.writes.get(key) ?? new Map<number, number[]>();
       const list = chains.get(chain) ?? [];
       list.push(write);
@@ -68,13 +69,13 @@ export class CausalOrder {
     if ('cycle' in sorted) return { kind: 'cycle', cycle: sorted.cycle.map((at) => this.get(at)) };
     const clocks = this.computeClocks(sorted.order, before);
     const latest = (index: number, chain: number): number =>
-      clocks[index * this.width + chain] ?? -1;
+      getInt(clocks, index * this.width + chain);
     for (const [index, source] of sources) {
       const read = this.get(index);
       for (const [chain, writes] of this.writes.get(read.key) ?? []) {
         const write = findLastUpTo(writes, latest(index, chain));
         if (write === undefined || write === source) continue;
-        if (source !== INITIAL && latest(write, this.chainOf[source] ?? 0) < source) continue;
+        if (source !== INITIAL && latest(write, getInt(this.chainOf, source)) < source) continue;
         const observed = source === INITIAL ? null : this.get(source);
         return { kind: 'stale read', read, source: observed, overwrite: this.get(write) };
       }
@@ -93,10 +94,10 @@ export class CausalOrder {
       for (const earlier of before[index] ?? []) {
         for (let chain = 0; chain < width; chain++) {
           const cell = index * width + chain;
-          clocks[cell] = Math.max(clocks[cell] ?? -1, clocks[earlier * width + chain] ?? -1);
+          clocks[cell] = Math.max(getInt(clocks, cell), getInt(clocks, earlier * width + chain));
         }
       }
-      clocks[index * width + (this.chainOf[index] ?? 0)] = index;
+      clocks[index * width + getInt(this.chainOf, index)] = index;
     }
     return clocks;
   }

@@ -6,6 +6,7 @@
  *     A  |-a-|      |--c--|          a, c
  *     B     |---b---|     |--d--|    b, d
  */
+import { getInt } from '../../base/checked.ts';
 import { Heap } from '../../base/heap.ts';
 import type { HistoryOperation } from '../history.ts';
 
@@ -78,8 +79,8 @@ function linkChains(chainOf: Int32Array, groupOf: readonly number[], groups: num
   const after = new Int32Array(chainOf.length).fill(-1);
   const first = new Int32Array(groupOf.length).fill(-1);
   for (let operation = chainOf.length - 1; operation >= 0; operation--) {
-    const chain = chainOf[operation] ?? 0;
-    after[operation] = first[chain] ?? -1;
+    const chain = getInt(chainOf, operation);
+    after[operation] = getInt(first, chain);
     first[chain] = operation;
   }
   return { chainOf, after, first, groupOf: Int32Array.from(groupOf), groups };

@@ -3,6 +3,7 @@
  * placed operations and the resulting state. The search can backtrack when it reaches one again by
  * a different order. Configurations are compared in full, so hash collisions are harmless.
  */
+import { getInt } from '../../base/checked.ts';
 
 /** Memory limit in 32-bit words. It is fixed, so that every machine gives up at the same point. */
 const MAX_WORDS = 16_000_000;
@@ -67,8 +68,8 @@ export class DeadEnds {
   private rehash(): void {
     const table = new Int32Array(this.table.length * 2).fill(-1);
     for (let entry = 0; entry < this.count; entry++) {
-      let slot = (this.hashes[entry] ?? 0) & (table.length - 1);
-      while ((table[slot] ?? -1) >= 0) slot = (slot + 1) & (table.length - 1);
+      let slot = getInt(this.hashes, entry) & (table.length - 1);
+      while (getInt(table, slot) >= 0) slot = (slot + 1) & (table.length - 1);
       table[slot] = entry;
     }
     this.table = table;

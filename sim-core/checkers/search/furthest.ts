@@ -2,6 +2,7 @@
  * Record of how far a search got. If no order exists, the record explains why. It holds the
  * operation that was due next, and the partial orders that this operation cannot follow.
  */
+import { getInt } from '../../base/checked.ts';
 
 /** A partial order and its resulting state. */
 export interface ReachedOrder {
@@ -55,7 +56,7 @@ export class Furthest {
     const stored = this.findSlot(placed);
     if (!stored) return;
     stored.order.length = stored.sharedPrefix;
-    for (let i = stored.sharedPrefix; i < placed; i++) stored.order.push(path[i] ?? 0);
+    for (let i = stored.sharedPrefix; i < placed; i++) stored.order.push(getInt(path, i));
     stored.sharedPrefix = placed;
     stored.state = state;
   }

@@ -11,6 +11,7 @@
  * For example, if four concurrent appends of a, b, c and d are followed by a get of “bdca”, the
  * first four steps leave only one of the 24 orders, because the value must be a prefix of “bdca”.
  */
+import { getInt } from '../../base/checked.ts';
 import { canonical } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
 import type { AnyModel } from '../models/all.ts';
@@ -66,7 +67,7 @@ export class Lookahead {
     this.nextCheckable = new Int32Array(operations.length).fill(-1);
     for (let number = operations.length - 1; number >= 0; number--) {
       const operation = operations[number];
-      const after = chains.after[number] ?? -1;
+      const after = getInt(chains.after, number);
       const canFail = operation && isRequired(number) && mayBeImpossible(model, operation);
       this.nextCheckable[number] = canFail ? number : (this.nextCheckable[after] ?? -1);
     }
@@ -94,7 +95,7 @@ export class Lookahead {
     const supply = this.model.supply(this.states.get(state));
     this.cost += this.states.sizeOf(state);
     for (const head of heads) {
-      for (let one = head; one >= 0; one = this.chains.after[one] ?? -1) {
+      for (let one = head; one >= 0; one = getInt(this.chains.after, one)) {
         const other = this.operations[one];
         if (!other || other.begun > operation.ended) break;
         this.cost += CHECK_COST;

@@ -15,6 +15,7 @@
  * The worst case is exponential in the number of concurrent operations. The search therefore gives
  * up after a fixed number of steps, which is the same on every machine.
  */
+import { getInt } from '../../base/checked.ts';
 import { DeadEnds, mix } from './dead-ends.ts';
 import type { Lookahead } from './lookahead.ts';
 import type { Chains } from './chains.ts';
@@ -218,14 +219,14 @@ class Search {
   private takeNext(): boolean {
     for (; this.frames > 0; this.frames--) {
       const frame = this.frames - 1;
-      this.unplace(this.framePlaced[frame] ?? 0);
-      const next = this.frameNext[frame] ?? 0;
+      this.unplace(getInt(this.framePlaced, frame));
+      const next = getInt(this.frameNext, frame);
       if (next < this.chosen) {
         this.frameNext[frame] = next + 2;
         this.placeOperation(this.choices[next] ?? 0, this.choices[next + 1] ?? 0);
         return true;
       }
-      this.chosen = this.frameStart[frame] ?? 0;
+      this.chosen = getInt(this.frameStart, frame);
     }
     return false;
   }
@@ -301,7 +302,7 @@ class Search {
     this.before[this.placed] = this.state;
     this.state = next;
     this.problem.ahead?.place(operation, true);
-    this.heads[chainOf[operation] ?? 0] = after[operation] ?? -1;
+    this.heads[getInt(chainOf, operation)] = getInt(after, operation);
     this.path[this.placed++] = operation;
     this.hash ^= mix(operation + 1);
     if (this.problem.ended[operation] !== Infinity) this.remaining--;
@@ -310,9 +311,9 @@ class Search {
   private unplace(length: number): void {
     const { chainOf } = this.problem.chains;
     while (this.placed > length) {
-      const operation = this.path[--this.placed] ?? 0;
-      this.state = this.before[this.placed] ?? 0;
-      this.heads[chainOf[operation] ?? 0] = operation;
+      const operation = getInt(this.path, --this.placed);
+      this.state = getInt(this.before, this.placed);
+      this.heads[getInt(chainOf, operation)] = operation;
       this.hash ^= mix(operation + 1);
       this.problem.ahead?.place(operation, false);
       if (this.problem.ended[operation] !== Infinity) this.remaining++;

@@ -1,4 +1,5 @@
 /** State interning. The search represents the states of an object as small integers. */
+import { getInt } from '../../base/checked.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
 import type { NextState } from '../models/model.ts';
@@ -46,7 +47,7 @@ export class StateTable {
 
   /** Returns the state after the operation, or -1 if its result is impossible in this state. */
   after(state: number, operation: number): number {
-    if (this.tried[operation] === state) return this.found[operation] ?? -1;
+    if (this.tried[operation] === state) return getInt(this.found, operation);
     const call = this.operations[operation];
     const before = this.get(state);
     const next = call ? this.apply(before, call) : null;

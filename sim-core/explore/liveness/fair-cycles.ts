@@ -9,6 +9,7 @@
  * - Otherwise a cycle through all edges is fair. `findFairLoop` builds a much shorter one.
  */
 import { assert } from '../../base/assert.ts';
+import { getItem } from '../../base/checked.ts';
 import { findComponents, Traversal, type Edge, type Graph } from './graph.ts';
 
 export interface Component {
@@ -29,7 +30,7 @@ export function findFairComponents(graph: Graph, among: readonly number[]): Comp
       const served = new Set(edges.flatMap(({ serves }) => serves));
       const isStarved = (task: number): boolean =>
         !served.has(task) && states.every((state) => graph.pending[state]?.includes(task));
-      if (graph.pending[states[0] ?? 0]?.some(isStarved)) continue;
+      if (graph.pending[getItem(states, 0)]?.some(isStarved)) continue;
       const isGranted = ({ requests }: Edge): boolean => requests.every((one) => served.has(one));
       if (edges.every(isGranted)) fair.push({ states, hasEdge });
       else work.push({ states, hasEdge: (edge) => hasEdge(edge) && isGranted(edge) });

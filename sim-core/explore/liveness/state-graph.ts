@@ -7,6 +7,7 @@
  * A default schedule delivers the oldest message, and fires a timer only when no message is
  * left. The states that need the fewest deviations from that schedule come first.
  */
+import { getItem } from '../../base/checked.ts';
 import { Heap } from '../../base/heap.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
 import { holds, type Claim } from '../../checkers/claim.ts';
@@ -16,8 +17,8 @@ import { getLimits } from '../limits.ts';
 import { FREE } from '../states/accounts.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';
 import { Predicates } from '../states/predicates.ts';
-import { newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
-import { createMoveList, StateSpace, type Step } from '../states/space.ts';
+import { newRow, NO_PARENT, StateSet, getValue, type Row } from '../states/rows.ts';
+import { createMoveList, StateSpace, getPosition, type Step } from '../states/space.ts';
 import type { Edge, Graph } from './graph.ts';
 
 export interface MoveEdge extends Edge {
@@ -166,7 +167,7 @@ export class StateGraph implements Graph<MoveEdge> {
   }
 
   private read(state: number, into: Row): void {
-    this.rows.read(this.offsets[state] ?? 0, into);
+    this.rows.read(getItem(this.offsets, state), into);
   }
 
   /** Lists a state's moves. The default schedule's come first, so shortest paths prefer them. */
@@ -174,9 +175,9 @@ export class StateGraph implements Graph<MoveEdge> {
     const { space, moves } = this;
     space.listAllMoves(row, moves);
     const enabled = moves.moves.slice(0, moves.count).map((move, index) => {
-      const position = moves.positions[index] ?? 0;
+      const position = getPosition(moves, index);
       const isDelivery = position >= space.messages && move.priority !== PRIORITY.fault;
-      const age = isDelivery ? sent.indexOf(row.values[position] ?? 0) : sent.length;
+      const age = isDelivery ? sent.indexOf(getValue(row, position)) : sent.length;
       return { move, position, age };
     });
     return enabled.sort((a, b) => a.age - b.age);
@@ -240,17 +241,17 @@ export class StateGraph implements Graph<MoveEdge> {
   }
 
   /** Includes the moves that wait for others of a higher priority. Faults are never obligatory. */
-  private listPending({ values, length }: Row): number[] {
+  private listPending(row: Row): number[] {
     const { space, moves } = this;
     const getLink = (position: number) =>
-      space.stage.messages.get(values[position] ?? 0).saved.link;
+      space.stage.messages.get(getValue(row, position)).saved.link;
     const pending = moves.moves.slice(0, moves.count).filter(({ plain }) => !plain);
-    for (let position = 0; position < length; position++) {
+    for (let position = 0; position < row.length; position++) {
       if (position > space.surroundings && position < space.messages) continue;
       // On an ordered link, only the first message can arrive.
       const isBehind = space.isOrdered && position > space.messages;
       if (isBehind && getLink(position) === getLink(position - 1)) continue;
-      const all = space.movesAt(position, values[position] ?? 0);
+      const all = space.movesAt(position, getValue(row, position));
       pending.push(...all.filter(({ account }) => account === FREE));
     }
     const obligatory = pending.filter(({ priority }) => priority !== PRIORITY.fault);

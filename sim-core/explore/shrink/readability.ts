@@ -1,4 +1,5 @@
 /** Readability ranking of failing runs. */
+import { getItem } from '../../base/checked.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { findSteps } from '../../run/steps.ts';
 import type { Failure, TracedStep } from './trials.ts';
@@ -12,7 +13,7 @@ export function isMoreReadable(one: Failure, other: Failure): boolean {
   // Fewer node switches are not enough reason to leave the seed of the user's own run, which is
   // tried first.
   if (one.spec.seed !== other.spec.seed) own.pop();
-  const differences = own.map((cost, index) => cost - (others[index] ?? 0));
+  const differences = own.map((cost, index) => cost - getItem(others, index));
   return (differences.find((by) => by !== 0) ?? 0) < 0;
 }
 

@@ -29,7 +29,7 @@ import type { Move } from './moves.ts';
 import type { Finding, SearchResult } from './report.ts';
 import { newRow, type Row } from './rows.ts';
 import { searchWithoutMemories } from './second-search.ts';
-import { createMoveList, StateSpace } from './space.ts';
+import { createMoveList, StateSpace, getPosition } from './space.ts';
 
 const WALKS = 100;
 const MAX_WALK_LENGTH = 300;
@@ -161,7 +161,7 @@ function drawPath(
     const chosen = uniformBelow(enabled.count, random.u32('pick', 'move', draw));
     const move = enabled.moves[chosen];
     if (!move) break;
-    space.take(row, move, enabled.positions[chosen] ?? 0, next);
+    space.take(row, move, getPosition(enabled, chosen), next);
     if (next.length < 0) break;
     // A move that the model's state constraint rejects is not a step of a run.
     if (areEqual(row, next)) continue;

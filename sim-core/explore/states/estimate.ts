@@ -3,6 +3,7 @@
  * forms a bell curve: the growth factor between depths falls roughly evenly until no states are
  * left. This is only an extrapolation, and even an infinite search gets an estimate.
  */
+import { getItem } from '../../base/checked.ts';
 
 /** Number of depths over which the growth factor is averaged, because single depths fluctuate. */
 const SPAN = 3;
@@ -23,7 +24,7 @@ export function estimateStates(widths: readonly number[]): number | null {
   let factor = factorAt(last) - Math.max(0, fall);
   // The factor falls more slowly towards the end.
   const decay = Math.max(0, fall) / factorAt(last - SPAN);
-  let width = widths[last] ?? 0;
+  let width = getItem(widths, last);
   let states = sum(widths);
   for (let depth = 0; depth < MAX_DEPTHS; depth++) {
     factor *= 1 - decay;

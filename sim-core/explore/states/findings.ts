@@ -9,7 +9,7 @@ import { hasCycle, type StateGraph } from './livelock.ts';
 import type { Exercise } from './memories.ts';
 import { Predicates } from './predicates.ts';
 import type { Finding, Vacuity } from './report.ts';
-import type { Row } from './rows.ts';
+import { getValue, type Row } from './rows.ts';
 import { createMoveList, type StateSpace } from './space.ts';
 import type { Symmetry } from './symmetry.ts';
 
@@ -81,7 +81,7 @@ export class Findings {
   see(state: number, row: Row): void {
     const { space, violations } = this;
     if (violations.size === this.judged.length) return;
-    for (const index of space.memories.violatedIn(row.values[space.memory] ?? 0)) {
+    for (const index of space.memories.violatedIn(getValue(row, space.memory))) {
       if (!violations.has(index)) violations.set(index, this.paths.violationAt(state));
     }
     const isAtRest = space.isAtRest(row, this.scratch);

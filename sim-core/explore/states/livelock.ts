@@ -4,7 +4,7 @@
  * ignored: the cycle may exist only because a message is never delivered.
  */
 import { newRow, type Row, type StateSet } from './rows.ts';
-import { createMoveList, type StateSpace } from './space.ts';
+import { createMoveList, getPosition, type StateSpace } from './space.ts';
 import type { Symmetry } from './symmetry.ts';
 
 export interface StateGraph {
@@ -28,7 +28,7 @@ export function hasCycle(
   const listSuccessors = (): number[] => {
     space.listAllMoves(row, moves);
     return moves.moves.slice(0, moves.count).map((move, i) => {
-      space.take(row, move, moves.positions[i] ?? 0, next);
+      space.take(row, move, getPosition(moves, i), next);
       symmetry?.canonicalize(next, key);
       return rows.find(symmetry ? key : next);
     });

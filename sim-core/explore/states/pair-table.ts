@@ -2,6 +2,7 @@
  * A map from pairs of integers to non-negative integers, with open addressing. A `Map` would need a
  * key above 31 bits, which JavaScript engines store and hash as a heap number.
  */
+import { getInt } from '../../base/checked.ts';
 export class PairTable {
   private count = 0;
   /** Each slot has three numbers: the pair, and its value plus one. */
@@ -41,8 +42,8 @@ export class PairTable {
     const old = this.slots;
     this.slots = new Int32Array(2 * old.length);
     for (let slot = 0; slot < old.length; slot += 3) {
-      const stored = old[slot + 2] ?? 0;
-      if (stored !== 0) this.write(old[slot] ?? 0, old[slot + 1] ?? 0, stored);
+      const stored = getInt(old, slot + 2);
+      if (stored !== 0) this.write(getInt(old, slot), getInt(old, slot + 1), stored);
     }
   }
 }

@@ -3,7 +3,7 @@ import type { Json } from '../../base/json.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import type { ChangeTest, PredicateResult, StateTest } from '../../checkers/predicate.ts';
 import type { MessageView, NodeView, SystemView } from '../../trace/event.ts';
-import { newRow, type Row } from './rows.ts';
+import { newRow, getValue, type Row } from './rows.ts';
 import type { StateSpace } from './space.ts';
 import type { Renaming, Symmetry } from './symmetry.ts';
 
@@ -79,7 +79,7 @@ export class Predicates {
   private testRow({ index, test }: StatePredicate, row: Row): PredicateResult {
     const { space, system } = this;
     system.row = row;
-    const memory: Json = space.memories.stateOf(row.values[space.memory] ?? 0, index);
+    const memory: Json = space.memories.stateOf(getValue(row, space.memory), index);
     return test(system, memory);
   }
 }
@@ -91,7 +91,7 @@ class RowView implements SystemView {
   constructor(private readonly space: StateSpace) {}
 
   getNode(index: number): NodeView {
-    return this.space.stage.nodes.get(this.row.values[index] ?? 0).view;
+    return this.space.stage.nodes.get(getValue(this.row, index)).view;
   }
 
   listMessages(): readonly MessageView[] {

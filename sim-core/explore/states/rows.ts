@@ -5,6 +5,7 @@
  *
  *     length and move | parent | the row that is compared | the row to expand, if different
  */
+import { getInt, outOfRange } from '../../base/checked.ts';
 import { mix32, type Hash } from './values.ts';
 
 /** A state, as the value numbers of its pieces. */
@@ -17,6 +18,15 @@ const MAX_ROW_LENGTH = 2000;
 
 export function newRow(): Row {
   return { values: new Int32Array(MAX_ROW_LENGTH), length: 0 };
+}
+
+/**
+ * A checked read. Rows are reused, so the values beyond the length are those of an earlier state.
+ * A row that has overflowed has length -1, and all its positions are filled.
+ */
+export function getValue({ values, length }: Row, position: number): number {
+  const value = position < length || length < 0 ? values[position] : undefined;
+  return value ?? outOfRange(position, length);
 }
 
 /** The parent of the initial state. */
@@ -85,7 +95,7 @@ export class StateSet {
 
   /** Returns the offset of the state with this row, or -1. */
   find(key: Row): number {
-    return (this.table[this.findSlot(key, hashRow(key))] ?? 0) - 1;
+    return getInt(this.table, this.findSlot(key, hashRow(key))) - 1;
   }
 
   /** Reads the row to expand. */
@@ -144,10 +154,10 @@ export class StateSet {
     const mask = table.length - 2;
     for (let from = 0; from < old.length; from += 2) {
       if (old[from] === 0) continue;
-      const hash = old[from + 1] ?? 0;
+      const hash = getInt(old, from + 1);
       let slot = (hash << 1) & mask;
       while (table[slot] !== 0) slot = (slot + 2) & mask;
-      table[slot] = old[from] ?? 0;
+      table[slot] = getInt(old, from);
       table[slot + 1] = hash;
     }
   }

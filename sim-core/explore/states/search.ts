@@ -27,7 +27,7 @@ import type { Move } from './moves.ts';
 import { MAX_BYTES, type Reach, type Search } from './report.ts';
 import type { SearchOptions, SearchReport } from './report.ts';
 import { newRow, NO_PARENT, StateSet, type Row } from './rows.ts';
-import { createMoveList, StateSpace } from './space.ts';
+import { createMoveList, StateSpace, getPosition } from './space.ts';
 import { SymmetryCheck } from './symmetry-check.ts';
 import { findSymmetricGroups, Symmetry } from './symmetry.ts';
 import { validateModel } from './validate-model.ts';
@@ -223,7 +223,7 @@ export class StateSearch implements Search {
     for (let i = 0; i < possible.count; i++) {
       const move = possible.moves[i];
       if (!move) break;
-      const position = possible.positions[i] ?? 0;
+      const position = getPosition(possible, i);
       const step = space.take(row, move, position, next);
       check?.checkStep(row, move, position, step);
       if (check?.asymmetry) return true;
@@ -295,7 +295,7 @@ function resolvePath(space: StateSpace, chosen: readonly number[]): Move[] {
       move !== undefined && i < enabledMoves.count,
       'a replayed state must have the same moves',
     );
-    space.take(row, move, enabledMoves.positions[i] ?? 0, next);
+    space.take(row, move, getPosition(enabledMoves, i), next);
     [row, next] = [next, row];
     return move;
   });

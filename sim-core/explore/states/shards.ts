@@ -5,6 +5,7 @@
  * relies on hashes. With ten million states, a collision occurs in 3 of a million searches.
  */
 import { assert } from '../../base/assert.ts';
+import { getItem } from '../../base/checked.ts';
 import { toFinding, type ClaimStatus } from './findings.ts';
 import type { Reach, SearchResult } from './report.ts';
 import { HashSet } from './rows.ts';
@@ -107,7 +108,7 @@ function mergeStatus(one: ClaimStatus, other: ClaimStatus, depths: number): Clai
 function isBefore(moves: readonly number[], others: readonly number[]): boolean {
   if (moves.length !== others.length) return moves.length < others.length;
   const index = moves.findIndex((move, i) => move !== others[i]);
-  return (moves[index] ?? 0) < (others[index] ?? 0);
+  return index >= 0 && getItem(moves, index) < getItem(others, index);
 }
 
 function hex(half: number): string {

@@ -9,6 +9,7 @@
  * result is memoized. After that, the step only writes numbers into a row and runs no state
  * machine. A step that involves several nodes is split into such steps (`split-steps.ts`).
  */
+import { outOfRange } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import { liftFaultLimits, type LimitsMet } from '../../lesson/derived-model.ts';
@@ -17,7 +18,7 @@ import type { Limits } from '../limits.ts';
 import { Accounts, FREE, USED_UP } from './accounts.ts';
 import { Memories } from './memories.ts';
 import { Moves, PRIORITY, type LocalStep, type Move } from './moves.ts';
-import type { Row } from './rows.ts';
+import { getValue, type Row } from './rows.ts';
 import { getStepKey, SplitSteps } from './split-steps.ts';
 import { Stage, type Pieces } from './stage.ts';
 import { Values } from './values.ts';
@@ -48,6 +49,11 @@ export type Step = LocalStep | GlobalStep;
 
 export function createMoveList(): MoveList {
   return { moves: [], positions: [], count: 0 };
+}
+
+/** A checked read. Lists are reused, so the positions beyond the count are stale. */
+export function getPosition({ positions, count }: MoveList, index: number): number {
+  return (index < count ? positions[index] : undefined) ?? outOfRange(index, count);
 }
 
 export class StateSpace {
@@ -178,11 +184,11 @@ export class StateSpace {
   }
 
   /** Returns the claims' memory after all open operations have been ended. */
-  closed({ values }: Row): number {
+  closed(row: Row): number {
     const { memories, stage } = this;
-    let memory = values[this.memory] ?? 0;
+    let memory = getValue(row, this.memory);
     for (let position = 0; position < this.surroundings; position++) {
-      const node = stage.nodes.get(values[position] ?? 0);
+      const node = stage.nodes.get(getValue(row, position));
       memory = memories.after(memory, (node.closingValue ??= memories.internEvents(node.closing)));
     }
     return memory;
@@ -199,8 +205,8 @@ export class StateSpace {
       return step;
     }
     if (step.isLocal) this.apply(row, step, { move, place: position }, into);
-    else this.write(step, row.values[this.memory] ?? 0, into);
-    const spent = row.values[this.spentAt] ?? 0;
+    else this.write(step, getValue(row, this.memory), into);
+    const spent = getValue(row, this.spentAt);
     into.values[this.spentAt] =
       move.account === FREE ? spent : this.accounts.after(spent, move.account);
     return step;
@@ -208,9 +214,8 @@ export class StateSpace {
 
   /** Returns the result of a move. */
   findStep(row: Row, move: Move, position: number): Step {
-    const { values } = row;
-    const environment = this.stage.surroundings.get(values[this.surroundings] ?? 0);
-    const key = getStepKey(move.node < 0 ? 0 : (values[move.node] ?? 0), environment);
+    const environment = this.stage.surroundings.get(getValue(row, this.surroundings));
+    const key = getStepKey(move.node < 0 ? 0 : getValue(row, move.node), environment);
     return move.steps.get(key) ?? this.computeStep(row, move, position, key);
   }
 
@@ -233,7 +238,7 @@ export class StateSpace {
       this.splitSteps?.take(before, move, message, key) ?? this.takeWhole(before, move, message);
     const isKept = this.keepsMessages && 'fate' in move.does;
     if (step.isLocal || !isKept) return step;
-    return { ...step, messages: [...step.messages, row.values[position] ?? 0] };
+    return { ...step, messages: [...step.messages, getValue(row, position)] };
   }
 
   /** Has the kernel take a step with every piece of the state. Nothing is memoized. */
@@ -289,17 +294,19 @@ export class StateSpace {
   }
 
   /** A quick test that most states pass: a node or the first message has an ordinary move. */
-  private hasFreeMove({ values, length }: Row): boolean {
-    for (let position = 0; position < length && position <= this.messages; position++) {
+  private hasFreeMove(row: Row): boolean {
+    for (let position = 0; position < row.length && position <= this.messages; position++) {
       if (position === this.spentAt || position === this.memory) continue;
-      const move = this.movesAt(position, values[position] ?? 0)[0];
+      const move = this.movesAt(position, getValue(row, position))[0];
       if (move && move.priority !== PRIORITY.fault && !('fault' in move.does)) return true;
     }
     return false;
   }
 
-  private isWithinBudget({ values }: Row, { account }: Move): boolean {
-    return account === FREE || this.accounts.after(values[this.spentAt] ?? 0, account) !== USED_UP;
+  private isWithinBudget(row: Row, { account }: Move): boolean {
+    return (
+      account === FREE || this.accounts.after(getValue(row, this.spentAt), account) !== USED_UP
+    );
   }
 
   private apply(row: Row, step: LocalStep, chosen: { move: Move; place: number }, into: Row): void {
@@ -312,7 +319,7 @@ export class StateSpace {
     into.length = length;
     to[chosen.move.node] = step.node;
     to[this.surroundings] = step.surroundings;
-    to[this.memory] = this.memories.after(from[this.memory] ?? 0, step.told);
+    to[this.memory] = this.memories.after(getValue(row, this.memory), step.told);
     for (const message of step.sent) this.insert(message, into);
   }
 
@@ -325,12 +332,12 @@ export class StateSpace {
     for (const message of messages) this.insert(message, into);
   }
 
-  private readPieces({ values, length }: Row): Pieces {
+  private readPieces(row: Row): Pieces {
     const nodes: number[] = [];
     const messages: number[] = [];
-    for (let at = 0; at < this.surroundings; at++) nodes.push(values[at] ?? 0);
-    for (let at = this.messages; at < length; at++) messages.push(values[at] ?? 0);
-    return { nodes, surroundings: values[this.surroundings] ?? 0, messages };
+    for (let at = 0; at < this.surroundings; at++) nodes.push(getValue(row, at));
+    for (let at = this.messages; at < row.length; at++) messages.push(getValue(row, at));
+    return { nodes, surroundings: getValue(row, this.surroundings), messages };
   }
 }
 

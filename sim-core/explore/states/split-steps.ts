@@ -14,6 +14,7 @@
  * - a step in which a reaction crashes, makes a decision or wakes another thread
  */
 import { assert } from '../../base/assert.ts';
+import { getItem } from '../../base/checked.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
 import { listPatternKinds } from '../../kernel/pattern.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -203,7 +204,10 @@ export class SplitSteps {
   }
 
   private react(reaction: Reaction, nodes: readonly number[], surroundings: number): Share | null {
-    const key = getStepKey(nodes[reaction.node] ?? 0, this.stage.surroundings.get(surroundings));
+    const key = getStepKey(
+      getItem(nodes, reaction.node),
+      this.stage.surroundings.get(surroundings),
+    );
     const known = reaction.shares.get(key);
     if (known !== undefined) return known;
     const before = { nodes, surroundings, messages: [] };

@@ -6,6 +6,7 @@
  * inputs of all others (`split-steps.ts`).
  */
 import { assert } from '../../base/assert.ts';
+import { getItem } from '../../base/checked.ts';
 import { getFields } from '../../base/fields.ts';
 import { exceededBound } from '../../kernel/emit.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
@@ -176,7 +177,7 @@ export class Stage extends PieceStore {
     this.postponed = [];
     this.alone = alone;
     this.loaded.forEach((loaded, index) => {
-      const value = before.nodes[index] ?? -1;
+      const value = getItem(before.nodes, index);
       const { saved } = this.nodes.get(value);
       if (loaded.value !== value && (alone ?? index) === index) {
         loaded.value = value;
@@ -227,7 +228,7 @@ export class Stage extends PieceStore {
     }
     const nodes = this.loaded.map((loaded, index) => {
       const node = world.nodes[index];
-      if (!node || !isTouched(node)) return before.nodes[index] ?? -1;
+      if (!node || !isTouched(node)) return getItem(before.nodes, index);
       loaded.value = -1;
       const own = mergeEntries(loaded.entries, (action) => getOwner(action) === node);
       return this.readNode(world, node, own);

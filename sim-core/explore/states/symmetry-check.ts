@@ -16,13 +16,14 @@
  * checked each time, and so costs as much as it does without symmetry.
  */
 import { assert } from '../../base/assert.ts';
+import { getItem } from '../../base/checked.ts';
 import type { Json } from '../../base/json.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { varyMove } from './alternatives.ts';
 import { describeAsymmetry, describeMove } from './describe-asymmetry.ts';
 import { isModelCheckable } from './findings.ts';
 import type { Move } from './moves.ts';
-import { newRow, type Row } from './rows.ts';
+import { newRow, getValue, type Row } from './rows.ts';
 import { createMoveList, type StateSpace, type Step } from './space.ts';
 import type { Renaming, Symmetry } from './symmetry.ts';
 import { ENTRY_BYTES } from './values.ts';
@@ -71,7 +72,7 @@ export class SymmetryCheck {
     if (opaque) return this.fail(null, `the claim ${opaque.name} declares no memory to compare`);
     const { first } = space.stage;
     const step: Step = { ...first, isLocal: false, isTakenBack: false, told: -1 };
-    const memory = row.values[space.memory] ?? 0;
+    const memory = getValue(row, space.memory);
     for (const renaming of symmetry.renamings) {
       if (this.describeResult(step, renaming) !== this.describeResult(step, identity)) {
         return this.fail(renaming, this.describeFirstDifference(renaming));
@@ -86,14 +87,17 @@ export class SymmetryCheck {
   /** @param step the result of the move in this row */
   checkStep(row: Row, move: Move, place: number, step: Step): void {
     const events = this.checkedSteps.get(step) ?? this.checkNewStep(row, { move, place }, step);
-    const memory = row.values[this.space.memory] ?? 0;
+    const memory = getValue(row, this.space.memory);
     if (!events || events.checkedMemories.has(memory)) return;
     events.checkedMemories.add(memory);
     const { space, symmetry } = this;
     space.values.bytes += ENTRY_BYTES;
     const after = space.memories.after(memory, step.told);
     const different = symmetry.renamings.find((renaming, n) => {
-      const twin = space.memories.after(symmetry.renamed(memory, renaming), events.told[n] ?? -1);
+      const twin = space.memories.after(
+        symmetry.renamed(memory, renaming),
+        getItem(events.told, n),
+      );
       return twin !== symmetry.renamed(after, renaming);
     });
     if (!different) return;
@@ -157,7 +161,7 @@ export class SymmetryCheck {
    */
   private findTwinMove(row: Row, original: PositionedMove, renaming: Renaming): PositionedMove {
     const { space, symmetry } = this;
-    const piece = symmetry.renamed(row.values[original.place] ?? 0, renaming);
+    const piece = symmetry.renamed(getValue(row, original.place), renaming);
     const place = this.twinRow.values.indexOf(piece);
     const signature = symmetry.renamed(
       this.getSignature(original.move.plain ?? original.move),
@@ -236,7 +240,7 @@ export class SymmetryCheck {
     const { space, symmetry } = this;
     if (!space.isOrdered) return symmetry.renamed(message, renaming);
     const { from, to } = space.stage.messages.get(message);
-    return (renaming.places[from] ?? 0) * space.surroundings + (renaming.places[to] ?? 0);
+    return getItem(renaming.places, from) * space.surroundings + getItem(renaming.places, to);
   }
 
   private piecesAfter(step: Step): { nodes: readonly number[]; messages: number[] } {

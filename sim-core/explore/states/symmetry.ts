@@ -6,6 +6,7 @@
  * really are symmetric.
  */
 import { assert } from '../../base/assert.ts';
+import { getInt } from '../../base/checked.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -110,7 +111,7 @@ export class Symmetry {
   }
 
   renamed(value: number, renaming: Renaming): number {
-    const known = value < renaming.values.length ? (renaming.values[value] ?? -1) : -1;
+    const known = value < renaming.values.length ? getInt(renaming.values, value) : -1;
     if (known >= 0) return known;
     if (value >= renaming.values.length) {
       const more = new Int32Array(2 * value + 2).fill(-1);

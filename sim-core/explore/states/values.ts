@@ -5,6 +5,7 @@
  * Numbers depend on discovery order, but hashes depend only on the value. Hashes are therefore used
  * for all ordering and for comparisons between machines.
  */
+import { outOfRange } from '../../base/checked.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
 import { PairTable } from './pair-table.ts';
 
@@ -34,15 +35,20 @@ export class Values {
   pair(first: number, second: number): number {
     const known = this.pairs.get(first, second);
     if (known >= 0) return known;
-    const high = mix32(mix32(this.high[first] ?? 0) + (this.high[second] ?? 0));
-    const low = mix32(mix32(this.low[first] ?? 0) + (this.low[second] ?? 0));
+    const [a, b] = [this.hash64(first), this.hash64(second)];
+    const high = mix32(mix32(a[0]) + b[0]);
+    const low = mix32(mix32(a[1]) + b[1]);
     const value = this.add([first, second], high, low);
     this.pairs.add(first, second, value);
     return value;
   }
 
   hash64(value: number): Hash {
-    return [this.high[value] ?? 0, this.low[value] ?? 0];
+    const high = this.high[value];
+    const low = this.low[value];
+    return high === undefined || low === undefined
+      ? outOfRange(value, this.high.length)
+      : [high, low];
   }
 
   /** Returns the text of a value, or '' for a pair. */

@@ -95,8 +95,10 @@ export function concludeClaim(
     const summary = `${verdict} (counterexample: ${steps}${caveat})`;
     return { ...violation, beyondModel, outcome: 'violated', summary };
   }
-  const has = (milestone: Milestone): boolean =>
-    milestone in tally.firsts && (tally.firsts[milestone] ?? 0) <= getLastSearch(tally);
+  const has = (milestone: Milestone): boolean => {
+    const first = tally.firsts[milestone];
+    return first !== undefined && first <= getLastSearch(tally);
+  };
   const searches = formatSearches(countSearches(tally));
   const why = findWhyNotJudged(claim, has);
   if (why !== null) return { claim: name, outcome: 'not judged', summary: `not judged. ${why}` };

@@ -3,7 +3,7 @@ import { canonical } from '../../base/json.ts';
 import { getActionName } from '../../kernel/perform.ts';
 import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';
-import type { Row } from '../states/rows.ts';
+import { getValue, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
 import { hash64 } from '../states/values.ts';
 import { FAULT_BUDGETS, type FaultBudget } from './limits.ts';
@@ -37,7 +37,7 @@ export function describeMove(
   position: number,
 ): MoveTraits {
   const { does, text, node, decisions } = move;
-  const message = 'fate' in does ? space.stage.messages.get(row.values[position] ?? 0) : null;
+  const message = 'fate' in does ? space.stage.messages.get(getValue(row, position)) : null;
   // The text of a timer is its label in quotes.
   const label = 'entry' in does && /^".*@/.test(text) ? text.slice(1, -1) : '';
   const action = canonical([describeAction(move), node, decisions?.choices, decisions?.crashAt]);
