@@ -9,11 +9,8 @@ import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import {
-  describeDifference,
-  firstDifference,
-  type Difference,
-} from '../../sim-core/trace/difference.ts';
+import { describeDifference } from '../../sim-core/trace/describe-event.ts';
+import { firstDifference, type Difference } from '../../sim-core/trace/difference.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';

@@ -1,9 +1,6 @@
 /** Comparison of runs between two engines. */
-import {
-  describeDifference,
-  firstDifference,
-  type ComparableRun,
-} from '../../sim-core/trace/difference.ts';
+import { describeDifference } from '../../sim-core/trace/describe-event.ts';
+import { firstDifference, type ComparableRun } from '../../sim-core/trace/difference.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';

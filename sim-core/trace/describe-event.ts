@@ -1,6 +1,7 @@
 /** Describes an event in full, as part of a sentence: "at 7.204 ms, server handles put". */
 import { getFields } from '../base/fields.ts';
 import { formatTime } from '../base/time.ts';
+import { findDifferingFields, type Difference } from './difference.ts';
 import type { TraceEvent } from './event.ts';
 import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from './faults/descriptors.ts';
 
@@ -8,6 +9,30 @@ export function describeTraceEvent(event: TraceEvent): string {
   const { kind } = event;
   const describe = isFaultEvent(kind) ? FAULT_EVENTS[kind].summarise : DESCRIBERS[kind];
   return `at ${formatTime(event.at)}, ${describe(event)}${describeData(event)}`;
+}
+
+/**
+ * Describes the differing event of each run. If the two descriptions are identical, also names the
+ * differing field. The second argument names the two runs, such as "the first run" or "Firefox".
+ */
+export function describeDifference(
+  difference: Difference,
+  [one, other]: readonly [string, string],
+): string {
+  const { a, b, causes } = difference;
+  const words = [describeMoment(a), describeMoment(b)] as const;
+  const sentences = `In ${one}, ${words[0]}. In ${other}, ${words[1]}.`;
+  if (words[0] !== words[1]) return sentences;
+  const [field = 'cause'] = findDifferingFields(difference);
+  const values =
+    field === 'cause'
+      ? causes.map((cause) => (cause ? describeMoment(cause) : 'nothing'))
+      : [a, b].map((event) => JSON.stringify(event?.[field]));
+  return `${sentences} They differ in the field “${field}”: ${values.join('; ')}.`;
+}
+
+function describeMoment(event: TraceEvent | null): string {
+  return event ? describeTraceEvent(event) : 'nothing more happens';
 }
 
 const DESCRIBERS: ByOtherKind<(event: TraceEvent) => string> = {

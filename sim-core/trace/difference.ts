@@ -1,5 +1,4 @@
 /** Run divergence. Finds the first event at which two runs differ. */
-import { describeTraceEvent } from './describe-event.ts';
 import { isSilent, type EventKind, type TraceEvent } from './event.ts';
 
 /** The part of a run that is compared: a trace, or any other ordered source of events. */
@@ -39,26 +38,6 @@ export function firstDifference(a: ComparableRun, b: ComparableRun): Difference 
   }
 }
 
-/**
- * Describes the differing event of each run. If the two descriptions are identical, also names the
- * differing field. The second argument names the two runs, such as "the first run" or "Firefox".
- */
-export function describeDifference(
-  difference: Difference,
-  [one, other]: readonly [string, string],
-): string {
-  const { a, b, causes } = difference;
-  const words = [describeMoment(a), describeMoment(b)] as const;
-  const sentences = `In ${one}, ${words[0]}. In ${other}, ${words[1]}.`;
-  if (words[0] !== words[1]) return sentences;
-  const [field = 'cause'] = findDifferingFields(difference);
-  const values =
-    field === 'cause'
-      ? causes.map((cause) => (cause ? describeMoment(cause) : 'nothing'))
-      : [a, b].map((event) => JSON.stringify(event?.[field]));
-  return `${sentences} They differ in the field “${field}”: ${values.join('; ')}.`;
-}
-
 /** The event fields that are fingerprinted, apart from the cause. */
 const FIELDS = [
   ...(['at', 'kind', 'node', 'part', 'peer', 'peerPart', 'type'] as const),
@@ -68,7 +47,7 @@ const FIELDS = [
 type Field = (typeof FIELDS)[number] | 'cause';
 
 /** Lists the fields that differ. Causes are compared by content and not by index. */
-function findDifferingFields({ a, b, causes: [left, right] }: Difference): readonly Field[] {
+export function findDifferingFields({ a, b, causes: [left, right] }: Difference): readonly Field[] {
   if (!a || !b) return FIELDS;
   const fields: Field[] = FIELDS.filter((field) => !isSame(a, b, field));
   const sameCause =
@@ -108,8 +87,4 @@ function skipSilent(run: ComparableRun, from: number): number {
   let index = from;
   while (index < run.length && isSilent(run.kind(index))) index++;
   return index;
-}
-
-function describeMoment(event: TraceEvent | null): string {
-  return event ? describeTraceEvent(event) : 'nothing more happens';
 }

@@ -108,8 +108,7 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
   fact: ({ node, type, data }) => describeFact(node, type, data),
   note: ({ node, data }) => `${node}: ${formatValue(data)}`,
   partition: (event) => describePartition(event, 'starts'),
-  heal: (event) =>
-    event.data === null ? 'all partitions heal' : describePartition(event, 'heals'),
+  heal: (event) => describePartition(event, 'heals'),
   linkDown: ({ node, peer }) => `${node} loses its connection to ${peer}`,
   linkUp: ({ node, peer }) => `${node} reconnects to ${peer}`,
   blocked: (event) =>

@@ -1,6 +1,6 @@
 /** Text of the comparison view. */
+import { describeDifference } from '../../../sim-core/trace/describe-event.ts';
 import { formatIntervention } from '../editing/offers/format-intervention.ts';
-import { describeDifference } from '../../../sim-core/trace/difference.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
