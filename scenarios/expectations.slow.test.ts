@@ -1,11 +1,11 @@
-/** Checks that apply to all lessons. Each family tests its own expectations in `<family>/`. */
+/** The catalogue, stories and goals. `testing/sweep/` has the checks that run each lesson. */
 import { describe, expect, it } from 'vitest';
-import { writeLink } from '../sim-core/spec/link.ts';
-import { parseLink } from '../sim-core/spec/schema.ts';
-import { run } from '../sim-core/run/run.ts';
 import { watchStory } from '../sim-core/lesson/story.ts';
+import { run } from '../sim-core/run/run.ts';
 import { SCENARIOS } from './all.ts';
 import { CATALOGUE } from './catalogue.ts';
+import { isSolved } from './testing/sweep/goal.ts';
+import { drop } from './vocabulary.ts';
 
 describe('the catalogue', () => {
   it('lists the lessons of all scenarios in the same order', () => {
@@ -24,49 +24,6 @@ describe('the catalogue', () => {
     expect(idle).toEqual([]);
   });
 });
-
-it('every parameter survives a round trip through a link', () => {
-  for (const { id, variants, parameters } of CATALOGUE) {
-    const values = Object.fromEntries(parameters.map((one) => [one.name, sampleValues(one)[0]!]));
-    const spec = {
-      scenario: id,
-      variant: variants[0]?.id ?? '',
-      parameters: values,
-      seed: 1,
-      interventions: [],
-    };
-    const parsed = parseLink(writeLink({ spec, view: {} }));
-    expect(parsed.ok && parsed.value.spec.parameters).toEqual(values);
-  }
-});
-
-it('every parameter value runs, and every violation has a witness', () => {
-  for (const scenario of SCENARIOS) {
-    const { id, variants, parameters } = scenario.lesson;
-    for (const parameter of parameters) {
-      for (const value of sampleValues(parameter)) {
-        for (const variant of variants) {
-          const parameters = { [parameter.name]: value };
-          const spec = { scenario: id, variant: variant.id, parameters };
-          const { events, verdicts } = run(scenario, { ...spec, seed: 5, interventions: [] });
-          expect(events).toBeGreaterThan(0);
-          const unfounded = verdicts.filter(({ outcome, premises, witness }) => {
-            return outcome === 'violated' && (premises === 0 || witness.length === 0);
-          });
-          expect(unfounded, `${id}, ${variant.id}, ${parameter.name} ${value}`).toEqual([]);
-        }
-      }
-    }
-  }
-});
-
-/** Returns values that a user might give a parameter, including invalid text. */
-function sampleValues(parameter: Parameter): readonly (number | string)[] {
-  if (parameter.unit === 'text') return ['7', '', ' (a:b, 60%'.slice(0, parameter.most)];
-  const { least, most } = parameter;
-  // Include an odd number, which cannot be halved exactly.
-  return [least, most, Math.min(most, least + 17)];
-}
 
 describe('a story', () => {
   it('refers only to violations of claims that its variant checks', () => {
@@ -95,4 +52,11 @@ describe('a story', () => {
       }
     }
   });
+});
+
+it('an edit that has no effect does not solve a goal', () => {
+  const figure8 = SCENARIOS.find(({ lesson }) => lesson.id === 'raft/figure-8')!;
+  const noEffect = { ...drop('S2', 'S3', 'RequestVoteReply'), n: 99 };
+  const variant = 'counts-old-terms';
+  expect(isSolved(figure8, { variant, seed: 1, interventions: [noEffect] })).toBe(false);
 });

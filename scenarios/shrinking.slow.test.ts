@@ -1,66 +1,21 @@
-/** Shrinking of each lesson's failing run. The result's link must violate the same claim. */
+/** Shrinking of selected lessons, whose shortest runs are known. */
 import { describe, expect, it } from 'vitest';
 import { startMinimizing, type MinimizeOptions } from '../sim-core/explore/minimize.ts';
-import { shrink, type ShrinkReport } from '../sim-core/explore/shrink.ts';
-import { crash, restart } from '../sim-core/network/faults.ts';
-import { writeLink } from '../sim-core/spec/link.ts';
-import { parseLink } from '../sim-core/spec/schema.ts';
-import { prepareRun } from '../sim-core/run/prepare.ts';
-import { run, runCluster } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import type { RunSpec } from '../sim-core/spec/spec.ts';
+import { crash, restart } from '../sim-core/network/faults.ts';
 import { describeSteps, openGuidedTrace } from '../sim-core/run/describe-steps.ts';
 import { extractSteps } from '../sim-core/run/extract-steps.ts';
+import { run } from '../sim-core/run/run.ts';
 import { findSteps, withSteps } from '../sim-core/run/steps.ts';
+import type { RunSpec } from '../sim-core/spec/spec.ts';
 import { SCENARIOS } from './all.ts';
 import { findFailingRun } from './testing/failing.ts';
+import { getOutcome, replayLink, shrinkRun } from './testing/sweep/shrinking.ts';
 
 function getFailingRun(id: string, more: Partial<RunSpec> = {}): readonly [Scenario, RunSpec] {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
   return [scenario, { ...findFailingRun(scenario)!, ...more }];
 }
-
-function shrinkRun(
-  [scenario, spec]: readonly [Scenario, RunSpec],
-  options: MinimizeOptions,
-): ShrinkReport {
-  const shrunk = shrink(scenario, spec, options);
-  if (!shrunk.ok) throw new Error(shrunk.error);
-  return shrunk.value;
-}
-
-/** Replays a spec from its link, as a user would. */
-function replayLink(scenario: Scenario, spec: RunSpec) {
-  const link = parseLink(writeLink({ spec, view: {} }));
-  const prepared = link.ok ? prepareRun([scenario], link.value.spec) : link;
-  if (!prepared.ok) throw new Error(prepared.error);
-  return runCluster(prepared.value.cluster, prepared.value.spec, { record: true });
-}
-
-function getOutcome({ verdicts }: ReturnType<typeof run>, claim: string) {
-  return verdicts.find((verdict) => verdict.claim === claim)?.outcome;
-}
-
-describe('the shrunk run of a lesson', () => {
-  it.each(SCENARIOS.map((one) => [one.lesson.id, one] as const))(
-    'violates the claim from its link, also when continued: %s',
-    (_, scenario) => {
-      const long = findFailingRun(scenario);
-      expect(long).not.toBeNull();
-      const { spec, steps, claim, events } = shrinkRun([scenario, long], { seeds: 1 });
-      const result = replayLink(scenario, spec);
-      expect(getOutcome(result, claim)).toBe('violated');
-      expect(result).toMatchObject({ events, notApplied: [] });
-      expect(getOutcome(run(scenario, withSteps(spec, steps, { goesOn: true })), claim)).toBe(
-        'violated',
-      );
-      const described = describeSteps(openGuidedTrace(scenario, result), steps.length);
-      expect(described.map(({ event }) => event)).toEqual(
-        result.followed?.taken.map((one) => one?.event),
-      );
-    },
-  );
-});
 
 describe('shrinking', () => {
   it.each([

@@ -3,11 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { SCENARIOS as LESSONS } from '../../scenarios/all.ts';
 import type { Model } from '../../scenarios/models/model.ts';
 import { listStateCounts, compareWithPublished } from '../../scenarios/models/counts.ts';
-import {
-  canEnumerate,
-  findMismatches,
-  checkInterleavings,
-} from '../../sim-core/explore/check-interleavings.ts';
+import { canEnumerate } from '../../sim-core/explore/check-interleavings.ts';
 import { lessonRows, listBatches } from '../../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../../sim-core/explore/tally.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
@@ -16,6 +12,7 @@ import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { findBrowser } from '../browser.ts';
 import { ROOT, tool } from '../command.ts';
 import { formatFailure, type TaskResult, type Stage, type Task } from './tasks.ts';
+import { checkOrders } from './orders.ts';
 import { createPicker } from './pick.ts';
 import { RAFT_PARTS } from './raft-parts.ts';
 import { checkSpec } from './random-run.ts';
@@ -32,7 +29,6 @@ export const MIN_STEPS = 100_000;
 /** One run in this many uses a combination of Raft features. */
 const COMBINATION_ODDS = 10;
 const RUNS_PER_ROUND = 50;
-const MAX_ORDERS = 20_000;
 
 export function listLessons(scenarios: readonly Scenario[]): Scenario[] {
   return scenarios.filter((scenario) => scenario !== RAFT_PARTS);
@@ -100,10 +96,9 @@ export function interleavingStage(lessons: readonly Scenario[]): Stage {
     const { lesson } = scenario;
     const variants = lesson.variants.map(({ id }) => id).filter((id) => canEnumerate(scenario, id));
     return variants.map((variant) => (): TaskResult => {
-      const tried = checkInterleavings(scenario, variant, MAX_ORDERS);
-      const wrong = findMismatches(lesson, variant, tried);
+      const { orders, wrong } = checkOrders(scenario, variant);
       if (wrong.length > 0) return { wrong: formatFailure(`${lesson.id}, ${variant}`, wrong) };
-      return { counts: { orders: tried.orders } };
+      return { counts: { orders } };
     });
   });
   const sentence =

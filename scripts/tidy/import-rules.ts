@@ -199,6 +199,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/*',
     'sim-core/testing/large-histories.ts',
     'sim-core/testing/learned.ts',
+    'sim-core/testing/paths.ts',
     'sim-core/testing/recording-file.ts',
     'sim-core/testing/walk.ts',
     'scenarios',

@@ -1,16 +1,15 @@
 /** A lesson's `outcomes.json`: the outcomes of its question that occur in sampled runs. */
-import { canonical } from '../../sim-core/base/json.ts';
+import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { createSeedPlayer } from '../../sim-core/explore/outcome-rates.ts';
 import { poseQuestion, withQuestionParameters } from '../../sim-core/lesson/question.ts';
 import type { OutcomeSample, PosedQuestion } from '../../sim-core/lesson/question.ts';
 import type { SampledOutcomes } from '../../sim-core/lesson/question.ts';
-import type { RunHistory } from '../../sim-core/lesson/run-history.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { formatSource } from './files.ts';
 
 /** Most users see only the first variant's question, so it gets the larger sample. */
-const SEEDS = { first: 1000, others: 200 } as const;
+export const STORED_SEEDS = { first: 1000, others: 200 } as const;
 
 export interface QuestionSample {
   readonly outcomes: SampledOutcomes;
@@ -19,6 +18,14 @@ export interface QuestionSample {
   /** Runs that contradict the question. */
   readonly mistakes: readonly string[];
 }
+
+export interface PosedRun {
+  /** Null if the run does not reach the question. */
+  readonly posed: PosedQuestion | null;
+  readonly verdicts: readonly Verdict[];
+}
+
+type Runner = (seed: number) => PosedRun;
 
 export function outcomesPath({ lesson }: Scenario): string {
   return `scenarios/${lesson.id}/outcomes.json`;
@@ -39,10 +46,14 @@ export function listAskedSpecs({ lesson, question }: Scenario): readonly RunSpec
 }
 
 /** @param size the number of seeds per variant; defaults to the size of the stored samples */
-export function sampleQuestion(scenario: Scenario, size?: number): QuestionSample {
+export function sampleQuestion(
+  scenario: Scenario,
+  size?: number,
+  getRunner = (spec: RunSpec): Runner => createRunner(scenario, spec),
+): QuestionSample {
   const samples = listAskedSpecs(scenario).map((spec, index) => {
-    const seeds = size ?? (index === 0 ? SEEDS.first : SEEDS.others);
-    return { variant: spec.variant, ...sampleVariant(scenario, spec, seeds) };
+    const seeds = size ?? (index === 0 ? STORED_SEEDS.first : STORED_SEEDS.others);
+    return { variant: spec.variant, ...sampleVariant(scenario, getRunner(spec), seeds) };
   });
   return {
     outcomes: Object.fromEntries(samples.map(({ variant, sample }) => [variant, sample])),
@@ -53,6 +64,24 @@ export function sampleQuestion(scenario: Scenario, size?: number): QuestionSampl
   };
 }
 
+/** The lesson's seed comes first, so that it is the example of its outcome. */
+export function listSampleSeeds({ lesson, question }: Scenario, size: number): number[] {
+  const ordinary = Array.from({ length: size }, (_, index) => index + 1);
+  return [...new Set([lesson.seed, ...(question?.rareSeeds ?? []), ...ordinary])].slice(0, size);
+}
+
+function createRunner(scenario: Scenario, spec: RunSpec): Runner {
+  const { question } = scenario;
+  const play = createSeedPlayer(scenario, spec);
+  return (seed) => {
+    const run = play(seed);
+    return {
+      posed: question && run ? poseQuestion(question, run) : null,
+      verdicts: run?.verdicts ?? [],
+    };
+  };
+}
+
 interface VariantSample {
   readonly sample: OutcomeSample;
   readonly counts: readonly number[];
@@ -60,22 +89,17 @@ interface VariantSample {
   readonly mistakes: readonly string[];
 }
 
-function sampleVariant(scenario: Scenario, spec: RunSpec, size: number): VariantSample {
+function sampleVariant(scenario: Scenario, runSeed: Runner, size: number): VariantSample {
   const { question } = scenario;
-  const play = createSeedPlayer(scenario, spec);
-  // The lesson's seed comes first, so that it is the example of its outcome.
-  const ordinary = Array.from({ length: size }, (_, index) => index + 1);
-  const seeds = new Set([spec.seed, ...(question?.rareSeeds ?? []), ...ordinary]);
   const mistakes: string[] = [];
   const outcomes: { readonly seed: number; readonly right: number }[] = [];
   let first: PosedQuestion | null = null;
-  for (const seed of [...seeds].slice(0, size)) {
-    const run = play(seed);
-    const posed = question && run ? poseQuestion(question, run) : null;
-    if (!run || !posed) continue;
+  for (const seed of listSampleSeeds(scenario, size)) {
+    const { posed, verdicts } = runSeed(seed);
+    if (!posed) continue;
     first ??= posed;
     outcomes.push({ seed, right: posed.answer.right });
-    const mistake = question?.sampled ? findMistake(posed, first, run) : null;
+    const mistake = question?.sampled ? findMistake(posed, first, verdicts) : null;
     if (mistake !== null) mistakes.push(`with seed ${seed}, ${mistake}`);
   }
   const byChoice = (first?.choices ?? []).map((_, choice) => {
@@ -88,16 +112,20 @@ function sampleVariant(scenario: Scenario, spec: RunSpec, size: number): Variant
   };
 }
 
-function findMistake(posed: PosedQuestion, first: PosedQuestion, run: RunHistory): string | null {
+function findMistake(
+  posed: PosedQuestion,
+  first: PosedQuestion,
+  verdicts: readonly Verdict[],
+): string | null {
   if (describeWording(posed) !== describeWording(first))
     return 'the question has other texts than with the lesson’s seed.';
   const claim = posed.choices[posed.answer.right]?.violates;
-  const verdict = run.verdicts.find((one) => one.claim === claim);
+  const verdict = verdicts.find((one) => one.claim === claim);
   return verdict && verdict.outcome !== 'violated'
     ? `the run’s outcome does not violate “${verdict.claim}”.`
     : null;
 }
 
 function describeWording({ text, choices }: PosedQuestion): string {
-  return canonical([text, ...choices.map((one) => [one.text, one.because, one.whyNot ?? ''])]);
+  return [text, ...choices.flatMap((one) => [one.text, one.because, one.whyNot])].join('\n');
 }

@@ -58,7 +58,7 @@ function countUnchallenged({ lesson }: Scenario, searched: SearchedLesson['searc
  * Sorts long searches first, so that the other cores do not sit idle while the last search
  * finishes.
  */
-export function largestFirst(scenarios: readonly Scenario[]): Scenario[] {
+function largestFirst(scenarios: readonly Scenario[]): Scenario[] {
   const countStates = ({ searched = {} }: Scenario): number =>
     Object.values(searched).reduce((sum, { states }) => sum + states, 0);
   return scenarios.toSorted((a, b) => countStates(b) - countStates(a));

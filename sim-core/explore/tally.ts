@@ -47,9 +47,16 @@ export const NO_RUNS: Tally = { runs: 0, claims: {}, measured: {} };
 export function tallyRuns(
   scenario: Scenario,
   { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
+  seeds: SeedRange,
+): Tally {
+  return tallyResults(scenario, getSeedRunner(scenario, { variant, parameters }), seeds);
+}
+
+export function tallyResults(
+  scenario: Scenario,
+  runSeed: (seed: number) => RunResult,
   { first, last }: SeedRange,
 ): Tally {
-  const runSeed = getSeedRunner(scenario, { variant, parameters });
   const measures = scenario.lesson.measures ?? [];
   const measured = Object.fromEntries(measures.map(({ name }) => [name, new Map()]));
   let tally = NO_RUNS;

@@ -1,16 +1,14 @@
 /** Diagram hints. The messages and values that a lesson highlights must occur in its runs. */
-import { describe, expect, it } from 'vitest';
-import { run } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { findValueIntervals } from '../sim-core/trace/value-intervals.ts';
-import { SCENARIOS } from './all.ts';
+import { expect, it } from 'vitest';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { run } from '../../../sim-core/run/run.ts';
+import { findValueIntervals } from '../../../sim-core/trace/value-intervals.ts';
 
-const withHints = SCENARIOS.filter(({ lesson }) => lesson.picture);
+export function checkDiagram(scenario: Scenario): void {
+  if (!scenario.lesson.picture) return;
+  const { messages = [], holds = [] } = scenario.lesson.picture;
 
-describe.each(withHints)('$lesson.id', (scenario) => {
-  const { messages = [], holds = [] } = scenario.lesson.picture ?? {};
-
-  it('has the highlighted messages and the values shown on its lanes', () => {
+  it('diagram: has the highlighted messages and the values shown on its lanes', () => {
     const [first = '', ...others] = scenario.lesson.variants.map(({ id }) => id);
     const firstTrace = recordRun(scenario, first);
     const hasMessages = messages.every((type) => firstTrace.types.includes(type));
@@ -30,7 +28,7 @@ describe.each(withHints)('$lesson.id', (scenario) => {
       for (const text of texts) expect(text.length, text).toBeLessThanOrEqual(28);
     }
   });
-});
+}
 
 function recordRun({ lesson, ...scenario }: Scenario, variant: string) {
   const spec = { scenario: lesson.id, variant, parameters: {}, interventions: [] };

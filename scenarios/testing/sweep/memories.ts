@@ -2,29 +2,31 @@
  * Claim memories, compared with the claims' monitors over seeds, faults and random orders. A memory
  * is the state that the model checker keeps for a claim.
  */
-import { describe, expect, it } from 'vitest';
-import { createPicker, type Picker } from '../scripts/soak/pick.ts';
-import { randomFaults } from '../scripts/soak/random-faults.ts';
-import { scanRun } from '../scripts/soak/random-spec.ts';
-import type { Claim, Monitor } from '../sim-core/checkers/claim.ts';
-import { NEEDS_TIME, type ClaimMemory } from '../sim-core/checkers/memory.ts';
-import { getLimits } from '../sim-core/explore/limits.ts';
-import type { SearchReport } from '../sim-core/explore/states/report.ts';
-import { searchAll, searchStates } from '../sim-core/explore/states/search.ts';
-import { createScheduler } from '../sim-core/kernel/enumerate-interleavings.ts';
-import type { Variant } from '../sim-core/lesson/lesson.ts';
-import { prepareRun } from '../sim-core/run/prepare.ts';
+import { expect, it } from 'vitest';
+import { createPicker, type Picker } from '../../../scripts/soak/pick.ts';
+import { randomFaults } from '../../../scripts/soak/random-faults.ts';
+import { scanRun } from '../../../scripts/soak/random-spec.ts';
+import type { Claim, Monitor } from '../../../sim-core/checkers/claim.ts';
+import { NEEDS_TIME, type ClaimMemory } from '../../../sim-core/checkers/memory.ts';
+import { getLimits } from '../../../sim-core/explore/limits.ts';
+import type { SearchReport } from '../../../sim-core/explore/states/report.ts';
+import { searchAll, searchStates } from '../../../sim-core/explore/states/search.ts';
+import { createScheduler } from '../../../sim-core/kernel/enumerate-interleavings.ts';
+import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import type { Variant } from '../../../sim-core/lesson/lesson.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import {
-  getExceededBound,
   buildCluster,
+  getExceededBound,
   runCluster,
   type RunOptions,
-} from '../sim-core/run/run.ts';
-import type { Cluster, Scenario } from '../sim-core/lesson/scenario.ts';
-import type { RunSpec } from '../sim-core/spec/spec.ts';
-import { MemoryChecker } from '../sim-core/testing/memory-checker.ts';
-import type { TraceEvent } from '../sim-core/trace/event.ts';
-import { SCENARIOS } from './all.ts';
+} from '../../../sim-core/run/run.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { MemoryChecker } from '../../../sim-core/testing/memory-checker.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import { createSpec, type LessonRuns } from './lesson-runs.ts';
+import { listModelVariants } from './search.ts';
 
 /** Runs of each kind per variant. */
 const RUNS = 1;
@@ -38,37 +40,28 @@ const MAX_STEPS = 200;
 /** Maximum number of states to expand. With all events as the memory, the states form a tree. */
 const MAX_STATES = 100;
 
-it('every claim declares its memory or that it depends on time', () => {
-  const undeclared = SCENARIOS.flatMap((scenario) => {
+export function checkMemories(scenario: Scenario, runs: LessonRuns): void {
+  it('memories: every claim declares one, or that it depends on time', () => {
     const claims = scenario.lesson.variants.flatMap(({ id }) => [
       ...buildCluster(scenario, { variant: id, parameters: {} }).claims,
       ...(scenario.smallest?.(id)?.claims ?? []),
     ]);
-    return claims.filter(lacksMemory).map(({ name }) => `${scenario.lesson.id} ${name}`);
+    expect(claims.filter(lacksMemory).map(({ name }) => name)).toEqual([]);
   });
-  expect([...new Set(undeclared)]).toEqual([]);
-});
 
-function lacksMemory({ memory, monitor }: Claim): boolean {
-  if (memory === NEEDS_TIME) return false;
-  return memory === undefined || (memory.monitor ?? monitor)().state === undefined;
-}
-
-describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
-  it.each(scenario.lesson.variants)('give the same verdicts as the monitors: $id', (variant) => {
-    const spec = createSpec(scenario, variant);
+  it.each(scenario.lesson.variants)('memories: agree with the monitors: $id', (variant) => {
+    const spec = createSpec(scenario, variant.id);
     const pick = createPicker(1, `${spec.scenario} ${spec.variant}`);
     const checker = new MemoryCheckerHarness(buildCluster(scenario, spec));
     for (let seed = 1; seed <= RUNS; seed++) {
       checker.try({ ...spec, seed });
       checker.try(withRandomFaults(scenario, { ...spec, seed }, pick));
     }
-    for (
-      let seed = RUNS + 1;
-      seed <= MAX_SEEDS && checker.listUnviolated(variant).length > 0;
-      seed++
-    ) {
-      if (checker.violates({ ...spec, seed }, checker.listUnviolated(variant)))
+    for (let seed = RUNS + 1; seed <= MAX_SEEDS; seed++) {
+      const wanted = checker.listUnviolated(variant);
+      if (wanted.length === 0) break;
+      const { verdicts } = runs.getRunner(variant.id)(seed);
+      if (verdicts.some(({ claim, outcome }) => outcome === 'violated' && wanted.includes(claim)))
         checker.try({ ...spec, seed });
     }
     expect(checker.listUnviolated(variant)).toEqual([]);
@@ -83,28 +76,32 @@ describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
       small.try(spec, { order });
     }
   });
-});
 
-const SEARCHED = SCENARIOS.filter(({ smallest }) => smallest);
+  it.each(listModelVariants(scenario))(
+    'memories: a search finds the same with all events: %s',
+    (variant) => {
+      const config = scenario.smallest!(variant)!;
+      for (const claim of config.claims) {
+        if (typeof claim.memory !== 'object' || claim.predicate) continue;
+        const byEvents = searchStates({
+          ...config,
+          claims: [withEventMemory(claim, claim.memory)],
+        });
+        byEvents.advance(MAX_STATES);
+        const { depth } = byEvents.report();
+        const byMemory = searchAll({ ...config, claims: [claim] }, { depth });
+        expect(getCounterexampleLength(byMemory, depth), claim.name).toBe(
+          getCounterexampleLength(byEvents.report(), depth),
+        );
+      }
+    },
+  );
+}
 
-describe.each(SEARCHED)('a search of $lesson.id', (scenario) => {
-  const configs = scenario.lesson.variants.flatMap(({ id }) => {
-    const config = scenario.smallest?.(id);
-    return config ? [{ id, config }] : [];
-  });
-  it.each(configs)('finds the same with the memory as with all events: $id', ({ config }) => {
-    for (const claim of config.claims) {
-      if (typeof claim.memory !== 'object' || claim.predicate) continue;
-      const byEvents = searchStates({ ...config, claims: [withEventMemory(claim, claim.memory)] });
-      byEvents.advance(MAX_STATES);
-      const { depth } = byEvents.report();
-      const byMemory = searchAll({ ...config, claims: [claim] }, { depth });
-      expect(getCounterexampleLength(byMemory, depth), claim.name).toBe(
-        getCounterexampleLength(byEvents.report(), depth),
-      );
-    }
-  });
-});
+function lacksMemory({ memory, monitor }: Claim): boolean {
+  if (memory === NEEDS_TIME) return false;
+  return memory === undefined || (memory.monitor ?? monitor)().state === undefined;
+}
 
 /** Returns the claim with its memory replaced by the list of events that it observes. */
 function withEventMemory(claim: Claim, memory: ClaimMemory): Claim {
@@ -123,10 +120,6 @@ function getCounterexampleLength(
   return found?.outcome === 'violated' && found.steps.length <= depth ? found.steps.length : null;
 }
 
-function createSpec({ lesson }: Scenario, { id }: Variant): RunSpec {
-  return { scenario: lesson.id, variant: id, parameters: {}, seed: 1, interventions: [] };
-}
-
 /** Adds random faults to a spec, unless they conflict. */
 function withRandomFaults(scenario: Scenario, spec: RunSpec, pick: Picker): RunSpec {
   const contents = scanRun(scenario, spec);
@@ -137,6 +130,7 @@ function withRandomFaults(scenario: Scenario, spec: RunSpec, pick: Picker): RunS
 /** Compares memory and monitor for each claim of a cluster that has a memory. */
 class MemoryCheckerHarness {
   private readonly trials = new Map<string, MemoryChecker>();
+  private readonly stepper = standardStepper();
 
   constructor(private readonly cluster: Cluster) {
     for (const claim of cluster.claims) {
@@ -152,7 +146,12 @@ class MemoryCheckerHarness {
     const events: TraceEvent[] = [];
     const recorder = { event: (event: TraceEvent) => void events.push(event) };
     const unjudged = { ...this.cluster, claims: [] };
-    const result = runCluster(unjudged, spec, { ...options, recorder, skipFingerprint: true });
+    const result = runCluster(unjudged, spec, {
+      ...options,
+      stepper: this.stepper,
+      recorder,
+      skipFingerprint: true,
+    });
     const problems = [...this.trials].flatMap(([claim, trial]) => {
       const problem = trial.findProblem(events, getExceededBound(result) !== null);
       return problem === null ? [] : [`${claim}: ${problem}`];
@@ -160,16 +159,12 @@ class MemoryCheckerHarness {
     expect(problems, JSON.stringify(spec)).toEqual([]);
   }
 
-  violates(spec: RunSpec, claims: readonly string[]): boolean {
-    const { verdicts } = runCluster(this.cluster, spec, { skipFingerprint: true });
-    return verdicts.some(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim));
-  }
-
   /** Returns the claims that should be violated in at least 1 run in 50, but have not been yet. */
   listUnviolated({ expect }: Variant): string[] {
     return [...this.trials].flatMap(([claim, { outcomes }]) => {
       const stated = expect[claim] ?? { is: 'holds' };
-      const isOften = stated.is === 'sometimes' && 50 * stated.share.num >= stated.share.of;
+      const isOften =
+        stated.is === 'sometimes' && stated.share && 50 * stated.share.num >= stated.share.of;
       return (isOften || stated.is === 'breaks') && !outcomes.has('violated') ? [claim] : [];
     });
   }

@@ -1,16 +1,12 @@
 /** Lesson questions. In every run exactly one choice is correct, and the run determines which. */
-import { describe, expect, it } from 'vitest';
-import { findQuestion, createSeedPlayer } from '../sim-core/explore/outcome-rates.ts';
-import {
-  withQuestionParameters,
-  poseQuestion,
-  type PosedQuestion,
-} from '../sim-core/lesson/question.ts';
-import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { SCENARIOS } from './all.ts';
-import { FAMILIES } from './families.ts';
+import { expect, it } from 'vitest';
+import { findQuestion } from '../../../sim-core/explore/outcome-rates.ts';
+import { withQuestionParameters, type PosedQuestion } from '../../../sim-core/lesson/question.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { PREDICTION_SEEDS, type LessonRuns } from './lesson-runs.ts';
 
-const SEEDS = 200;
+const SEEDS = PREDICTION_SEEDS.first;
 /** Minimum percentage of runs that reach the event at which the question is asked. */
 const MIN_PERCENT_ASKED = 80;
 /** If the answer depends on the seed, no choice may be correct more often than this. */
@@ -21,11 +17,12 @@ const RARE_RACE_RATES: Readonly<Record<string, number>> = { 'ring/job-under-lock
 /** Maximum lengths in characters, so that the text can be read from the back of a classroom. */
 const MAX_LENGTH = { text: 230, choice: 70, because: 70, happened: 90, label: 48 } as const;
 
-describe.each(SCENARIOS)('$lesson.id', (scenario) => {
+export function checkQuestion(scenario: Scenario, runs: LessonRuns): void {
   const { question, lesson } = scenario;
-  const posed = findQuestion(scenario, createDefaultSpec(scenario))!;
+  const spec = createDefaultSpec(scenario);
+  const posed = findQuestion(scenario, spec)!;
 
-  it('asks its question before the answer is visible', () => {
+  it('question: asks its question before the answer is visible', () => {
     expect(posed, 'the default run reaches the question').not.toBeNull();
     const { text, choices, stop, answer } = posed;
     expect(text).toMatch(/\?$/);
@@ -38,7 +35,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(texts.join(' ')).not.toMatch(/undefined|null|NaN|\[object/);
   });
 
-  it('keeps its texts short', () => {
+  it('question: keeps its texts short', () => {
     const { choices, answer } = posed;
     expect(posed.text.length).toBeLessThanOrEqual(MAX_LENGTH.text);
     expect(answer.happened.length).toBeLessThanOrEqual(MAX_LENGTH.happened);
@@ -49,8 +46,8 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     }
   });
 
-  it('has one correct choice per run, which is hidden and varies by seed', () => {
-    const found = collectOutcomes(scenario, SEEDS);
+  it('question: has one correct choice per run, which is hidden and varies by seed', () => {
+    const found = collectOutcomes(runs, spec);
     expect(found.length).toBeGreaterThanOrEqual((SEEDS * MIN_PERCENT_ASKED) / 100);
     expect(found.filter((run) => run.isGivenAway).map(({ seed }) => seed)).toEqual([]);
     // If all runs end alike, the question is about a rule and no outcome rate is shown.
@@ -65,36 +62,28 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     expect(counted).toBeLessThan(0.98);
   });
 
-  it('asks about existing variants, including the first', () => {
+  it('question: asks about existing variants, including the first', () => {
     const known = lesson.variants.map(({ id }) => id);
     const asked = question?.variants ?? known;
     expect(known).toEqual(expect.arrayContaining([...asked]));
     expect(asked).toContain(known[0]);
     for (const variant of asked.slice(1)) {
-      const other = findQuestion(scenario, { ...createDefaultSpec(scenario), variant });
+      const other = findQuestion(scenario, { ...spec, variant });
       expect(other, variant).not.toBeNull();
       expect(other && isGivenAway(other), variant).toBe(false);
     }
   });
 
-  it('has a different answer after its suggested edit', () => {
+  it('question: has a different answer after its suggested edit', () => {
     const change = question?.next?.change;
     if (!change) return;
-    const spec = createDefaultSpec(scenario);
     const changed = findQuestion(scenario, { ...spec, interventions: [change] })?.answer.right;
     expect(changed).toBeDefined();
     expect(changed).not.toBe(posed.answer.right);
   });
-});
+}
 
-it.each(FAMILIES)('$title asks a different question in each lesson', ({ id }) => {
-  const asked = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith(`${id}/`)).map(
-    (scenario) => findQuestion(scenario, createDefaultSpec(scenario))?.text ?? scenario.lesson.id,
-  );
-  expect(new Set(asked).size).toBe(asked.length);
-});
-
-function createDefaultSpec({ lesson, question }: Scenario) {
+function createDefaultSpec({ lesson, question }: Scenario): RunSpec {
   const variant = lesson.variants[0]?.id ?? '';
   const baseSpec = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
   return withQuestionParameters(question, { ...baseSpec, seed: lesson.seed });
@@ -107,12 +96,9 @@ interface Outcome {
 }
 
 /** Returns the outcomes of the first variant's runs that reach the question. */
-function collectOutcomes(scenario: Scenario, seeds: number): readonly Outcome[] {
-  const { question } = scenario;
-  const play = createSeedPlayer(scenario, createDefaultSpec(scenario));
-  return Array.from({ length: seeds }, (_, index) => index + 1).flatMap((seed) => {
-    const run = play(seed);
-    const posed = question && run ? poseQuestion(question, run) : null;
+function collectOutcomes(runs: LessonRuns, { variant, parameters }: RunSpec): readonly Outcome[] {
+  return Array.from({ length: SEEDS }, (_, index) => index + 1).flatMap((seed) => {
+    const { posed } = runs.getRunner(variant, parameters)(seed);
     return posed ? [{ seed, right: posed.answer.right, isGivenAway: isGivenAway(posed) }] : [];
   });
 }

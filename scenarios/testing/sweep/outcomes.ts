@@ -1,0 +1,51 @@
+/** Sampled outcomes: each question has the right form, and the stored samples are current. */
+import { expect, it } from 'vitest';
+import { listAskedSpecs, sampleQuestion } from '../../../scripts/update/outcomes.ts';
+import { findQuestion } from '../../../sim-core/explore/outcome-rates.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { PREDICTION_SEEDS, type LessonRuns } from './lesson-runs.ts';
+
+const MAX_WHY_NOT_LENGTH = 110;
+
+export function checkOutcomes(scenario: Scenario, runs: LessonRuns): void {
+  const sampled = scenario.question?.sampled;
+  const getRunner = ({ variant, parameters }: RunSpec) => runs.getRunner(variant, parameters);
+
+  if (sampled) {
+    it('outcomes: equal the stored ones (`npm run update`)', () => {
+      const { outcomes, mistakes } = sampleQuestion(scenario, undefined, getRunner);
+      expect(mistakes).toEqual([]);
+      expect(sampled).toEqual(outcomes);
+    });
+  } else {
+    it('outcomes: the seed cannot change the answer to a prediction', () => {
+      const { counts } = sampleQuestion(scenario, PREDICTION_SEEDS.others, getRunner);
+      const uncertain = Object.entries(counts).filter(([, all]) => all.filter(Boolean).length > 1);
+      expect(uncertain).toEqual([]);
+    });
+  }
+
+  it('outcomes: shows each possible outcome in a run, and explains each impossible one', () => {
+    const claims = scenario.lesson.claims.filter(({ kind }) => kind !== 'eventually');
+    for (const spec of listAskedSpecs(scenario)) {
+      const { order, choices, possibilities } = findQuestion(scenario, spec)!;
+      expect(new Set(order).size).toBe(order.length);
+      expect(order.length).toBeGreaterThan(possibilities ? 2 : 1);
+      expect(order.length).toBeLessThan(6);
+      possibilities?.forEach((possibility, choice) => {
+        const { text, whyNot, violates } = choices[choice]!;
+        const name = `${spec.variant}: ${text}`;
+        if (violates) expect(claims.map((claim) => claim.name)).toContain(violates);
+        if (possibility.isPossible) {
+          expect(order, name).toContain(choice);
+          const example = findQuestion(scenario, { ...spec, seed: possibility.seed });
+          expect(example?.answer.right, name).toBe(choice);
+        } else if (order.includes(choice)) {
+          expect(whyNot, name).toMatch(/\.$/);
+          expect(whyNot!.length, whyNot).toBeLessThanOrEqual(MAX_WHY_NOT_LENGTH);
+        }
+      });
+    }
+  });
+}

@@ -1,0 +1,48 @@
+/**
+ * The sweep: every per-lesson check on every lesson of a family. A lesson's checks run together,
+ * and share its state machines and its seeded runs. A test's name starts with the lesson and the
+ * check, so `-t "locks/lease search"` selects one check of one lesson.
+ */
+import { afterAll, describe } from 'vitest';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { checkDiagram } from './diagram.ts';
+import { checkEventKinds } from './event-kinds.ts';
+import { checkExpectations } from './expectations.ts';
+import { checkFingerprints } from './fingerprints.ts';
+import { checkGoal } from './goal.ts';
+import { LessonRuns } from './lesson-runs.ts';
+import { checkMemories } from './memories.ts';
+import { checkOutcomes } from './outcomes.ts';
+import { checkParameters } from './parameters.ts';
+import { checkProperties } from './properties.ts';
+import { checkQuestion } from './question.ts';
+import { checkSearch } from './search.ts';
+import { checkShrinking } from './shrinking.ts';
+import { checkSteppers } from './steppers.ts';
+
+const CHECKS: readonly ((scenario: Scenario, runs: LessonRuns) => void)[] = [
+  checkFingerprints,
+  checkOutcomes,
+  checkExpectations,
+  checkQuestion,
+  checkGoal,
+  checkDiagram,
+  checkParameters,
+  checkEventKinds,
+  checkSteppers,
+  checkShrinking,
+  checkMemories,
+  checkSearch,
+];
+
+export function sweep(scenarios: readonly Scenario[]): void {
+  for (const scenario of scenarios) {
+    describe(scenario.lesson.id, () => {
+      const runs = new LessonRuns(scenario);
+      afterAll(() => runs.clear());
+      for (const check of CHECKS) check(runs.scenario, runs);
+      // Determinism includes building the cluster, so this check shares nothing.
+      checkProperties(scenario);
+    });
+  }
+}
