@@ -40,6 +40,7 @@ interface LearnedWalker extends Walker {
 
 function learnWalkers(scenario: Scenario, specs: readonly RunSpec[]): LearnedWalker[] {
   const recorded = new Map<string, RecordedInputs>();
+  const standard = standardStepper();
   for (const spec of specs) {
     const cluster = buildCluster(scenario, spec);
     const names = new Map<AnyStateMachine, MachineNames>();
@@ -50,7 +51,8 @@ function learnWalkers(scenario: Scenario, specs: readonly RunSpec[]): LearnedWal
         names.set(machine, { chart, name: `${spec.scenario} ${spec.variant}, ${part}` });
       }
     }
-    runCluster(cluster, spec, { stepper: recordingStepper(standardStepper(), names, recorded) });
+    const stepper = recordingStepper(standard, names, recorded);
+    runCluster({ ...cluster, claims: [] }, spec, { stepper, skipFingerprint: true });
   }
   return [...recorded.values()].map(createWalker);
 }

@@ -94,6 +94,8 @@ export function countOrders(config: MinimalModel, max: number): Counts | null {
         order,
         stepper,
         skipFingerprint: true,
+        skipsUnreadEvents: true,
+        outcomesOnly: true,
       });
       for (const { claim, outcome } of verdicts) if (outcome === 'violated') violated[claim]!++;
     },
@@ -124,16 +126,21 @@ function withFaults(order: Scheduler, config: MinimalModel): Scheduler {
         budgets.timeouts[timer] ?? budgets.timeouts['*'],
       );
     if (!/#\d+~\d+$/.test(name)) return offer(name, entry);
-    const duplicates = config.network.links === 'ordered' ? 0 : budgets.duplicates;
+    const copies = config.network.links === 'ordered' ? 0 : budgets.duplicates;
     return [
       ...offer(name, entry),
       ...offer('', { entry, fate: 'lose' }, 'losses', budgets.losses),
-      ...offer('', { entry, fate: 'duplicate' }, 'duplicates', duplicates),
+      ...offer('', { entry, fate: 'duplicate' }, 'duplicates', copies),
     ];
   };
+  const { crashes, losses, duplicates, timeouts } = budgets;
+  const hasBudgets = crashes + losses + duplicates + Object.keys(timeouts).length > 0;
   return {
     next(pending) {
       if (pending.some(({ name }) => name.startsWith('start '))) return order.next(pending);
+      // Usually there is nothing to add or to hide.
+      if (!hasBudgets && !pending.some(({ name }) => name.startsWith('call ')))
+        return order.next(pending);
       const offers = [
         ...pending.flatMap(listOffers),
         ...crashable.flatMap((node) =>

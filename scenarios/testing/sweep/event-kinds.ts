@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import type { Monitor } from '../../../sim-core/checkers/claim.ts';
-import type { Gauge } from '../../../sim-core/checkers/measure.ts';
+import type { Measure } from '../../../sim-core/checkers/measure.ts';
 import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { buildCluster, runCluster, type RunResult } from '../../../sim-core/run/run.ts';
@@ -57,6 +57,8 @@ function monitorAllEvents(monitor: Monitor): Monitor {
     verdict: ({ events, cut }) => monitor.verdict({ events, cut }),
   };
 }
+
+type Gauge = ReturnType<Measure['gauge']>;
 
 function gaugeAllEvents(gauge: Gauge): Gauge {
   return { see: (event) => gauge.see(event), value: () => gauge.value() };
