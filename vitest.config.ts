@@ -4,6 +4,7 @@
  */
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 import { DIRECT_IMPORTS, PLAIN_EXPORTS } from './scripts/test/fast-modules.ts';
+import { SweepsFirst } from './scripts/test/sequencer.ts';
 
 const SLOW = '**/*.slow.test.{ts,tsx}';
 const IGNORED = ['**/node_modules', '**/testdata', 'dist', 'lib', 'e2e'];
@@ -29,6 +30,7 @@ export default defineConfig({
     ],
     // Use all cores. The default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
+    sequence: { sequencer: SweepsFirst },
     execArgv: V8_FLAGS,
     // Compile each source once for all projects and tiers. The key is the source's content.
     experimental: { fsModuleCache: true },

@@ -1,4 +1,4 @@
-/** The file format of the stored fingerprints. `scenarios/seeds.slow.test.ts` checks the values. */
+/** The file format of the stored fingerprints. Each family's sweep checks the values. */
 import { expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { scenario } from '../../scenarios/store/counter/scenario.ts';

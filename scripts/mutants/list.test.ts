@@ -16,6 +16,8 @@ it('each mutant matches its file exactly once', () => {
 
 it('each mutant changes something, and names tests that exist', () => {
   expect(MUTANTS.length).toBeGreaterThan(400);
-  expect(MUTANTS.filter(({ edits, tests }) => !edits.length || !tests.length)).toEqual([]);
+  expect(
+    MUTANTS.filter(({ edits, tests, sweep }) => !edits.length || !(tests.length || sweep)),
+  ).toEqual([]);
   expect(MUTANTS.flatMap(({ tests }) => tests).filter((test) => !existsSync(test))).toEqual([]);
 });

@@ -4,6 +4,7 @@
  *
  *     mutant compare_and_swap does not compare
  *     test sim-core/protocols/store/stories.test.ts     one or more, as narrow as possible
+ *     sweep store/.* memories                           optional: the sweeps' tests that match
  *     file sim-core/protocols/store/rules.ts            starts an edit; there may be several
  *     -const matches = entry.content === comparand      text that is in the file exactly once
  *     +const matches = true                             its replacement; none deletes the text
@@ -28,6 +29,8 @@ export interface Mutant {
   readonly excluded: string | null;
   readonly edits: readonly Edit[];
   readonly tests: readonly string[];
+  /** A pattern for the names of tests in the families' sweeps. */
+  readonly sweep?: string | undefined;
 }
 
 export interface Edit {
@@ -57,7 +60,7 @@ export function applyEdit(source: string, { file, find, replace }: Edit): string
   return parts.join(replace);
 }
 
-const KNOWN_LINE = /^(?:mutant |test |file |safety(?: |$)|excluded |[-+#]|$)/;
+const KNOWN_LINE = /^(?:mutant |test |sweep |file |safety(?: |$)|excluded |[-+#]|$)/;
 
 function parseMutant(entry: string, list: string): Mutant {
   const unknown = entry.split('\n').find((line) => !KNOWN_LINE.test(line));
@@ -70,6 +73,7 @@ function parseMutant(entry: string, list: string): Mutant {
     safety: hint === undefined ? null : { hint: hint.trim() },
     excluded: readLines(entry, 'excluded ')[0] ?? null,
     tests: readLines(entry, 'test '),
+    sweep: readLines(entry, 'sweep ')[0],
     edits: edits.map((edit) => ({
       file: readLines(edit, 'file ').join(),
       find: readLines(edit, '-').join('\n'),

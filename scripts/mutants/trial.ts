@@ -11,7 +11,7 @@ const TESTS_PER_RUN = 100;
 /** Plants a mutant, and removes it again. Returns the first test that fails, or null. */
 export async function tryMutant(
   setup: TestSetup,
-  { edits, tests }: Pick<Mutant, 'edits' | 'tests'>,
+  { edits, tests, sweep }: Pick<Mutant, 'edits' | 'tests' | 'sweep'>,
 ): Promise<Result<TestResult | null>> {
   const originals = new Map<string, string>();
   try {
@@ -21,7 +21,7 @@ export async function tryMutant(
       if (!originals.has(path)) originals.set(path, source);
       writeFileSync(path, applyEdit(source, edit));
     }
-    return await findFailingTest(setup, tests);
+    return await findFailingTest(setup, tests, sweep);
   } catch (error) {
     return err(error instanceof Error ? error.message : String(error));
   } finally {
@@ -57,13 +57,17 @@ function describeFailure({ file, name }: TestResult, ran: readonly TestResult[])
   return same.every(({ hasPassed }) => hasPassed) ? null : `“${name}” fails too`;
 }
 
-/** Runs the files of the slow tier only if those of the quick tier pass. */
+/** Runs the files of the slow tier only if those of the quick tier pass, and the sweeps last. */
 async function findFailingTest(
   setup: TestSetup,
   files: readonly string[],
+  sweep: string | undefined,
 ): Promise<Result<TestResult | null>> {
-  for (const isSlow of [false, true]) {
-    const tier = files.filter((file) => file.includes('.slow.') === isSlow);
+  const tiers = [false, true].map((isSlow) =>
+    files.filter((file) => file.includes('.slow.') === isSlow),
+  );
+  if (sweep !== undefined) tiers.push(['/sweep.slow.test.ts', `--testNamePattern=${sweep}`]);
+  for (const tier of tiers) {
     if (tier.length === 0) continue;
     const ran = await runTests(setup, [...tier, '--bail=1', '--maxWorkers=1']);
     if (!ran.ok) return ran;

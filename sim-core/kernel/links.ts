@@ -65,7 +65,7 @@ export interface Flight {
 /**
  * Counter for messages of one type on one link. Because messages are counted per link and type,
  * dropping one changes nothing outside its future light cone, not even a timestamp
- * (`scenarios/properties.slow.test.ts`).
+ * (`scenarios/testing/sweep/properties.ts`).
  */
 export interface TypeCounter {
   /** The RNG key, such as `A>B:ping`. */
