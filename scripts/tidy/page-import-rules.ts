@@ -23,6 +23,7 @@ const MODEL = [
   'app/ui',
   'app/worker/messages.ts',
   'sim-core/formats/exchange',
+  'sim-core/protocols/shown-data.ts',
   'scenarios/cards.ts',
   'scenarios/models/model-cards.ts?data',
   'd3-array',

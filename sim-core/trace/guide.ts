@@ -1,6 +1,8 @@
 /**
  * Trace guide: display names for a protocol's identifiers, and the node state to show as tables.
- * The guide is plain data that travels with the trace, so the page needs no protocol-specific code.
+ * The guide is plain data that travels with the trace. Each table's shape selects a panel in
+ * `app/panels/systems/`. Only `rows` and `states` suit any protocol: the others read the fields of
+ * one system.
  */
 
 export interface Guide {

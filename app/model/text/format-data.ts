@@ -7,15 +7,11 @@ import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import { displayTimer, displayValues } from '../../../sim-core/trace/display-message.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { getFields } from '../../../sim-core/base/fields.ts';
+import { read } from '../shapes/shape.ts';
+import { ENTRY, COMMAND } from '../shapes/raft.ts';
 
-export type DataFields = { readonly [field: string]: Json };
-
-/** Returns the fields of a record, or no fields for any other value. */
-export function getFields(data: Json): DataFields {
-  return data !== null && typeof data === 'object' && !Array.isArray(data)
-    ? (data as DataFields)
-    : {};
-}
+export { getFields, type Fields as DataFields } from '../../../sim-core/base/fields.ts';
 
 /** Returns a string unchanged and anything else as JSON. */
 export function formatValue(value: Json): string {
@@ -67,10 +63,7 @@ export function formatData(data: Json): string {
   if (typeof op === 'string') return formatCommand(data);
   if (command !== undefined && sequenceNum !== undefined) return formatClientCommand(data);
   if (command !== undefined && typeof term === 'number') {
-    return (
-      `${formatMembershipChange(getFields(data)) ?? formatClientCommand(command)} of term ` +
-      `${term}`
-    );
+    return `${formatMembershipChange(data) ?? formatClientCommand(command)} of term ` + `${term}`;
   }
   const words = formatFields(data);
   return words === '' ? 'nothing' : `(${words})`;
@@ -109,22 +102,21 @@ export function formatEntryName(command: Json | undefined): string {
  * Names a membership change by its effect (`+S4`, `−S2`) or by the new voters. Returns null for
  * other entries.
  */
-export function formatMembershipChange({ command, configuration }: DataFields): string | null {
-  const { voters, outgoing, learners } = getFields(configuration ?? null);
-  if (!Array.isArray(voters)) return null;
-  const { newServer, oldServer } = getFields(getFields(command ?? null)['command'] ?? null);
-  const server = formatValue(oldServer ?? newServer ?? '');
-  const isJoint = Array.isArray(outgoing) && outgoing.length > 0;
-  if (server === '' || isJoint) return voters.join(' ');
-  if (oldServer) return `−${server}`;
-  return Array.isArray(learners) && learners.includes(server) ? `learner ${server}` : `+${server}`;
+export function formatMembershipChange(entry: Json): string | null {
+  const { command, configuration } = read(ENTRY, entry);
+  const { voters, outgoing, learners } = configuration;
+  if (voters.length === 0) return null;
+  const { newServer, oldServer } = read(COMMAND, command).command;
+  if (!(oldServer || newServer) || outgoing.length > 0) return voters.join(' ');
+  if (oldServer) return `−${oldServer}`;
+  return learners.includes(newServer) ? `learner ${newServer}` : `+${newServer}`;
 }
 
 /** Formats a command with its client and sequence number: `write 3 (A#2)`. */
 export function formatClientCommand(command: Json | undefined): string {
-  const { clientId, sequenceNum } = getFields(command ?? null);
-  if (clientId === undefined || sequenceNum === undefined) return formatCommand(command);
-  return `${formatCommand(command)} (${formatValue(clientId)}#${formatValue(sequenceNum)})`;
+  const { clientId, sequenceNum } = read(COMMAND, command);
+  if (clientId === '' || sequenceNum === null) return formatCommand(command);
+  return `${formatCommand(command)} (${clientId}#${formatValue(sequenceNum)})`;
 }
 
 /** Returns a timer's display name, without its part: `raft/heartbeat` is `heartbeat`. */

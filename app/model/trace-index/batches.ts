@@ -3,11 +3,11 @@
  * received together once enough had arrived. Each entry's `id` matches the `message_id` in the body
  * of the network message that carried it.
  */
-import type { Json } from '../../../sim-core/base/json.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { BatchMessage, MaroMessage } from '../../../sim-core/protocols/shown-data.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { getFields } from '../text/format-data.ts';
+import { read, type Shape } from '../shapes/shape.ts';
 
 export interface Batch {
   /** Index among the run's operations. */
@@ -24,26 +24,24 @@ interface BatchedMessage {
 
 type TraceWithSpans = { readonly trace: Trace; readonly spans: Spans };
 
+const MESSAGES = [{ id: 'json', source: 'string', tag: 'string' }] satisfies Shape<BatchMessage[]>;
+const DELIVERY = { body: { message_id: 'string' } } satisfies Shape<{ body: MaroMessage }>;
+
 const cache = new WeakMap<Spans, readonly Batch[]>();
 
 /** Returns the batches in event order. Computed once per run. */
 export function getBatches({ trace, spans }: TraceWithSpans): readonly Batch[] {
   return memoize(cache, spans, () =>
     spans.operations.flatMap(({ args, lane, begun }, operation): Batch[] => {
-      const { messages } = args;
-      if (!Array.isArray(messages) || !messages.some(hasId)) return [];
-      const batched = messages.map((message: Json) => {
-        const { id, source, tag } = getFields(message);
+      const messages = read(MESSAGES, args['messages']);
+      if (!messages.some(({ id }) => typeof id === 'string')) return [];
+      const batched = messages.map(({ id, source, tag }) => {
         const arrived = findArrival({ trace, spans }, lane, String(id), begun);
-        return { source: String(source), tag: String(tag), arrived };
+        return { source, tag, arrived };
       });
       return [{ operation, messages: batched }];
     }),
   );
-}
-
-function hasId(message: Json): boolean {
-  return typeof getFields(message)['id'] === 'string';
 }
 
 /** Returns the last delivery of this message id to a lane before an event, or -1. */
@@ -60,8 +58,8 @@ function indexArrivals({ trace, spans }: TraceWithSpans): ReadonlyMap<string, re
     const byKey = new Map<string, number[]>();
     for (const { until, fate } of spans.messages) {
       if (fate !== 'delivered') continue;
-      const id = getFields(getFields(trace.event(until).data)['body'] ?? null)['message_id'];
-      if (typeof id !== 'string') continue;
+      const id = read(DELIVERY, trace.event(until).data).body.message_id;
+      if (id === '') continue;
       const key = `${trace.lane(until)} ${id}`;
       byKey.set(
         key,

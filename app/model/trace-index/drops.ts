@@ -3,8 +3,9 @@
  * queue.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { FactFields } from '../../../sim-core/checkers/stated.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { getFields } from '../text/format-data.ts';
+import { read, type Shape } from '../shapes/shape.ts';
 
 export interface Drop {
   /** Index of the fact event. */
@@ -17,6 +18,8 @@ export interface Drop {
   readonly why: string;
 }
 
+const DROP = { to: 'string', why: 'string' } satisfies Shape<FactFields<'dropped'>>;
+
 const cache = new WeakMap<Trace, readonly Drop[]>();
 
 /** Returns the drops in event order. Computed once per run. */
@@ -27,8 +30,8 @@ export function getDrops(trace: Trace): readonly Drop[] {
     for (let event = 0; event < trace.length; event++) {
       if (trace.kind(event) !== 'fact' || trace.type(event) !== 'dropped') continue;
       const { node, part, data } = trace.event(event);
-      const { to, why } = getFields(data);
-      drops.push({ event, by: `${node}/${part}`, to: String(to), why: String(why) });
+      const { to, why } = read(DROP, data);
+      drops.push({ event, by: `${node}/${part}`, to, why });
     }
     return drops;
   });

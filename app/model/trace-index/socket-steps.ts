@@ -1,8 +1,9 @@
 /** Queue history. Finds the steps that changed the queues between sockets. */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { ZmqSocket } from '../../../sim-core/protocols/shown-data.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { getFields } from '../text/format-data.ts';
+import { read, type Shape } from '../shapes/shape.ts';
 import { getFieldChanges } from './field-steps.ts';
 import type { Queue, Socket } from './sockets.ts';
 
@@ -32,6 +33,6 @@ function stepsBetween(trace: Trace, one: Socket, other: Socket): readonly number
 }
 
 function pipesKey({ address }: Socket, pipes: Json): string {
-  const all = Array.isArray(pipes) ? pipes : [];
-  return canonical(all.filter((pipe) => getFields(pipe as Json)['peer'] === address));
+  const all = read([{ peer: 'string' }] satisfies Shape<ZmqSocket['pipes']>, pipes);
+  return canonical(all.filter(({ peer }) => peer === address));
 }

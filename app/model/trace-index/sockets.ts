@@ -8,14 +8,26 @@
  *
  * Sockets are recognised by their context fields, which the socket implementation documents.
  */
-import type { Json } from '../../../sim-core/base/json.ts';
-import { hasField } from '../../../sim-core/trace/columns.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
-import { listMachineChanges, parseSlotName } from '../../../sim-core/trace/states.ts';
+import { parseSlotName } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { ZmqMessage, ZmqSocket } from '../../../sim-core/protocols/shown-data.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { getFields, type DataFields } from '../text/format-data.ts';
+import { read, type Shape, type Shaped } from '../shapes/shape.ts';
 import { getDrops, type Drop } from './drops.ts';
+import { getFieldChanges } from './field-steps.ts';
+
+const MESSAGE = { as: 'string', about: 'string', envelope: 'json' } satisfies Shape<ZmqMessage>;
+
+const SOCKET = {
+  options: { connects: ['string'], identity: 'string', sndhwm: 'number?', rcvhwm: 'number?' },
+  about: 'string',
+  writer: 'json',
+  reader: 'json',
+  pipes: [{ peer: 'string', state: 'string', out: [MESSAGE], inbox: [MESSAGE], unread: 'number' }],
+} satisfies Shape<ZmqSocket>;
+
+type Pipes = Shaped<typeof SOCKET.pipes>;
 
 /** The constant properties of a socket. */
 export interface Socket {
@@ -41,7 +53,7 @@ export interface SocketState extends Socket {
   /** The call in which the program is blocked, waiting for capacity or for a message. */
   readonly blocks: 'send' | 'recv' | null;
   /** The socket's ends of its connections. */
-  readonly pipes: readonly DataFields[];
+  readonly pipes: Pipes;
 }
 
 /** The link between two sockets, across all their connections. */
@@ -93,44 +105,34 @@ const cache = new WeakMap<Trace, readonly Socket[]>();
 export function getSockets(trace: Trace): readonly Socket[] {
   return memoize(cache, trace, () => {
     const { fields, node } = trace.data.states;
-    // Skips the scan for the many runs that have no sockets.
-    if (!hasField(trace.data.states, 'pipes')) return [];
-    const found = new Map<string, DataFields>();
-    for (const { lane, part, field, value } of listMachineChanges(trace.data, FIXED)) {
-      const key = `${lane} ${part}`;
-      if (FIXED.has(field) && !found.get(key)?.[field]) {
-        found.set(key, { ...found.get(key), [field]: value });
-      }
-    }
     const sockets = fields.flatMap((name, slot): Socket[] => {
       const { part, what, field } = parseSlotName(name);
       if (what !== 'context' || field !== 'pipes') return [];
-      const lane = node[slot] ?? 0;
-      return [createSocket(trace, lane, part, found.get(`${lane} ${part}`) ?? {})];
+      return [createSocket(trace, node[slot] ?? 0, part)];
     });
     return sockets.sort((a, b) => a.lane - b.lane);
   });
 }
 
-const FIXED: ReadonlySet<string> = new Set(['type', 'options']);
-
 /** Default high-water marks (ZeroMQ's `SNDHWM` and `RCVHWM`). */
 const DEFAULT_CAPACITY = 1000;
 
-function createSocket(trace: Trace, lane: number, part: string, fields: DataFields): Socket {
-  const { connects, identity = '', sndhwm, rcvhwm } = getFields(fields['options'] ?? null);
+function createSocket(trace: Trace, lane: number, part: string): Socket {
+  const first = (field: keyof ZmqSocket) =>
+    getFieldChanges(trace, { lane, part }, field).find(({ value }) => value)?.value;
+  const { connects, identity, sndhwm, rcvhwm } = read(SOCKET.options, first('options'));
   const node = trace.nodes[lane]?.name ?? '';
   return {
     address: `${node}/${part}`,
     lane,
     node,
     part,
-    type: String(fields['type']),
-    connects: toList(connects).map(String),
-    identity: String(identity),
+    type: read('string', first('type')),
+    connects,
+    identity,
     places: {
-      sending: typeof sndhwm === 'number' ? sndhwm : DEFAULT_CAPACITY,
-      reading: typeof rcvhwm === 'number' ? rcvhwm : DEFAULT_CAPACITY,
+      sending: sndhwm ?? DEFAULT_CAPACITY,
+      reading: rcvhwm ?? DEFAULT_CAPACITY,
     },
   };
 }
@@ -154,7 +156,7 @@ export function socketsAt(trace: Trace, moment: Moment): SocketsSnapshot {
           dropped,
         };
       });
-      const status = String(pipesTo(from, to).at(-1)?.['state'] ?? 'closed');
+      const status = pipesTo(from, to).at(-1)?.state || 'closed';
       return [{ from, to, standing: status, queues }];
     }),
   );
@@ -169,13 +171,13 @@ function socketAt(socket: Socket, { nodes }: Moment): SocketState {
   if (!part || node?.down || part.value === null) {
     return { ...socket, state: 'down', about: '', blocks: null, pipes: [] };
   }
-  const { about = '', writer = null, reader = null, pipes } = part.context;
+  const { about, writer, reader, pipes } = read(SOCKET, part.context);
   return {
     ...socket,
     state: String(part.value),
-    about: String(about),
+    about,
     blocks: writer === null ? (reader === null ? null : 'recv') : 'send',
-    pipes: toList(pipes).map(getFields),
+    pipes,
   };
 }
 
@@ -187,16 +189,16 @@ function canFlow(from: Socket, to: Socket): boolean {
   return !READERS.has(from.type) && !SENDERS.has(to.type);
 }
 
-function pipesTo({ pipes }: SocketState, { address }: Socket): readonly DataFields[] {
+function pipesTo({ pipes }: SocketState, { address }: Socket): Pipes {
   return pipes.filter(({ peer }) => peer === address);
 }
 
 function queueContents(from: SocketState, to: SocketState, inFlight: readonly QueuedMessage[]) {
   const [sending, reading] = [pipesTo(from, to), pipesTo(to, from)];
-  const waiting = sending.flatMap(({ out }) => toList(out).map(queuedTo('be sent')));
-  const arrived = reading.flatMap(({ inbox }) => toList(inbox).map(queuedTo('be read')));
+  const waiting = sending.flatMap(({ out }) => out.map(queuedTo('be sent')));
+  const arrived = reading.flatMap(({ inbox }) => inbox.map(queuedTo('be read')));
   const messages = [...arrived, ...inFlight, ...waiting];
-  const unread = sending.reduce((sum, { unread: sent = 0 }) => sum + Number(sent), 0);
+  const unread = sending.reduce((sum, pipe) => sum + pipe.unread, 0);
   const isUp = sending.some(({ state }) => state === 'up');
   return {
     messages,
@@ -216,11 +218,12 @@ function getCapacity({ places: { sending } }: Socket, to: Socket | null): number
   return sending === 0 || reading === 0 ? 0 : sending + reading;
 }
 
-function queuedTo(what: 'be sent' | 'be read'): (message: Json) => QueuedMessage {
-  return (message) => {
-    const { as, about } = getFields(message);
-    return { stage: `to ${what}`, name: String(as), request: String(about) };
-  };
+function queuedTo(what: 'be sent' | 'be read') {
+  return ({ as, about }: Shaped<typeof MESSAGE>): QueuedMessage => ({
+    stage: `to ${what}`,
+    name: as,
+    request: about,
+  });
 }
 
 /** Returns the application messages in flight. Unlike transport messages, they have an envelope. */
@@ -234,7 +237,7 @@ function findInFlight(
     if (trace.lane(sent) !== from.lane || trace.peerLane(sent) !== to.lane) return [];
     const { part, peerPart, data, type, request } = trace.event(sent);
     const isBetween = part === from.part && peerPart === to.part;
-    if (!isBetween || getFields(data)['envelope'] === undefined) return [];
+    if (!isBetween || read(MESSAGE, data).envelope === null) return [];
     return [{ stage: 'underway', name: type, request }];
   });
 }
@@ -242,8 +245,4 @@ function findInFlight(
 /** True if `name` is the socket's address, one of its connections (`C/req 2`) or its identity. */
 function hasName({ address, identity }: Socket, name: string): boolean {
   return name === address || name.startsWith(`${address} `) || (name !== '' && name === identity);
-}
-
-function toList(value: Json | undefined): readonly Json[] {
-  return Array.isArray(value) ? value : [];
 }

@@ -11,7 +11,7 @@
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
-import { getFields } from '../text/format-data.ts';
+import { getPartFields } from '../shapes/shape.ts';
 
 /** Names that papers use for the number of a leadership period. */
 export const TERM_FIELDS: ReadonlySet<string> = new Set([
@@ -26,8 +26,7 @@ export const TERM_FIELDS: ReadonlySet<string> = new Set([
 
 /** Returns the parts' term. Reads it from the disk if the process is down. */
 export function findTerm(parts: readonly PartSnapshot[]): number | null {
-  for (const { value, context, durable } of parts) {
-    const fields = value === null ? getFields(durable) : context;
+  for (const fields of parts.map(getPartFields)) {
     const term = Object.entries(fields).find(([name]) => TERM_FIELDS.has(name))?.[1];
     if (typeof term === 'number') return term;
   }

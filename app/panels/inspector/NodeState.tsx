@@ -11,12 +11,12 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { findInputRange, partsAfter, type PartView } from '../../model/trace-index/changes.ts';
 import { Tree, type TreeProps } from './context/Tree.tsx';
 import {
-  getFields,
   getFormatter,
   formatShortTime,
   formatTimerName,
   joinUnits,
 } from '../../model/text/format-data.ts';
+import { getTimerLength } from '../../model/shapes/timers.ts';
 import styles from './inspector.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -87,9 +87,9 @@ function PartState({ part: { name, value, was, fields }, format }: PartStateProp
 }
 
 function describeTimer({ trace }: OpenRecording, { set, name }: TimerSpan, now: Micros): string {
-  const { length } = getFields(trace.event(set).data);
+  const length = getTimerLength(trace, set);
   const timer = `timer ${formatTimerName(name, trace.data.guide?.words)}`;
-  if (typeof length !== 'number') return `${timer}, set at ${formatShortTime(trace.at(set))}`;
+  if (length === null) return `${timer}, set at ${formatShortTime(trace.at(set))}`;
   const due = trace.at(set) + length;
   // With clock drift, the timer fires slightly before or after this time.
   const left = now < due ? `, in ${formatShortTime((due - now) as Micros)}` : '';

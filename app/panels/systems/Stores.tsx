@@ -1,7 +1,7 @@
 /**
  * Stored state of a run's nodes at the playhead. The trace's guide names the parts that hold the
  * state and declares the state's shape. Each shape has its own panel. `lessons.slow.test.ts` checks
- * every lesson against its guide, and fails if a part changes shape.
+ * every lesson against its guide.
  */
 import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';

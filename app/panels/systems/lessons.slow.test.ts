@@ -1,6 +1,6 @@
 /**
  * Checks the state panels against every lesson that has one. The panels read parts by name, so a
- * part that changes shape fails here.
+ * guide that names the wrong part fails here.
  */
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
@@ -50,7 +50,7 @@ describe('the leader’s tree has the latest commits, and every watcher is liste
       const step = computeStoreStep(run, last(run), 'kvs');
       expect(computeRanks(trace, step)[0]).toMatchObject({ standing: 'leader', behind: 0 });
       const held = new Map(
-        computeTree(trace, step.keepers[0]!, last(run)).map((row) => [row.key, row]),
+        computeTree(trace, step.stores[0]!, last(run)).map((row) => [row.key, row]),
       );
       for (const [key, { value }] of getLastWrites(run)) {
         if (typeof value === 'string') expect(held.get(key)?.value?.join('')).toBe(value);

@@ -5,8 +5,8 @@
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import { toDisplayMessage } from '../../../sim-core/trace/display-message.ts';
-import { getFields } from '../../model/text/format-data.ts';
-import { readPartFields, type StoreStep } from './shared/store-step.ts';
+import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
+import { readPart, type StoreStep } from './shared/store-step.ts';
 
 export interface StoredRow {
   readonly node: string;
@@ -19,16 +19,17 @@ export interface StoredRow {
 
 /** @param words the family's display names */
 export function computeStoredRows(
-  { keepers }: StoreStep,
+  { stores }: StoreStep,
   field: string,
   words: DisplayNames = {},
 ): readonly StoredRow[] {
   // Drop `of`, which limits the display names to certain messages and does not apply to stored
   // state.
   const { of: _of, ...displayNames } = words;
-  return keepers.flatMap(({ part, now, before }) => {
-    const previous = before && new Map(listItems(readPartFields(before, part)[field]));
-    return listItems(readPartFields(now, part)[field]).map(([name, value]) => {
+  return stores.flatMap(({ part, now, before }) => {
+    const getItems = (node: NodeMoment) => listItems(readPart({ '*': 'json' }, node, part)[field]);
+    const previous = before && new Map(getItems(before));
+    return getItems(now).map(([name, value]) => {
       const old = previous?.get(name);
       const isNew = previous !== null && (old === undefined || canonical(old) !== canonical(value));
       const displayed = toDisplayMessage({ type: '', data: value }, displayNames).data;
@@ -40,5 +41,5 @@ export function computeStoredRows(
 function listItems(held: Json | undefined): readonly (readonly [string, Json])[] {
   if (held === undefined || held === null) return [];
   if (Array.isArray(held)) return held.map((one, place) => [String(place + 1), one as Json]);
-  return typeof held === 'object' ? Object.entries(getFields(held)) : [['', held]];
+  return typeof held === 'object' ? Object.entries(held) : [['', held]];
 }

@@ -4,9 +4,9 @@
  */
 import type { MessageSpan, Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getFields } from '../../model/text/format-data.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
 import { memoize } from '../../ui/page/memoize.ts';
+import { getTimerLength } from '../../model/shapes/timers.ts';
 
 export interface Communication {
   /** Every pair of lanes that exchanged a message, the lower lane first. */
@@ -64,8 +64,8 @@ function countPairs(trace: Trace, { messages: spans }: Spans): LanePair[] {
 function findLongestTimers(trace: Trace, { timers }: Spans): Map<string, number> {
   const longest = new Map<string, number>();
   for (const { set, name } of timers) {
-    const { length } = getFields(trace.event(set).data);
-    if (typeof length === 'number') longest.set(name, Math.max(longest.get(name) ?? 0, length));
+    const length = getTimerLength(trace, set);
+    if (length !== null) longest.set(name, Math.max(longest.get(name) ?? 0, length));
   }
   return longest;
 }

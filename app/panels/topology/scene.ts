@@ -15,6 +15,7 @@ import type { Point } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { findSpanByEvent, getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { getLiteralLabels, getMessageLabels } from '../../model/text/labels.ts';
+import { getTimerLength } from '../../model/shapes/timers.ts';
 import {
   crosses,
   computeCuts,
@@ -277,10 +278,7 @@ const lengths = new WeakMap<TimerSpan, number | null>();
 
 /** Returns a timer's duration. Cached, so that it is not read on every frame. */
 function getDuration(trace: Trace, timer: TimerSpan): number | null {
-  return memoize(lengths, timer, () => {
-    const { length } = getFields(trace.event(timer.set).data);
-    return typeof length === 'number' ? length : null;
-  });
+  return memoize(lengths, timer, () => getTimerLength(trace, timer.set));
 }
 
 /** Returns a timer's index among its part's timers, in order of first use. */

@@ -23,7 +23,7 @@ export interface TableOptions {
 /** A handler's name and its condition. */
 type NamedEvent = readonly [name: string, event: EventExpression];
 
-type Table = tables.Table<Message> & {
+export type Table = tables.Table<Message> & {
   /** Handlers that are still to be registered. */
   readonly handlers: readonly NamedEvent[];
   /** Result of the last poll. */
@@ -31,7 +31,7 @@ type Table = tables.Table<Message> & {
   readonly failure: TableError | null;
 };
 
-interface PushCall {
+export interface PushCall {
   readonly type: 'push';
   readonly from: string;
   readonly message: Message;

@@ -1,14 +1,14 @@
 /** Label of a log entry. A value is quoted, so that it cannot be read as a term or an index. */
-import {
-  formatCommand,
-  formatEntryName,
-  formatMembershipChange,
-  type DataFields,
-} from '../../text/format-data.ts';
+import type { Json } from '../../../../sim-core/base/json.ts';
+import { formatCommand, formatEntryName, formatMembershipChange } from '../../text/format-data.ts';
+import { read } from '../../shapes/shape.ts';
+import { ENTRY } from '../../shapes/raft.ts';
 
-/** Returns `"3"` for `write 3`. Other commands keep their names: `+S4`, `read`. */
-export function formatEntryLabel(entry: DataFields): string {
-  const name = formatEntryName(entry['command']);
-  const isValue = name !== formatCommand(entry['command']);
-  return formatMembershipChange(entry) ?? (isValue ? `"${name}"` : name);
+/** The label of `write 3` is `"3"`. Other commands keep their names: `+S4`, `read`. */
+export function describeEntry(entry: Json = null) {
+  const { term, command } = read(ENTRY, entry);
+  const change = formatMembershipChange(entry);
+  const words = change ?? formatCommand(command);
+  const name = change ?? formatEntryName(command);
+  return { term, words, name, label: name === words ? name : `"${name}"` };
 }

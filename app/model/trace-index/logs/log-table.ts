@@ -9,19 +9,13 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { after } from '../../axis/intervals.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { formatState, findInputRange } from '../changes.ts';
-import {
-  formatCommand,
-  formatMembershipChange,
-  formatData,
-  formatEntryName,
-  getFields,
-  type DataFields,
-} from '../../text/format-data.ts';
-import { formatEntryLabel } from './entry-label.ts';
-import { getEntries, getPartFields, getFirstIndex, findLogPart } from './log-parts.ts';
+import { formatData } from '../../text/format-data.ts';
+import type { ServerState } from '../../shapes/raft.ts';
+import { getFirstIndex, findLogPart, readServer, LOG_FIELDS } from './log-parts.ts';
 import { describePendingReads } from './pending-reads.ts';
 import { getSnapshot, type LogSnapshot } from './snapshots.ts';
 import { findTerm } from '../terms.ts';
+import { describeEntry } from './entry-label.ts';
 
 export interface LogTable {
   /** Log index of each visible column. */
@@ -82,10 +76,9 @@ interface Replica {
   readonly lane: number;
   readonly name: string;
   readonly part: PartSnapshot;
-  readonly fields: DataFields;
-  readonly log: readonly DataFields[];
+  readonly fields: ServerState;
   /** The fields before the event. */
-  readonly before: DataFields | null;
+  readonly before: ServerState | null;
 }
 
 /** Earlier columns beyond this limit are omitted, because changes happen at the end of a log. */
@@ -98,14 +91,6 @@ export function logStepAt(trace: Trace, event: number): number {
 }
 
 const changes = new WeakMap<Trace, Uint32Array>();
-
-const LOG_FIELDS: ReadonlySet<string> = new Set([
-  'log',
-  'commitIndex',
-  'firstIndex',
-  'snapshot',
-  'lastIncludedIndex',
-]);
 
 function logSteps({ states }: TraceData): Uint32Array {
   const isLogSlot = states.fields.map(parseSlotName).map(({ what, field }) => {
@@ -120,11 +105,8 @@ export function logTableAt(trace: Trace, event: number): LogTable {
   const replicas = trace.nodes.flatMap(({ name }, lane): Replica[] => {
     const part = findLogPart(trace.stateAt(lane, last));
     if (!part) return [];
-    const fields = getPartFields(part);
     const old = first > 0 ? findLogPart(trace.stateAt(lane, first - 1)) : null;
-    return [
-      { lane, name, part, fields, log: getEntries(fields), before: old && getPartFields(old) },
-    ];
+    return [{ lane, name, part, fields: readServer(part), before: old && readServer(old) }];
   });
   const leader = findLeader(replicas);
   const { columns, packed } = computeColumns(replicas, leader);
@@ -145,8 +127,8 @@ function computeColumns(
   leader: Replica | null,
 ): Pick<LogTable, 'columns' | 'packed'> {
   const first = findFirstIndex(replicas);
-  const ends = replicas.map(({ fields, log }) => getFirstIndex(fields) + log.length - 1);
-  const next = Object.values(getFields(leader?.fields['nextIndex'] ?? null)).map(Number);
+  const ends = replicas.map(({ fields }) => getFirstIndex(fields) + fields.log.length - 1);
+  const next = Object.values(leader?.fields.nextIndex ?? {});
   const until = Math.max(first, ...ends, ...next);
   const from = Math.max(first, until - MAX_COLUMNS + 1);
   const columns = Array.from({ length: until - from + 1 }, (_, offset) => from + offset);
@@ -156,9 +138,9 @@ function computeColumns(
 
 /** Returns the first index that any server still has. Ignores servers that never had an entry. */
 function findFirstIndex(replicas: readonly Replica[]): number {
-  const firsts = replicas.flatMap(({ fields, log }) => {
+  const firsts = replicas.flatMap(({ fields }) => {
     const first = getFirstIndex(fields);
-    return log.length > 0 || first > 1 ? first : [];
+    return fields.log.length > 0 || first > 1 ? first : [];
   });
   return firsts.length === 0 ? 1 : Math.min(...firsts);
 }
@@ -166,38 +148,29 @@ function findFirstIndex(replicas: readonly Replica[]): number {
 /** If several servers believe that they are leader, returns the one with the highest term. */
 function findLeader(replicas: readonly Replica[]): Replica | null {
   const leaders = replicas.filter(({ part, fields }) => {
-    return (
-      part.value === 'leader' && Object.keys(getFields(fields['nextIndex'] ?? null)).length > 0
-    );
+    return part.value === 'leader' && Object.keys(fields.nextIndex).length > 0;
   });
   const term = ({ part }: Replica) => findTerm([part]) ?? 0;
   return leaders.toSorted((a, b) => term(b) - term(a))[0] ?? null;
 }
 
 function buildRow(replica: Replica, leader: Replica | null, columns: readonly number[]): LogRow {
-  const { lane, name, part, fields, log, before } = replica;
-  const old = before === null ? null : getEntries(before);
-  const committed = getNumber(fields, 'commitIndex') ?? 0;
+  const { lane, name, part, fields, before } = replica;
+  const committed = fields.commitIndex ?? 0;
   const first = getFirstIndex(fields);
   const snapshot = getSnapshot(fields, before);
   const covered = columns.filter((index) => index < first).length;
   const cells = columns.map((index): LogCell | null => {
-    const entry = log[index - first];
+    const entry = fields.log[index - first];
     if (!entry) return null;
-    const was = old?.[index - getFirstIndex(before ?? {})];
+    const was = before?.log[index - getFirstIndex(before)];
     return {
-      term: Number(entry['term']),
-      words: formatMembershipChange(entry) ?? formatCommand(entry['command']),
-      name: formatMembershipChange(entry) ?? formatEntryName(entry['command']),
-      label: formatEntryLabel(entry),
+      ...describeEntry(entry),
       committed: index <= committed,
-      changed: old !== null && (!was || canonical(was) !== canonical(entry)),
+      changed: before !== null && canonical(was) !== canonical(entry),
     };
   });
-  const leaderIndex = (field: string) =>
-    leader === null || leader === replica
-      ? null
-      : getNumber(getFields(leader.fields[field] ?? null), name);
+  const progress = leader === replica ? null : leader?.fields;
   return {
     lane,
     name,
@@ -207,21 +180,21 @@ function buildRow(replica: Replica, leader: Replica | null, columns: readonly nu
     state: part.value === null ? 'down, on its disk' : formatState(part.value),
     facts: buildFacts(replica),
     reading: describePendingReads(fields),
-    matchIndex: leaderIndex('matchIndex'),
-    nextIndex: leaderIndex('nextIndex'),
+    matchIndex: progress?.matchIndex[name] ?? null,
+    nextIndex: progress?.nextIndex[name] ?? null,
   };
 }
 
 function buildFacts({ part, fields, before }: Replica): LogFact[] {
   const { votedFor, commitIndex } = fields;
-  const differs = (name: string) =>
-    before !== null && canonical(before[name] ?? null) !== canonical(fields[name] ?? null);
+  const differs = (name: keyof ServerState) =>
+    before !== null && canonical(before[name]) !== canonical(fields[name]);
   const term = findTerm([part]);
   return [
     { words: term === null ? '' : `term ${term}`, changed: differs('currentTerm') },
     { words: votedFor ? `voted ${formatData(votedFor)}` : '', changed: differs('votedFor') },
     {
-      words: typeof commitIndex === 'number' ? `commit ${commitIndex}` : '',
+      words: commitIndex === null ? '' : `commit ${commitIndex}`,
       changed: differs('commitIndex'),
     },
   ].filter(({ words }) => words !== '');
@@ -235,9 +208,4 @@ function findFocus(rows: readonly LogRow[], columns: readonly number[]): number 
     );
   const changed = last((cell) => cell.changed);
   return columns[changed > 0 ? changed : last((cell) => cell.committed)] ?? 1;
-}
-
-function getNumber(fields: DataFields, name: string): number | null {
-  const value = fields[name];
-  return typeof value === 'number' ? value : null;
 }

@@ -4,13 +4,14 @@
  * once per run.
  */
 import { readFact } from '../../../../sim-core/checkers/stated.ts';
-import type { Json } from '../../../../sim-core/base/json.ts';
 import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { formatMembershipChange, formatEntryName, getFields } from '../../text/format-data.ts';
-import { formatEntryLabel } from './entry-label.ts';
-import { hasLogs } from './log-parts.ts';
+import { read } from '../../shapes/shape.ts';
+import { SERVER, ENTRY, type ServerState } from '../../shapes/raft.ts';
+import { hasLogs, LOG_FIELDS, getFirstIndex } from './log-parts.ts';
+import { getTermAt } from './snapshots.ts';
+import { describeEntry } from './entry-label.ts';
 
 export interface LogLoss {
   readonly lane: number;
@@ -33,47 +34,19 @@ export function getLogLosses(trace: Trace): readonly LogLoss[] {
   return memoize(cache, trace, () => (hasLogs(trace) ? computeLosses(trace) : []));
 }
 
-/**
- * Field in which a recording may give the snapshot's last index, as in Figure 13 of the Raft paper.
- */
-const INCLUDED = 'lastIncludedIndex';
-
-const FIELDS: ReadonlySet<string> = new Set([
-  'log',
-  'commitIndex',
-  'firstIndex',
-  'snapshot',
-  INCLUDED,
-]);
-
-/** The log state of one server. */
-interface LogState {
-  readonly log: readonly Json[];
-  readonly commitIndex: number;
-  /** Index of `log[0]`. */
-  readonly firstIndex: number;
-  /** Snapshot that replaces all entries up to some index. */
-  readonly snapshot: Json;
-}
-
-const EMPTY_LOG: LogState = { log: [], commitIndex: 0, firstIndex: 1, snapshot: null };
-
 function computeLosses(trace: Trace): LogLoss[] {
-  const servers = new Map<number, LogState>();
+  const servers = new Map<number, ServerState>();
   const losses: LogLoss[] = [];
   // A crashed server has no state. Its losses appear when it restarts.
-  const changes = listMachineChanges(trace.data, FIELDS).filter(({ field, value }) => {
-    return FIELDS.has(field) && value !== null;
+  const changes = listMachineChanges(trace.data, LOG_FIELDS).filter(({ field, value }) => {
+    return LOG_FIELDS.has(field) && value !== null;
   });
   for (let from = 0, next = 0; from < changes.length; from = next) {
     const { lane, step } = changes[from]!;
     while (changes[next]?.lane === lane && changes[next]?.step === step) next++;
-    const before = servers.get(lane) ?? EMPTY_LOG;
-    const changed = changes.slice(from, next).map(({ field, value }) => {
-      return field === INCLUDED ? ['firstIndex', Number(value) + 1] : [field, value];
-    });
-    // The field names match `LogState`.
-    const after = { ...before, ...Object.fromEntries(changed) } as LogState;
+    const before = servers.get(lane) ?? read(SERVER);
+    const changed = changes.slice(from, next).map(({ field, value }) => [field, value]);
+    const after = read(SERVER, { ...before, ...Object.fromEntries(changed) });
     servers.set(lane, after);
     for (const loss of findLostEntries(trace, before, after)) losses.push({ lane, step, ...loss });
   }
@@ -86,21 +59,19 @@ type LostEntry = Omit<LogLoss, 'lane' | 'step'>;
  * Returns the entries of `before` that `after` has lost. Scans backwards and stops at the first
  * match, because by the Log Matching Property all earlier entries match too.
  */
-function findLostEntries(trace: Trace, before: LogState, after: LogState): LostEntry[] {
+function findLostEntries(trace: Trace, before: ServerState, after: ServerState): LostEntry[] {
   const lost: LostEntry[] = [];
   for (let offset = before.log.length - 1; offset >= 0; offset--) {
-    const index = before.firstIndex + offset;
-    const entry = getFields(before.log[offset] ?? null);
-    const term = Number(entry['term']);
-    const now = after.log[index - after.firstIndex];
+    const index = getFirstIndex(before) + offset;
+    const { term } = read(ENTRY, before.log[offset]);
+    const committed = index <= (before.commitIndex ?? 0);
     const isKept =
-      index < after.firstIndex
-        ? index <= before.commitIndex || isInSnapshot(trace, after, { index, term })
-        : getFields(now ?? null)['term'] === term;
+      index < getFirstIndex(after)
+        ? committed || isInSnapshot(trace, after, { index, term })
+        : getTermAt(after, index) === term;
     if (isKept) break;
-    const committed = index <= before.commitIndex;
-    const name = formatMembershipChange(entry) ?? formatEntryName(entry['command']);
-    lost.unshift({ index, term, name, label: formatEntryLabel(entry), committed });
+    const { name, label } = describeEntry(before.log[offset]);
+    lost.unshift({ index, term, name, label, committed });
   }
   return lost;
 }
@@ -112,12 +83,10 @@ function findLostEntries(trace: Trace, before: LogState, after: LogState): LostE
  */
 function isInSnapshot(
   trace: Trace,
-  { snapshot }: LogState,
+  { snapshot }: ServerState,
   { index, term }: { readonly index: number; readonly term: number },
 ): boolean {
-  return (
-    getFields(snapshot)['lastTerm'] === term || getAppliedEntries(trace).has(`${index} ${term}`)
-  );
+  return snapshot.lastTerm === term || getAppliedEntries(trace).has(`${index} ${term}`);
 }
 
 const applied = new WeakMap<Trace, ReadonlyMap<string, number>>();

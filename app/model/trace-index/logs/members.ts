@@ -4,9 +4,10 @@
  */
 import { FIELD_SEPARATOR } from '../../../../sim-core/trace/columns.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import type { RaftServer } from '../../../../sim-core/protocols/shown-data.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { getFields } from '../../text/format-data.ts';
-import { getPartFields, findLogPart } from './log-parts.ts';
+import { getPartFields, read, type Shape } from '../../shapes/shape.ts';
+import { findLogPart } from './log-parts.ts';
 
 /**
  * True if the run has more than one configuration. Learners and servers that have no configuration
@@ -33,7 +34,8 @@ const cache = new WeakMap<Trace, boolean>();
  */
 function hasVoters(trace: Trace, lane: number): boolean {
   const part = findLogPart(trace.stateAt(lane, trace.length - 1));
-  return Array.isArray(getFields((part && getPartFields(part)['configuration']) ?? null)['voters']);
+  const shape = { configuration: { voters: 'json' } } satisfies Shape<RaftServer>;
+  return Array.isArray(read(shape, getPartFields(part)).configuration.voters);
 }
 
 /** Returns the state slots that store each server's configuration. */

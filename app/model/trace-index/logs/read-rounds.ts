@@ -2,11 +2,12 @@
  * Heartbeat rounds that reads waited for (Ongaro's thesis, section 6.4). A round lasts from the
  * step that sends its heartbeats until a majority has acknowledged them or the leader gives up.
  */
-import type { Json } from '../../../../sim-core/base/json.ts';
 import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
+import { hasField } from '../../../../sim-core/trace/columns.ts';
 import type { Intervals } from '../../axis/intervals.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { getFields } from '../../text/format-data.ts';
+import { read } from '../../shapes/shape.ts';
+import { SERVER, type ServerState } from '../../shapes/raft.ts';
 import { indexByTime } from '../resources.ts';
 import type { TraceIndex } from '../trace-index.ts';
 
@@ -30,7 +31,7 @@ const cache = new WeakMap<TraceIndex, ReadRounds>();
 
 export function getReadRounds(traceIndex: TraceIndex): ReadRounds {
   return memoize(cache, traceIndex, () => {
-    const rounds = traceIndex.trace.data.states.fields.some(isReading)
+    const rounds = hasField(traceIndex.trace.data.states, 'reading')
       ? computeRounds(traceIndex)
       : [];
     return { rounds, intervals: indexByTime(rounds) };
@@ -38,14 +39,8 @@ export function getReadRounds(traceIndex: TraceIndex): ReadRounds {
 }
 
 /** Returns the rounds that a leader's pending reads wait for. Round 0 means no round. */
-export function getAwaitedRounds(reading: Json): readonly number[] {
-  const { waiting } = getFields(reading);
-  const reads = Array.isArray(waiting) ? (waiting as readonly Json[]) : [];
-  return reads.map((read) => Number(getFields(read)['round'])).filter(Boolean);
-}
-
-function isReading(field: string): boolean {
-  return field.endsWith('reading');
+export function getAwaitedRounds({ waiting }: ServerState['reading']): readonly number[] {
+  return waiting.map(({ round }) => round).filter(Boolean);
 }
 
 /** Reports only the oldest round if a leader waits for several at once. */
@@ -55,11 +50,11 @@ function computeRounds({ trace }: TraceIndex): readonly ReadRound[] {
   for (const { step, lane, field, value } of listMachineChanges(trace.data, new Set(['reading']))) {
     const isDown = field !== 'reading' && value === null;
     if (field !== 'reading' && !isDown) continue;
-    const [at, before, [round]] = [trace.at(step), open.get(lane), getAwaitedRounds(value)];
+    const reading = read(SERVER.reading, value);
+    const [at, before, [round]] = [trace.at(step), open.get(lane), getAwaitedRounds(reading)];
     if (before?.round === round) continue;
     // The round counter resets when a leader steps down.
-    const isAnswered = Number(getFields(value)['round']) > 0;
-    if (before) rounds.push({ ...before, until: at, isAcknowledged: isAnswered });
+    if (before) rounds.push({ ...before, until: at, isAcknowledged: reading.round > 0 });
     if (round === undefined) open.delete(lane);
     else open.set(lane, { event: step, round, from: at, until: trace.ends, isAcknowledged: false });
   }

@@ -5,8 +5,8 @@
  *     S1      [ snapshot        ] x   y     firstIndex 6, snapshot.lastIndex 5
  *     S2       a   b   c   d   e   x   y    firstIndex 1
  */
-import { canonical, type Json } from '../../../../sim-core/base/json.ts';
-import { getFields, type DataFields } from '../../text/format-data.ts';
+import { read } from '../../shapes/shape.ts';
+import { ENTRY, type ServerState } from '../../shapes/raft.ts';
 import { getFirstIndex } from './log-parts.ts';
 
 export interface LogSnapshot {
@@ -18,17 +18,23 @@ export interface LogSnapshot {
 }
 
 /** Returns the snapshot before the log's first entry, or null if the log starts at index 1. */
-export function getSnapshot(fields: DataFields, before: DataFields | null): LogSnapshot | null {
+export function getSnapshot(fields: ServerState, before: ServerState | null): LogSnapshot | null {
   const last = getFirstIndex(fields) - 1;
   if (last < 1) return null;
-  const { lastIndex, lastTerm } = getFields(fields['snapshot'] ?? null);
-  const isSame =
-    before === null || canonical(getSnapshotEnd(before)) === canonical(getSnapshotEnd(fields));
-  return {
-    last,
-    term: lastIndex === last && typeof lastTerm === 'number' ? lastTerm : null,
-    changed: !isSame,
-  };
+  const changed =
+    before !== null &&
+    (getFirstIndex(before) !== last + 1 || before.snapshot.lastIndex !== fields.snapshot.lastIndex);
+  return { last, term: getTermAt(fields, last), changed };
+}
+
+/**
+ * Returns the term at a log index, or null if the index has neither an entry nor the end of a
+ * snapshot.
+ */
+export function getTermAt(fields: ServerState, index: number): number | null {
+  const entry = fields.log[index - getFirstIndex(fields)];
+  if (entry !== undefined) return read(ENTRY, entry).term;
+  return fields.snapshot.lastIndex === index ? fields.snapshot.lastTerm : null;
 }
 
 /** `1–5` */
@@ -39,8 +45,4 @@ export function snapshotName(last: number): string {
 /** `a snapshot of entries 1 to 5` */
 export function describeSnapshot(last: number): string {
   return last === 1 ? 'a snapshot of entry 1' : `a snapshot of entries 1 to ${last}`;
-}
-
-function getSnapshotEnd(fields: DataFields): Json {
-  return [getFirstIndex(fields), getFields(fields['snapshot'] ?? null)['lastIndex'] ?? null];
 }

@@ -29,6 +29,7 @@ import {
   formatTraceTime,
   getKnownDuration,
 } from '../../../model/text/trace-time.ts';
+import { getTimerLength } from '../../../model/shapes/timers.ts';
 
 export interface DetailRow {
   readonly name: string;
@@ -135,8 +136,8 @@ function getTimerDetails({ trace, spans }: OpenRecording, event: number): Detail
   const kind = trace.kind(event);
   if (!span || !['timerSet', 'timerFired', 'timerCancelled'].includes(kind)) return null;
   const { set, name } = span;
-  const { length } = getFields(trace.event(set).data);
-  const due = typeof length === 'number' ? [row('duration', formatTime(length))] : [];
+  const length = getTimerLength(trace, set);
+  const due = length !== null ? [row('duration', formatTime(length))] : [];
   return {
     title: 'Timer',
     rows: [

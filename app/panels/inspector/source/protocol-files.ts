@@ -16,6 +16,7 @@ const texts = import.meta.glob<string>(
     '!**/*claim-words.ts',
     '!**/messages.ts',
     '!**/index.ts',
+    '!**/shown-data.ts',
   ],
   { query: '?raw', import: 'default' },
 );

@@ -8,8 +8,9 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { findStorageLanes } from '../../../session/tabs.ts';
 import { buildWaitGraph } from '../../../model/trace-index/wait-graph.ts';
-import { getFields } from '../../../model/text/format-data.ts';
+import type { DataFields } from '../../../model/text/format-data.ts';
 import { storeFacts } from '../../../model/trace-index/store-facts.ts';
+import { read } from '../../../model/shapes/shape.ts';
 
 /** All times in this file are in microseconds. */
 export interface ItemView {
@@ -56,7 +57,7 @@ export function computeStates(
     findStorageLanes(trace, one.part).flatMap((lane): Slots[] => {
       const node = nodes[lane];
       const part = node?.state?.parts.find(({ name }) => name === one.part);
-      return node && part && !node.down ? [readSlots(getFields(part.context), one, node.name)] : [];
+      return node && part && !node.down ? [readSlots(part.context, one, node.name)] : [];
     }),
   );
   const marked = slots.map((one) => ({ ...one, taken: one.taken.map(markWaiting(one, waiting)) }));
@@ -86,13 +87,9 @@ function listItems(
   return [...items.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function readSlots(fields: ReturnType<typeof getFields>, table: SlotsSpec, node: string): Slots {
-  const names = (field: string): readonly string[] => {
-    const held = fields[field];
-    return Array.isArray(held)
-      ? held.map((one) => shortenName(getFields(one)[table.name], node))
-      : [];
-  };
+function readSlots(fields: DataFields, table: SlotsSpec, node: string): Slots {
+  const names = (field: string) =>
+    read([{ '*': 'string' }], fields[field]).map((one) => shortenName(one[table.name] ?? '', node));
   return {
     node,
     title: table.title,
@@ -103,8 +100,7 @@ function readSlots(fields: ReturnType<typeof getFields>, table: SlotsSpec, node:
 }
 
 /** In the slots of node A, shortens `A: Q1` to `Q1`. */
-function shortenName(held: unknown, node: string): string {
-  const name = typeof held === 'string' ? held : '';
+function shortenName(name: string, node: string): string {
   return name.startsWith(`${node}: `) ? name.slice(node.length + 2) : name;
 }
 

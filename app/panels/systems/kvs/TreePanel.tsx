@@ -20,7 +20,7 @@ export function TreePanel({ run, event, table: { part } }: StorePanelProps<'tree
   const step = useMemo(() => computeStoreStep(run, event, part), [run, event, part]);
   const ranks = useMemo(() => computeRanks(trace, step), [trace, step]);
   const watchers = useMemo(() => computeWatchers(trace, step.last), [trace, step]);
-  const shown = step.keepers.find(({ now }) => now.name === chosen) ?? step.keepers[0];
+  const shown = step.stores.find(({ now }) => now.name === chosen) ?? step.stores[0];
   const tree = useMemo(
     () => (shown ? computeTree(trace, shown, step.last) : []),
     [trace, shown, step],

@@ -4,11 +4,10 @@
  */
 import { count } from '../../../../sim-core/base/format.ts';
 import { readFact } from '../../../../sim-core/checkers/stated.ts';
-import type { NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getFields, type DataFields } from '../../../model/text/format-data.ts';
 import { storeFacts } from '../../../model/trace-index/store-facts.ts';
-import { readPartFields, type StoreStep } from '../shared/store-step.ts';
+import type { StoreStep } from '../shared/store-step.ts';
+import { PRIMARY, readRank } from './kvs-state.ts';
 
 export interface RankRow {
   readonly lane: number;
@@ -28,14 +27,12 @@ export interface RankRow {
   readonly changed: { readonly version: boolean; readonly objects: boolean };
 }
 
-/** The namespace that always exists. */
-export const PRIMARY = 'primary';
-
-export function computeRanks(trace: Trace, { keepers, last }: StoreStep): readonly RankRow[] {
-  const newest = Math.max(-1, ...keepers.map(({ now, part }) => readVersion(now, part) ?? -1));
-  return keepers.map(({ lane, part, now, before }, place): RankRow => {
-    const version = readVersion(now, part);
-    const objects = countObjects(now, part);
+export function computeRanks(trace: Trace, { stores, last }: StoreStep): readonly RankRow[] {
+  const newest = Math.max(-1, ...stores.map(({ now, part }) => readRank(now, part).rootseq ?? -1));
+  return stores.map(({ lane, part, now, before }, place): RankRow => {
+    const rank = readRank(now, part);
+    const { rootseq: version, objects } = rank;
+    const old = before ? readRank(before, part) : rank;
     return {
       lane,
       name: now.name,
@@ -45,27 +42,13 @@ export function computeRanks(trace: Trace, { keepers, last }: StoreStep): readon
       standing: now.down ? 'down' : now.paused ? 'paused' : place === 0 ? 'leader' : '',
       behind: version === null ? 0 : newest - version,
       adopted: version === null ? null : findAdoption(trace, { node: now.name, version }, last),
-      waits: describePending(readRoot(now, part)),
+      waits: describePending(rank),
       changed: {
-        version: before !== null && readVersion(before, part) !== version,
-        objects: before !== null && countObjects(before, part) !== objects,
+        version: old.rootseq !== version,
+        objects: old.objects !== objects,
       },
     };
   });
-}
-
-/** Returns a rank's state for the primary namespace. For a crashed rank, reads it from disk. */
-export function readRoot(node: NodeMoment, part: string): DataFields {
-  return getFields(getFields(readPartFields(node, part)['namespaces'] ?? null)[PRIMARY] ?? null);
-}
-
-function readVersion(node: NodeMoment, part: string): number | null {
-  const { rootseq } = readRoot(node, part);
-  return typeof rootseq === 'number' ? rootseq : null;
-}
-
-function countObjects(node: NodeMoment, part: string): number {
-  return Object.keys(getFields(readPartFields(node, part)['cache'] ?? null)).length;
 }
 
 interface Adoption {
@@ -82,18 +65,14 @@ function findAdoption(trace: Trace, { node, version }: Adoption, until: number):
   return found?.index ?? null;
 }
 
-function describePending(root: DataFields): readonly string[] {
-  const { setroot_queue: queue = null, ready, wait_version_list: waiting } = root;
-  const parked = Object.keys(getFields(root['transaction_requests'] ?? null)).length;
-  const [queued, waiters] = [getLength(ready), getLength(waiting)];
+function describePending(rank: ReturnType<typeof readRank>): readonly string[] {
+  const queue = rank.setroot_queue;
+  const parked = Object.keys(rank.transaction_requests).length;
+  const [queued, waiters] = [rank.ready.length, rank.wait_version_list.length];
   return [
-    queue === null ? '' : `setroot paused, ${getLength(queue)} held back`,
+    Array.isArray(queue) ? `setroot paused, ${queue.length} held back` : '',
     queued === 0 ? '' : `${count(queued, 'commit')} queued`,
     parked === 0 ? '' : `${count(parked, 'commit')} awaiting a reply`,
     waiters === 0 ? '' : `${count(waiters, 'client')} waiting for a version`,
   ].filter((words) => words !== '');
-}
-
-function getLength(list: DataFields[string] | undefined): number {
-  return Array.isArray(list) ? list.length : 0;
 }

@@ -80,8 +80,8 @@ it('shows no later commits on a lagging follower', () => {
 });
 
 function rowsAt(time: number, rank: number): readonly KvsTreeRow[] {
-  const { keepers, last } = computeStoreStep(run, run.by(time), 'kvs');
-  return computeTree(run.trace, keepers[rank]!, last);
+  const { stores, last } = computeStoreStep(run, run.by(time), 'kvs');
+  return computeTree(run.trace, stores[rank]!, last);
 }
 
 function formatRow({ key, value, became }: KvsTreeRow): string {

@@ -10,11 +10,12 @@
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { compareNames } from '../../../../sim-core/base/names.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getFields, type DataFields } from '../../../model/text/format-data.ts';
+import type { DataFields } from '../../../model/text/format-data.ts';
 import { shortHash } from '../../../../sim-core/trace/display-message.ts';
 import { commitsUpTo, type CommitFact } from '../../../model/trace-index/store-facts.ts';
-import { PRIMARY, readRoot } from './ranks.ts';
-import { readPartFields, type StoreNode } from '../shared/store-step.ts';
+import { read } from '../../../model/shapes/shape.ts';
+import { PRIMARY, TREE_OBJECT, DIRECTORY, readRank } from './kvs-state.ts';
+import type { StoreNode } from '../shared/store-step.ts';
 
 export interface KvsTreeRow {
   /** The full key, such as `lwj.next-id`, or `.` for the root. */
@@ -43,12 +44,11 @@ export function computeTree(
   { now, part }: StoreNode,
   until: number,
 ): readonly KvsTreeRow[] {
-  const { rootref, rootseq } = readRoot(now, part);
-  if (typeof rootref !== 'string') return [];
+  const { rootref, rootseq, cache } = readRank(now, part);
+  if (rootref === '') return [];
   const commits = commitsUpTo(trace, until)
     .filter(({ store, version }) => store === PRIMARY && version <= Number(rootseq))
     .map((commit) => ({ ...commit, isLast: commit.version === rootseq }));
-  const cache = getFields(readPartFields(now, part)['cache'] ?? null);
   const root: TreePosition = { key: '.', name: '.', level: 0 };
   return buildRows(root, { type: 'dirref', data: [rootref] }, { cache, commits }).slice(
     0,
@@ -67,17 +67,17 @@ type TreePosition = Pick<KvsTreeRow, 'key' | 'name' | 'level'>;
 
 /** Returns the rows of a directory entry and its descendants. */
 function buildRows(place: TreePosition, entry: Json, source: TreeSource): readonly KvsTreeRow[] {
-  const { type, data } = getFields(entry);
-  const refs = Array.isArray(data) ? data.map(String) : [];
-  const objects = refs.map((ref) => getFields(source.cache[ref] ?? null));
+  const { type, data } = read(TREE_OBJECT, entry);
+  const refs = read(['string'], data);
+  const objects = refs.map((ref) => read(TREE_OBJECT, source.cache[ref]));
   const row = {
     ...place,
     ref: refs.length === 1 ? shortHash(refs[0] ?? '') : '',
-    isHere: objects.every((object) => object['type'] !== undefined),
+    isHere: objects.every((object) => object.type !== ''),
   };
   if (type === 'val') return [{ ...row, value: [String(data)], ...findWrite(place, source) }];
   if (type === 'valref') {
-    const value = objects.map((object) => String(object['data'] ?? '…'));
+    const value = objects.map((object) => String(object.data ?? '…'));
     return [{ ...row, value, ...findWrite(place, source) }];
   }
   const isNew = source.commits.some(
@@ -85,7 +85,7 @@ function buildRows(place: TreePosition, entry: Json, source: TreeSource): readon
   );
   const became = isNew ? 'changed' : 'same';
   const directory: KvsTreeRow = { ...row, value: null, written: null, became };
-  const entries = getFields(type === 'dir' ? (data ?? null) : (objects[0]?.['data'] ?? null));
+  const entries = read(DIRECTORY, type === 'dir' ? entry : objects[0]).data;
   return [directory, ...buildChildRows(place, entries, source)];
 }
 

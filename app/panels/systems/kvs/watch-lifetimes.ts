@@ -3,8 +3,9 @@ import { errorName } from '../../../../sim-core/base/errno.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getFields } from '../../../model/text/format-data.ts';
+import type { FluxResponse, Watcher } from '../../../../sim-core/protocols/shown-data.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
+import { read, type Shape } from '../../../model/shapes/shape.ts';
 
 /**
  * Lifetime of one watcher, from its `open` event to its end. A watcher is a part instance on a node
@@ -57,7 +58,7 @@ class Reader {
     else if (kind === 'crash') this.endAll(node, index);
     else if (kind === 'fact' && type === 'watches') this.begin(`${node}/${part}`, index);
     else if (kind === 'call' && type === 'respond') {
-      const errnum = Number(getFields(data)['errnum'] ?? 0);
+      const { errnum } = read({ errnum: 'number' } satisfies Shape<FluxResponse>, data);
       if (errnum !== 0) this.end(`${node}/${part}`, index, errorName(errnum));
     }
   }
@@ -80,18 +81,23 @@ class Reader {
   }
 }
 
+const WATCHER = {
+  key: 'string',
+  flags: ['string'],
+  msg: { route: ['string'], matchtag: 'number' },
+} satisfies Shape<Watcher>;
+
 /** Reads the client's request, which the module passes to a new watcher. */
 function createLifetime(opened: number, lane: number, data: Json): MutableLifetime {
-  const { key, flags, msg } = getFields(data);
-  const { route, matchtag } = getFields(msg ?? null);
-  const client = Array.isArray(route) ? String(route[0]) : '';
+  const { key, flags, msg } = read(WATCHER, data);
+  const [client = ''] = msg.route;
   return {
     lane,
     client,
     opened,
-    name: `${client}.${String(matchtag)}`,
-    key: String(key),
-    flags: Array.isArray(flags) ? flags.map(String) : [],
+    name: `${client}.${msg.matchtag}`,
+    key,
+    flags,
     begun: -1,
     ended: -1,
     error: '',

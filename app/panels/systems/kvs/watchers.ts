@@ -18,13 +18,14 @@ import {
   type Watch,
 } from '../../../../sim-core/checkers/watches/record.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getFields } from '../../../model/text/format-data.ts';
 import {
   commitsUpTo,
   storeFacts,
   type CommitFact,
 } from '../../../model/trace-index/store-facts.ts';
+import { read } from '../../../model/shapes/shape.ts';
 import { findWatchLifetimes, type WatchLifetime } from './watch-lifetimes.ts';
+import { TREE_OBJECT, DIRECTORY } from './kvs-state.ts';
 
 export interface WatcherRow extends WatchLifetime {
   readonly marks: readonly WatchedCommit[];
@@ -215,9 +216,10 @@ function findCommits({ key }: WatchLifetime, written: readonly CommitFact[]): re
 
 /** Returns a key's value after a parent directory was replaced. */
 function readValue(replaced: Json, path: readonly string[]): Json {
-  const entry = path.reduce<Json>((directory, name) => {
-    return getFields(getFields(directory)['data'] ?? null)[name] ?? null;
-  }, replaced);
-  const { type, data = null } = getFields(entry);
+  const entry = path.reduce<Json>(
+    (directory, name) => read(DIRECTORY, directory).data[name] ?? null,
+    replaced,
+  );
+  const { type, data } = read(TREE_OBJECT, entry);
   return type === 'val' ? data : entry;
 }

@@ -3,11 +3,6 @@
  * queue and a required count. Messages that the last push passed to a handler are still shown in
  * their units.
  */
-import type {
-  Condition,
-  EventExpression,
-  TableError,
-} from '../../../../sim-core/conditions/condition.ts';
 import {
   countQueued,
   isWanted,
@@ -19,15 +14,14 @@ import {
 } from '../../../../sim-core/conditions/register-table.ts';
 import { formatEvent } from '../../../../sim-core/conditions/parse-event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import type { RegisterTable } from '../../../../sim-core/protocols/shown-data.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { findStorageLanes } from '../../../session/tabs.ts';
 import { findArrival, getBatches } from '../../../model/trace-index/batches.ts';
-import { getFields } from '../../../model/text/format-data.ts';
-
-interface Message extends TableMessage {
-  readonly message_id: string;
-}
+import { read } from '../../../model/shapes/shape.ts';
+import type { PartLocation } from '../../../model/trace-index/field-steps.ts';
+import { PUSH, readTable, type Condition, type Message } from './table-state.ts';
 
 /** A message that was pushed to the table. */
 export interface PushedMessage {
@@ -45,7 +39,7 @@ export interface TableView {
   readonly table: Table<Message>;
   readonly events: readonly EventView[];
   /** The error from the last call to the table, if any. */
-  readonly failure: TableError | null;
+  readonly failure: RegisterTable['failure'];
   /** All pushes in the run, including later ones. */
   readonly pushes: readonly PushedMessage[];
   /** Received messages that no condition will ever match. */
@@ -93,14 +87,6 @@ interface BatchView {
 
 type RunData = Pick<OpenRecording, 'trace' | 'spans' | 'momentAt'>;
 
-/** The part's context. */
-type TableContext = Table<Message> & {
-  readonly handlers: readonly (readonly [name: string, event: EventExpression])[];
-  /** The events that the last message fired. */
-  readonly batches: readonly { readonly name: string }[];
-  readonly failure: TableError | null;
-};
-
 /** @param until the last event to include, or -1 before the first */
 export function computeTables(run: RunData, until: number, part: string): readonly TableView[] {
   const allMessages = findPushes(run, part);
@@ -124,7 +110,7 @@ export function computeTables(run: RunData, until: number, part: string): readon
         failure,
         pushes,
         unwanted,
-        events: context.handlers.map(([name, event]) => {
+        events: context.handlers.map(({ name, event }) => {
           const fires = context.batches.some((batch) => batch.name === name);
           const now = events.find((one) => one.name === name);
           const queued = fires ? asked.find((one) => one.name === name) : now;
@@ -179,25 +165,15 @@ function without(allMessages: readonly Message[], rest: readonly Message[]): rea
   return taken.toReversed();
 }
 
-interface PartLocation {
-  readonly lane: number;
-  readonly part: string;
-}
-
 /**
  * Returns the table's context at an event. For a process that has exited, returns the last context
  * before the exit, because the table is usually the cause.
  */
-function findContext(
-  { trace }: RunData,
-  { lane, part }: PartLocation,
-  event: number,
-): TableContext | null {
+function findContext({ trace }: RunData, { lane, part }: PartLocation, event: number) {
   let last = event;
   while (last >= 0) {
     const found = trace.stateAt(lane, last)?.parts.find(({ name }) => name === part);
-    // The guide declares this shape, and `lessons.slow.test.ts` checks it.
-    if (found && 'handlers' in found.context) return found.context as unknown as TableContext;
+    if (found && 'handlers' in found.context) return readTable(found.context);
     while (last >= 0 && !(trace.kind(last) === 'crash' && trace.lane(last) === lane)) last--;
     last--;
   }
@@ -216,7 +192,7 @@ function findPushes(run: RunData, part: string): readonly PushedMessage[] {
       if (trace.kind(event) !== 'call' || trace.type(event) !== 'push') continue;
       const { data, peerPart } = trace.event(event);
       if (peerPart !== part) continue;
-      const message = getFields(data)['message'] as unknown as Message;
+      const { message } = read(PUSH, data);
       const lane = trace.lane(event);
       const arrived = findArrival(run, lane, message.message_id, event);
       found.push({ message, lane, event, arrived: arrived < 0 ? event : arrived });

@@ -6,18 +6,18 @@
  *     S2 leads term 2   members S2 S3 S4   supporters S2 S3   2 of 3: no server is in both
  */
 import { majoritySize } from '../../../../sim-core/base/integers.ts';
-import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import {
-  getEntries,
-  getPartFields,
   getFirstIndex,
   findLogPart,
+  readServer,
 } from '../../../model/trace-index/logs/log-parts.ts';
 import { findConfigurationSlots } from '../../../model/trace-index/logs/members.ts';
 import { describePendingReads } from '../../../model/trace-index/logs/pending-reads.ts';
 import { findTerm } from '../../../model/trace-index/terms.ts';
-import { getFields, type DataFields } from '../../../model/text/format-data.ts';
+import { read } from '../../../model/shapes/shape.ts';
+import { ENTRY, type ServerState } from '../../../model/shapes/raft.ts';
+import { getTermAt } from '../../../model/trace-index/logs/snapshots.ts';
 
 export interface Majorities {
   readonly servers: readonly ServerStatus[];
@@ -70,10 +70,9 @@ export function computeMajorities(trace: Trace, until: number): Majorities {
   const servers = [...new Set(lanes)].map((lane): Server => {
     const name = trace.nodes[lane]?.name ?? '';
     const part = findLogPart(trace.stateAt(lane, until));
-    const fields = part ? getPartFields(part) : {};
     const stateName = typeof part?.value === 'string' ? part.value : null;
     const term = findTerm(part ? [part] : []) ?? 0;
-    return { name, state: stateName, term, fields, members: readMembers(fields) };
+    return { name, state: stateName, term, fields: readServer(part) };
   });
   const contenders = servers.flatMap((server) => toContender(server, servers) ?? []);
   contenders.sort((a, b) => b.term - a.term);
@@ -91,28 +90,7 @@ interface Server {
   /** The state machine's state, or null if the server is down. */
   readonly state: string | null;
   readonly term: number;
-  readonly fields: DataFields;
-  readonly members: Members;
-}
-
-interface Members {
-  readonly voters: readonly string[];
-  /** Voters of the old configuration, during a membership change. */
-  readonly outgoing: readonly string[];
-  readonly learners: readonly string[];
-}
-
-function readMembers({ configuration }: DataFields): Members {
-  const { voters, outgoing, learners } = getFields(configuration ?? null);
-  return {
-    voters: readNames(voters),
-    outgoing: readNames(outgoing),
-    learners: readNames(learners),
-  };
-}
-
-function readNames(names: Json | undefined): readonly string[] {
-  return Array.isArray(names) ? names.map(String) : [];
+  readonly fields: ServerState;
 }
 
 const CONTENDER_STATES: ReadonlyMap<string | null, Contender['does']> = new Map([
@@ -121,7 +99,8 @@ const CONTENDER_STATES: ReadonlyMap<string | null, Contender['does']> = new Map(
 ]);
 
 function toContender(server: Server, servers: readonly Server[]): Contender | null {
-  const { name, state, term, members } = server;
+  const { name, state, term, fields } = server;
+  const members = fields.configuration;
   const does = CONTENDER_STATES.get(state);
   if (!does) return null;
   // A change that affects only learners has the same voters before and after.
@@ -142,41 +121,25 @@ function toContender(server: Server, servers: readonly Server[]): Contender | nu
     supporters: side,
     sets: counted,
     learners: members.learners,
-    newcomers: readNewcomers(server),
+    newcomers: fields.changing.catchUp.servers,
     isPending: isPending(server),
-    reading: describePendingReads(server.fields),
+    reading: describePendingReads(fields),
     gone: servers.filter(isGone).map((other) => other.name),
     hasMajority: counted.length > 0 && counted.every(({ isMajority }) => isMajority),
   };
 }
 
-function readNewcomers({ fields }: Server): readonly string[] {
-  const { catchUp = null } = getFields(fields['changing'] ?? null);
-  return readNames(getFields(catchUp)['servers']);
-}
-
 function findSupporters(server: Server, servers: readonly Server[]): readonly string[] {
   const { name, state, term, fields } = server;
-  const last = getFirstIndex(fields) + getEntries(fields).length - 1;
-  const isCurrentTerm = termAt(fields, last) === term;
+  const last = getFirstIndex(fields) + fields.log.length - 1;
+  const isCurrentTerm = getTermAt(fields, last) === term;
   const agrees = (other: Server): boolean => {
     if (other.name === name) return true;
-    if (state === 'candidate') return readNames(fields['votesGranted']).includes(other.name);
-    if (isCurrentTerm) return termAt(other.fields, last) === term;
-    return other.term === term && other.fields['votedFor'] === name;
+    if (state === 'candidate') return fields.votesGranted.includes(other.name);
+    if (isCurrentTerm) return getTermAt(other.fields, last) === term;
+    return other.term === term && other.fields.votedFor === name;
   };
   return servers.filter(agrees).map((other) => other.name);
-}
-
-/**
- * Returns the term at a log index, or null if the index has neither an entry nor the end of a
- * snapshot.
- */
-function termAt(fields: DataFields, index: number): number | null {
-  const { lastIndex, lastTerm } = getFields(fields['snapshot'] ?? null);
-  const term = getEntries(fields)[index - getFirstIndex(fields)]?.['term'];
-  if (typeof term === 'number') return term;
-  return lastIndex === index && typeof lastTerm === 'number' ? lastTerm : null;
 }
 
 /**
@@ -184,10 +147,10 @@ function termAt(fields: DataFields, index: number): number | null {
  * can be rolled back until it commits.
  */
 function isPending({ fields }: Server): boolean {
-  const place = getEntries(fields).findLastIndex(
-    (entry) => (entry['configuration'] ?? null) !== null,
+  const place = fields.log.findLastIndex(
+    (entry) => read(ENTRY, entry).configuration.voters.length > 0,
   );
-  return place >= 0 && getFirstIndex(fields) + place > Number(fields['commitIndex'] ?? 0);
+  return place >= 0 && getFirstIndex(fields) + place > (fields.commitIndex ?? 0);
 }
 
 function getStatus(
@@ -198,11 +161,12 @@ function getStatus(
   const contending = servers.filter((server) =>
     contenders.some((contender) => contender.name === server.name),
   );
-  const known = (contending.length > 0 ? contending : servers).map(({ members }) => members);
-  const isIn = (list: (members: Members) => readonly string[]) => {
-    return known.some((members) => list(members).includes(name));
-  };
-  const votes = isIn(({ voters, outgoing }) => [...voters, ...outgoing]);
-  const role = votes ? 'votes' : isIn(({ learners }) => learners) ? 'learns' : 'is no member';
+  const known = (contending.length > 0 ? contending : servers).map(
+    ({ fields }) => fields.configuration,
+  );
+  const isIn = (list: keyof ServerState['configuration']) =>
+    known.some((members) => members[list].includes(name));
+  const role =
+    isIn('voters') || isIn('outgoing') ? 'votes' : isIn('learners') ? 'learns' : 'is no member';
   return { name, isDown: state === null, role };
 }

@@ -5,13 +5,13 @@
  *           12 A       a job belongs to the first member at its hour or after it
  *      8 C      4 B    a newcomer at 10 takes the hours 9 and 10 from A, and no others
  */
-import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
-import type { PartSnapshot } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import type { Master, Member, RepairedMaster } from '../../../../sim-core/protocols/shown-data.ts';
 import { getExecutions } from '../../../model/trace-index/executions.ts';
 import { getFieldChanges } from '../../../model/trace-index/field-steps.ts';
 import type { DataFields } from '../../../model/text/format-data.ts';
+import { read, type Shape, type Shaped } from '../../../model/shapes/shape.ts';
 
 export interface JobRing {
   readonly hours: number;
@@ -99,12 +99,24 @@ export function computeJobRing(trace: Trace, moment: Moment, parts: RingParts): 
   };
 }
 
-interface Clock {
-  readonly hours: number;
-  readonly step: number;
-  readonly jobs: number;
-  readonly places: { readonly [member: string]: number };
-}
+const MEMBER = {
+  clock: { hours: 'number', step: 'number', jobs: 'number', places: { '*': 'number' } },
+  phase: 'number',
+  job: 'number',
+  members: ['string'],
+} satisfies Shape<Member>;
+
+const MASTER = {
+  acts: 'json',
+  epoch: 'number',
+  phase: 'number',
+  heard: ['string'],
+  syncTo: 'number',
+  members: ['string'],
+  next: 'json',
+} satisfies Shape<Master & Pick<RepairedMaster, 'acts'>> satisfies Shape<RepairedMaster>;
+
+type Clock = Shaped<typeof MEMBER.clock>;
 
 /**
  * Returns the clock's configuration. Every node has the same one, and only its job count changes
@@ -115,8 +127,8 @@ function findClock(trace: Trace, { master }: RingParts): Clock | null {
     const [first] = parts.includes(master)
       ? getFieldChanges(trace, { lane, part: master }, 'clock')
       : [];
-    // The shape matches the ring protocol's. A test compares the two.
-    if (first) return first.value as unknown as Clock;
+    const clock = read(MEMBER.clock, first?.value);
+    if (clock.hours > 0) return clock;
   }
   return null;
 }
@@ -124,38 +136,25 @@ function findClock(trace: Trace, { master }: RingParts): Clock | null {
 /** Returns the job count known to each node. Clients may submit more jobs during the run. */
 function listJobCounts(moment: Moment, { master, member }: RingParts): readonly number[] {
   return moment.nodes.flatMap((_node, lane) =>
-    [master, member].flatMap((part) => {
-      const clock = partAt(moment, lane, part)?.context['clock'] as unknown as Clock | undefined;
-      return clock ? [clock.jobs] : [];
-    }),
+    [master, member].map((part) => read(MEMBER, contextAt(moment, lane, part)).clock.jobs),
   );
 }
 
-function partAt({ nodes }: Moment, lane: number, name: string): PartSnapshot | undefined {
+function contextAt({ nodes }: Moment, lane: number, name: string): DataFields | undefined {
   const node = nodes[lane];
   const part = node?.down ? undefined : node?.state?.parts.find((one) => one.name === name);
-  return part?.value === null ? undefined : part;
+  return part?.value === null ? undefined : part?.context;
 }
 
 /** Returns the active Master. Any others are standbys. */
 function masterAt(moment: Moment, part: string): MasterView | null {
-  const acting = moment.nodes.flatMap(({ name }, lane) => {
-    const { context } = partAt(moment, lane, part) ?? {};
-    return context && context['acts'] !== false ? [{ name, lane, context }] : [];
+  const masters = moment.nodes.flatMap(({ name }, lane) => {
+    const context = contextAt(moment, lane, part);
+    return context ? { ...read(MASTER, context), name, lane } : [];
   });
-  const epochOf = (fields: DataFields) => Number(fields['epoch'] ?? 0);
-  const [master] = acting.toSorted((a, b) => epochOf(b.context) - epochOf(a.context));
+  const [master] = masters.filter(({ acts }) => acts !== false).sort((a, b) => b.epoch - a.epoch);
   if (!master) return null;
-  const { phase, heard, syncTo, members, next = null } = master.context;
-  return {
-    name: master.name,
-    lane: master.lane,
-    phase: Number(phase),
-    heard: readNames(heard),
-    syncTo: Number(syncTo),
-    members: readNames(members),
-    next: next === null ? null : readNames(next),
-  };
+  return { ...master, next: master.next === null ? null : read(['string'], master.next) };
 }
 
 function memberAt(
@@ -164,10 +163,10 @@ function memberAt(
   part: string,
   place: Pick<MemberView, 'name' | 'hour' | 'hasMessageInFlight'>,
 ): MemberView {
-  const { phase = 0, job = 0, members } = partAt(moment, lane, part)?.context ?? {};
-  const known = { ...place, lane, phase: Number(phase), members: readNames(members) };
+  const { phase, job, members } = read(MEMBER, contextAt(moment, lane, part));
+  const known = { ...place, lane, phase, members };
   const isDown = moment.nodes[lane]?.down === true;
-  return { ...known, job: Number(job), status: isDown ? 'down' : getStatus(known) };
+  return { ...known, job, status: isDown ? 'down' : getStatus(known) };
 }
 
 /** A member that has not started is not in a list yet. */
@@ -227,8 +226,4 @@ function jobsAt(
     const hour = (step * number) % hours || hours;
     return { number, hour, runs: running.get(number) ?? '', done, event: last };
   });
-}
-
-function readNames(value: Json | undefined): readonly string[] {
-  return Array.isArray(value) ? value.map(String) : [];
 }

@@ -1,14 +1,14 @@
 /** Each storage node's state before and after the event at the playhead. */
 import type { NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import { findInputRange } from '../../../model/trace-index/changes.ts';
-import { getFields, type DataFields } from '../../../model/text/format-data.ts';
 import { findStorageLanes } from '../../../session/tabs.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { read, getPartFields, type AnyShape } from '../../../model/shapes/shape.ts';
 
 export interface StoreStep {
   /** The last immediate consequence of the event at the playhead, or -1 before the first event. */
   readonly last: number;
-  readonly keepers: readonly StoreNode[];
+  readonly stores: readonly StoreNode[];
 }
 
 export interface StoreNode {
@@ -34,19 +34,17 @@ export function computeStoreStep(
   const { first, last } = event < 0 ? { first: event, last: event } : findInputRange(trace, event);
   const now = momentAt(last).nodes;
   const before = first > 0 ? momentAt(first - 1).nodes : [];
-  const keepers = findStorageLanes(trace, part).flatMap((lane): StoreNode[] => {
+  const stores = findStorageLanes(trace, part).flatMap((lane): StoreNode[] => {
     const node = now[lane];
     if (!node) return [];
     const old = before[lane];
     const isKnown = old !== undefined && old.state !== null && !old.down && !node.down;
     return [{ lane, part, now: node, before: isKnown ? old : null }];
   });
-  return { last, keepers };
+  return { last, stores };
 }
 
-/** Returns a part's context, or its durable state if the process is down. */
-export function readPartFields({ state, down }: NodeMoment, name: string): DataFields {
-  const part = state?.parts.find((one) => one.name === name);
-  if (!part) return {};
-  return down ? getFields(part.durable) : part.context;
+/** Reads a part's context, or its durable state if the process is down. */
+export function readPart<S extends AnyShape>(shape: S, { state }: NodeMoment, part: string) {
+  return read(shape, getPartFields(state?.parts.find(({ name }) => name === part)));
 }

@@ -37,9 +37,9 @@ function Drawing({ ring, size }: { readonly ring: HiveRing; readonly size: Size 
           <Label spot={spot} />
         </g>
       ))}
-      {entries.map(({ entry: { alias, node, isStray }, keeper, ...spot }) => (
+      {entries.map(({ entry: { alias, node, isStray }, store, ...spot }) => (
         <g key={`${alias} ${node}`} data-stray={isStray || undefined}>
-          {keeper && <HolderLine from={spot} to={keeper} />}
+          {store && <HolderLine from={spot} to={store} />}
           <circle className={styles['entry']} cx={spot.x} cy={spot.y} r={3.5} />
           <Label spot={spot} />
         </g>

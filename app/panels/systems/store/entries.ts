@@ -8,9 +8,10 @@ import { canonical, type Json } from '../../../../sim-core/base/json.ts';
 import { compareNames } from '../../../../sim-core/base/names.ts';
 import type { NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getFields, type DataFields } from '../../../model/text/format-data.ts';
+import type { Shard } from '../../../../sim-core/protocols/shown-data.ts';
 import { commitsUpTo, type CommitFact } from '../../../model/trace-index/store-facts.ts';
-import { readPartFields, type StoreNode, type StoreStep } from '../shared/store-step.ts';
+import { read, type Shape } from '../../../model/shapes/shape.ts';
+import { readPart, type StoreNode, type StoreStep } from '../shared/store-step.ts';
 
 export interface EntryRow extends HeldEntry {
   /** Every write to this key (alias), including overwritten and lost writes. */
@@ -43,9 +44,9 @@ export interface ReplicaCell extends HeldEntry {
 }
 
 /** Returns rows sorted by alias. An entry that is on several nodes has a row for each. */
-export function computeEntries(trace: Trace, { keepers, last }: StoreStep): readonly EntryRow[] {
+export function computeEntries(trace: Trace, { stores, last }: StoreStep): readonly EntryRow[] {
   const commits = commitsUpTo(trace, last);
-  const holdings = keepers.flatMap(listHoldings);
+  const holdings = stores.flatMap(listHoldings);
   const replicas = holdings.filter(({ of }) => of !== null);
   // A node that migrated an entry still knows its version. The entry counts as removed only if no
   // node has it.
@@ -62,7 +63,7 @@ export function computeEntries(trace: Trace, { keepers, last }: StoreStep): read
       ...entry,
       writes,
       written: writes.findLast((write) => isWriteOf(write, entry))?.event ?? null,
-      strayFrom: strayFrom(keepers, entry),
+      strayFrom: strayFrom(stores, entry),
       replicas: replicas
         .filter((replica) => findRow(replica) === entry)
         .map((replica) => ({ ...replica, isOld: replica.version < entry.version })),
@@ -105,46 +106,43 @@ function toKey({ alias, content, version, of }: StoredEntry): string {
 
 type StoredEntry = Pick<Holding, keyof HeldEntry | 'of'>;
 
+const SHARD = {
+  entries: { '*': { content: 'json', version: 'number' } },
+  copies: { '*': { content: 'json', version: 'number', of: 'string' } },
+  versions: { '*': 'number' },
+} satisfies Shape<Shard>;
+
 function readEntries(node: NodeMoment, part: string): readonly StoredEntry[] {
-  const { entries = {}, copies = {}, versions = {} } = readPartFields(node, part);
-  const stored = (alias: string, fields: DataFields, of: string | null): StoredEntry => {
-    const { content = null, version } = fields;
-    return { alias, node: node.name, content, version: Number(version), of };
-  };
-  const removed = Object.entries(getFields(versions)).filter(
-    ([alias]) => !Object.hasOwn(getFields(entries), alias),
-  );
+  const { entries, copies, versions } = readPart(SHARD, node, part);
+  const removed = Object.entries(versions).filter(([alias]) => !Object.hasOwn(entries, alias));
   return [
-    ...Object.entries(getFields(entries)).map(([alias, one]) =>
-      stored(alias, getFields(one), null),
-    ),
-    ...removed.map(([alias, version]) => stored(alias, { version }, null)),
-    ...Object.entries(getFields(copies)).map(([alias, one]) => {
-      const { of = null, ...fields } = getFields(one);
-      return stored(alias, fields, String(of));
-    }),
-  ];
+    ...Object.entries(entries).map(([alias, entry]) => ({ ...entry, alias, of: null })),
+    ...removed.map(([alias, version]) => ({ alias, version, content: null, of: null })),
+    ...Object.entries(copies).map(([alias, copy]) => ({ ...copy, alias })),
+  ].map((entry) => ({ ...entry, node: node.name }));
 }
 
 /**
  * Computes `EntryRow.strayFrom`. A single server and a crashed node's disk have no range, so their
  * entries are never stray.
  */
-function strayFrom(keepers: readonly StoreNode[], { alias, node }: HeldEntry): string | null {
-  const holder = keepers.find(({ now }) => now.name === node);
+function strayFrom(stores: readonly StoreNode[], { alias, node }: HeldEntry): string | null {
+  const holder = stores.find(({ now }) => now.name === node);
   if (!holder || getRange(holder) === undefined) return null;
-  const owners = keepers.filter((keeper) => {
-    const range = getRange(keeper);
-    return range !== undefined && range !== null && isOnArc(range, hashToId(alias));
+  const owners = stores.filter((store) => {
+    const range = getRange(store);
+    return range && isOnArc(range, hashToId(alias));
   });
   if (owners.includes(holder)) return null;
   return owners[0]?.now.name ?? '';
 }
 
 /** Returns the range that a hive node believes it owns, or null until it has joined the ring. */
-export function getRange({ now, part }: Pick<StoreNode, 'now' | 'part'>): Arc | null | undefined {
-  // The part's state machine guarantees this shape.
-  return readPartFields(now, part)['owns'] as Arc | null | undefined;
+export function getRange({ now, part }: StoreNode): Arc | null | undefined {
+  const { owns } = readPart({ owns: 'json?' } satisfies Shape<Shard>, now, part);
+  return owns === undefined || owns === null
+    ? owns
+    : read({ after: 'number', upto: 'number' }, owns);
 }
 
 /**

@@ -38,7 +38,7 @@ interface Label extends RingPoint {
 interface DrawnEntry extends LabelledPoint {
   readonly entry: RingEntry;
   /** Position of the node that stores the entry, or null unless the entry is stray. */
-  readonly keeper: RingPoint | null;
+  readonly store: RingPoint | null;
 }
 
 /** Margin for node names, in CSS pixels. */
@@ -69,7 +69,7 @@ export function layOutRing({ nodes, entries }: HiveRing, room: Size): DrawnRing 
           entry,
           words: isFirst && circle.radius >= ROOMY ? entry.alias : '',
           ...spotAt(circle, entry.id, -13),
-          keeper: entry.isStray ? (spots.get(entry.node) ?? null) : null,
+          store: entry.isStray ? (spots.get(entry.node) ?? null) : null,
         };
       }),
     ),

@@ -97,7 +97,7 @@ describe('the ring layout', () => {
       },
       room,
     );
-    expect(drawn.entries[0]!.keeper).toMatchObject({ x: drawn.nodes[0]!.x, y: drawn.nodes[0]!.y });
+    expect(drawn.entries[0]!.store).toMatchObject({ x: drawn.nodes[0]!.x, y: drawn.nodes[0]!.y });
     const [a, b] = drawn.nodes.map(({ label }) => label.y);
     expect(b! - a!).toBeGreaterThanOrEqual(12);
   });

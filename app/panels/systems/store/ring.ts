@@ -5,6 +5,7 @@
 import { hashToId, type Arc } from '../../../../sim-core/base/circle.ts';
 import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import type { StoreRing } from '../../../../sim-core/protocols/shown-data.ts';
 import { formatState } from '../../../model/trace-index/changes.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { getRange, type EntryRow } from './entries.ts';
@@ -46,9 +47,9 @@ export function computeRing(
   entries: readonly EntryRow[],
 ): HiveRing | null {
   const ids = findIds(trace, ring);
-  const nodes = step.keepers.flatMap((keeper): RingNode[] => {
-    const id = ids.get(keeper.lane);
-    return id === undefined ? [] : [toRingNode(keeper, id, ring)];
+  const nodes = step.stores.flatMap((store): RingNode[] => {
+    const id = ids.get(store.lane);
+    return id === undefined ? [] : [toRingNode(store, id, ring)];
   });
   if (nodes.length === 0) return null;
   const held = entries.filter(({ content }) => content !== null);
@@ -60,11 +61,11 @@ export function computeRing(
   };
 }
 
-function toRingNode(keeper: StoreNode, id: number, ring: string): RingNode {
-  const { name, state, down, paused } = keeper.now;
+function toRingNode(store: StoreNode, id: number, ring: string): RingNode {
+  const { name, state, down, paused } = store.now;
   const machine = state?.parts.find((part) => part.name === ring);
   const words = down ? 'down' : paused ? 'paused' : formatState(machine?.value ?? 'waiting');
-  return { name, id, owns: down ? null : (getRange(keeper) ?? null), state: words };
+  return { name, id, owns: down ? null : (getRange(store) ?? null), state: words };
 }
 
 /**
@@ -74,9 +75,12 @@ function toRingNode(keeper: StoreNode, id: number, ring: string): RingNode {
 function findIds(trace: Trace, ring: string): ReadonlyMap<number, number> {
   return memoize(cache, trace, () => {
     const ids = new Map<number, number>();
-    for (const { part, field, lane, value } of listMachineChanges(trace.data, new Set(['id']))) {
+    for (const { part, field, lane, value } of listMachineChanges(
+      trace.data,
+      new Set<keyof StoreRing>(['id']),
+    )) {
       // A crash clears the id, so null values are ignored.
-      if (part === ring && field === 'id' && value !== null) ids.set(lane, Number(value));
+      if (part === ring && field === 'id' && typeof value === 'number') ids.set(lane, value);
     }
     return ids;
   });
