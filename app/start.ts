@@ -26,6 +26,6 @@ void ROUTES[isLink ? 'lab' : 'gallery']();
 // A bare lesson link starts with its question.
 if (isLink && /^[^?]*$|[?&]ask\b/.test(location.hash))
   void import('./routes/ask/PredictionView.tsx');
-// A link with edits, code or a comparison needs the schemas (`session/link-parser.ts`).
+// A link with edits, code or a comparison needs the schemas (`model/run/link-parser.ts`).
 if (/[?&](?:x=|code=|with-)/.test(location.hash)) void import('../sim-core/spec/schema.ts');
 void import('./main.tsx');

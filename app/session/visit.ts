@@ -40,7 +40,7 @@ import {
 import { NO_HISTORY } from './undo/history.ts';
 import type { RunPayload } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
-import { loadLinkParser, tryParseLink } from './link-parser.ts';
+import { loadLinkParser, tryParseLink } from '../model/run/link-parser.ts';
 import { onReset } from '../ui/page/state.ts';
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */

@@ -25,7 +25,7 @@ import { InspectorOverlay } from './InspectorOverlay.tsx';
 import { EditorSide, PanelButton, Side, SideButton, SideSheet } from './Side.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { NARROW, PHONE, useMedia } from '../../ui/page/use-media.ts';
-import { preloadLinkParser } from '../../session/link-parser.ts';
+import { preloadLinkParser } from '../../model/run/link-parser.ts';
 import { drawOnNextFrame } from '../../ui/page/frames.ts';
 import styles from './lab.module.css';
 

@@ -3,11 +3,11 @@
  * link does not need them: its spelling already shows that every field is within its bounds. Any
  * other link, such as one with edits or a mistake, waits until the schemas have loaded.
  */
-import type { Result } from '../../sim-core/base/result.ts';
-import { decodeLink, isReserved, type ParsedLink } from '../../sim-core/spec/link.ts';
-import type { parseLink } from '../../sim-core/spec/schema.ts';
-import { load } from '../ui/page/loads.ts';
-import { onReset } from '../ui/page/state.ts';
+import type { Result } from '../../../sim-core/base/result.ts';
+import { decodeLink, isReserved, type ParsedLink } from '../../../sim-core/spec/link.ts';
+import type { parseLink } from '../../../sim-core/spec/schema.ts';
+import { load } from '../../ui/page/loads.ts';
+import { onReset } from '../../ui/page/state.ts';
 
 let parser: typeof parseLink | null = null;
 onReset(() => (parser = null));
@@ -19,7 +19,7 @@ export function tryParseLink(hash: string): Result<ParsedLink> | null {
 }
 
 export const loadLinkParser = load(async () => {
-  parser = (await import('../../sim-core/spec/schema.ts')).parseLink;
+  parser = (await import('../../../sim-core/spec/schema.ts')).parseLink;
   return parser;
 });
 
