@@ -61,7 +61,7 @@ export function formatData(data: Json): string {
   if (data === null || typeof data !== 'object') return data === null ? 'none' : formatValue(data);
   const { op, command, term, sequenceNum } = getFields(data);
   if (typeof op === 'string') return formatCommand(data);
-  if (command !== undefined && sequenceNum !== undefined) return formatClientCommand(data);
+  if ((command ?? null) !== null && sequenceNum !== undefined) return formatClientCommand(data);
   if (command !== undefined && typeof term === 'number') {
     return `${formatMembershipChange(data) ?? formatClientCommand(command)} of term ` + `${term}`;
   }
