@@ -5,7 +5,6 @@
  * A checkpoint is kept every 256 events, so that two runs can be bisected to their first
  * difference.
  */
-import { getInt } from '../base/checked.ts';
 import { Hash64, hashName, hashText } from '../base/hash.ts';
 import { isSilent, type TraceEvent } from '../kernel/event.ts';
 import type { Recorder } from '../kernel/recorder.ts';
@@ -100,5 +99,5 @@ function hashRecent(text: string): number {
     RECENT_TEXTS[length] = text;
     RECENT_HASHES[length] = hashText(text);
   }
-  return getInt(RECENT_HASHES, length);
+  return RECENT_HASHES[length] ?? 0;
 }

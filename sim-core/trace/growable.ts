@@ -23,7 +23,7 @@ export class Column<T extends TypedArray> {
   }
 
   at(index: number): number {
-    return (index < this.length ? this.values[index] : undefined) ?? outOfRange(index, this.length);
+    return this.values[index] ?? 0;
   }
 
   put(index: number, value: number): void {
