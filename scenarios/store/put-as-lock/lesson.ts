@@ -257,7 +257,7 @@ export const lesson: Lesson = {
       expect: {
         'refused-by-own-put': sometimes(31),
         'lock-never-free': sometimes(31),
-        'removed-anothers-lock': sometimes(12),
+        'removed-anothers-lock': sometimes(17),
         'two-holders': sometimes(7),
         'everybody-is-answered': holds,
       },
