@@ -47,6 +47,12 @@ plainTest('popovers and dialogs load after the first diagram: use `OverlayButton
   expect(scripts.filter(hasOverlays)).toHaveLength(1);
 });
 
+plainTest('zod loads after the first diagram: see `link-parser.ts`', () => {
+  const hasZod = (file: string): boolean => read(file).includes('$ZodType');
+  expect(findInitialScripts('lab').filter(hasZod)).toEqual([]);
+  expect(Object.values(manifest()).some(({ file }) => hasZod(file))).toBe(true);
+});
+
 interface Chunk {
   readonly file: string;
   readonly name?: string;

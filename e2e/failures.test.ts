@@ -3,6 +3,8 @@
  * rest of the page keeps working. Errors from other scripts in the window are not reported.
  */
 import { expect, type Page, type Route } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { getState } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
 import { dockInspector, waitForIdle, inspector, open, pauseClock } from './page-actions.ts';
@@ -56,6 +58,28 @@ freshTest(
     clearErrors(browserErrors);
   },
 );
+
+freshTest('only an unusual link needs the schemas to load', async ({ page, browserErrors }) => {
+  await page.route(/\/schema-.*\.js$/, async (route) => {
+    // The worker has its own copy of the schemas, which the manifest does not list.
+    const manifest = readFileSync('dist/.vite/manifest.json', 'utf8');
+    await (manifest.includes(`"file": "assets/${basename(route.request().url())}"`)
+      ? route.abort()
+      : route.continue());
+  });
+  await open(page, LAB);
+  await expect(diagram(page)).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await page.goto('about:blank');
+  await page.goto(`./${LAB}&speed=2`);
+  await expect(page.getByRole('alert')).toContainText('failed to load');
+  await page.unrouteAll();
+  await page.getByRole('button', { name: /^Reload/ }).click();
+  await expect(diagram(page)).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  expect(page.url()).toContain('speed=2');
+  clearErrors(browserErrors);
+});
 
 freshTest(
   'a menu, list or comparison that fails to load breaks nothing else',

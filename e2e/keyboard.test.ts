@@ -11,6 +11,22 @@ import {
   verdict,
 } from './page-actions.ts';
 
+test('a radio group is one tab stop, and its arrow keys wrap around', async ({ page }) => {
+  await open(page, '#/store/put-versus-update?seed=1');
+  const group = page.getByRole('radiogroup', { name: 'Axis' });
+  const [first, last] = [group.getByRole('radio').first(), group.getByRole('radio').last()];
+  await first.press('ArrowLeft');
+  await expect(last).toBeChecked();
+  await page.keyboard.press('Home');
+  await expect(first).toBeFocused();
+  await page.keyboard.press('Tab');
+  await expect(group.locator(':focus')).toHaveCount(0);
+  await page.keyboard.press('Shift+Tab');
+  await expect(last).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(first).toBeChecked();
+});
+
 test('by keyboard alone: find a race, inspect it, change it, share it', async ({ page }) => {
   await open(page);
   await page.keyboard.press('/');
