@@ -1,59 +1,28 @@
 /** End-to-end tests of every command and every kind of invalid input, in a real process. */
 import { execFile, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'vite';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
 import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { toParameterCard } from '../sim-core/lesson/lesson.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
 import type { Intervention } from '../sim-core/spec/spec.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
-
-interface ProcessOutput {
-  readonly exit: number | string;
-  readonly out: string;
-  readonly error: string;
-}
+import { runLightcone, type ProcessOutput } from './testing/command.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const launcher = join(root, 'lightcone.js');
-const folder = mkdtempSync(join(tmpdir(), 'lightcone-command-'));
-
-/** Builds the command as in the package. Starting from the sources takes five times as long. */
-const script = join(folder, 'command.js');
-
-beforeAll(async () => {
-  await build({
-    configFile: join(root, 'scripts/library.ts'),
-    logLevel: 'error',
-    // The temporary folder has no node_modules.
-    ssr: { noExternal: true },
-    build: { outDir: folder, emptyOutDir: true },
-  });
-});
-afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Runs the command from a directory outside the project. */
 function lightcone(...args: string[]): Promise<ProcessOutput> {
-  return new Promise((resolve) => {
-    execFile(process.execPath, [script, ...args], { cwd: tmpdir() }, (failure, out, error) => {
-      resolve({ exit: failure?.code ?? 0, out, error });
-    });
-  });
+  return runLightcone(args, tmpdir());
 }
 
 /** Runs the command with `input` on standard input. */
 function pipeInto(input: string, ...args: string[]): Promise<ProcessOutput> {
-  return new Promise((resolve) => {
-    const child = execFile(process.execPath, [script, ...args], (failure, out, error) => {
-      resolve({ exit: failure?.code ?? 0, out, error });
-    });
-    child.stdin?.end(input);
-  });
+  return runLightcone(args, tmpdir(), input);
 }
 
 async function expectRejection(...args: string[]): Promise<string> {

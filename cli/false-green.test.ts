@@ -4,10 +4,10 @@ import { scenario as caches } from '../scenarios/kvs/two-caches/scenario.ts';
 import { scenario as election } from '../scenarios/raft/election/scenario.ts';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import { scenario as owners } from '../scenarios/store/put-versus-update/scenario.ts';
-import { check } from './commands/check.ts';
 import { explore } from './commands/explore.ts';
 import { run } from './commands/run.ts';
 import { shrink } from './commands/shrink.ts';
+import { runLightcone } from './testing/command.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 300, progress: () => undefined };
@@ -93,7 +93,7 @@ describe('an observation', () => {
 });
 
 test('check says that a result is stored, and how to repeat the search', async () => {
-  const checked = (line) => check(line.split(' '), [counter.lesson], terminal, 1);
+  const checked = (line) => runLightcone(`check ${line} --cores 1`.split(' '));
   const { out } = await checked(`${FIX} --seeds 2`);
   expect(out).toMatch(/update-lost +never happens \(model-checked, \d+ states, stored\)/);
   expect(out).not.toMatch(/model-checked, [\d,]+ states(?!, stored\))/);

@@ -9,9 +9,9 @@ import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
-import { build } from 'vite';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { COMMAND } from './testing/command.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-machines-'));
@@ -57,16 +57,9 @@ const SCHEDULERS = [
   },
 ];
 
-/** Builds the command as in the package. Starting from the sources takes five times as long. */
-beforeAll(async () => {
-  await build({
-    configFile: join(root, 'scripts/library.ts'),
-    logLevel: 'error',
-    ssr: { noExternal: true },
-    build: { outDir: join(folder, 'lib') },
-  });
+beforeAll(() => {
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-  writeFileSync(join(folder, 'lightcone.js'), "import './lib/command.js';");
+  writeFileSync(join(folder, 'lightcone.js'), `import "${pathToFileURL(COMMAND).href}";`);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 

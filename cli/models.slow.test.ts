@@ -4,16 +4,17 @@ import { follow } from '../package/index.ts';
 import { MODELS } from '../scenarios/models/all.ts';
 import { SCENARIOS } from '../scenarios/models/scenarios.ts';
 import { parseLink } from '../sim-core/spec/schema.ts';
-import { check } from './commands/check.ts';
 import { explore } from './commands/explore.ts';
 import { loadLessonsAndModels } from './library.ts';
 import { list } from './commands/list.ts';
 import { replayLink } from './commands/replay.ts';
 import { shrink } from './commands/shrink.ts';
+import { runLightcone } from './testing/command.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 200, progress: () => undefined };
 
+const check = (args: string[]) => runLightcone(['check', ...args, '--cores', '1']);
 const exploreText = (line: string) => explore(line.split(' '), SCENARIOS, terminal).out;
 const exploreJson = (line: string) => JSON.parse(exploreText(`${line} --json`));
 
@@ -29,8 +30,7 @@ it('lists the models with the lessons, and alone', async () => {
 });
 
 it('checks every variant of every model', async () => {
-  const lessons = await loadLessonsAndModels(['models']);
-  const { out, exit } = await check(['models', '--seeds', '10', '--json'], lessons, terminal, 1);
+  const { out, exit } = await check(['models', '--seeds', '10', '--json']);
   const rows: { scenario: string; variant: string; ok: boolean }[] = JSON.parse(out);
   expect(rows.filter(({ ok }) => !ok)).toEqual([]);
   expect([...new Set(rows.map(({ scenario, variant }) => `${scenario} ${variant}`))]).toEqual(
@@ -41,8 +41,8 @@ it('checks every variant of every model', async () => {
 
 it('expects both known bugs of the ring’s late results', async () => {
   const args = ['models/ring-faults', '--variant', 'late-results', '--seeds', '60'];
-  const { out, exit } = await check(args, await loadLessonsAndModels(args), terminal, 1);
-  expect(out).toContain('first with seed 56');
+  const { out, exit } = await check(args);
+  expect(out.replace(/\s+/g, ' ')).toContain('first with seed 56');
   expect(exit).toBe(0);
 });
 

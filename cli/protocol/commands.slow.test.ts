@@ -1,10 +1,10 @@
 /** The commands on a user's protocol, started as a user starts them. */
-import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
+import { runLightcone } from '../testing/command.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-protocol-'));
@@ -15,16 +15,7 @@ const BUGGY = STARTER.replace('if (!forgets)', 'if (false)');
 const FAST = ['--seeds', '50', '--cores', '1'];
 
 function lightcone(...args) {
-  return new Promise((resolve) => {
-    execFile(
-      process.execPath,
-      [join(root, 'lightcone.js'), ...args],
-      { cwd: folder },
-      (failure, out, error) => {
-        resolve({ exit: failure?.code ?? 0, out, error });
-      },
-    );
-  });
+  return runLightcone(args, folder);
 }
 
 function save(name, content) {

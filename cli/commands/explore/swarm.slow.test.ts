@@ -8,6 +8,7 @@ import { getMaxTimeouts } from '../../../sim-core/lesson/budgets.ts';
 import { loadKnownLessons, loadMatchingScenarios } from '../../library.ts';
 import { merge } from '../merge.ts';
 import { loadProtocolArguments } from '../../protocol/arguments.ts';
+import { runLightcone } from '../../testing/command.ts';
 import { replayLink } from '../replay.ts';
 import { exploreSwarm } from './swarm.ts';
 
@@ -17,9 +18,15 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 100, progress: () => undefined };
 
+/** Runs the built command. In this process, each worker thread would compile the sources. */
 async function swarm(line: string, ...more: string[]) {
-  const args = [...line.split(' '), '--swarm', ...more];
-  return exploreSwarm(args, await loadMatchingScenarios(args[0]!), terminal);
+  const { out, error, exit } = await runLightcone([
+    'explore',
+    ...line.split(' '),
+    '--swarm',
+    ...more,
+  ]);
+  return { out: out.replace(/\n$/, ''), errors: error.split('\n').slice(0, -1), exit };
 }
 
 async function mergeFiles(...args: string[]) {
@@ -149,5 +156,7 @@ test.each([
   ['--shard 3/2', /^--shard should be/],
 ])('%s is invalid input', async (flags, message) => {
   const errors = [expect.stringMatching(message)];
-  expect(await swarm(`store/counter ${flags}`)).toEqual({ out: '', errors, exit: 2 });
+  const args = `store/counter ${flags} --swarm`.split(' ');
+  const scenarios = await loadMatchingScenarios('store/counter');
+  expect(await exploreSwarm(args, scenarios, terminal)).toEqual({ out: '', errors, exit: 2 });
 });
