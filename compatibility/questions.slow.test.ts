@@ -1,6 +1,7 @@
 /** Lesson questions: a stored answer gets the same mark as it did in its release. */
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
+import { withCachedBuilds } from '../scenarios/testing/cached-builds.ts';
 import { withQuestionParameters } from '../sim-core/lesson/question.ts';
 import { createLessonMarker } from '../sim-core/teaching/mark.ts';
 import released from './testdata/questions-09a683c.json' with { type: 'json' };
@@ -10,7 +11,7 @@ import rightAnswers from './testdata/right-answers-9150c62.json' with { type: 'j
 const LESSONS = Object.entries(released).map(([id, lesson]) => ({ id, ...lesson }));
 
 test.each(LESSONS)('$id marks every released choice as before', ({ id, seed, choices, right }) => {
-  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
+  const scenario = withCachedBuilds(SCENARIOS.find(({ lesson }) => lesson.id === id)!);
   const { parameters } = withQuestionParameters(scenario.question, { parameters: {} });
   const mark = createLessonMarker();
   const marked = Object.keys(right).map((variant) => {

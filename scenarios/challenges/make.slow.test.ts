@@ -8,9 +8,10 @@ import { writeLink } from '../../sim-core/spec/link.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';
-import type { EditChallenge } from '../../sim-core/teaching/edit-challenge.ts';
+import { createEditChallenge, type EditChallenge } from '../../sim-core/teaching/edit-challenge.ts';
 import type { AttemptResult, ToolId } from '../../sim-core/teaching/challenge.ts';
 import { SCENARIOS } from '../all.ts';
+import { withCachedBuilds } from '../testing/cached-builds.ts';
 import { listSingleEdits, type SingleEdit } from '../testing/single-edits.ts';
 import { loadAllChallenges, MAKE } from './load.ts';
 
@@ -153,14 +154,16 @@ it('reports an edit that had no effect', () => {
   );
 });
 
-function gradeEdits(challenge: EditChallenge, interventions: SingleEdit): AttemptResult {
+function gradeEdits(
+  challenge: EditChallenge,
+  interventions: SingleEdit,
+  grader = challenges.find(({ card }) => card.id === challenge.card.id)!,
+): AttemptResult {
   const { card } = challenge;
   const start = parseLink(card.play.start);
   if (!start.ok) throw new Error(start.error);
   const link = writeLink({ spec: { ...start.value.spec, interventions }, view: {} });
-  const result = challenges
-    .find((one) => one.card.id === card.id)!
-    .grade({ challenge: card.id, link });
+  const result = grader.grade({ challenge: card.id, link });
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
@@ -172,6 +175,7 @@ function countSolutions(challenge: EditChallenge, tool: ToolId): string {
   if (!prepared.ok) throw new Error(prepared.error);
   const { scenario, spec } = prepared.value;
   const changes = listSingleEdits(scenario, spec, tool);
-  const solutions = changes.filter((change) => gradeEdits(challenge, change).solved);
+  const grader = createEditChallenge(challenge, withCachedBuilds(scenario));
+  const solutions = changes.filter((change) => gradeEdits(challenge, change, grader).solved);
   return `${solutions.length} of ${changes.length}`;
 }

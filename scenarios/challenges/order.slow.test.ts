@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkInterleavings } from '../../sim-core/explore/check-interleavings.ts';
 import { createSeedRunner } from '../../sim-core/run/run.ts';
+import { cacheResults } from '../testing/cached-builds.ts';
 import { loadAllChallenges } from './load.ts';
 import * as keyAndEffect from './order/key-and-effect.ts';
 import * as readBackwards from './order/read-backwards.ts';
@@ -14,9 +15,14 @@ import * as whereTheLockGoes from './order/where-the-lock-goes.ts';
 
 const challenges = await loadAllChallenges();
 
-function gradeTiles(id, tiles) {
+/** Several tests grade the same answers, and one grade takes up to 2,600 runs. */
+const gradeAnswer = cacheResults((id, tiles) => {
   const { grade } = challenges.find(({ card }) => card.id === id);
-  return grade({ challenge: id, tiles: tiles.split(' ') }).value;
+  return grade({ challenge: id, tiles }).value;
+});
+
+function gradeTiles(id, tiles) {
+  return gradeAnswer(id, tiles.split(' '));
 }
 
 const RIGHT = [
@@ -152,13 +158,13 @@ it('lists every ordering challenge in MODULES', () => {
   expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(orderChallenges));
 });
 
-it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, trial]))(
+it.each(MODULES.map(({ challenge, trial }) => [challenge.card, trial]))(
   'has a failing run for each wrong answer to $title, and par is minimal',
-  ({ id: challenge, play, par }, grade, trial) => {
+  ({ id: challenge, play, par }, trial) => {
     const answers = arrangements(play.tiles.map(({ id }) => id)).filter((tiles) => {
       return tiles.length === 0 || !failsOnSomeSeed(trial(tiles));
     });
-    const grades = answers.map((tiles) => grade({ challenge, tiles }).value);
+    const grades = answers.map((tiles) => gradeAnswer(challenge, tiles));
     const wrong = grades.filter(({ solved, sentence }) => !solved && sentence.includes(' runs '));
     expect(wrong.filter(({ shownBy }) => shownBy === null)).toEqual([]);
     const right = answers.filter((_, index) => grades[index].solved);

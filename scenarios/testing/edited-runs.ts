@@ -12,6 +12,7 @@ import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { Fault, Intervention, MessageName, RunSpec } from '../../sim-core/spec/spec.ts';
+import { withCachedBuilds } from './cached-builds.ts';
 
 /** Number of messages to drop per variant, one in each run. */
 const MESSAGES = 6;
@@ -27,14 +28,14 @@ export function testClaimsWithEdits(
   scenarios: readonly Scenario[],
   mayBreak: Readonly<Record<string, string>>,
 ): void {
-  describe.each(scenarios)('$lesson.id, with edits', (scenario) => {
+  describe.each(scenarios.map(withCachedBuilds))('$lesson.id, with edits', (scenario) => {
     it.each(scenario.lesson.variants)('has only justified violations: $id', (variant) => {
       const { lesson } = scenario;
       const spec = createSpec(scenario, variant.id);
       for (const { name, interventions } of listEdits(scenario, spec)) {
         const changed = { ...spec, interventions };
         if (!prepareRun([scenario], changed).ok) continue;
-        const { verdicts } = run(scenario, changed);
+        const { verdicts } = run(scenario, changed, { skipFingerprint: true });
         const broken = verdicts.filter(({ outcome }) => outcome === 'violated');
         expect(broken.filter(isUnfounded), name).toEqual([]);
         const surprising = broken.filter(({ claim }) => {
@@ -84,6 +85,7 @@ function scanRun(scenario: Scenario, spec: RunSpec): RunContents {
   const [nodes, clients] = [new Set<NodeId>(), new Set<NodeId>()];
   const messages: MessageName[] = [];
   const { ends } = run(scenario, spec, {
+    skipFingerprint: true,
     recorder: {
       event({ kind, node, peer, type, n, copy }) {
         if (kind === 'start') nodes.add(node);
@@ -98,6 +100,7 @@ function scanRun(scenario: Scenario, spec: RunSpec): RunContents {
 function hasActivity(scenario: Scenario, spec: RunSpec): boolean {
   let happens = false;
   run(scenario, spec, {
+    skipFingerprint: true,
     recorder: {
       event({ kind }) {
         if (kind === 'begin' || kind === 'fact') happens = true;

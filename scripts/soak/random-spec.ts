@@ -63,7 +63,7 @@ export function scanRun(scenario: Scenario, spec: RunSpec): RunContents | null {
     },
   };
   try {
-    const { ends } = run(scenario, spec, { recorder });
+    const { ends } = run(scenario, spec, { recorder, skipFingerprint: true });
     return { nodes: [...nodes], parts: [...parts.values()], messages, timers, ends };
   } catch {
     return null;

@@ -14,6 +14,7 @@ export function checkLineLengths(path: string, source: string): readonly Finding
   // A lesson paragraph is one string of any length, so that a diff shows it whole.
   const code = isLesson(path) ? extractCode(path, source).split('\n') : lines;
   return lines.flatMap((text, index) => {
+    if (text.length <= MAX_LINE_LENGTH) return [];
     const length = [...text].length;
     const isParagraph = (code[index] ?? '').replaceAll(/\s+/g, ' ').length < MAX_LINE_LENGTH / 2;
     // The formatter does not wrap an import of one name, and generated lists have long ones.

@@ -88,7 +88,8 @@ function findSetupMismatch({ spec }: PreparedRun, { spec: start }: PreparedRun):
 function checkGoal({ goal, happened, otherwise }: EditChallenge, { cluster, spec }: PreparedRun) {
   const { see, found } = watchStory([{ when: goal, text: '' }]);
   const bounds = { ...cluster.bounds, events: MAX_EVENTS };
-  const run = runCluster({ ...cluster, bounds }, spec, { recorder: { event: see } });
+  const options = { recorder: { event: see }, skipFingerprint: true };
+  const run = runCluster({ ...cluster, bounds }, spec, options);
   const violation = 'violated' in goal ? run.verdicts.find(isViolationOf(goal.violated)) : null;
   const isReached = violation ? violation.premises > 0 : (found(run.verdicts)[0] ?? -1) >= 0;
   if (isReached) return { isReached, sentence: happened ?? violation?.sentence ?? '' };

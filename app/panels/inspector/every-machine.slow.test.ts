@@ -1,9 +1,10 @@
 /**
  * Checks that the inspector draws every state machine of every lesson and finds its rules' source.
  */
-import ELK from 'elkjs';
+import ELK, { type ElkNode } from 'elkjs';
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
+import { cacheResults } from '../../../scenarios/testing/cached-builds.ts';
 import { listMachines, type StateDiagram } from '../../../sim-core/run/inspect-machines.ts';
 import { buildCluster } from '../../../sim-core/run/run.ts';
 import { loadClassicSource } from '../code/classic-source.ts';
@@ -15,7 +16,11 @@ import { loadProtocolFiles } from './source/protocol-files.ts';
 
 const elk = new ELK();
 
-/** Lessons share most of their state machines, so each distinct one is laid out once. */
+/** A graph has only the sizes of its labels, so many state machines have the same graph. */
+const layOut = cacheResults((graph: ElkNode) => elk.layout(graph));
+
+/** Lessons share most of their state machines, so each distinct one is checked once. */
+const located = new Set<string>();
 const drawn = new Set<string>();
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {
@@ -31,12 +36,15 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
       return;
     }
     const files = await loadProtocolFiles(scenario.family.protocols);
-    for (const diagram of machines.values()) {
+    for (const [text, diagram] of machines) {
+      const key = `${scenario.family.id} ${text}`;
+      if (located.has(key)) continue;
       for (const use of listRules(diagram)) {
         const found = findRule(diagram, use, files);
         const written = found?.lines[found.line - found.first] ?? '';
         expect(written, `${use.verb}(${use.rule})`).toMatch(new RegExp(`\\b${use.rule}\\b`));
       }
+      located.add(key);
     }
   });
 
@@ -48,7 +56,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
         diagram.transitions.map(formatTransition).filter((turn) => !text.includes(turn)),
       ).toEqual([]);
       for (const detail of ['afar', 'near'] as const) {
-        const scene = buildScene(diagram, detail, await elk.layout(buildGraph(diagram, detail)));
+        const scene = buildScene(diagram, detail, await layOut(buildGraph(diagram, detail)));
         const labels = [
           ...scene.arrows.flatMap(({ arrow, label }) => (arrow && label ? arrow.labels : [])),
           ...scene.boxes.flatMap(({ box }) => box.rows),
@@ -74,5 +82,6 @@ function listRules({ root, transitions }: StateDiagram): readonly RuleUse[] {
     ...acts.map(({ does, rule }) => ({ verb: does, rule })),
     ...transitions.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' })),
   ];
-  return uses.filter(({ rule }) => rule !== '');
+  const distinct = new Map(uses.map((use) => [`${use.verb} ${use.rule}`, use]));
+  return [...distinct.values()].filter(({ rule }) => rule !== '');
 }

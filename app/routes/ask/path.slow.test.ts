@@ -1,18 +1,23 @@
 /** The figures on a lesson's path: they have steps, and never mark correct behaviour in red. */
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
+import { cacheResults } from '../../../scenarios/testing/cached-builds.ts';
 import { listSteps } from '../../model/figure/steps.ts';
 import { openRun } from '../../model/run/open-run.ts';
 import { buildRunPayload } from '../../worker/run-payload.ts';
 
 describe.each(SCENARIOS)('$lesson.id', ({ lesson }) => {
-  const open = (variant: string, seed: number) => {
+  const open = cacheResults((variant: string, seed: number) => {
     const spec = { scenario: lesson.id, variant, seed, parameters: {}, interventions: [] };
     const payload = buildRunPayload(SCENARIOS, spec, true).value!;
     const run = openRun(payload);
     const violated = run.verdicts.filter(({ tone }) => tone === 'violated');
-    return { ...payload, steps: listSteps(run), violated: violated.map(({ claim }) => claim) };
-  };
+    return {
+      question: payload.question,
+      steps: listSteps(run),
+      violated: violated.map(({ claim }) => claim),
+    };
+  });
   const first = lesson.variants[0]!;
 
   it('answers its question with at least three steps', () => {

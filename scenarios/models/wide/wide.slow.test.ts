@@ -74,5 +74,5 @@ it.each([
 
 function runSeed(model: Model, variant: string, seed: number) {
   const spec = { scenario: model.id, variant, parameters: {}, seed, interventions: [] };
-  return runCluster(model.build(variant), spec).verdicts;
+  return runCluster(model.build(variant), spec, { skipFingerprint: true }).verdicts;
 }

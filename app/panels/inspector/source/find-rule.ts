@@ -144,6 +144,7 @@ function resolvePath(file: string, specifier: string): string {
 
 /** Finds a function or a function-valued property by name. Assumes that the text is formatted. */
 function findDefinition(text: string, name: string): Omit<RuleText, 'file'> | null {
+  if (!text.includes(name)) return null;
   const lines = text.split('\n');
   const heads = [
     `(?:export )?function ${name}\\b`,

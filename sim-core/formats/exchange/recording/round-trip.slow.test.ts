@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
+import { withCachedBuilds } from '../../../../scenarios/testing/cached-builds.ts';
 import { createPicker } from '../../../../scripts/soak/pick.ts';
 import { randomSpec } from '../../../../scripts/soak/random-spec.ts';
 import { buildCluster, runCluster } from '../../../run/run.ts';
@@ -18,7 +19,8 @@ import { writeRecording } from './write.ts';
 
 it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario] as const))(
   'a recording of %s survives a round trip unchanged',
-  (_, scenario) => {
+  (_, original) => {
+    const scenario = withCachedBuilds(original);
     const spec = fc.nat().map((seed) => randomSpec(scenario, createPicker(seed, 'recording')));
     fc.assert(
       fc.property(spec, fc.nat(), (one, event) => {

@@ -116,8 +116,9 @@ function changesState(moves: Moves, world: SearchState, move: Numbered<Move>): b
 function withFreeReplies(moves: Moves, world: SearchState): SearchState {
   const inFlight = [...world.inFlight];
   for (const move of inFlight) {
-    if (changesState(moves, world, move)) continue;
-    const { sent } = moves.make(getReceiver(world, move), move);
+    const before = getReceiver(world, move);
+    const { server, sent, see } = moves.make(before, move);
+    if (server !== before || see(world.seen) !== world.seen) continue;
     for (const one of sent) if (!inFlight.includes(one)) inFlight.push(one);
   }
   return { ...world, inFlight };
