@@ -15,10 +15,19 @@ const IGNORED = ['**/node_modules', '**/testdata', 'dist', 'lib', 'e2e'];
 const HANG_MILLISECONDS = 60 * 60_000;
 
 /**
- * A run allocates many objects that die with it. In a young generation of 64 MB, few survive to be
+ * A run allocates many objects that die with it. In a large young generation, few survive to be
  * copied. Every core has a worker, so a parallel collector would only add overhead.
  */
-const V8_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'];
+const GC_FLAGS = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=512',
+  '--no-allocation-site-pretenuring',
+  '--single-threaded-gc',
+];
+
+/** A quick test ends before deep inlining repays the optimising compiler's time. */
+const QUICK_FLAGS = ['--max-inlined-bytecode-size-cumulative=200'];
 
 export default defineConfig({
   plugins: [DIRECT_IMPORTS, PLAIN_EXPORTS],
@@ -31,7 +40,6 @@ export default defineConfig({
     // Use all cores. The default leaves one idle, which is half of a two-core machine.
     maxWorkers: '100%',
     sequence: { sequencer: SweepsFirst },
-    execArgv: V8_FLAGS,
     // Compile each source once for all projects and tiers. The key is the source's content.
     experimental: { fsModuleCache: true },
     testTimeout: HANG_MILLISECONDS,
@@ -52,6 +60,10 @@ function defineTier(name: string, files: string, others: string[]): TestProjectC
   const exclude = [...IGNORED, ...others];
   const shared = { name, include: [files], exclude: [...exclude, 'app/session'], isolate: false };
   const isolated = { name: `${name}-isolated`, include: [`app/session/${files}`], exclude };
+  const execArgv = name === 'quick' ? [...GC_FLAGS, ...QUICK_FLAGS] : GC_FLAGS;
   // Zero defers to the top level, where `--maxWorkers` applies.
-  return [shared, isolated].map((test) => ({ extends: true, test: { ...test, maxWorkers: 0 } }));
+  return [shared, isolated].map((test) => ({
+    extends: true,
+    test: { ...test, execArgv, maxWorkers: 0 },
+  }));
 }

@@ -30,7 +30,7 @@ export const DIRECT_IMPORTS: Plugin = {
   },
 };
 
-/** The second loop uses the exports as a prototype, which takes them out of V8's dictionary mode. */
+/** The second loop makes the exports a prototype, which V8 takes out of dictionary mode. */
 const REPLACE_GETTERS = `
 for (const [name, value] of Object.entries(__vite_ssr_exports__)) {
   Object.defineProperty(__vite_ssr_exports__, name, { value });
