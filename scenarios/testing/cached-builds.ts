@@ -1,4 +1,4 @@
-/** Cluster cache for tests that run a scenario many times. A build costs as much as several runs. */
+/** Cluster cache for tests that run a scenario many times. A build can cost more than a run. */
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 
 /** Returns a copy of the scenario that builds each cluster and minimal model once. */
