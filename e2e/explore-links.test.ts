@@ -2,14 +2,14 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
-import { test } from './fixtures.ts';
+import { freshTest, test } from './fixtures.ts';
 import { BRIEF, open, waitForIdle } from './page-actions.ts';
 
 const BUGGY = `#/explore/models/two-phase?variant=forgets-a-vote&${BRIEF}`;
 /** Without a limit on timeouts, this search ends only at the memory limit. */
 const ENDLESS = `#/explore/models/election?${BRIEF}&check.timeouts.raft/electionTimeout=any`;
 
-test('budgets and results survive Back and a new tab', { tag: '@smoke' }, async ({ page }) => {
+freshTest('budgets and results survive Back and a new tab', { tag: '@smoke' }, async ({ page }) => {
   await open(page, BUGGY);
   const entries = await page.evaluate(() => history.length);
   await limit(page, 'Duplicates').fill('1');
@@ -68,7 +68,7 @@ test('Back shows a search that the user left as stopped, and can restart it', as
   await expect(page).not.toHaveURL(/check\.stop/);
 });
 
-test('the searched variant, sampling and coverage are in the link', async ({ page }) => {
+freshTest('the searched variant, sampling and coverage are in the link', async ({ page }) => {
   await open(page, `${BUGGY}&coverage.seeds=30`);
   await expect(page.getByRole('heading', { name: /^30 runs/ })).toBeVisible();
   await checker(page).getByRole('combobox').selectOption('as-published');

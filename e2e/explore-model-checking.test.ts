@@ -2,7 +2,14 @@
 import { expect, type Page } from '@playwright/test';
 import { runCli } from './node.ts';
 import { test } from './fixtures.ts';
-import { BRIEF, countSimulationWorkers, waitForIdle, open, verdict } from './page-actions.ts';
+import {
+  BRIEF,
+  countSimulationWorkers,
+  waitForIdle,
+  makeExploreBrief,
+  open,
+  verdict,
+} from './page-actions.ts';
 
 const LESSON = 'proxy/fast-worker';
 
@@ -24,6 +31,7 @@ test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, as
     /could have been reordered\. Of these, \d+ changes? the verdict\.$/,
   );
   await expect(orders.getByRole('link').first()).toBeVisible();
+  await makeExploreBrief(page);
 
   const checker = section(page, 'All states');
   await checker.getByRole('combobox', { name: 'Variant to check' }).selectOption('senders');
@@ -60,16 +68,13 @@ test('a vacuous claim is not green, and an observation is not red', async ({ pag
 
   await open(
     page,
-    `#/explore/store/counter?seeds.count=20&variant=compare-and-swap&seed=3&claim=conflict-refused`,
+    `#/explore/store/counter?${BRIEF}&variant=compare-and-swap&seed=3&claim=conflict-refused`,
   );
   await expect(
     page.getByRole('img', { name: /^Probability that it does not happen/ }),
   ).toBeVisible();
 
-  await open(
-    page,
-    `#/explore/kvs/two-caches?seeds.count=20&seed=1&claim=append-stream-is-a-prefix`,
-  );
+  await open(page, `#/explore/kvs/two-caches?${BRIEF}&seed=1&claim=append-stream-is-a-prefix`);
   await expect(page.getByRole('img', { name: 'Not exercised in these runs' })).toBeVisible();
   await checker.getByRole('button', { name: 'Run the model checker' }).click();
   await expect(checker.getByRole('heading', { name: 'Not exercised', exact: true })).toBeVisible();

@@ -244,9 +244,13 @@ test('damaged or newer code gets its error', async ({ page }) => {
 freshTest(
   'watch mode follows a file, read-only, and shares links without ?watch',
   async ({ page }) => {
-    let source = SOURCE;
+    let save: (source: string) => void = () => undefined;
+    const saves = [SOURCE, new Promise<string>((resolve) => (save = resolve))];
     // Each response ends at once, so the browser reports a lost connection and reconnects.
-    await page.route('**/saves', (route) => {
+    await page.route('**/saves', async (route) => {
+      // Each save is sent once. A repeat would restart a run that is still loading.
+      const source = await saves.shift();
+      if (source === undefined) return;
       const body = `retry: 1000\ndata: ${JSON.stringify({ name: 'mine.ts', source })}\n\n`;
       return route.fulfill({ contentType: 'text/event-stream', body });
     });
@@ -255,7 +259,7 @@ freshTest(
     await expect(page.getByText('Following mine.ts.')).toBeVisible();
     await expect(page.getByText('The connection is lost.')).toBeVisible();
     await expect(code(page)).toHaveAttribute('aria-readonly', 'true');
-    source = retitle('Saved');
+    save(retitle('Saved'));
     await expect(heading(page)).toHaveText('Saved');
     await expect(code(page)).toContainText('Saved');
     expect(await getShareLink(page)).not.toContain('watch');

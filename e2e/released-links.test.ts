@@ -11,7 +11,7 @@ const FIGURE_8 = '#/raft/figure-8?variant=counts-old-terms&seed=181&fp=b4d90289c
 test('a corrected run offers a seed that shows the bug', { tag: '@smoke' }, async ({ page }) => {
   await open(page, FIGURE_8);
   const alert = page.getByRole('alert');
-  await expect(alert).toContainText('Seed 149 is the nearest that shows it.', { timeout: 30_000 });
+  await expect(alert).toContainText('Seed 149 is the nearest that shows it.');
   await expect(alert).toContainText('The client now tries each server once');
   await alert.getByRole('link', { name: 'Open seed 149' }).click();
   await expect(page.getByText('replayed exactly')).toBeAttached();
@@ -27,7 +27,7 @@ for (const link of [FIGURE_8, '#/raft/figure-8?seed=181']) {
     await offer.click();
     await expect(page.getByText('replayed exactly')).toBeAttached();
     await page.goBack();
-    await expect(offer).toBeVisible({ timeout: 30_000 });
+    await expect(offer).toBeVisible();
     await expect(page.getByText('replayed exactly')).toHaveCount(0);
     expect(await getShareLink(page)).toContain(`fp=${await getFingerprint(page)}`);
   });
@@ -60,7 +60,7 @@ test('the course maker warns about a link to a corrected run', async ({ page }) 
   await open(page, '#/teach?make');
   await page.getByLabel('Link to a run').fill(FIGURE_8);
   await page.getByRole('button', { name: 'Add run' }).click();
-  await expect(page.getByText(/lesson was corrected.*Seed 149/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/lesson was corrected.*Seed 149/)).toBeVisible();
 });
 
 test('a teacher previews the students’ copy and returns to the solutions', async ({ page }) => {

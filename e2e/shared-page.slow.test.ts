@@ -61,7 +61,7 @@ async function describeRoutes(page: Page): Promise<readonly object[]> {
         stored: { ...localStorage, ...sessionStorage },
         entries: history.length,
         focused: document.querySelector(':focus')?.textContent,
-        hovered: document.querySelectorAll('#root :hover').length,
+        hovered: document.querySelectorAll('button:hover').length,
       }))),
     });
   }
