@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { withChoices as scenario } from '../scenarios/testing/with-choices.ts';
 import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
-import { formatChoiceTable } from './choice-table.ts';
+import { formatChoiceTable } from './commands/check/choice-table.ts';
 import { list } from './commands/list.ts';
 import { run } from './commands/run.ts';
 

@@ -3,14 +3,10 @@
  * fields.
  */
 import type { ClaimInfo } from '../../sim-core/checkers/claim.ts';
-import type { LivenessReport } from '../../sim-core/explore/liveness/report.ts';
+import type { LivenessReport } from '../../sim-core/reports/liveness.ts';
 import type { MinimizeReport } from '../../sim-core/explore/minimize.ts';
-import type {
-  CoverageReport,
-  SearchOptions,
-  SearchReport,
-} from '../../sim-core/explore/states/report.ts';
-import type { SwarmClaim } from '../../sim-core/explore/swarm/conclusion.ts';
+import type { CoverageReport, SearchOptions, SearchReport } from '../../sim-core/reports/search.ts';
+import type { SwarmClaim } from '../../sim-core/reports/swarm.ts';
 import type { SwarmOptions, SwarmTally } from '../../sim-core/explore/swarm/report.ts';
 import type { Budgets } from '../../sim-core/lesson/budgets.ts';
 import type { Omission } from '../../sim-core/lesson/coverage.ts';

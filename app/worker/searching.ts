@@ -3,13 +3,13 @@
  * so it does not yield to other requests. This file is loaded on first use.
  */
 import { assert, unreachable } from '../../sim-core/base/assert.ts';
-import { generateTest } from '../../sim-core/explore/generate-test.ts';
+import { generateTest } from '../../sim-core/jobs/generate-test.ts';
 import { findLivenessTarget } from '../../sim-core/explore/liveness/target.ts';
 import { startMinimizing } from '../../sim-core/explore/minimize.ts';
 import { auditSearch } from '../../sim-core/explore/states/audit.ts';
 import { getConfiguration } from '../../sim-core/explore/states/configuration.ts';
 import { measureCoverage } from '../../sim-core/explore/states/coverage.ts';
-import type { SearchReport } from '../../sim-core/explore/states/report.ts';
+import type { SearchReport } from '../../sim-core/reports/search.ts';
 import { searchStates } from '../../sim-core/explore/states/search.ts';
 import { NO_FAULTS } from '../../sim-core/lesson/budgets.ts';
 import { getStoredDoubts, whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';

@@ -1,6 +1,6 @@
 /** One worker's share of a swarm. It reports after every search, and ends with a violation. */
 import { getConfiguration } from '../../sim-core/explore/states/configuration.ts';
-import { listSwarmClaims } from '../../sim-core/explore/swarm/conclusion.ts';
+import { listSwarmClaims } from '../../sim-core/reports/swarm.ts';
 import { getSwarmLimits } from '../../sim-core/explore/swarm/limits.ts';
 import type { SwarmTally, SwarmViolation } from '../../sim-core/explore/swarm/report.ts';
 import { Swarm } from '../../sim-core/explore/swarm/swarm.ts';

@@ -19,7 +19,7 @@ import { parseSpec } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
 import { readCount, readArguments, type Arguments } from '../arguments.ts';
-import { formatChoiceTable } from '../choice-table.ts';
+import { formatChoiceTable } from './check/choice-table.ts';
 import { MAX_CORES, splitIntoJobs, tallyJobs, type ScenarioBatch } from '../worker-pool.ts';
 import { describeVerdict } from '../describe-verdict.ts';
 import { loadMatchingScenarios } from '../library.ts';

@@ -7,11 +7,7 @@ import {
   toShardResult,
   type ShardResult,
 } from '../../sim-core/explore/states/shards.ts';
-import {
-  MEGABYTE,
-  type SearchOptions,
-  type SearchReport,
-} from '../../sim-core/explore/states/report.ts';
+import { MEGABYTE, type SearchOptions, type SearchReport } from '../../sim-core/reports/search.ts';
 import { searchStates, type StateSearch } from '../../sim-core/explore/states/search.ts';
 import { whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
 import type { Scenario, MinimalModel } from '../../sim-core/lesson/scenario.ts';

@@ -4,7 +4,7 @@ import { count, formatNumber } from '../../sim-core/base/format.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
-import { generateTest } from '../../sim-core/explore/generate-test.ts';
+import { generateTest } from '../../sim-core/jobs/generate-test.ts';
 import { startMinimizing, DEFAULT_STATES } from '../../sim-core/explore/minimize.ts';
 import type { MinimizeReport, MinimizeOptions } from '../../sim-core/explore/minimize.ts';
 import { finish } from '../../sim-core/explore/search-protocol.ts';

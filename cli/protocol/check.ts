@@ -4,7 +4,7 @@ import { DEFAULT_CHECK_STATES, finish } from '../../sim-core/explore/search-prot
 import { searchProtocol } from '../../sim-core/explore/search-protocol.ts';
 import { serializeTally, sumTallies } from '../../sim-core/explore/serialized-tally.ts';
 import type { SerializedTally } from '../../sim-core/explore/serialized-tally.ts';
-import type { SearchReport } from '../../sim-core/explore/states/report.ts';
+import type { SearchReport } from '../../sim-core/reports/search.ts';
 import { NO_RUNS } from '../../sim-core/explore/tally.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import { readArguments, readStateLimit } from '../arguments.ts';
@@ -13,7 +13,7 @@ import { commandResult, inputError, toJson, type CommandResult } from '../comman
 import { isInShard, writeShard, type ShardWork } from '../shard-file.ts';
 import { throttleProgress, type Terminal } from '../terminal.ts';
 import { splitIntoJobs, tallyJobs } from '../worker-pool.ts';
-import { formatCheck } from './check-text.ts';
+import { formatCheck } from '../commands/check/protocol-text.ts';
 import type { ProtocolScenario } from './load.ts';
 
 /** A shard has one result per variant. Each variant's search belongs to one shard. */

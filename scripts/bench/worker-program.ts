@@ -5,7 +5,7 @@
 import { inChunks, STATES_PER_BATCH } from '../../app/worker/chunks.ts';
 import { DEFAULT_SEARCH_BYTES } from '../../app/worker/search-messages.ts';
 import { election } from '../../scenarios/models/election.ts';
-import type { SearchReport } from '../../sim-core/explore/states/report.ts';
+import type { SearchReport } from '../../sim-core/reports/search.ts';
 import { searchStates } from '../../sim-core/explore/states/search.ts';
 
 interface Port {

@@ -16,7 +16,7 @@ import type { RunSpec } from '../spec/spec.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
 import { checkRows } from './check.ts';
 import { describeParameters, getModel, toModelSpec } from './search-protocol.ts';
-import type { Finding, SearchReport } from './states/report.ts';
+import type { Finding, SearchReport } from '../reports/search.ts';
 import type { Tally } from './tally.ts';
 
 /** @param report null if the search was skipped */

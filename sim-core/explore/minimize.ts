@@ -18,7 +18,7 @@ import {
 } from './shrink.ts';
 import { findSafeVariants } from './shrink/safe-variants.ts';
 import { keepsClocks } from './shrink/trials.ts';
-import type { Search, SearchReport } from './states/report.ts';
+import type { Search, SearchReport } from '../reports/search.ts';
 import { findUnbudgetedFaults, searchShorter } from './states/shorter.ts';
 
 export interface MinimizeOptions extends ShrinkOptions {

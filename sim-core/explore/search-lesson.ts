@@ -9,7 +9,7 @@ import type { Lesson } from '../lesson/lesson.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { Doubt, StoredSearch, SearchesByVariant } from '../lesson/stored-search.ts';
 import { isModelCheckable } from './states/findings.ts';
-import type { SearchReport } from './states/report.ts';
+import type { SearchReport } from '../reports/search.ts';
 import { searchAll } from './states/search.ts';
 import { tallyRuns } from './tally.ts';
 

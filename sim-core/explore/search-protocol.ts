@@ -5,7 +5,7 @@ import type { Step } from '../kernel/interventions.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import { withSteps } from '../run/steps.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import type { SearchOptions, SearchReport } from './states/report.ts';
+import type { SearchOptions, SearchReport } from '../reports/search.ts';
 import { searchStates, type StateSearch } from './states/search.ts';
 import { findMostVarying } from './states/varying.ts';
 

@@ -1,6 +1,6 @@
 /** Comparison of the model checker with its reference search, which memoizes no step. */
 import { searchStates } from '../explore/states/search.ts';
-import type { SearchOptions } from '../explore/states/report.ts';
+import type { SearchOptions } from '../reports/search.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { loadTrustedScenario } from '../authoring/source/load-trusted.ts';
 import type { Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
-import type { Finding, SearchOptions, SearchReport } from '../explore/states/report.ts';
+import type { Finding, SearchOptions, SearchReport } from '../reports/search.ts';
 import { searchAll } from '../explore/states/search.ts';
 import { resolveSpec } from '../lesson/resolve.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';

@@ -1,7 +1,7 @@
 /** The exit code of `lightcone explore`, for a search and for seeds alike. */
 import { NO_ERRORS } from '../../../sim-core/authoring/program/declaration.ts';
 import { formatList } from '../../../sim-core/base/format.ts';
-import type { Finding, SearchResult } from '../../../sim-core/explore/states/report.ts';
+import type { Finding, SearchResult } from '../../../sim-core/reports/search.ts';
 import { isObservation } from '../../../sim-core/lesson/observation.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { commandResult, type CommandResult } from '../../command-result.ts';

@@ -2,12 +2,12 @@
 import { assert } from '../../../sim-core/base/assert.ts';
 import { formatList, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
-import { describeFinding, FAIRNESS } from '../../../sim-core/explore/liveness/report.ts';
-import type { LivenessFinding, LivenessReport } from '../../../sim-core/explore/liveness/report.ts';
+import { describeFinding, FAIRNESS } from '../../../sim-core/reports/liveness.ts';
+import type { LivenessFinding, LivenessReport } from '../../../sim-core/reports/liveness.ts';
 import { LivenessSearch } from '../../../sim-core/explore/liveness/search.ts';
 import { findLivenessTarget, toLassoSpec } from '../../../sim-core/explore/liveness/target.ts';
 import { describeParameters } from '../../../sim-core/explore/search-protocol.ts';
-import { MEGABYTE } from '../../../sim-core/explore/states/report.ts';
+import { MEGABYTE } from '../../../sim-core/reports/search.ts';
 import { describeDisabledMessages, isMessage } from '../../../sim-core/lesson/budgets.ts';
 import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';
 import { isObservation } from '../../../sim-core/lesson/observation.ts';

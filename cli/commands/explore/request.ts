@@ -9,7 +9,7 @@ import {
   getConfiguration,
   type Configuration,
 } from '../../../sim-core/explore/states/configuration.ts';
-import { MEGABYTE, type SearchOptions } from '../../../sim-core/explore/states/report.ts';
+import { MEGABYTE, type SearchOptions } from '../../../sim-core/reports/search.ts';
 import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
 import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
 import { findScenario } from '../../../sim-core/run/prepare.ts';

@@ -1,7 +1,7 @@
 /** `lightcone explore <id> --seeds n`: samples n runs and reports verdicts and state coverage. */
 import { formatNumber } from '../../../sim-core/base/format.ts';
 import { measureCoverage } from '../../../sim-core/explore/states/coverage.ts';
-import { RUNS_PER_POINT, type CoverageReport } from '../../../sim-core/explore/states/report.ts';
+import { RUNS_PER_POINT, type CoverageReport } from '../../../sim-core/reports/search.ts';
 import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../../sim-core/explore/tally.ts';
 import { describeObservation, isObservation } from '../../../sim-core/lesson/observation.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';

@@ -8,13 +8,9 @@ import { describeParameters, describeVarying } from '../../../sim-core/explore/s
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claim.ts';
 import { auditSearch } from '../../../sim-core/explore/states/audit.ts';
-import { describeVacuity, MISSED_BY_SEARCH } from '../../../sim-core/explore/states/report.ts';
-import { MEGABYTE, MAX_BYTES } from '../../../sim-core/explore/states/report.ts';
-import type {
-  Finding,
-  SearchResult,
-  SearchReport,
-} from '../../../sim-core/explore/states/report.ts';
+import { describeVacuity, MISSED_BY_SEARCH } from '../../../sim-core/reports/search.ts';
+import { MEGABYTE, MAX_BYTES } from '../../../sim-core/reports/search.ts';
+import type { Finding, SearchResult, SearchReport } from '../../../sim-core/reports/search.ts';
 import { findSymmetricGroups } from '../../../sim-core/explore/states/symmetry.ts';
 import {
   describeDisabledMessages,

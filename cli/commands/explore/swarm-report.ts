@@ -4,7 +4,7 @@ import { count, formatList, formatNumber } from '../../../sim-core/base/format.t
 import { printable } from '../../../sim-core/base/quoted.ts';
 import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
 import { describeParameters } from '../../../sim-core/explore/search-protocol.ts';
-import { MEGABYTE } from '../../../sim-core/explore/states/report.ts';
+import { MEGABYTE } from '../../../sim-core/reports/search.ts';
 import {
   concludeClaim,
   countSearches,
@@ -18,7 +18,7 @@ import {
   type NoMinimalModel,
   type SwarmFinding,
   type SwarmModel,
-} from '../../../sim-core/explore/swarm/conclusion.ts';
+} from '../../../sim-core/reports/swarm.ts';
 import { getSwarmLimits } from '../../../sim-core/explore/swarm/limits.ts';
 import type { SwarmTally } from '../../../sim-core/explore/swarm/report.ts';
 import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';

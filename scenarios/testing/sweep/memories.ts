@@ -9,7 +9,7 @@ import { scanRun } from '../../../scripts/soak/random-spec.ts';
 import type { Claim, Monitor } from '../../../sim-core/checkers/claim.ts';
 import { NEEDS_TIME, type ClaimMemory } from '../../../sim-core/checkers/memory.ts';
 import { getLimits } from '../../../sim-core/explore/limits.ts';
-import type { SearchReport } from '../../../sim-core/explore/states/report.ts';
+import type { SearchReport } from '../../../sim-core/reports/search.ts';
 import { searchAll, searchStates } from '../../../sim-core/explore/states/search.ts';
 import { createScheduler } from '../../../sim-core/kernel/enumerate-interleavings.ts';
 import { standardStepper } from '../../../sim-core/kernel/stepper.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { checkOrders } from '../../../scripts/soak/orders.ts';
 import { canEnumerate } from '../../../sim-core/explore/check-interleavings.ts';
 import { searchLesson } from '../../../sim-core/explore/search-lesson.ts';
-import type { SearchOptions, SearchReport } from '../../../sim-core/explore/states/report.ts';
+import type { SearchOptions, SearchReport } from '../../../sim-core/reports/search.ts';
 import { searchAll } from '../../../sim-core/explore/states/search.ts';
 import type { MinimalModel, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { buildCluster, run } from '../../../sim-core/run/run.ts';

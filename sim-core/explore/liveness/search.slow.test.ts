@@ -4,7 +4,11 @@ import type { Step } from '../../spec/spec.ts';
 import { parseLink } from '../../spec/schema.ts';
 import { getVerdict, loadBody, replayLink, toLink, unwrap } from '../../testing/user-protocol.ts';
 import type { TestProtocol } from '../../testing/user-protocol.ts';
-import { describeFinding, type LivenessOptions, type LivenessReport } from './report.ts';
+import {
+  describeFinding,
+  type LivenessOptions,
+  type LivenessReport,
+} from '../../reports/liveness.ts';
 import { LivenessSearch } from './search.ts';
 import { findLivenessTarget, toLassoSpec } from './target.ts';
 

@@ -16,12 +16,12 @@ import { verifyLasso } from '../../run/lasso/judge-lasso.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
 import type { Move } from '../states/moves.ts';
 import { replayPath } from '../states/replay-path.ts';
-import { MAX_BYTES } from '../states/report.ts';
+import { MAX_BYTES } from '../../reports/search.ts';
 import { validateModel } from '../states/validate-model.ts';
 import { listExactLassos, listGrowingLassos, type Candidate, type Region } from './candidates.ts';
 import { Traversal } from './graph.ts';
-import { DEFAULT_MAX_STATES } from './report.ts';
-import type { LivenessFinding, LivenessOptions, LivenessReport } from './report.ts';
+import { DEFAULT_MAX_STATES } from '../../reports/liveness.ts';
+import type { LivenessFinding, LivenessOptions, LivenessReport } from '../../reports/liveness.ts';
 import { StateGraph, type MoveEdge } from './state-graph.ts';
 import { whyUnsearchable } from './target.ts';
 

@@ -26,7 +26,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { getLimits } from '../limits.ts';
 import { replayPath } from './replay-path.ts';
 import type { Move } from './moves.ts';
-import type { Finding, SearchResult } from './report.ts';
+import type { Finding, SearchResult } from '../../reports/search.ts';
 import { newRow, type Row } from './rows.ts';
 import { searchWithoutMemories } from './second-search.ts';
 import { createMoveList, StateSpace, getPosition } from './space.ts';

@@ -17,7 +17,12 @@ import { buildCluster, getParameters, runCluster } from '../../run/run.ts';
 import type { Cluster, Scenario, MinimalModel } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { getLimits, type Limits } from '../limits.ts';
-import { MEGABYTE, RUNS_PER_POINT, type Coverage, type CoverageReport } from './report.ts';
+import {
+  MEGABYTE,
+  RUNS_PER_POINT,
+  type Coverage,
+  type CoverageReport,
+} from '../../reports/search.ts';
 import { HashSet } from './rows.ts';
 import { searchStates } from './search.ts';
 import { hash64, combineHashes, type Hash } from './values.ts';

@@ -8,7 +8,7 @@ import { CUT_OFF, CYCLE } from './gaps.ts';
 import { hasCycle, type StateGraph } from './livelock.ts';
 import type { Exercise } from './memories.ts';
 import { Predicates } from './predicates.ts';
-import type { Finding, Vacuity } from './report.ts';
+import type { Finding, Vacuity } from '../../reports/search.ts';
 import { getValue, type Row } from './rows.ts';
 import { createMoveList, type StateSpace } from './space.ts';
 import type { Symmetry } from './symmetry.ts';

@@ -6,7 +6,7 @@ import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import type { ClaimStatus } from './findings.ts';
-import type { Reach } from './report.ts';
+import type { Reach } from '../../reports/search.ts';
 
 export const CUT_OFF =
   'The claim is false in a state where only a timer’s budget stops the run. ' +

@@ -9,7 +9,7 @@ import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import { runCluster } from '../../run/run.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { withSteps } from '../../run/steps.ts';
-import type { SearchResult } from './report.ts';
+import type { SearchResult } from '../../reports/search.ts';
 import { searchStates } from './search.ts';
 
 /** The number of states that the second search expands. */

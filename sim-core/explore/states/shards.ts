@@ -7,7 +7,7 @@
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
 import { toFinding, type ClaimStatus } from './findings.ts';
-import type { Reach, SearchResult } from './report.ts';
+import type { Reach, SearchResult } from '../../reports/search.ts';
 import { HashSet } from './rows.ts';
 import type { StateSearch } from './search.ts';
 import { combineHashes } from './values.ts';

@@ -4,7 +4,7 @@
 import { hashText } from '../../base/hash.ts';
 import { canonical } from '../../base/json.ts';
 import { readState } from '../../kernel/stepper.ts';
-import type { SearchReport } from './report.ts';
+import type { SearchReport } from '../../reports/search.ts';
 import type { StateSpace } from './space.ts';
 
 export function findMostVarying({ stage, memories }: StateSpace): SearchReport['varying'] {

@@ -1,7 +1,7 @@
 /** Options and results of a swarm. They are plain data, so a worker can post them. */
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
-import { MEGABYTE } from '../states/report.ts';
+import { MEGABYTE } from '../../reports/search.ts';
 
 export interface SwarmOptions {
   /** Selects the searches. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
-import { MEGABYTE } from '../states/report.ts';
-import { concludeClaim, listSwarmClaims } from './conclusion.ts';
+import { MEGABYTE } from '../../reports/search.ts';
+import { concludeClaim, listSwarmClaims } from '../../reports/swarm.ts';
 import { getSwarmLimits } from './limits.ts';
 import { planSearch } from './plan.ts';
 import { addSwarmTallies, NO_SEARCHES, SWARM_DEFAULTS, type SwarmOptions } from './report.ts';

@@ -1,11 +1,8 @@
 /** Liveness section: the model checker's search for livelocks, and the lassos that it finds. */
 import { useMemo, useRef, useState } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
-import { describeFinding, FAIRNESS } from '../../../../sim-core/explore/liveness/report.ts';
-import type {
-  LivenessFinding,
-  LivenessReport,
-} from '../../../../sim-core/explore/liveness/report.ts';
+import { describeFinding, FAIRNESS } from '../../../../sim-core/reports/liveness.ts';
+import type { LivenessFinding, LivenessReport } from '../../../../sim-core/reports/liveness.ts';
 import { describeBudgets } from '../../../../sim-core/lesson/budgets.ts';
 import { ToneIcon } from '../../../panels/verdicts/VerdictChip.tsx';
 import controls from '../../../ui/style/controls.module.css';

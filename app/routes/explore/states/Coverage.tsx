@@ -1,7 +1,7 @@
 /** State coverage of sampling. Shows how many new states each batch of 1,000 runs finds. */
 import { useMemo, useRef } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
-import type { CoverageReport } from '../../../../sim-core/explore/states/report.ts';
+import type { CoverageReport } from '../../../../sim-core/reports/search.ts';
 import controls from '../../../ui/style/controls.module.css';
 import type { SearchRequest } from '../../../worker/search-messages.ts';
 import type { ExploreTarget } from '../target.ts';

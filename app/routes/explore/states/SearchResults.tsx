@@ -1,6 +1,6 @@
 /** Progress and results of a state-space search. */
 import { count } from '../../../../sim-core/base/format.ts';
-import { MISSED_BY_SEARCH, type SearchReport } from '../../../../sim-core/explore/states/report.ts';
+import { MISSED_BY_SEARCH, type SearchReport } from '../../../../sim-core/reports/search.ts';
 import { describeModelBudgets } from '../../../../sim-core/lesson/budgets.ts';
 import controls from '../../../ui/style/controls.module.css';
 import type {

@@ -4,7 +4,7 @@
  * Sampled runs are drawn as threads through an unknown shape.
  */
 import { count, formatNumber } from '../../../../sim-core/base/format.ts';
-import type { SearchReport } from '../../../../sim-core/explore/states/report.ts';
+import type { SearchReport } from '../../../../sim-core/reports/search.ts';
 import { getCoverage, type ClaimResult } from './results.ts';
 import styles from './states.module.css';
 

@@ -9,7 +9,7 @@ import {
   formatProgress,
   formatSearches,
   NO_PROOF,
-} from '../../../../sim-core/explore/swarm/conclusion.ts';
+} from '../../../../sim-core/reports/swarm.ts';
 import { NoticedIcon, UntestedIcon, ViolatedIcon } from '../../../ui/controls/icons.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import { formatClaimName } from '../../../model/text/claim-text.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MEGABYTE } from '../../../../sim-core/explore/states/report.ts';
+import { MEGABYTE } from '../../../../sim-core/reports/search.ts';
 import { NO_FAULTS } from '../../../../sim-core/lesson/budgets.ts';
 import { writeExploreFields } from '../../../../sim-core/spec/link.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';

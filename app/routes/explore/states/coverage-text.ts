@@ -1,6 +1,6 @@
 /** State coverage as text and as table rows. */
 import { formatNumber } from '../../../../sim-core/base/format.ts';
-import { RUNS_PER_POINT, type CoverageReport } from '../../../../sim-core/explore/states/report.ts';
+import { RUNS_PER_POINT, type CoverageReport } from '../../../../sim-core/reports/search.ts';
 import { formatPercent } from '../percent.ts';
 
 /** A batch of 1,000 runs. The last batch may be smaller. */

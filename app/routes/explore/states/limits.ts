@@ -1,5 +1,5 @@
 /** Search limits as form fields, and the conversion of the entered values to search options. */
-import { MEGABYTE, type SearchOptions } from '../../../../sim-core/explore/states/report.ts';
+import { MEGABYTE, type SearchOptions } from '../../../../sim-core/reports/search.ts';
 import { isMessage } from '../../../../sim-core/lesson/budgets.ts';
 import { DEFAULT_SEARCH_BYTES, type ModelSummary } from '../../../worker/search-messages.ts';
 import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';

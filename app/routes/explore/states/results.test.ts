@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { twoPhase } from '../../../../scenarios/models/two-phase.ts';
-import type { SearchOptions } from '../../../../sim-core/explore/states/report.ts';
+import type { SearchOptions } from '../../../../sim-core/reports/search.ts';
 import { searchAll, searchStates } from '../../../../sim-core/explore/states/search.ts';
 import {
   addTallies,

@@ -5,8 +5,8 @@
 import { min, sum } from 'd3-array';
 import { formatList, count, formatNumber } from '../../../../sim-core/base/format.ts';
 import type { ClaimKind } from '../../../../sim-core/checkers/claim.ts';
-import { describeVacuity, MISSED_BY_SEARCH } from '../../../../sim-core/explore/states/report.ts';
-import { MEGABYTE, type SearchReport } from '../../../../sim-core/explore/states/report.ts';
+import { describeVacuity, MISSED_BY_SEARCH } from '../../../../sim-core/reports/search.ts';
+import { MEGABYTE, type SearchReport } from '../../../../sim-core/reports/search.ts';
 import type { Tally } from '../../../../sim-core/explore/tally.ts';
 import {
   describeDisabledMessages,

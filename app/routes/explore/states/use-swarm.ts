@@ -1,6 +1,6 @@
 /** Hook that runs a swarm in two workers and returns its result so far. */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import type { SwarmClaim } from '../../../../sim-core/explore/swarm/conclusion.ts';
+import type { SwarmClaim } from '../../../../sim-core/reports/swarm.ts';
 import type { SwarmTally } from '../../../../sim-core/explore/swarm/report.ts';
 import type { Budgets } from '../../../../sim-core/lesson/budgets.ts';
 import type { CounterexampleRun } from '../../../worker/search-messages.ts';

@@ -1,14 +1,7 @@
 /** Validation of the results of shrinking and model checking. */
-import type {
-  LivenessFinding,
-  LivenessReport,
-} from '../../../../sim-core/explore/liveness/report.ts';
+import type { LivenessFinding, LivenessReport } from '../../../../sim-core/reports/liveness.ts';
 import type { MinimizeReport } from '../../../../sim-core/explore/minimize.ts';
-import type {
-  CoverageReport,
-  Finding,
-  SearchReport,
-} from '../../../../sim-core/explore/states/report.ts';
+import type { CoverageReport, Finding, SearchReport } from '../../../../sim-core/reports/search.ts';
 import type { Budgets } from '../../../../sim-core/lesson/budgets.ts';
 import { OMISSION_CODES } from '../../../../sim-core/lesson/coverage.ts';
 import { parseInterventions } from '../../../../sim-core/spec/schema.ts';

@@ -1,5 +1,5 @@
 /** Validation of the results of a swarm. */
-import type { SwarmClaim } from '../../../../sim-core/explore/swarm/conclusion.ts';
+import type { SwarmClaim } from '../../../../sim-core/reports/swarm.ts';
 import type { SearchPlan, SwarmTally } from '../../../../sim-core/explore/swarm/report.ts';
 import type { SwarmViolation } from '../../../../sim-core/explore/swarm/report.ts';
 import { count, flag, listOf, object, oneOf, recordOf, texts, word } from './readers.ts';

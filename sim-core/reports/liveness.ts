@@ -1,8 +1,8 @@
 /** Options and results of a liveness search, as plain data, and their wording. */
-import { count, formatNumber } from '../../base/format.ts';
-import type { Budgets } from '../../lesson/budgets.ts';
-import type { LassoSteps, Livelock } from '../../run/lasso/judge-lasso.ts';
-import type { SearchOptions } from '../states/report.ts';
+import { count, formatNumber } from '../base/format.ts';
+import type { Budgets } from '../lesson/budgets.ts';
+import type { LassoSteps, Livelock } from '../run/lasso/judge-lasso.ts';
+import type { SearchOptions } from './search.ts';
 
 export interface LivenessOptions extends Pick<SearchOptions, 'claims' | 'seed' | 'mostBytes'> {
   /** Overrides the model's fault budgets. Timers have no budgets. */

@@ -1,13 +1,13 @@
 /** Conclusion of a swarm: each claim's result and its wording, for the terminal and the page. */
-import { count, formatList, formatNumber } from '../../base/format.ts';
-import type { Claim } from '../../checkers/claim.ts';
-import { NEEDS_TIME } from '../../checkers/memory.ts';
-import { describeDisabledMessages, describeModelBudgets } from '../../lesson/budgets.ts';
-import { describeBudgets, isMessage, type Budgets } from '../../lesson/budgets.ts';
-import type { Omission } from '../../lesson/coverage.ts';
-import type { MinimalModel } from '../../lesson/scenario.ts';
-import { getLastSearch, type Milestone } from './report.ts';
-import type { SwarmTally, SwarmViolation } from './report.ts';
+import { count, formatList, formatNumber } from '../base/format.ts';
+import type { Claim } from '../checkers/claim.ts';
+import { NEEDS_TIME } from '../checkers/memory.ts';
+import { describeDisabledMessages, describeModelBudgets } from '../lesson/budgets.ts';
+import { describeBudgets, isMessage, type Budgets } from '../lesson/budgets.ts';
+import type { Omission } from '../lesson/coverage.ts';
+import type { MinimalModel } from '../lesson/scenario.ts';
+import { getLastSearch, type Milestone } from '../explore/swarm/report.ts';
+import type { SwarmTally, SwarmViolation } from '../explore/swarm/report.ts';
 
 /** What a conclusion needs to know about the searched configuration. */
 export interface SwarmModel {

@@ -10,7 +10,7 @@ import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec, Steps } from '../spec/spec.ts';
 import { describeSteps, openGuidedTrace } from '../run/describe-steps.ts';
 import { findSteps, withSteps } from '../run/steps.ts';
-import { findSafeVariants } from './shrink/safe-variants.ts';
+import { findSafeVariants } from '../explore/shrink/safe-variants.ts';
 
 /** A run with more steps than this is written as a link instead of one step per line. */
 const MAX_LINES = 50;

@@ -1,6 +1,6 @@
 /** Options and results of a state search. They are plain data, so a worker can post them. */
-import type { ScheduledChoice } from '../../kernel/scheduler.ts';
-import type { Budgets } from '../../lesson/budgets.ts';
+import type { ScheduledChoice } from '../kernel/scheduler.ts';
+import type { Budgets } from '../lesson/budgets.ts';
 
 export interface SearchOptions {
   /** Overrides the configuration's budgets, field by field. */
