@@ -1,5 +1,5 @@
 /** The result of a command: standard output, error messages and exit code. */
-import { toProblem, type Problem } from '../sim-core/base/result.ts';
+import { toProblem, type Problem, type Result } from '../sim-core/base/result.ts';
 
 export interface CommandResult {
   /** Text for standard output; '' for none. */
@@ -22,6 +22,15 @@ export function commandResult(out: string, exit: ExitCode = 0): CommandResult {
 export function inputError(problem: string | Problem): CommandResult {
   const { error, line } = toProblem(problem);
   return { out: '', errors: [error], line, exit: 2 };
+}
+
+/** Formats a job's result, or reports its error. */
+export function formatResult<Value, Context>(
+  result: Result<Value>,
+  format: (value: Value, context: Context) => CommandResult,
+  context: Context,
+): CommandResult {
+  return result.ok ? format(result.value, context) : inputError(result);
 }
 
 export function toJson(value: unknown): string {

@@ -124,8 +124,8 @@ async function runOnProtocols(
   // Nobody knows how long a search of a new protocol takes, so a log gets its progress too.
   const terminal = openTerminal(process.stdout, process.stderr, process.env, true);
   if (command === 'check') {
-    const { checkProtocol } = await import('./protocol/check.ts');
-    return checkProtocol(args, protocols, terminal, countAvailableCores());
+    const { check } = await import('./commands/check.ts');
+    return check(args, protocols[0] ?? [], terminal, countAvailableCores());
   }
   // The other link of a diff may be a lesson's.
   const needsLessons = command === 'diff' && protocols.length < 2;

@@ -9,15 +9,10 @@ import { dirname } from 'node:path';
 import manifest from '../package.json' with { type: 'json' };
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
+import type { Shard } from '../sim-core/jobs/job.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { commandResult, inputError, type CommandResult } from './command-result.ts';
 import type { Arguments } from './arguments.ts';
-
-/** `part` counts from 1. */
-export interface Shard {
-  readonly part: number;
-  readonly of: number;
-}
 
 /** The parsed flags. `out` is the file to write, or null for standard output. */
 export interface Sharding {
@@ -31,6 +26,11 @@ export interface ShardWork<Request = object, Findings = unknown> {
   readonly asked: Request;
   readonly found: Findings;
 }
+
+/** The request of a complete set of shards, and the findings of each shard. */
+export type ShardSet<Work extends ShardWork> = Pick<Work, 'asked'> & {
+  readonly found: readonly Work['found'][];
+};
 
 export interface ShardFile extends ShardWork {
   readonly shard: Shard;

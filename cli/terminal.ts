@@ -1,6 +1,7 @@
 /** Terminal formatting. Colour is used only where it is supported, and is never the only signal. */
 import type { WriteStream } from 'node:tty';
 import { stripVTControlCharacters } from 'node:util';
+import type { ProgressListener } from '../sim-core/base/computation.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 
 export interface Ink {
@@ -50,13 +51,26 @@ export function openTerminal(
 }
 
 /** Returns a function that shows progress, but computes the line only a few times a second. */
-export function throttleProgress(terminal: Terminal): (describe: () => string) => void {
+export function throttleProgress(
+  terminal: Pick<Terminal, 'progress'>,
+): (describe: () => string) => void {
   let shownAt = performance.now();
   return (describe) => {
     if (performance.now() - shownAt < UPDATE_INTERVAL) return;
     terminal.progress(printable(describe()));
     shownAt = performance.now();
   };
+}
+
+/** Shows the progress of work in this thread, and clears it afterwards. */
+export function withProgress<Value>(
+  terminal: Terminal,
+  work: (listener: ProgressListener) => Value,
+): Value {
+  const show = throttleProgress(terminal);
+  const value = work(({ text }) => text && show(text));
+  terminal.progress('');
+  return value;
 }
 
 /** Aligns columns and returns one string per row. The last column wraps with a hanging indent. */

@@ -143,6 +143,5 @@ async function watchWork(page: Page): Promise<() => Promise<number>> {
     });
     return types;
   });
-  const work = ['search', 'races', 'probability', 'samples', 'tally'];
-  return async () => (await requests.jsonValue()).filter((type) => work.includes(type)).length;
+  return async () => (await requests.jsonValue()).filter((type) => type === 'job').length;
 }

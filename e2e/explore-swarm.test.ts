@@ -100,19 +100,15 @@ test('a swarm shows its upper limits, and a typed default is a limit', async ({ 
 });
 
 /**
- * Lets only two results of each new worker arrive, so that a swarm cannot finish before Stop.
+ * Lets only the first four searches reach a worker, so that a swarm cannot finish before Stop.
  * Returns a function that ends this.
  */
 async function holdResults(page: Page): Promise<() => Promise<void>> {
   const hold = await page.evaluateHandle(() => {
-    const { addEventListener } = Worker.prototype;
+    const { postMessage } = Worker.prototype;
     const state = { isOn: true };
-    Worker.prototype.addEventListener = function (type: string, listener: EventListener) {
-      addEventListener.call(this, type, (event) => {
-        const data = (event as MessageEvent).data;
-        const isHeld = state.isOn && (data?.isOver || data?.found?.tallies?.length > 2);
-        if (!isHeld) listener(event);
-      });
+    Worker.prototype.postMessage = function (message) {
+      if (!(state.isOn && message.step?.task > 4)) postMessage.call(this, message);
     };
     return state;
   });

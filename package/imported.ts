@@ -9,8 +9,8 @@ import { refuseNow, refuseRandom } from '../sim-core/authoring/runtime/globals.t
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { ok } from '../sim-core/base/result.ts';
-import { toSeedSpec } from '../sim-core/explore/check-protocol.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { toSeedSpec } from '../sim-core/run/example.ts';
 import { run } from '../sim-core/run/run.ts';
 import { InputError, unwrap } from './input-error.ts';
 

@@ -22,7 +22,7 @@ import {
   type MaelstromJudgement,
 } from './judging.ts';
 import { listLessons, type Lesson } from './lessons.ts';
-import { isProtocolInput, readProtocolSource } from './protocol-input.ts';
+import { readProtocolSource } from './protocol-input.ts';
 import type { ProtocolInput, ProtocolLocation, ProtocolSource } from './protocol-input.ts';
 import type { Counterexample, ExploreOptions, ExploreRow, ShrinkOptions } from './protocols.ts';
 import type { CheckOptions, Run, RunInput, RunOptions, RunSpec, Trace } from './runs.ts';
@@ -117,32 +117,31 @@ export async function check(
   what: string | ProtocolInput,
   options: CheckOptions = {},
 ): Promise<readonly CheckRow[]> {
-  if (isProtocolInput(what)) return (await import('./protocols.ts')).checkProtocol(what, options);
-  const { checkLesson } = await import('./runs.ts');
-  return checkLesson(what, options);
+  return (await import('./protocols.ts')).checkClaims(what, options);
 }
 
 /**
- * Model-checks one variant of a protocol, and returns one row per claim. A row whose outcome is
- * `holds` covers every state only if `isComplete` is true.
+ * Model-checks one variant of a lesson or a protocol, and returns one row per claim. A row whose
+ * outcome is `holds` covers every state only if `isComplete` is true.
  *
- * @throws {InputError} if the protocol has a mistake, or the variant or claim is unknown
+ * @throws {InputError} if the protocol has a mistake, a name is unknown, or the lesson's variant
+ *   has no minimal model
  */
 export async function explore(
-  what: ProtocolInput,
+  what: string | ProtocolInput,
   options: ExploreOptions = {},
 ): Promise<readonly ExploreRow[]> {
-  return (await import('./protocols.ts')).exploreProtocol(what, options);
+  return (await import('./protocols.ts')).exploreStates(what, options);
 }
 
 /**
- * Finds a minimal counterexample of a protocol, first by model checking and then among 1,000 seeds.
- * Returns null if there is none.
+ * Finds a minimal counterexample of a lesson or a protocol, first by model checking and then among
+ * 1,000 seeds. Returns null if there is none.
  *
  * @throws {InputError} as `explore` does
  */
 export async function shrink(
-  what: ProtocolInput,
+  what: string | ProtocolInput,
   options: ShrinkOptions = {},
 ): Promise<Counterexample | null> {
   return (await import('./protocols.ts')).findCounterexample(what, options);

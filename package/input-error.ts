@@ -2,8 +2,6 @@
 import { quoted } from '../sim-core/base/quoted.ts';
 import type { Details, ErrorCode, Result } from '../sim-core/base/result.ts';
 
-export const MAX_SEEDS = 1_000_000;
-
 /** Invalid input. The message is written for the user who supplied it. */
 export class InputError extends Error {
   override readonly name = 'InputError';

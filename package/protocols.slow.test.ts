@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
+import { finish } from '../sim-core/base/computation.ts';
 import { generateTest } from '../sim-core/jobs/generate-test.ts';
-import { finish } from '../sim-core/explore/search-protocol.ts';
 import { shrinkProtocol } from '../sim-core/explore/shrink-protocol.ts';
 import { check, explore, follow, loadProtocol, protocol, run, shrink } from './index.ts';
 

@@ -1,25 +1,22 @@
-/** Library API for a user's protocol: model checking, shrinking and checks. */
-import { suggest } from '../sim-core/base/nearest.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
+/** Library API for the jobs `check`, `explore` and `shrink`. */
 import { getDetails } from '../sim-core/base/result.ts';
 import type { VerdictDetails } from '../sim-core/checkers/claim.ts';
-import { checkProtocolRows, runExample } from '../sim-core/explore/check-protocol.ts';
-import { toClaimSearch, toSeedSpec } from '../sim-core/explore/check-protocol.ts';
-import { DEFAULT_CHECK_STATES, finish, getModel } from '../sim-core/explore/search-protocol.ts';
-import { searchProtocol, toModelSpec } from '../sim-core/explore/search-protocol.ts';
-import { shrinkProtocol } from '../sim-core/explore/shrink-protocol.ts';
-import { tallyRuns } from '../sim-core/explore/tally.ts';
+import { runJob } from '../sim-core/jobs/execute.ts';
 import type { CheckRow, ClaimSearch, ExampleRun } from '../sim-core/lesson/check-row.ts';
 import { isObservation } from '../sim-core/lesson/observation.ts';
 import { findClaimId, findVariantId } from '../sim-core/lesson/protocol-names.ts';
 import { resolveSpec } from '../sim-core/lesson/resolve.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { DEFAULT_CHECK_SEEDS } from '../sim-core/run/claim-coverage.ts';
+import { toClaimSearch } from '../sim-core/reports/search.ts';
 import { describeSteps, openGuidedTrace } from '../sim-core/run/describe-steps.ts';
+import { runExample } from '../sim-core/run/example.ts';
+import { findScenario, getConfiguration } from '../sim-core/run/prepare.ts';
 import { run } from '../sim-core/run/run.ts';
-import { parseSpec } from '../sim-core/spec/schema.ts';
-import { InputError, MAX_SEEDS, unwrap, validateCount } from './input-error.ts';
-import type { ProtocolInput } from './protocol-input.ts';
+import { parseSpec, type PartialSpec } from '../sim-core/spec/schema.ts';
+import { omitUndefined } from './convert.ts';
+import { InputError, unwrap } from './input-error.ts';
+import { loadScenarios } from './load.ts';
+import { isProtocolInput, type ProtocolInput } from './protocol-input.ts';
 import type { CheckOptions, Intervention } from './runs.ts';
 import { withProtocol } from './with-protocol.ts';
 
@@ -52,7 +49,7 @@ export interface ShrinkOptions {
   readonly states?: number | undefined;
 }
 
-/** A minimal counterexample. Pass it to `run` or `follow` as their options, to repeat it. */
+/** A minimal counterexample. For a protocol, `run` and `follow` take it as their options. */
 export interface Counterexample extends VerdictDetails {
   readonly variant: string;
   readonly seed: number;
@@ -68,67 +65,61 @@ export interface Counterexample extends VerdictDetails {
 }
 
 const DEFAULT_EXPLORE_STATES = 1_000_000;
-const MAX_STATES = 100_000_000;
 
-export function checkProtocol(
-  protocol: ProtocolInput,
-  { variant: named, seeds = DEFAULT_CHECK_SEEDS, states = DEFAULT_CHECK_STATES }: CheckOptions,
+/** A lesson's id, or a user's protocol. */
+type Subject = string | ProtocolInput;
+
+export function checkClaims(
+  subject: Subject,
+  { variant, seeds, states }: CheckOptions,
 ): Promise<readonly CheckRow[]> {
-  const range = { first: 1, last: validateCount('seeds', seeds, MAX_SEEDS) };
-  if (states !== 0) validateCount('states', states, MAX_STATES);
-  return withProtocol(protocol, (scenario) => {
-    const all = scenario.lesson.variants.map(({ id }) => id);
-    return (named === undefined ? all : [resolveVariant(scenario, named)]).flatMap((variant) => {
-      const tally = tallyRuns(scenario, { variant, parameters: {} }, range);
-      const search = states === 0 ? null : finish(searchProtocol(scenario, variant, { states }));
-      return checkProtocolRows(scenario, variant, tally, search);
-    });
+  return withScenario(subject, { variant }, (scenario, spec) => {
+    const limits = omitUndefined({ seeds, states });
+    return unwrap(runJob({ job: 'check', spec, ...limits }, [scenario])).rows;
   });
 }
 
-export function exploreProtocol(
-  protocol: ProtocolInput,
-  { variant: named, claim: wanted, states = DEFAULT_EXPLORE_STATES }: ExploreOptions,
+export function exploreStates(
+  subject: Subject,
+  options: ExploreOptions,
 ): Promise<readonly ExploreRow[]> {
-  validateCount('states', states, MAX_STATES);
-  return withProtocol(protocol, (scenario) => {
-    const variant = resolveVariant(scenario, named);
-    const known = getModel(scenario, variant).claims.map(({ name }) => name);
-    const claims = wanted === undefined ? known : [findClaimId(scenario, wanted)];
-    if (wanted !== undefined && !claims.every((claim) => known.includes(claim))) {
-      throw new InputError(`The search has no claim ${quoted(wanted)}. ${suggest(wanted, known)}`);
-    }
-    const report = finish(searchProtocol(scenario, variant, { states, claims }));
+  const { claim: wanted, states = DEFAULT_EXPLORE_STATES } = options;
+  return withScenario(subject, { variant: options.variant }, (scenario, given) => {
+    const spec = unwrap(resolveSpec(given, scenario.lesson));
+    const { variant } = spec;
+    const { config, isMinimalModel } = getConfiguration(scenario, spec);
+    if (!isMinimalModel)
+      throw new InputError(`${spec.scenario}, ${variant}, has no minimal model. Use check.`);
+    const search = {
+      symmetry: true,
+      ...(wanted !== undefined && { claims: [findClaimId(scenario, wanted)] }),
+    };
+    const { report, examples } = unwrap(
+      runJob({ job: 'explore', spec, options: search, states }, [scenario]),
+    );
     return report.findings.map((finding): ExploreRow => {
       const { claim } = finding;
-      const spec = finding.outcome === 'violated' && toModelSpec(scenario, variant, finding.steps);
+      const example = examples.find((one) => one.claim === claim);
       return {
         variant,
         claim,
         ...(isObservation(scenario.lesson, variant, claim) && { observation: true }),
-        ...toClaimSearch(scenario, variant, report, finding),
-        ...(spec && { example: runExample(scenario, spec, claim) }),
+        ...toClaimSearch(config, report, finding),
+        ...(example && { example: runExample(scenario, example.spec, claim) }),
       };
     });
   });
 }
 
 export function findCounterexample(
-  protocol: ProtocolInput,
-  { variant: named, claim: wanted, seed, states }: ShrinkOptions,
+  subject: Subject,
+  options: ShrinkOptions,
 ): Promise<Counterexample | null> {
-  if (states) validateCount('states', states, MAX_STATES);
-  return withProtocol(protocol, (scenario) => {
-    unwrap(parseSpec({ scenario: scenario.lesson.id, seed: seed ?? 1 }));
-    const result = finish(
-      shrinkProtocol(scenario, {
-        ...(named !== undefined && { variant: resolveVariant(scenario, named) }),
-        ...(wanted !== undefined && { claim: findClaimId(scenario, wanted) }),
-        ...(seed !== undefined && { seed }),
-        ...(states !== undefined && { states }),
-      }),
-    );
-    const found = !result.ok && result.code === 'no-violation' ? null : unwrap(result);
+  const { claim: wanted, states } = options;
+  return withScenario(subject, options, (scenario, given) => {
+    const limits = omitUndefined({ claim: wanted && findClaimId(scenario, wanted), states });
+    const result = runJob({ job: 'shrink', from: 'any', spec: given, ...limits }, [scenario]);
+    const found = !result.ok && result.code === 'no-violation' ? null : unwrap(result).report;
     if (found === null) return null;
     const { spec, claim, isProven } = found;
     const trace = openGuidedTrace(scenario, run(scenario, spec, { record: true }));
@@ -149,8 +140,18 @@ export function findCounterexample(
   });
 }
 
-function resolveVariant(scenario: Scenario, named: string | undefined): string {
-  const { lesson } = scenario;
-  const id = findVariantId(scenario, named ?? lesson.variants[0]?.id ?? '');
-  return unwrap(resolveSpec(toSeedSpec(scenario, id, 1), lesson)).variant;
+async function withScenario<Value>(
+  subject: Subject,
+  { variant, seed }: Pick<ShrinkOptions, 'variant' | 'seed'>,
+  work: (scenario: Scenario, spec: PartialSpec) => Value,
+): Promise<Value> {
+  const parse = (scenario: string, id = variant) =>
+    unwrap(parseSpec(omitUndefined({ scenario, variant: id, seed })));
+  if (isProtocolInput(subject)) {
+    return withProtocol(subject, (scenario) =>
+      work(scenario, parse(scenario.lesson.id, variant && findVariantId(scenario, variant))),
+    );
+  }
+  const spec = parse(subject);
+  return work(unwrap(findScenario(subject, await loadScenarios(subject))), spec);
 }

@@ -1,28 +1,21 @@
-/** Library API for single runs, traces and checks over many seeds. */
+/** Library API for single runs and traces. */
 import { assert } from '../sim-core/base/assert.ts';
 import type { Judgement } from '../sim-core/checkers/claim.ts';
 import type { Measurement } from '../sim-core/checkers/measure.ts';
 import { writeHistory } from '../sim-core/formats/exchange/write-history.ts';
-import { lessonRows, listBatches } from '../sim-core/explore/lesson-rows.ts';
-import { tallyRuns } from '../sim-core/explore/tally.ts';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';
-import type { CheckRow } from '../sim-core/lesson/check-row.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
-import { DEFAULT_CHECK_SEEDS, withCoverage } from '../sim-core/run/claim-coverage.ts';
-import { findScenario, prepareRun } from '../sim-core/run/prepare.ts';
-import { resolveSpec } from '../sim-core/lesson/resolve.ts';
+import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster, type RunResult } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import type { ParsedLink } from '../sim-core/spec/link.ts';
-import { parseSpec } from '../sim-core/spec/schema.ts';
 import type { VerdictFlags } from '../sim-core/lesson/verdict-flags.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
 import type { NodeSnapshot } from '../sim-core/trace/states.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
-import { omitUndefined, toRun } from './convert.ts';
-import { MAX_SEEDS, validateCount, unwrap } from './input-error.ts';
+import { toRun } from './convert.ts';
+import { unwrap } from './input-error.ts';
 import type { History } from './judging.ts';
-import { loadScenarios } from './load.ts';
 import type { ProtocolInput } from './protocol-input.ts';
 import { withRequest } from './with-protocol.ts';
 
@@ -125,22 +118,6 @@ export async function traceRun(input: RunInput, options: RunOptions): Promise<Tr
     // The engine wrote this text.
     history: JSON.parse(writeHistory(events, result.historyModel)) as History,
   };
-}
-
-export async function checkLesson(
-  id: string,
-  { variant, seeds = DEFAULT_CHECK_SEEDS }: CheckOptions,
-): Promise<readonly CheckRow[]> {
-  const request = unwrap(parseSpec(omitUndefined({ scenario: id, variant })));
-  const runs = validateCount('seeds', seeds, MAX_SEEDS);
-  const scenario = unwrap(findScenario(request.scenario, await loadScenarios(request.scenario)));
-  const { lesson } = scenario;
-  const spec = unwrap(resolveSpec(request, lesson));
-  const variants = variant === undefined ? lesson.variants.map((one) => one.id) : [spec.variant];
-  const batches = listBatches(lesson, variants).map((batch) => {
-    return { ...batch, tally: tallyRuns(scenario, batch, { first: 1, last: runs }) };
-  });
-  return withCoverage(lessonRows(scenario, batches), scenario);
 }
 
 function execute(

@@ -14,11 +14,6 @@ export async function withProtocol<Value>(
   protocol: ProtocolInput,
   work: (scenario: Scenario) => Value,
 ): Promise<Value> {
-  if (!isProtocolInput(protocol)) {
-    throw new InputError(
-      'Pass a protocol: its file’s default export, or what loadProtocol returns.',
-    );
-  }
   try {
     if ('describe' in protocol) return (await import('./imported.ts')).withImported(protocol, work);
     return work(await loadSource(protocol.source));

@@ -1,8 +1,9 @@
 /** Hostile code ends in a verdict or a load error. */
 import { describe, expect, test } from 'vitest';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
-import { toSeedSpec } from '../sim-core/explore/check-protocol.ts';
-import { finish, searchProtocol } from '../sim-core/explore/search-protocol.ts';
+import { finish } from '../sim-core/base/computation.ts';
+import { searchProtocol } from '../sim-core/explore/search-protocol.ts';
+import { toSeedSpec } from '../sim-core/run/example.ts';
 import { run } from '../sim-core/run/run.ts';
 import { loadAssets } from './assets.ts';
 import { DEFAULT_LIMITS, loadIsolatedProgram } from './load.ts';

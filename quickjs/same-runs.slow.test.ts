@@ -2,8 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
-import { toSeedSpec } from '../sim-core/explore/check-protocol.ts';
-import { finish, searchProtocol } from '../sim-core/explore/search-protocol.ts';
+import { finish } from '../sim-core/base/computation.ts';
+import { searchProtocol } from '../sim-core/explore/search-protocol.ts';
+import { toSeedSpec } from '../sim-core/run/example.ts';
 import { run } from '../sim-core/run/run.ts';
 import { toSource } from '../sim-core/testing/user-protocol.ts';
 import { loadAssets } from './assets.ts';

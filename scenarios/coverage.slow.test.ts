@@ -1,7 +1,7 @@
 /** Coverage of safety claims (model-checked or sampled), compared with actual searches. */
 import { describe, expect, it } from 'vitest';
 import { checkRows } from '../sim-core/explore/check.ts';
-import { searchLesson } from '../sim-core/explore/search-lesson.ts';
+import { searchLesson } from './testing/search-lesson.ts';
 import { searchAll } from '../sim-core/explore/states/search.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import { assert } from '../sim-core/base/assert.ts';

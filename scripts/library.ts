@@ -27,8 +27,7 @@ export default defineConfig({
       input: {
         ...ENTRY_POINTS,
         command: 'cli/main.ts',
-        'check-worker': 'cli/check-worker.ts',
-        'swarm-worker': 'cli/swarm-worker.ts',
+        'job-worker': 'cli/threads/job-worker.ts',
       },
       // Keep function names, because they are shown as rule names. Keep all output files in one
       // folder, because some of them locate others by path.

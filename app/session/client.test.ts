@@ -68,17 +68,15 @@ it('ignores the response to a cancelled request', async () => {
 });
 
 it('replaces a worker that is stuck on a cancelled run, and resends the rest', async () => {
-  const { requestCheck, requestRun } = await import('./client.ts');
+  const { requestJob, requestRun } = await import('./client.ts');
   const long = requestRun(spec);
-  const other = requestCheck({ scenario: 'store/counter', seeds: 3 });
+  const other = requestJob({ job: 'check', spec, seeds: 3 });
   now = 10_000;
   long.stop();
   expect(workers[0]!.terminated).toBe(true);
-  expect(workers[1]!.heard).toEqual([
-    { type: 'check', id: 2, scenario: 'store/counter', seeds: 3 },
-  ]);
-  workers[1]!.say({ type: 'check', id: 2, rows: [] });
-  expect(await other.answer).toEqual({ ok: true, value: [] });
+  expect(workers[1]!.heard).toEqual([{ type: 'job', job: 'check', id: 2, spec, seeds: 3 }]);
+  workers[1]!.say({ type: 'job', id: 2, result: { rows: [] }, isOver: true });
+  expect(await other.answer).toEqual({ ok: true, value: { rows: [] } });
 });
 
 it('rejects on an internal error, a worker crash and a load failure', async () => {

@@ -1,9 +1,7 @@
 /** Worker client. Sends requests to the simulation worker and returns promises of the responses. */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import type { ProbabilityCurve } from '../../sim-core/explore/probability.ts';
-import type { RaceReport } from '../../sim-core/explore/races.ts';
-import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
+import type { JobName, JobRequest, JobResult } from '../../sim-core/jobs/schemas.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
@@ -27,8 +25,6 @@ export interface PendingRequest<T> {
   /** Cancels the request. The promise then never settles. */
   stop(): void;
 }
-
-export type Progress = (done: number, of: number) => void;
 
 /** @param withQuestion true to include the lesson's question */
 export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<RunPayload> {
@@ -68,40 +64,13 @@ export function requestGrade(attempt: ChallengeAnswer): PendingRequest<Grade> {
   return sendRequest<Grade>((id) => ({ type: 'grade', id, attempt }));
 }
 
-/** Finds the pairs of deliveries whose order decides a verdict. */
-export function requestRaces(
-  { spec, most }: Pick<ExploreRequest, 'spec' | 'most'>,
-  onPartial: (races: RaceReport) => void,
-): PendingRequest<RaceReport> {
-  return sendRequest<RaceReport>((id) => ({ type: 'races', id, spec, most }), undefined, onPartial);
-}
-
-/** Estimates the probability of a violation at points along a run. */
-export function requestChances(
-  request: ExploreRequest,
-  onPartial: (chances: ProbabilityCurve) => void,
-): PendingRequest<ProbabilityCurve> {
-  return sendRequest<ProbabilityCurve>(
-    (id) => ({ type: 'probability', id, ...request }),
-    undefined,
-    onPartial,
-  );
-}
-
-type ExploreRequest = Omit<Extract<WorkerRequest, { type: 'probability' }>, 'type' | 'id'>;
-
-export interface CheckRequest {
-  readonly scenario: string;
-  readonly code?: string;
-  readonly variant?: string;
-  readonly seeds: number;
-}
-
-export function requestCheck(
-  check: CheckRequest,
-  onProgress?: Progress,
-): PendingRequest<readonly CheckRow[]> {
-  return sendRequest<readonly CheckRow[]>((id) => ({ type: 'check', id, ...check }), onProgress);
+/** Runs a job in the worker that also serves the open run. */
+export function requestJob<Name extends JobName>(
+  request: JobRequest<Name>,
+  onPartial?: (result: JobResult<Name>) => void,
+): PendingRequest<JobResult<Name>> {
+  // The cast widens one job's request to the union of all requests.
+  return sendRequest((id) => ({ ...(request as JobRequest), type: 'job', id }), onPartial);
 }
 
 /** Returns the number of pending requests. */
@@ -117,27 +86,13 @@ export function onRequestsDone(callback: () => void): void {
 /** If a cancelled request is older than this many milliseconds, the worker is replaced. */
 const CANCEL_TIMEOUT = 500;
 
-type ResponseValue =
-  | RunPayload
-  | Lesson
-  | Grade
-  | CoverageByClaim
-  | CorrectionReport
-  | null
-  | RaceReport
-  | ProbabilityCurve
-  | readonly CheckRow[]
-  | readonly NodeMachine[]
-  | readonly ExplainedStep[];
-
 interface PendingEntry {
   readonly question: WorkerRequest;
   /** Time of the request, from `performance.now()`. */
   readonly since: number;
-  readonly settle: (answer: Result<ResponseValue>) => void;
+  readonly settle: (answer: Result<unknown>) => void;
   readonly fail: (error: Error) => void;
-  readonly onProgress: Progress | undefined;
-  readonly onSoFar: ((answer: ResponseValue) => void) | undefined;
+  readonly onSoFar: ((answer: unknown) => void) | undefined;
 }
 
 const pending = new Map<number, PendingEntry>();
@@ -146,9 +101,8 @@ const doneListeners = new Set<() => void>();
 const workers = new Map<string | undefined, SimulationWorker>();
 let lastId = 0;
 
-function sendRequest<T extends ResponseValue>(
+function sendRequest<T>(
   question: (id: number) => WorkerRequest,
-  onProgress?: Progress,
   onPartial?: (answer: T) => void,
 ): PendingRequest<T> {
   const id = ++lastId;
@@ -157,7 +111,7 @@ function sendRequest<T extends ResponseValue>(
     const since = performance.now();
     // The request determines the response type.
     const callbacks = { settle, onSoFar: onPartial } as Pick<PendingEntry, 'settle' | 'onSoFar'>;
-    pending.set(id, { question: message, since, ...callbacks, fail, onProgress });
+    pending.set(id, { question: message, since, ...callbacks, fail });
   });
   if (isWorkerForbidden()) {
     pending.get(id)?.settle(err(SANDBOXED));
@@ -230,27 +184,18 @@ function handleResponse(response: WorkerResponse): void {
   const entry = pending.get(response.id);
   if (!entry) return;
   switch (response.type) {
-    case 'progress':
-      entry.onProgress?.(response.done, response.of);
-      return;
     case 'run':
       entry.settle(ok(response.run));
       break;
     case 'lesson':
       entry.settle(ok(response.lesson));
       break;
-    case 'check':
-      entry.settle(ok(response.rows));
+    case 'job':
+      if (!response.isOver) return response.result && entry.onSoFar?.(response.result);
+      entry.settle(ok(response.result));
       break;
-    case 'races':
-    case 'probability':
-      if (!response.report.isOver) return entry.onSoFar?.(response.report);
-      entry.settle(ok(response.report));
-      break;
-    case 'samples':
-    case 'outcomes':
-    case 'tally':
-    case 'search':
+    case 'plan':
+    case 'part':
       // Only dedicated workers get these requests.
       return;
     case 'grade':

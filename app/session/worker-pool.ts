@@ -3,7 +3,8 @@
  * Seeds are split into small batches, and an idle worker takes the next batch. Results are reported
  * as they arrive, so that they can be drawn early.
  */
-import type { SeedRange } from '../../sim-core/explore/tally.ts';
+import type { JobResult } from '../../sim-core/jobs/schemas.ts';
+import type { SeedRange } from '../../sim-core/reports/sample.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { trackPending } from '../ui/page/loads.ts';
 import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
@@ -26,12 +27,12 @@ export interface WorkerPool {
   stop(): void;
 }
 
-/** Request kinds: the outcomes of the runs, the rates of all claims, or the rate of one claim. */
-type Kind = 'outcomes' | 'tally' | 'samples';
+/** Sampling jobs: the outcomes of the runs, the rates of all claims, or the rate of one claim. */
+type Kind = 'outcomes' | 'sample' | 'endings';
 
 export interface PoolCallbacks<RequestKind extends Kind> {
   /** @param jobIndex index of the spec in the request */
-  onResult(jobIndex: number, response: Extract<WorkerResponse, { type: RequestKind }>): void;
+  onResult(jobIndex: number, result: JobResult<RequestKind>, batchIndex: number): void;
   /** Called at the end, with null on success or with an error message. */
   onDone(error: string | null): void;
 }
@@ -69,15 +70,13 @@ export function runSeeds<RequestKind extends Kind>(
     stop();
     callbacks.onDone(error);
   };
-  const isResult = (
-    response: WorkerResponse,
-  ): response is Extract<WorkerResponse, { type: RequestKind }> => response.type === type;
   for (const worker of workers) {
     let batch = batches.shift();
     worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => {
       if (data.type === 'inputError' || data.type === 'internalError') return end(data.error);
-      if (!isResult(data) || !batch) return;
-      callbacks.onResult(batch.jobIndex, data);
+      if (data.type !== 'job' || !data.isOver || !batch) return;
+      // The request determines the type of the result.
+      callbacks.onResult(batch.jobIndex, data.result as JobResult<RequestKind>, batch.id);
       remaining--;
       if (remaining === 0) return end(null);
       batch = batches.shift();
@@ -89,8 +88,8 @@ export function runSeeds<RequestKind extends Kind>(
   return { stop };
 }
 
-function toRequest(type: Kind, { jobIndex: _, ...batch }: SeedBatch): WorkerRequest {
-  return { type, ...batch };
+function toRequest(job: Kind, { jobIndex: _, ...batch }: SeedBatch): WorkerRequest {
+  return { type: 'job', job, ...batch };
 }
 
 function splitIntoBatches(jobs: SeedJob, jobIndex: number): SeedBatch[] {

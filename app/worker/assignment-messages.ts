@@ -1,7 +1,7 @@
 /** Messages to and from the worker that grades an assignment. */
 import type { AssignmentCard } from '../../scenarios/assignments/all.ts';
 import type { Failure } from '../../sim-core/teaching/grading/find-failure.ts';
-import type { CounterexampleRun } from './search-messages.ts';
+import type { CounterexampleRun } from './job-messages.ts';
 
 export interface GradingRequest {
   readonly card: AssignmentCard;

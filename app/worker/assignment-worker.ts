@@ -2,11 +2,11 @@
 import { loadAssets } from '../../quickjs/assets.ts';
 import { DEFAULT_LIMITS, loadIsolatedProgram } from '../../quickjs/load.ts';
 import { loadTask } from '../../scenarios/assignments/load.ts';
+import { finish } from '../../sim-core/base/computation.ts';
 import { computeFuel, gradeCode } from '../../sim-core/teaching/grading/grade-code.ts';
-import { finish } from '../../sim-core/explore/search-protocol.ts';
 import { packCode } from '../../sim-core/spec/protocol-code.ts';
-import { buildCounterexample } from './searching.ts';
 import type { Grading, GradingRequest } from './assignment-messages.ts';
+import { buildCounterexample } from './counterexample.ts';
 
 /** Minimum time between two progress reports, in milliseconds. */
 const PROGRESS_INTERVAL = 250;
@@ -25,10 +25,10 @@ async function grade({ card, source }: GradingRequest): Promise<void> {
   const submission = await loadIsolatedProgram(await loadAssets(), source, limits);
   let reportedAt = 0;
   const work = gradeCode(task, submission, packCode(source));
-  const { failure, counterexample } = finish(work, (describe) => {
-    if (performance.now() - reportedAt < PROGRESS_INTERVAL) return;
+  const { failure, counterexample } = finish(work, ({ text }) => {
+    if (!text || performance.now() - reportedAt < PROGRESS_INTERVAL) return;
     reportedAt = performance.now();
-    report({ status: 'working', text: describe() });
+    report({ status: 'working', text: text() });
   });
   const short = counterexample
     ? buildCounterexample(

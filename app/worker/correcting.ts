@@ -10,7 +10,7 @@ import type { WorkerRequest, WorkerResponse } from './messages.ts';
 export function* explainLink(
   scenarios: readonly Scenario[],
   { id, type: _, ...link }: Extract<WorkerRequest, { type: 'correction' }>,
-): Generator<WorkerResponse> {
+): Generator<WorkerResponse | null> {
   const prepared = prepareRun(scenarios, link.spec);
   if (!prepared.ok) {
     yield { type: 'inputError', id, error: prepared.error };
@@ -18,9 +18,6 @@ export function* explainLink(
   }
   const chunks = explainIncrementally(link, prepared.value);
   let chunk = chunks.next();
-  for (let done = 1; !chunk.done; done++) {
-    yield { type: 'progress', id, done, of: done + 1 };
-    chunk = chunks.next();
-  }
+  for (; !chunk.done; chunk = chunks.next()) yield null;
   yield { type: 'correction', id, correction: chunk.value };
 }

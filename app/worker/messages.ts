@@ -9,16 +9,10 @@ import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
 import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
-import type { SeedOutcome } from '../../sim-core/explore/outcome-rates.ts';
-import type { ProbabilityCurve } from '../../sim-core/explore/probability.ts';
-import type { RaceReport } from '../../sim-core/explore/races.ts';
-import type { SeedSamples } from '../../sim-core/explore/seeds.ts';
-import type { SeedRange, Tally } from '../../sim-core/explore/tally.ts';
 import type { LinkKind, RunSpec } from '../../sim-core/spec/spec.ts';
-import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { AttemptResult } from '../../sim-core/teaching/challenge.ts';
-import type { SearchUpdate, SearchRequest } from './search-messages.ts';
+import type { JobMessage, JobResponse } from './job-messages.ts';
 
 /** The part of a `Worker` that the page uses. A sandbox offers the same. */
 export interface SimulationWorker {
@@ -36,29 +30,7 @@ export type WorkerRequest =
       /** True to also return the lesson's question and its answer for this run. */
       readonly asks?: boolean;
     }
-  /** The outcome of each seed's run, as an answer to the lesson's question. */
-  | SeedsRequest<'outcomes'>
-  /** The number of runs that violate each claim. */
-  | SeedsRequest<'tally'>
-  /** The outcome of one claim in each run. */
-  | (SeedsRequest<'samples'> & { readonly claim: string })
-  /**
-   * The pairs of deliveries that decide a verdict. The worker responds repeatedly until it is done.
-   */
-  | ExploreRequest<'races'>
-  /** The probability of a violation along the run. The worker also responds repeatedly. */
-  | (ExploreRequest<'probability'> & { readonly claim: string })
-  | {
-      readonly type: 'check';
-      readonly id: number;
-      readonly scenario: string;
-      /** The packed source, if the scenario is a user's protocol. */
-      readonly code?: string;
-      /** Omit to check every variant. */
-      readonly variant?: string;
-      /** Checks seeds 1 to `seeds`. */
-      readonly seeds: number;
-    }
+  | JobMessage
   /** The lesson of a user's protocol, which has no card. */
   | {
       readonly type: 'lesson';
@@ -81,36 +53,13 @@ export type WorkerRequest =
   | ({ readonly type: 'correction'; readonly id: number } & ParsedLink)
   /** Grades an attempt at a challenge. */
   | { readonly type: 'grade'; readonly id: number; readonly attempt: ChallengeAnswer }
-  /** A search, which responds in chunks. It runs in a dedicated worker. */
-  | { readonly type: 'search'; readonly id: number; readonly search: SearchRequest }
   /** Cancels the request with this id. */
   | { readonly type: 'stop'; readonly id: number };
-
-interface SeedsRequest<Kind> {
-  readonly type: Kind;
-  readonly id: number;
-  readonly spec: RunSpec;
-  readonly seeds: SeedRange;
-}
-
-interface ExploreRequest<Kind> {
-  readonly type: Kind;
-  readonly id: number;
-  readonly spec: RunSpec;
-  /** Approximate limit on the total number of events in all runs. */
-  readonly most: number;
-}
 
 export type WorkerResponse =
   | { readonly type: 'run'; readonly id: number; readonly run: RunPayload }
   | { readonly type: 'lesson'; readonly id: number; readonly lesson: Lesson }
-  | { readonly type: 'progress'; readonly id: number; readonly done: number; readonly of: number }
-  | { readonly type: 'check'; readonly id: number; readonly rows: readonly CheckRow[] }
-  | { readonly type: 'outcomes'; readonly id: number; readonly outcomes: readonly SeedOutcome[] }
-  | { readonly type: 'tally'; readonly id: number; readonly tally: Tally }
-  | { readonly type: 'samples'; readonly id: number; readonly endings: SeedSamples }
-  | { readonly type: 'races'; readonly id: number; readonly report: RaceReport }
-  | { readonly type: 'probability'; readonly id: number; readonly report: ProbabilityCurve }
+  | JobResponse
   | { readonly type: 'machines'; readonly id: number; readonly machines: readonly NodeMachine[] }
   | { readonly type: 'coverage'; readonly id: number; readonly coverage: CoverageByClaim }
   | { readonly type: 'steps'; readonly id: number; readonly steps: readonly ExplainedStep[] }
@@ -120,12 +69,6 @@ export type WorkerResponse =
       readonly correction: CorrectionReport | null;
     }
   | { readonly type: 'grade'; readonly id: number; readonly grade: Grade }
-  | {
-      readonly type: 'search';
-      readonly id: number;
-      readonly found: SearchUpdate;
-      readonly isOver: boolean;
-    }
   /** An error message for the user. The request is invalid or cannot be served. */
   | ({ readonly type: 'inputError'; readonly id: number } & Problem)
   /** An internal error: a broken invariant, or a protocol module that failed to load. */

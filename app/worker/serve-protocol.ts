@@ -4,10 +4,7 @@ import { toProblem, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import type { WorkerResponse } from './messages.ts';
-import { createWork, serve, type Port } from './serve.ts';
-
-/** Minimum time between two progress reports, in milliseconds. The page stops a flood. */
-const PROGRESS_INTERVAL = 100;
+import { createWork, serve } from './serve.ts';
 
 type Loader = (source: string, code: string) => Result<Scenario> | Promise<Result<Scenario>>;
 
@@ -21,9 +18,7 @@ function awaitCode(port: MessagePort, load: Loader): void {
   port.postMessage(null);
   port.onmessage = ({ data }: MessageEvent<string>) => {
     let loading: Promise<Result<Scenario>> | null = null;
-    const throttled = throttleProgress(port);
-    port.onmessage = (event) => throttled.onmessage?.(event);
-    serve(throttled, async (request) => {
+    serve(port, async (request) => {
       assert(request.type !== 'grade', 'a request has a scenario');
       const scenario = await (loading ??= loadScenario(data, load));
       if (scenario.ok) return createWork(request, [scenario.value]);
@@ -36,18 +31,4 @@ function awaitCode(port: MessagePort, load: Loader): void {
 async function loadScenario(code: string, load: Loader): Promise<Result<Scenario>> {
   const source = unpackCode(code);
   return source.ok ? load(source.value, code) : source;
-}
-
-function throttleProgress(port: MessagePort): Port {
-  let reportedAt = 0;
-  return {
-    onmessage: null,
-    postMessage(response, transfer) {
-      if (response.type === 'progress') {
-        if (performance.now() - reportedAt < PROGRESS_INTERVAL) return;
-        reportedAt = performance.now();
-      }
-      port.postMessage(response, transfer);
-    },
-  };
 }

@@ -4,10 +4,8 @@
  */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { toProblem, type Result } from '../../sim-core/base/result.ts';
-import { sampleOutcomes } from '../../sim-core/explore/outcome-rates.ts';
-import { tallyRuns } from '../../sim-core/explore/tally.ts';
 import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
-import { findScenario, prepareRun } from '../../sim-core/run/prepare.ts';
+import { findScenario } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { getBuffers } from '../../sim-core/trace/columns.ts';
 import type { RunPayload, WorkerRequest, WorkerResponse } from './messages.ts';
@@ -19,8 +17,8 @@ export interface Port {
   onmessage: ((event: MessageEvent<WorkerRequest>) => void) | null;
 }
 
-/** The work for one request, in chunks. The last chunk yields the final response. */
-export type Work = Iterator<WorkerResponse>;
+/** The responses to one request. Other requests are served after each, and after a null. */
+export type Responses = Iterator<WorkerResponse | null>;
 
 export type WorkRequest = Exclude<WorkerRequest, { type: 'stop' }>;
 
@@ -28,8 +26,8 @@ export type WorkRequest = Exclude<WorkerRequest, { type: 'stop' }>;
 export type ScenarioRequest = Exclude<WorkRequest, { type: 'grade' }>;
 
 /** @param loadWork loads the modules that a request needs, and returns its work */
-export function serve(port: Port, loadWork: (request: WorkRequest) => Promise<Work>): void {
-  const queue = new Map<number, Work>();
+export function serve(port: Port, loadWork: (request: WorkRequest) => Promise<Responses>): void {
+  const queue = new Map<number, Responses>();
   /** Requests whose scenarios are still loading. */
   const loading = new Set<number>();
   const scheduler = new MessageChannel();
@@ -68,11 +66,11 @@ export function serve(port: Port, loadWork: (request: WorkRequest) => Promise<Wo
 }
 
 /** Runs one chunk. Returns true if there is more work. */
-function serveChunk(port: Port, id: number, work: Work): boolean {
+function serveChunk(port: Port, id: number, work: Responses): boolean {
   try {
     const chunk = work.next();
     if (chunk.done) return false;
-    port.postMessage(chunk.value, getTransferables(chunk.value) as ArrayBuffer[]);
+    if (chunk.value) port.postMessage(chunk.value, getTransferables(chunk.value) as ArrayBuffer[]);
     return true;
   } catch (error) {
     reportInternalError(port, id, error);
@@ -96,27 +94,14 @@ function getTransferables(response: WorkerResponse): readonly ArrayBufferLike[] 
 export async function createWork(
   request: ScenarioRequest,
   scenarios: readonly Scenario[],
-): Promise<Work> {
+): Promise<Responses> {
   switch (request.type) {
-    case 'search':
-      return (await import('./searching.ts')).searchInChunks(scenarios, request);
+    case 'job':
+      return (await import('./serve-job.ts')).serveJob(scenarios, request);
     case 'lesson':
       return lessonWork(request, scenarios);
     case 'run':
       return runWork(request, scenarios);
-    case 'check':
-      return (await import('./checking.ts')).checkInChunks(scenarios, request);
-    case 'outcomes':
-      return outcomesWork(request, scenarios);
-    case 'tally':
-      return tallyWork(request, scenarios);
-    case 'samples': {
-      const { computeEndings } = await import('./exploring.ts');
-      return singleChunk(() => computeEndings(scenarios, request));
-    }
-    case 'races':
-    case 'probability':
-      return (await import('./exploring.ts')).exploreInChunks(scenarios, request);
     case 'machines': {
       const { describeMachines } = await import('./machines.ts');
       return singleChunk(() => describeMachines(scenarios, request));
@@ -139,7 +124,7 @@ type RunRequestMessage = Extract<WorkerRequest, { type: 'run' }>;
 function* runWork(
   { id, spec, asks = false }: RunRequestMessage,
   scenarios: readonly Scenario[],
-): Work {
+): Responses {
   yield toRunResponse(id, buildRunPayload(scenarios, spec, asks));
 }
 
@@ -151,40 +136,22 @@ export function toRunResponse(id: number, run: Result<RunPayload>): WorkerRespon
 
 type LessonRequest = Extract<WorkerRequest, { type: 'lesson' }>;
 
-function* lessonWork({ id, scenario }: LessonRequest, scenarios: readonly Scenario[]): Work {
+function* lessonWork({ id, scenario }: LessonRequest, scenarios: readonly Scenario[]): Responses {
   const found = findScenario(scenario, scenarios);
   yield found.ok
     ? { type: 'lesson', id, lesson: found.value.lesson }
     : { type: 'inputError', id, error: found.error };
 }
 
-type OutcomesRequest = Extract<WorkerRequest, { type: 'outcomes' }>;
-
-function* outcomesWork({ id, spec, seeds }: OutcomesRequest, scenarios: readonly Scenario[]): Work {
-  const prepared = prepareRun(scenarios, spec);
-  yield prepared.ok
-    ? { type: 'outcomes', id, outcomes: sampleOutcomes(prepared.value.scenario, spec, seeds) }
-    : { type: 'inputError', id, error: prepared.error };
-}
-
-type TallyRequest = Extract<WorkerRequest, { type: 'tally' }>;
-
-function* tallyWork({ id, spec, seeds }: TallyRequest, scenarios: readonly Scenario[]): Work {
-  const prepared = prepareRun(scenarios, spec);
-  yield prepared.ok
-    ? { type: 'tally', id, tally: tallyRuns(prepared.value.scenario, spec, seeds) }
-    : { type: 'inputError', id, error: prepared.error };
-}
-
 type CoverageRequest = Extract<WorkerRequest, { type: 'coverage' }>;
 
-function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenario[]): Work {
+function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenario[]): Responses {
   const scenario = findScenario(spec.scenario, scenarios);
   yield scenario.ok
     ? { type: 'coverage', id, coverage: computeCoverage(scenario.value, spec.variant) }
     : { type: 'inputError', id, error: scenario.error };
 }
 
-function* singleChunk(compute: () => WorkerResponse): Work {
+function* singleChunk(compute: () => WorkerResponse): Responses {
   yield compute();
 }

@@ -5,7 +5,7 @@
 import { loadScenarios, gradeAttempt } from './grading.ts';
 import { prefetchRun, takePrefetched } from './prefetch.ts';
 import { createWork, serve, toRunResponse, type Port } from './serve.ts';
-import type { Work, WorkRequest } from './serve.ts';
+import type { Responses, WorkRequest } from './serve.ts';
 
 /** The worker's global scope, which the DOM types do not declare. */
 interface WorkerScope extends Port {
@@ -20,10 +20,9 @@ if (scope.name !== '') prefetchRun(scope.name).catch(() => undefined);
 
 serve(scope, loadWork);
 
-async function loadWork(request: WorkRequest): Promise<Work> {
+async function loadWork(request: WorkRequest): Promise<Responses> {
   if (request.type === 'grade') return [await gradeAttempt(request)].values();
-  const { scenario } =
-    'search' in request ? request.search.spec : 'spec' in request ? request.spec : request;
+  const { scenario } = 'spec' in request ? request.spec : request;
   // A script on the page can send a value of any type.
   const scenarios = await loadScenarios(String(scenario));
   const run = request.type === 'run' && takePrefetched(request.spec, request.asks ?? false);

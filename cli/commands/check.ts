@@ -1,171 +1,178 @@
-/** `lightcone check [ids…] [--variant v]`: checks each claim's expectation over many seeds. */
-import { assert } from '../../sim-core/base/assert.ts';
-import { count } from '../../sim-core/base/format.ts';
+/** `lightcone check`: checks each claim's expectation, for lessons or for a user's protocol. */
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import { lessonRows, listBatches } from '../../sim-core/explore/lesson-rows.ts';
+import type { CheckPart } from '../../sim-core/jobs/check.ts';
+import { openJob, type OpenJob } from '../../sim-core/jobs/execute.ts';
+import type { Shard } from '../../sim-core/jobs/job.ts';
+import { DEFAULT_CHECK_STATES, MAX_SEEDS, type JobResult } from '../../sim-core/jobs/schemas.ts';
 import type { CheckRow } from '../../sim-core/lesson/check-row.ts';
-import { NO_RUNS, type Tally } from '../../sim-core/explore/tally.ts';
-import {
-  sumTallies,
-  serializeTally,
-  type SerializedTally,
-} from '../../sim-core/explore/serialized-tally.ts';
-import { describeCoverageLimits, type Coverage } from '../../sim-core/lesson/coverage.ts';
-import { DEFAULT_CHECK_SEEDS, withCoverage } from '../../sim-core/run/claim-coverage.ts';
+import { DEFAULT_CHECK_SEEDS } from '../../sim-core/lesson/coverage.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import { resolveSpec } from '../../sim-core/lesson/resolve.ts';
 import { isNamed, selectLessons } from '../../sim-core/lesson/select-lessons.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
-import { readCount, readArguments, type Arguments } from '../arguments.ts';
-import { formatChoiceTable } from './check/choice-table.ts';
-import { MAX_CORES, splitIntoJobs, tallyJobs, type ScenarioBatch } from '../worker-pool.ts';
-import { describeVerdict } from '../describe-verdict.ts';
+import { readArguments, readCount, readStateLimit, type Arguments } from '../arguments.ts';
 import { loadMatchingScenarios } from '../library.ts';
+import type { ProtocolScenario } from '../protocol/load.ts';
+import { SHARD_OPTIONS, writeShard, parseSharding } from '../shard-file.ts';
+import { type Terminal } from '../terminal.ts';
+import { MAX_CORES, ThreadPool } from '../threads/pool.ts';
+import { formatLessonCheck } from './check/lesson-text.ts';
+import { formatCheck } from './check/protocol-text.ts';
 import {
-  isInShard,
-  LESSONS_CHANGED,
-  SHARD_OPTIONS,
-  writeShard,
-  parseSharding,
-} from '../shard-file.ts';
-import { describeUnknownLesson, type Sharding, type ShardWork } from '../shard-file.ts';
-import { alignRows, indent, type Ink, type Terminal } from '../terminal.ts';
+  readCheckShards,
+  toCheckWork,
+  type CheckRequest,
+  type CheckShards,
+} from './check/shards.ts';
 
-const MAX_SEEDS = 1_000_000;
+const OPTIONS = ['variant', 'seeds', 'cores', ...SHARD_OPTIONS];
 
-export const CHECK_OPTIONS = ['variant', 'seeds', 'cores', ...SHARD_OPTIONS] as const;
+type CheckSubject = readonly Lesson[] | ProtocolScenario;
 
 /** @param availableCores the default for --cores */
 export async function check(
   args: readonly string[],
-  lessons: readonly Lesson[],
+  subject: CheckSubject,
   terminal: Terminal,
   availableCores: number,
 ): Promise<CommandResult> {
-  const read = readArguments(args, { switches: ['json'], values: CHECK_OPTIONS });
-  if (!read.ok) return inputError(read.error);
+  const { lessons, protocol } = toSubjects(subject);
+  const read = readArguments(args, {
+    switches: ['json'],
+    values: protocol ? [...OPTIONS, 'states'] : OPTIONS,
+  });
+  if (!read.ok) return inputError(read);
+  if (protocol && read.value.names.length > 1) return inputError('Check one protocol at a time.');
   const selected = selectVariants(read.value, lessons);
-  if (!selected.ok) return inputError(selected.error);
-  const options = readCheckOptions(read.value, availableCores);
-  if (!options.ok) return inputError(options.error);
-  const { seeds, cores, sharding } = options.value;
-  const batches = listScenarioBatches(selected.value);
-  const shard = sharding?.shard ?? { part: 1, of: 1 };
-  const jobs = splitIntoJobs(batches, seeds).filter((_, index) => isInShard(shard, index));
-  const done = await tallyJobs(jobs, cores, (runs, of) =>
-    terminal.progress(`${runs} of ${of} runs`),
+  if (!selected.ok) return inputError(selected);
+  const options = readOptions(read.value, availableCores);
+  if (!options.ok) return inputError(options);
+  const { cores, sharding, ...limits } = options.value;
+  const request = { selected: selected.value, limits };
+  const jobs = await openChecks(request, protocol);
+  if (!jobs.ok) return inputError(jobs);
+  const pool = new ThreadPool({
+    cores,
+    origin: protocol?.origin ?? null,
+    onProgress: terminal.progress,
+  });
+  const parts = await runChecks(jobs.value, pool, sharding?.shard, terminal).finally(() =>
+    pool.close(),
   );
-  terminal.progress('');
-  const tallies = batches.map((_, index) => done[index] ?? NO_RUNS);
-  if (sharding === null) {
-    return toResult(
-      await buildRows(selected.value, tallies),
-      read.value.switches.has('json'),
-      lessons,
-      terminal,
-    );
-  }
-  const request = { lessons: batches, seeds };
-  const work: CheckWork = { command: 'check', asked: request, found: tallies.map(serializeTally) };
-  return writeShard(sharding, work);
+  if (sharding) return writeShard(sharding, toCheckWork(request, parts));
+  const results = jobs.value.map((job, index) => job.conclude(parts[index]));
+  return format(results, read.value.switches.has('json'), subject, terminal);
 }
 
-export function readCheckOptions(
-  read: Arguments,
-  availableCores: number,
-): Result<{ seeds: number; cores: number; sharding: Sharding | null }> {
+/** Merges the results of all shards into the result that a single machine would print. */
+export async function mergeCheck(
+  shards: CheckShards,
+  isJson: boolean,
+  subject: CheckSubject,
+  terminal: Terminal,
+): Promise<CommandResult> {
+  const { lessons, protocol } = toSubjects(subject);
+  const read = readCheckShards(shards, lessons);
+  if (!read.ok) return inputError(read);
+  const jobs = await openChecks(read.value, protocol);
+  if (!jobs.ok) return inputError(jobs);
+  const results = jobs.value.map((job, index) =>
+    job.conclude(job.merge(read.value.parts[index] ?? [])),
+  );
+  return format(results, isJson, subject, terminal);
+}
+
+function toSubjects(subject: CheckSubject) {
+  return 'lesson' in subject
+    ? { lessons: [subject.lesson], protocol: subject }
+    : { lessons: subject };
+}
+
+function readOptions(read: Arguments, availableCores: number) {
   const seeds = readCount(read, 'seeds', MAX_SEEDS, DEFAULT_CHECK_SEEDS);
   if (!seeds.ok) return seeds;
   const cores = readCount(read, 'cores', MAX_CORES, Math.min(availableCores, MAX_CORES));
   if (!cores.ok) return cores;
   const sharding = parseSharding(read);
   if (!sharding.ok) return sharding;
-  return ok({ seeds: seeds.value, cores: cores.value, sharding: sharding.value });
+  const states = readStateLimit(read, DEFAULT_CHECK_STATES);
+  if (!states.ok) return states;
+  return ok({
+    seeds: seeds.value,
+    states: states.value,
+    cores: cores.value,
+    sharding: sharding.value,
+  });
 }
 
-/** A shard reports one tally per batch, covering the seeds that were assigned to it. */
-export type CheckWork = ShardWork<
-  { readonly lessons: readonly ScenarioBatch[]; readonly seeds: number },
-  readonly SerializedTally[]
->;
+/** Opens one job for each lesson. */
+async function openChecks(
+  { selected, limits }: CheckRequest,
+  protocol?: Scenario,
+): Promise<Result<OpenJob<'check'>[]>> {
+  const jobs: OpenJob<'check'>[] = [];
+  for (const { lesson, variant } of selected) {
+    const spec = { scenario: lesson.id, ...(variant !== undefined && { variant }) };
+    const scenarios = protocol ? [protocol] : await loadMatchingScenarios(lesson.id);
+    const job = openJob({ job: 'check', spec, ...limits }, scenarios);
+    if (!job.ok) return job;
+    jobs.push(job.value);
+  }
+  return ok(jobs);
+}
 
-/** Merges the results of all shards into the result that a single machine would print. */
-export async function mergeCheck(
-  { asked: request, found }: { asked: CheckWork['asked']; found: readonly CheckWork['found'][] },
-  isJson: boolean,
-  lessons: readonly Lesson[],
+/** The round-robin of the shards continues from one lesson to the next. */
+async function runChecks(
+  jobs: readonly OpenJob[],
+  pool: ThreadPool,
+  shard: Shard | undefined,
   terminal: Terminal,
-): Promise<CommandResult> {
-  const selected: SelectedLesson[] = [];
-  for (const id of new Set(request.lessons.map(({ scenario }) => scenario))) {
-    const lesson = lessons.find((one) => one.id === id);
-    if (!lesson) return inputError(describeUnknownLesson(id));
-    const own = request.lessons.filter(({ scenario }) => scenario === id);
-    const variants = lesson.variants.map((variant) => variant.id);
-    selected.push({ lesson, variants: variants.filter((one) => own.some(hasVariant(one))) });
-  }
-  if (JSON.stringify(listScenarioBatches(selected)) !== JSON.stringify(request.lessons)) {
-    return inputError(LESSONS_CHANGED);
-  }
-  const tallies = request.lessons.map((_, index) =>
-    sumTallies(found.flatMap((one) => one[index] ?? [])),
-  );
-  return toResult(await buildRows(selected, tallies), isJson, lessons, terminal);
-}
-
-function hasVariant(variant: string): (batch: ScenarioBatch) => boolean {
-  return (batch) => batch.variant === variant;
-}
-
-function listScenarioBatches(selected: readonly SelectedLesson[]): readonly ScenarioBatch[] {
-  return selected.flatMap(({ lesson, variants }) => {
-    return listBatches(lesson, variants).map((batch) => ({ scenario: lesson.id, ...batch }));
+) {
+  const { part, of } = shard ?? { part: 1, of: 1 };
+  let [planned, done, total] = [0, 0, 0];
+  const running = jobs.map((job) => {
+    const own = { part: ((part - 1 + of - (planned % of)) % of) + 1, of };
+    planned += [...job.plan()].length;
+    total += [...job.plan(own)].length;
+    return pool.run(job, own, () => terminal.progress(`${++done} of ${total} tasks`));
   });
+  // These are the parts of `check` jobs.
+  const parts = (await Promise.all(running)) as CheckPart[];
+  terminal.progress('');
+  return parts;
 }
 
-/** @param tallies one per batch, in the same order */
-async function buildRows(
-  selected: readonly SelectedLesson[],
-  tallies: readonly Tally[],
-): Promise<readonly CheckRow[]> {
-  const batches = listScenarioBatches(selected).map((batch, index) => ({
-    ...batch,
-    tally: tallies[index] ?? NO_RUNS,
-  }));
-  const rowsByLesson = selected.map(async ({ lesson: { id } }) => {
-    const scenario = (await loadMatchingScenarios(id)).find(({ lesson }) => lesson.id === id);
-    assert(scenario !== undefined, 'every checked lesson has a scenario');
-    const own = batches.filter((batch) => batch.scenario === id);
-    return withCoverage(lessonRows(scenario, own), scenario);
-  });
-  return (await Promise.all(rowsByLesson)).flat();
-}
-
-function toResult(
-  rows: readonly CheckRow[],
+function format(
+  results: readonly Result<JobResult<'check'>>[],
   isJson: boolean,
-  lessons: readonly Lesson[],
+  subject: CheckSubject,
   terminal: Terminal,
 ): CommandResult {
-  const out = isJson ? toJson(rows) : formatText(rows, lessons, terminal);
-  return commandResult(out, rows.every(({ ok }) => ok) ? 0 : 1);
-}
-
-interface SelectedLesson {
-  readonly lesson: Lesson;
-  readonly variants: readonly string[];
+  const rows: CheckRow[] = [];
+  for (const result of results) {
+    if (!result.ok) return inputError(result);
+    rows.push(...result.value.rows);
+  }
+  const exit = rows.every((row) => row.ok) ? 0 : 1;
+  if (isJson) return commandResult(toJson(rows), exit);
+  const out =
+    'lesson' in subject
+      ? formatCheck(rows, subject, terminal)
+      : formatLessonCheck(rows, subject, terminal);
+  return commandResult(out, exit);
 }
 
 /**
  * Selects the named lessons, or all lessons, with the named variant or all variants. A family name
  * selects those of its lessons that have the variant.
  */
-export function selectVariants(
+function selectVariants(
   { names, values }: Arguments,
   lessons: readonly Lesson[],
-): Result<readonly SelectedLesson[]> {
+): Result<CheckRequest['selected']> {
   const named = values.get('variant');
   if (named !== undefined && names.length === 0) {
     return err('--variant needs a lesson or a family. Run “lightcone list” to see all.');
@@ -179,126 +186,14 @@ export function selectVariants(
     const [first] = specs;
     if (first && !first.ok && specs.every(({ ok: isResolved }) => !isResolved)) return first;
   }
-  return ok(
-    selected.value.map((lesson) => {
-      const variants = lesson.variants.map(({ id }) => id);
-      return {
-        lesson,
-        variants: variants.filter((variant) => named === undefined || variant === named),
-      };
-    }),
+  const matching = selected.value.filter(({ variants }) =>
+    variants.some(({ id }) => id === (named ?? id)),
   );
+  return ok(matching.map((lesson) => ({ lesson, variant: named })));
 }
 
 /** Resolves the lesson's default run in a variant, with the same errors as other commands. */
 function resolveVariant(lesson: Lesson, variant: string): Result<RunSpec> {
   const spec = parseSpec({ scenario: lesson.id, variant });
   return spec.ok ? resolveSpec(spec.value, lesson) : spec;
-}
-
-/**
- * Formats one section per variant, with a row per claim and a note on coverage. All sections use
- * the same column widths. Claims that were not exercised share one row. Outcome tables come last.
- */
-function formatText(
-  rows: readonly CheckRow[],
-  lessons: readonly Lesson[],
-  terminal: Terminal,
-): string {
-  const { ink, width } = terminal;
-  const headings = [...new Set(rows.map(formatHeading))];
-  const cells = headings.flatMap((heading) => {
-    const own = rows.filter((row) => formatHeading(row) === heading);
-    const exercisedRows = own.filter((row) => !isUntested(row));
-    const others = own.filter(isUntested).map(({ claim }) => claim);
-    return [
-      ...exercisedRows.map((row) => [
-        heading,
-        formatMark(row, ink),
-        row.claim,
-        describeRow(row, lessons),
-      ]),
-      ...(others.length > 0 ? [[heading, ink.unsure('–'), NOT_EXERCISED, others.join(', ')]] : []),
-    ];
-  });
-  const texts = alignRows(
-    cells.map(([, ...row]) => row),
-    width - 2,
-  );
-  const sections = headings.map((heading) => {
-    const own = texts.filter((_, index) => cells[index]?.[0] === heading);
-    const exercised = rows.filter((row) => formatHeading(row) === heading && !isUntested(row));
-    const limits = [...describeLimits(exercised), ...describeRecord(exercised)];
-    const notes = limits.flatMap((text) => alignRows([[' ', text]], width - 2));
-    return [heading, ...[...own, ...notes].map((text) => indent(text, 2))].join('\n');
-  });
-  const tables = lessons.map((lesson) => formatChoiceTable(lesson, rows, terminal)).filter(Boolean);
-  const warnings = rows.filter((row) => row.ok && row.rateWarning).length;
-  const hint = warnings > 0 ? `\nSee ${count(warnings, 'warning')} above.` : '';
-  return [...sections, ...tables, summarise(rows, ink) + hint].join('\n\n');
-}
-
-const NOT_EXERCISED = 'not exercised';
-
-/** Starts with the verdict if the claim held, and adds the result of this command's seeds. */
-function describeRow(row: CheckRow, lessons: readonly Lesson[]): string {
-  const { claims = [] } = lessons.find(({ id }) => id === row.scenario) ?? {};
-  const kind = claims.find(({ name }) => name === row.claim)?.kind;
-  if (!row.ok || row.expect !== 'holds' || kind === undefined) return row.sentence;
-  const coverage = row.footing ?? { on: 'seeds', seeds: row.runs, why: '' };
-  const verdict = describeVerdict(kind, coverage);
-  const isVerdictComplete = coverage.on === 'seeds' && row.tested === row.runs && row.unknown === 0;
-  return isVerdictComplete ? verdict : `${verdict}. ${row.sentence}`;
-}
-
-/**
- * Returns a note if any row shows a stored model-checking result. `check` itself only runs seeds.
- */
-function describeRecord(rows: readonly CheckRow[]): string[] {
-  const row = rows.find(({ footing }) => footing !== undefined && footing.on !== 'seeds');
-  if (!row) return [];
-  return [
-    'Stored: only the seeds ran now. The model-checking results come from an earlier search, ' +
-      'and the code may have changed since.',
-    `Model-check the current code: lightcone explore ${row.scenario} --variant ${row.variant}`,
-    `Update the stored results in a checkout: npm run update -- ${row.scenario}`,
-  ];
-}
-
-/** Lists the limits of each kind of coverage once, however many claims of the variant share it. */
-function describeLimits(rows: readonly CheckRow[]): string[] {
-  const notes = new Map<string, { readonly footing: Coverage; readonly claims: string[] }>();
-  for (const { claim, footing } of rows) {
-    if (!footing) continue;
-    const note = notes.get(describeCoverageLimits(footing)) ?? { footing, claims: [] };
-    notes.set(describeCoverageLimits(footing), note);
-    note.claims.push(claim);
-  }
-  return [...notes].map(([limits, { footing, claims }]) => {
-    if (footing.on !== 'seeds') return `Model checking used the minimal model. ${limits}`;
-    return `Sampled only${notes.size > 1 ? ` (${claims.join(', ')})` : ''}. ${limits}`;
-  });
-}
-
-function formatHeading({ scenario, variant }: CheckRow): string {
-  return `${scenario}, ${variant}`;
-}
-
-/** True if no run exercised the claim. A claim that fails its variant keeps its own row. */
-function isUntested({ ok, tested }: CheckRow): boolean {
-  return ok && tested === 0;
-}
-
-function formatMark({ ok, rateWarning }: CheckRow, ink: Ink): string {
-  if (!ok) return ink.bad('✕');
-  return rateWarning ? ink.unsure('!') : ink.good('✓');
-}
-
-function summarise(rows: readonly CheckRow[], ink: Ink): string {
-  const failed = rows.filter(({ ok }) => !ok).length;
-  const untested = rows.filter(isUntested).length;
-  if (failed > 0) return ink.bad(`${failed} of ${rows.length} expectations are not met.`);
-  if (untested === 0) return ink.good(`All ${rows.length} expectations are met.`);
-  const met = `${rows.length - untested} of ${rows.length} expectations are met`;
-  return ink.unsure(`${met}; the others were not exercised.`);
 }

@@ -1,30 +1,41 @@
 /** `lightcone explore <id>`: exhaustive model checking, depth-bounded search, or sampling. */
 import { MODELS } from '../../scenarios/models/all.ts';
+import { finish } from '../../sim-core/base/computation.ts';
 import { count, formatNumber } from '../../sim-core/base/format.ts';
-import { describeProgress } from '../../sim-core/explore/search-protocol.ts';
-import {
-  mergeShards,
-  toShardResult,
-  type ShardResult,
-} from '../../sim-core/explore/states/shards.ts';
-import { MEGABYTE, type SearchOptions, type SearchReport } from '../../sim-core/reports/search.ts';
-import { searchStates, type StateSearch } from '../../sim-core/explore/states/search.ts';
+import { openJob, runTasks, type OpenJob } from '../../sim-core/jobs/execute.ts';
+import type { Shard } from '../../sim-core/jobs/job.ts';
+import { MEGABYTE, type SearchReport } from '../../sim-core/reports/search.ts';
 import { whyNotModelChecked } from '../../sim-core/run/claim-coverage.ts';
-import type { Scenario, MinimalModel } from '../../sim-core/lesson/scenario.ts';
-import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import {
+  commandResult,
+  formatResult,
+  inputError,
+  toJson,
+  type CommandResult,
+} from '../command-result.ts';
 import { readArguments, type Arguments } from '../arguments.ts';
 import {
-  parseExploreRequest,
-  OPTIONS,
   buildTarget,
+  OPTIONS,
+  parseExploreRequest,
+  toSpec,
+  withCode,
   type ExploreRequest,
 } from './explore/request.ts';
 import { exploreLiveness } from './explore/liveness.ts';
 import { sampleSeeds } from './explore/seeds.ts';
 import { reportSearch, type ExploreContext } from './explore/states.ts';
-import { LESSONS_CHANGED, SHARD_OPTIONS, writeShard, parseSharding } from '../shard-file.ts';
+import {
+  LESSONS_CHANGED,
+  parseSharding,
+  SHARD_OPTIONS,
+  writeShard,
+  type ShardSet,
+} from '../shard-file.ts';
 import { describeUnknownLesson, type ShardWork } from '../shard-file.ts';
-import { indent, formatTable, throttleProgress, type Terminal } from '../terminal.ts';
+import { formatTable, indent, withProgress, type Terminal } from '../terminal.ts';
+import { mergeSwarm, type SwarmRequest } from './explore/swarm.ts';
 
 export function explore(
   args: readonly string[],
@@ -58,52 +69,50 @@ export function explore(
   }
   const sharding = parseSharding(read.value);
   if (!sharding.ok) return inputError(sharding.error);
-  if (sharding.value === null) {
-    return reportSearch(runSearch(subject.config, options, terminal).report(), context);
-  }
-  const { shard } = sharding.value;
-  const code = subject.scenario.lesson.code;
-  const asked = { ...request.value, ...(code !== undefined && { code }) };
-  const found = toShardResult(runSearch(subject.config, { ...options, shard }, terminal));
-  return writeShard(sharding.value, { command: 'explore', asked, found });
+  const job = openSearch(context);
+  if (!job.ok) return inputError(job);
+  const part = runSearch(job.value, sharding.value?.shard, terminal);
+  if (sharding.value === null) return formatResult(job.value.conclude(part), reportSearch, context);
+  // The part of one shard lists one search.
+  const [found] = part as unknown[];
+  return writeShard(sharding.value, { command: 'explore', asked: withCode(context), found });
 }
 
-export type ExploreWork = ShardWork<ExploreRequest, ShardResult>;
+export type SearchShards = ShardSet<ShardWork<ExploreRequest | SwarmRequest>>;
 
 /** Merges the results of all shards into the result that a single machine would print. */
-export function mergeExplore(
-  { asked: request, found }: { asked: ExploreRequest; found: readonly ShardResult[] },
+export function mergeSearches(
+  { asked, found }: SearchShards,
   isJson: boolean,
   scenarios: readonly Scenario[],
   terminal: Terminal,
 ): CommandResult {
-  const { id, variant } = request;
+  const { id, variant } = asked;
   const known = [...MODELS, ...scenarios.map(({ lesson }) => lesson)].find((one) => one.id === id);
   if (!known) return inputError(describeUnknownLesson(id));
   if (!known.variants.some((one) => one.id === variant)) return inputError(LESSONS_CHANGED);
-  const subject = buildTarget(request, scenarios);
-  return reportSearch(mergeShards(found), { asked: request, subject, isJson, terminal });
+  const context = { asked, subject: buildTarget(asked, scenarios), isJson, terminal };
+  if ('searches' in asked) return mergeSwarm(found, { ...context, asked });
+  const job = openSearch(context);
+  return formatResult(job.ok ? job.value.conclude(found) : job, reportSearch, context);
 }
 
-const STATES_PER_ADVANCE = 1000;
+function openSearch({ asked, subject }: ExploreContext) {
+  return openJob({ job: 'explore', spec: toSpec(asked), options: asked.options }, [
+    subject.scenario,
+  ]);
+}
 
-function runSearch(config: MinimalModel, options: SearchOptions, terminal: Terminal): StateSearch {
+function runSearch(job: OpenJob<'explore'>, shard: Shard | undefined, terminal: Terminal): unknown {
   const began = performance.now();
-  const showProgress = throttleProgress(terminal);
-  // A depth-bounded search continues after a violation, as every shard does.
-  const search = searchStates(config, { ...options, endsAtViolation: options.depth === undefined });
-  while (search.advance(STATES_PER_ADVANCE)) {
-    showProgress(() => {
-      const report = search.report();
-      const { states, depth } = report;
-      const size = config.derived
-        ? describeProgress(search)
-        : `${formatNumber(states)} states, depth ${depth}`;
-      return `${size}; ${describeCost(report, performance.now() - began)}`;
-    });
-  }
-  terminal.progress('');
-  return search;
+  return withProgress(terminal, (show) =>
+    finish(runTasks(job, shard), ({ text, result }) => {
+      if (!text || !result) return;
+      show({
+        text: () => `${text()}; ${describeCost(result().report, performance.now() - began)}`,
+      });
+    }),
+  );
 }
 
 function describeCost({ states, bytes, expected }: SearchReport, milliseconds: number): string {

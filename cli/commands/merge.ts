@@ -6,16 +6,15 @@ import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
-import { mergeCheck, type CheckWork } from './check.ts';
-import type { ExploreWork } from './explore.ts';
-import type { SwarmWork } from './explore/swarm.ts';
+import { mergeCheck } from './check.ts';
 import { readSmallFile } from '../input.ts';
-import type { ProtocolCheckWork } from '../protocol/check.ts';
 import { loadProtocolScenario } from '../protocol/load.ts';
 import { readShardFile, type ShardFile, type ShardWork } from '../shard-file.ts';
 import { reportSoak, type SoakWork } from '../soak-result.ts';
 import type { Terminal } from '../terminal.ts';
 import { matchFiles } from '../wildcard.ts';
+import type { CheckShards } from './check/shards.ts';
+import type { SearchShards } from './explore.ts';
 
 const MAX_SHARD_BYTES = 250_000_000;
 const MAX_LISTED = 20;
@@ -130,30 +129,21 @@ async function mergeResults(
   const origin = code === undefined ? null : { code, isTrusted: switches.has('trust'), file: null };
   const protocol = origin && (await loadProtocolScenario(origin));
   if (protocol?.ok === false) return inputError(protocol.error);
+  const shards = { asked, found };
+  const load = async (id: string) => (protocol ? [protocol.value] : library.load(id));
   switch (command) {
-    case 'check': {
-      if (protocol) {
-        const { mergeProtocolCheck } = await import('../protocol/check.ts');
-        const work = {
-          asked: asked as ProtocolCheckWork['asked'],
-          found: found as ProtocolCheckWork['found'][],
-        };
-        return mergeProtocolCheck(work, isJson, protocol.value, terminal);
-      }
-      const work = { asked: asked as CheckWork['asked'], found: found as CheckWork['found'][] };
-      return mergeCheck(work, isJson, library.lessons, terminal);
-    }
-    case 'explore': {
-      const work = { asked: asked as ExploreWork['asked'], found: found as ExploreWork['found'][] };
-      const { mergeExplore } = await import('./explore.ts');
-      const scenarios = protocol ? [protocol.value] : await library.load(work.asked.id);
-      return mergeExplore(work, isJson, scenarios, terminal);
-    }
+    case 'check':
+      return mergeCheck(
+        shards as CheckShards,
+        isJson,
+        protocol?.value ?? library.lessons,
+        terminal,
+      );
+    case 'explore':
     case 'swarm': {
-      const work = { asked: asked as SwarmWork['asked'], found: found as SwarmWork['found'][] };
-      const { mergeSwarm } = await import('./explore/swarm.ts');
-      const scenarios = protocol ? [protocol.value] : await library.load(work.asked.id);
-      return mergeSwarm(work, isJson, scenarios, terminal);
+      const searches = shards as SearchShards;
+      const { mergeSearches } = await import('./explore.ts');
+      return mergeSearches(searches, isJson, await load(searches.asked.id), terminal);
     }
     case 'soak':
       return reportSoak(asked as SoakWork['asked'], found as SoakWork['found'][], isJson);

@@ -1,24 +1,27 @@
 /** `lightcone shrink`: finds a minimal counterexample from a failing run or a protocol's file. */
 import { relative, sep } from 'node:path';
+import { assert } from '../../sim-core/base/assert.ts';
 import { count, formatNumber } from '../../sim-core/base/format.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
+import { runJob } from '../../sim-core/jobs/execute.ts';
 import { generateTest } from '../../sim-core/jobs/generate-test.ts';
-import { startMinimizing, DEFAULT_STATES } from '../../sim-core/explore/minimize.ts';
-import type { MinimizeReport, MinimizeOptions } from '../../sim-core/explore/minimize.ts';
-import { finish } from '../../sim-core/explore/search-protocol.ts';
-import { describeMinimizing, SEEDS_TO_TRY } from '../../sim-core/explore/shrink-protocol.ts';
-import { shrinkProtocol } from '../../sim-core/explore/shrink-protocol.ts';
-import { DEFAULT_SEEDS } from '../../sim-core/explore/shrink.ts';
-import { isPerturbed } from '../../sim-core/explore/shrink/readability.ts';
+import type { JobOptions } from '../../sim-core/jobs/schemas.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
+import {
+  DEFAULT_SEEDS,
+  DEFAULT_STATES,
+  SEEDS_TO_TRY,
+  type MinimizeReport,
+} from '../../sim-core/reports/search.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { getDisplayName } from '../../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { describeSteps, openGuidedTrace } from '../../sim-core/run/describe-steps.ts';
 import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
+import { isPerturbed } from '../../sim-core/run/steps.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
@@ -30,13 +33,15 @@ import { formatCommand, toArgument } from '../protocol/format-command.ts';
 import { getOrigin, quoteLine } from '../protocol/load.ts';
 import { readLinkArgument } from './replay.ts';
 import { formatVerdictRow } from '../report.ts';
-import { indent, formatTable, throttleProgress, type Ink, type Terminal } from '../terminal.ts';
+import { formatTable, indent, withProgress, type Ink, type Terminal } from '../terminal.ts';
 
 const MAX_SEEDS = 1000;
 
+type ShrinkLimits = Omit<JobOptions<'shrink'>, 'from'>;
+
 interface ShrinkContext {
   readonly read: Arguments;
-  readonly options: MinimizeOptions;
+  readonly options: ShrinkLimits;
   readonly terminal: Terminal;
   readonly family: (scenario: Scenario) => string | null;
 }
@@ -69,33 +74,32 @@ function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): Com
   if (!prepared.ok) return inputError(prepared);
   const { scenario, skipped } = prepared.value;
   const errors = skipped.map(({ sentence }) => sentence);
-  const startShrinking = (more: MinimizeOptions) => {
-    return startMinimizing(scenario, prepared.value.spec, { ...more, ...options });
-  };
-  // Prefers the claim that is selected in the link, if the run violates it.
-  const selected = view.claim === undefined ? null : startShrinking({ claim: view.claim });
-  const minimizer = selected?.ok ? selected : startShrinking({});
-  if (!minimizer.ok) return refuse(minimizer, scenario, prepared.value.spec.variant, errors);
-  while (minimizer.value.advance()) terminal.progress(describeMinimizing(minimizer.value.report()));
-  terminal.progress('');
-  return { ...commandResult(format(scenario, minimizer.value.report(), context)), errors };
+  const request = { job: 'shrink', from: 'run', spec: prepared.value.spec, ...options } as const;
+  const found = withProgress(terminal, (show) => {
+    // Prefers the claim that is selected in the link, if the run violates it.
+    const selected =
+      view.claim === undefined ? null : runJob({ claim: view.claim, ...request }, [scenario], show);
+    return selected?.ok ? selected : runJob(request, [scenario], show);
+  });
+  if (!found.ok) return refuse(found, scenario, request.spec.variant, errors);
+  assert(found.value.report !== null, 'a failing run has a counterexample');
+  return { ...commandResult(format(scenario, found.value.report, context)), errors };
 }
 
 function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
   const { read, options, terminal } = context;
   if (read.names.length > 1) return inputError('Shrink one protocol at a time.');
   const [variant, typedSeed] = [read.values.get('variant'), parseNumber(read.values.get('seed'))];
-  const spec = parseSpec({ scenario: PROTOCOL_ID, seed: typedSeed ?? 1 });
-  if (!spec.ok) return inputError(spec.error);
-  const request = {
-    ...options,
+  const spec = parseSpec({
+    scenario: PROTOCOL_ID,
     ...(variant !== undefined && { variant }),
-    ...(typedSeed !== undefined && { seed: Number(typedSeed) }),
-  };
-  const found = finish(shrinkProtocol(scenario, request), throttleProgress(terminal));
-  terminal.progress('');
+    ...(typedSeed !== undefined && { seed: typedSeed }),
+  });
+  if (!spec.ok) return inputError(spec.error);
+  const request = { job: 'shrink', from: 'any', spec: spec.value, ...options } as const;
+  const found = withProgress(terminal, (show) => runJob(request, [scenario], show));
   if (!found.ok) return refuse(found, scenario, variant);
-  if (found.value) return commandResult(format(scenario, found.value, context));
+  if (found.value.report) return commandResult(format(scenario, found.value.report, context));
   const search = options.states === 0 ? '' : ' or the search';
   const tried = `${formatNumber(SEEDS_TO_TRY)} seeds${search}`;
   const advice = 'To look further, raise --states, or the budgets in sim.explore.';
@@ -140,7 +144,7 @@ function format(scenario: Scenario, shortest: MinimizeReport, context: ShrinkCon
   return read.switches.has('json') ? toJson(report) : formatText(report, scenario, terminal);
 }
 
-function readOptions(read: Arguments): Result<MinimizeOptions> {
+function readOptions(read: Arguments): Result<ShrinkLimits> {
   if (read.switches.size > 1) return err('Choose one of --json and --test.');
   const seeds = readCount(read, 'seeds', MAX_SEEDS, DEFAULT_SEEDS);
   if (!seeds.ok) return seeds;

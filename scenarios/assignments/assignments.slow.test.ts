@@ -1,8 +1,8 @@
 /** The six assignments: their starters, solutions and typical mistakes, and attempts to cheat. */
 import { expect, test } from 'vitest';
 import { loadTrustedProgram } from '../../sim-core/authoring/source/load-trusted.ts';
+import { finish } from '../../sim-core/base/computation.ts';
 import { gradeCode } from '../../sim-core/teaching/grading/grade-code.ts';
-import { finish } from '../../sim-core/explore/search-protocol.ts';
 import { packCode } from '../../sim-core/spec/protocol-code.ts';
 import { ASSIGNMENTS } from './all.ts';
 import { loadTask } from './load.ts';

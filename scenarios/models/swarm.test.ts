@@ -1,7 +1,7 @@
 /** Diversity of a swarm. `npm run bench -- explore` measures more models. */
 import { expect, test } from 'vitest';
 import { countDistinctStates } from '../../sim-core/explore/swarm/distinct-states.ts';
-import { SWARM_DEFAULTS } from '../../sim-core/explore/swarm/report.ts';
+import { SWARM_DEFAULTS } from '../../sim-core/reports/swarm.ts';
 import { paxos } from './paxos.ts';
 
 test('eight shards visit at least six times the distinct states of one', () => {

@@ -6,10 +6,10 @@
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { SCENARIOS } from '../../scenarios/all.ts';
+import { finish } from '../../sim-core/base/computation.ts';
 import { exploreRaces } from '../../sim-core/explore/races.ts';
 import { createSeedSampler } from '../../sim-core/explore/seeds.ts';
-import { runToCompletion } from '../../sim-core/explore/stepwise.ts';
-import type { SeedRange } from '../../sim-core/explore/tally.ts';
+import type { SeedRange } from '../../sim-core/reports/sample.ts';
 import { prepareRun, type PreparedRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { cpuStopwatch, printFigures, type Figures } from './figure.ts';
@@ -46,7 +46,7 @@ if (isMainThread) {
 function benchRaces(): Figures {
   const { scenario, spec } = prepare(RACED);
   const started = performance.now();
-  const { races } = runToCompletion(exploreRaces(scenario, spec));
+  const { races } = finish(exploreRaces(scenario, spec));
   return {
     'explore.pairs.seconds': (performance.now() - started) / 1000,
     'explore.pairs.pairs': races,

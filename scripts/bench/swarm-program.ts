@@ -7,8 +7,8 @@ import { paxos } from '../../scenarios/models/paxos.ts';
 import { SCENARIOS as RAFT } from '../../scenarios/raft/scenarios.ts';
 import { SCENARIOS as RING } from '../../scenarios/ring/scenarios.ts';
 import { countDistinctStates } from '../../sim-core/explore/swarm/distinct-states.ts';
-import { SWARM_DEFAULTS, type SwarmOptions } from '../../sim-core/explore/swarm/report.ts';
 import type { MinimalModel, Scenario } from '../../sim-core/lesson/scenario.ts';
+import { SWARM_DEFAULTS, type SwarmOptions } from '../../sim-core/reports/swarm.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
 import { pickSize } from './workload.ts';
 

@@ -2,8 +2,9 @@
  * Worker script of `benchWorker`, for a browser or Node. For each message it model checks a
  * Raft election, in chunks as the page does.
  */
-import { inChunks, STATES_PER_BATCH } from '../../app/worker/chunks.ts';
-import { DEFAULT_SEARCH_BYTES } from '../../app/worker/search-messages.ts';
+import { DEFAULT_SEARCH_BYTES } from '../../app/worker/job-messages.ts';
+import { inSlices } from '../../app/worker/slices.ts';
+import { advanceSearch } from '../../sim-core/explore/search-protocol.ts';
 import { election } from '../../scenarios/models/election.ts';
 import type { SearchReport } from '../../sim-core/reports/search.ts';
 import { searchStates } from '../../sim-core/explore/states/search.ts';
@@ -28,7 +29,8 @@ function measureElection(servers: number, onReport: (report: SearchReport) => vo
   const began = performance.now();
   const config = election.build(election.variants[0].id, servers);
   const search = searchStates(config, { mostBytes: DEFAULT_SEARCH_BYTES });
-  for (const _ of inChunks(() => search.advance(STATES_PER_BATCH))) onReport(search.report());
+  const slices = inSlices(advanceSearch(search, election.variants[0].id, {}), (soFar) => soFar);
+  for (const soFar of slices) if (soFar) onReport(soFar.report);
   const { reach, states } = search.report();
   if (reach !== 'all') throw new Error('The search did not finish.');
   return (1000 * states) / (performance.now() - began);

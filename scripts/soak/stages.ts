@@ -4,8 +4,7 @@ import { SCENARIOS as LESSONS } from '../../scenarios/all.ts';
 import type { Model } from '../../scenarios/models/model.ts';
 import { listStateCounts, compareWithPublished } from '../../scenarios/models/counts.ts';
 import { canEnumerate } from '../../sim-core/explore/check-interleavings.ts';
-import { lessonRows, listBatches } from '../../sim-core/explore/lesson-rows.ts';
-import { tallyRuns } from '../../sim-core/explore/tally.ts';
+import { runJob } from '../../sim-core/jobs/execute.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
@@ -73,11 +72,9 @@ export function stateCountStage(models: readonly Model[]): Stage {
 export function seedStage(lessons: readonly Scenario[], seeds: number): Stage {
   const check = (scenario: Scenario) => (): TaskResult => {
     const { lesson } = scenario;
-    const variants = lesson.variants.map(({ id }) => id);
-    const lots = listBatches(lesson, variants).map((lot) => {
-      return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: seeds }) };
-    });
-    const rows = lessonRows(scenario, lots);
+    const checked = runJob({ job: 'check', spec: { scenario: lesson.id }, seeds }, [scenario]);
+    if (!checked.ok) return { wrong: checked.error };
+    const { rows } = checked.value;
     const unmet = rows.filter(({ ok }) => !ok);
     if (unmet.length === 0) return { counts: { expectations: rows.length } };
     const sentences = unmet.map((row) => `${row.variant}, ${row.claim}: ${row.sentence}`);

@@ -32,7 +32,7 @@ function mayImport(path: string, row: string, each: Import): boolean {
   if (row === 'sim-core/protocols' && !respectsProtocolBoundary(path, each.target)) return false;
   if (allowed.includes(each.target)) return true;
   const target = findRow(each.target);
-  if (target === null) return false;
+  if (target === null || allowed.includes(`!${target}`)) return false;
   if (target === row || allowed.includes(target)) return true;
   return allowed.some((entry) => entry.endsWith('/*') && target.startsWith(entry.slice(0, -1)));
 }

@@ -2,11 +2,12 @@
  * Import table: which folders may import which. Any import that is not listed is forbidden, and
  * adding one is a design decision. Type imports count. Files of the same row may import each other.
  */
-import { PAGE_IMPORTS, RUNS } from './page-import-rules.ts';
+import { FRONT_END, PAGE_IMPORTS, RUNS } from './page-import-rules.ts';
 
 /**
  * A file belongs to the row that is the longest prefix of its path. An entry is a row, a file or a
- * package. An entry that ends in `/*` matches every row below it.
+ * package. An entry that ends in `/*` matches every row below it, except a row that the list also
+ * names after a `!`.
  */
 export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'sim-core/base': ['jsonc-parser'],
@@ -48,7 +49,20 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/spec',
     'sim-core/lesson',
   ],
+  // The results of searches and samples: their schemas and their wording.
+  'sim-core/reports': ['sim-core/base', 'sim-core/kernel', 'sim-core/checkers', ...RUNS, 'zod'],
+  // Each operation, once for all front ends.
+  'sim-core/jobs': [
+    'sim-core/base',
+    'sim-core/kernel',
+    ...RUNS,
+    'sim-core/reports',
+    'sim-core/explore',
+    'zod',
+  ],
+  // The algorithms. Front ends reach them only through jobs.
   'sim-core/explore': [
+    'sim-core/reports',
     'sim-core/base',
     'sim-core/kernel',
     'sim-core/trace',
@@ -112,6 +126,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'sim-core/teaching/grading': [
     'sim-core/base',
     ...RUNS,
+    'sim-core/reports',
     'sim-core/explore',
     'sim-core/authoring/*',
   ],
@@ -174,7 +189,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // The QuickJS sandbox. It starts asynchronously, and runs in Node and in browsers.
   quickjs: ['sim-core/*', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
   cli: [
-    'sim-core/*',
+    ...FRONT_END,
     'quickjs',
     'scenarios',
     'scenarios/assignments',
@@ -184,7 +199,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'entities',
   ],
   // The public API, which runs in Node and in browsers.
-  package: ['sim-core/*', 'quickjs', 'scenarios'],
+  package: [...FRONT_END, 'quickjs', 'scenarios'],
   'package/playwright': ['cli/page-server.ts', '@playwright/test'],
   e2e: [
     'node:',
@@ -209,6 +224,8 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'cli/command-result.ts',
     'cli/arguments.ts',
     'cli/shard-file.ts',
+    'cli/threads/pool.ts',
+    'cli/threads/serve-tasks.ts',
     'cli/soak-result.ts',
     'cli/available-cores.ts',
     'cli/nondeterminism.ts',

@@ -15,6 +15,11 @@ const ENGINE = [
   'sim-core/teaching',
 ];
 
+/** A front end runs jobs, and never assembles a check or a search from the algorithms. */
+export const FRONT_END = ['sim-core/*', '!sim-core/explore'];
+
+const JOB_DATA = ['sim-core/reports', 'sim-core/jobs/schemas.ts'];
+
 const UI = ['sim-core/base', 'react', 'react-error-boundary', 'zustand', 'radix-ui'];
 
 const MODEL = [
@@ -35,7 +40,8 @@ const SESSION = [
   'app/worker/start-worker.ts',
   'app/worker/imports/messages.ts',
   'sim-core/formats/imports',
-  'sim-core/explore',
+  ...JOB_DATA,
+  'app/worker/job-messages.ts',
 ];
 
 const PANELS = [...SESSION, 'app/timeline', 'app/session', '@lezer/highlight'];
@@ -44,11 +50,12 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // Browser services, styles, error boundaries and controls. They know nothing about runs.
   'app/ui': UI,
   // The workers, which simulate and check. Higher layers import only their messages and starter.
-  'app/worker': ['sim-core/*', 'quickjs', 'scenarios', 'scenarios/assignments'],
+  'app/worker': [...FRONT_END, 'quickjs', 'scenarios', 'scenarios/assignments'],
   // The page's side of the sandbox for a user's protocol, which validates every response.
   'app/worker/sandbox': [
     ...ENGINE,
-    'sim-core/explore',
+    ...JOB_DATA,
+    'zod',
     'sim-core/formats/exchange',
     'app/ui',
     'app/worker',
@@ -72,7 +79,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...PANELS,
     'app/panels',
     'app/worker/assignment-messages.ts',
-    'app/worker/search-messages.ts',
+    'app/worker/run-in-workers.ts',
     'scenarios/assignments/all.ts',
     'scenarios/challenges/all.ts',
     'scenarios/courses/all.ts',

@@ -2,18 +2,23 @@
  * Model checks lessons on every core. The threads run a bundle of the current sources, which is
  * faster than the same code loaded module by module.
  */
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
+import { pathToFileURL } from 'node:url';
 import { countAvailableCores } from '../../cli/available-cores.ts';
-import type { SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
+import { ThreadPool } from '../../cli/threads/pool.ts';
+import { assert } from '../../sim-core/base/assert.ts';
+import { summarizeSearches, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
+import { openJob } from '../../sim-core/jobs/execute.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { SearchReport } from '../../sim-core/reports/search.ts';
 import { bundle } from '../bundle.ts';
+import { createSearchRequest } from './search-request.ts';
 
 export interface SearchPool {
   /** Searches start in the order in which they are requested. */
-  search(lesson: string): Promise<SearchedLesson>;
+  search(scenario: Scenario): Promise<SearchedLesson>;
   close(): Promise<void>;
 }
 
@@ -22,35 +27,27 @@ export async function openSearchPool(): Promise<SearchPool> {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-search-'));
   const script = join(folder, 'worker.mjs');
   writeFileSync(script, code);
-  const cores = countAvailableCores();
-  const workers = new Set<Worker>();
-  const idle: Worker[] = [];
-  const waiting: (() => void)[] = [];
-  let running = 0;
+  const pool = new ThreadPool({ cores: countAvailableCores(), script: pathToFileURL(script) });
 
-  async function searchInThread(lesson: string): Promise<SearchedLesson> {
-    const worker = idle.pop() ?? new Worker(script);
-    workers.add(worker);
-    worker.postMessage(lesson);
-    // This rejects if the search throws. That thread has ended, and is not used again.
-    const [result] = (await once(worker, 'message')) as [SearchedLesson];
-    idle.push(worker);
-    return result;
+  async function explore(scenario: Scenario, variant: string): Promise<[string, SearchReport]> {
+    const job = openJob(createSearchRequest(scenario, variant), [scenario]);
+    const result = job.ok ? job.value.conclude(await pool.run(job.value)) : job;
+    if (!result.ok) throw new Error(result.error);
+    return [variant, result.value.report];
   }
 
   return {
-    async search(lesson) {
-      if (++running > cores) await new Promise<void>((resolve) => waiting.push(resolve));
-      try {
-        return await searchInThread(lesson);
-      } finally {
-        running--;
-        waiting.shift()?.();
-      }
+    async search(scenario) {
+      const variants = scenario.lesson.variants.filter(({ id }) => scenario.smallest?.(id));
+      const reports = new Map(await Promise.all(variants.map(({ id }) => explore(scenario, id))));
+      return summarizeSearches(scenario, (variant) => {
+        const report = reports.get(variant);
+        assert(report !== undefined, 'every minimal model was searched');
+        return report;
+      });
     },
     async close() {
-      waiting.length = 0;
-      await Promise.all([...workers].map((worker) => worker.terminate()));
+      await pool.close();
       rmSync(folder, { recursive: true });
     },
   };

@@ -22,7 +22,7 @@ export async function searchLessons(
   let unchallenged = 0;
   const searchOne = async (scenario: Scenario): Promise<void> => {
     const { id } = scenario.lesson;
-    const { searched, differences } = await pool.search(id);
+    const { searched, differences } = await pool.search(scenario);
     const isStale = mode === 'compare' && !isDeepStrictEqual(searched, scenario.searched);
     const stale = `The stored result differs. Run “npm run update -- ${id}”.`;
     const problems = [...differences, ...(isStale ? [stale] : [])];

@@ -1,6 +1,6 @@
 /** Shrinking a seeded run of a user's protocol stays within what the protocol declares. */
 import { expect, it } from 'vitest';
-import { finish } from '../explore/search-protocol.ts';
+import { finish } from '../base/computation.ts';
 import { shrinkProtocol } from '../explore/shrink-protocol.ts';
 import { getVerdict, loadBody, unwrap } from '../testing/user-protocol.ts';
 

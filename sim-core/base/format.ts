@@ -34,3 +34,8 @@ export function formatNumber(number: number): string {
 export function omitHeadline(sentence: string, headline: string): string | null {
   return sentence.startsWith(headline) ? sentence.slice(headline.length) : null;
 }
+
+/** Formats a rate as "78.5%", or as "1 in 4000" if it is very small. */
+export function formatRate(num: number, of: number): string {
+  return num * 200 < of ? `1 in ${Math.round(of / num)}` : `${Math.round((num * 1000) / of) / 10}%`;
+}

@@ -3,20 +3,20 @@
  * latencies, and miss rare orders. The search tries every order of a smaller configuration, and
  * ignores time. A violation counts whichever of them finds it.
  */
-import { getDetails } from '../base/result.ts';
 import type { Step } from '../kernel/interventions.ts';
 import { describeBudgets } from '../lesson/budgets.ts';
-import type { CheckRow, ClaimSearch, ExampleRun } from '../lesson/check-row.ts';
+import type { CheckRow, ClaimSearch } from '../lesson/check-row.ts';
 import { isObservation } from '../lesson/observation.ts';
 import type { Scenario } from '../lesson/scenario.ts';
-import { run } from '../run/run.ts';
-import { isPlainStart } from '../run/steps.ts';
-import { writeLink } from '../spec/link.ts';
-import type { RunSpec } from '../spec/spec.ts';
-import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
+import { runExample, toSeedSpec } from '../run/example.ts';
 import { checkRows } from './check.ts';
-import { describeParameters, getModel, toModelSpec } from './search-protocol.ts';
-import type { Finding, SearchReport } from '../reports/search.ts';
+import { getModel, toModelSpec } from './search-protocol.ts';
+import {
+  describeParameters,
+  toClaimSearch,
+  type Finding,
+  type SearchReport,
+} from '../reports/search.ts';
 import type { Tally } from './tally.ts';
 
 /** @param report null if the search was skipped */
@@ -31,7 +31,7 @@ export function checkProtocolRows(
     const { claim } = row;
     const finding = report && findClaim(report, claim);
     const steps = finding?.outcome === 'violated' ? finding.steps : null;
-    const search = report && finding && toClaimSearch(scenario, variant, report, finding);
+    const search = report && finding && toClaimSearch(getModel(scenario, variant), report, finding);
     const { violated, unknown } = tally.claims[claim] ?? {};
     const seed = violated?.first ?? unknown?.first ?? null;
     const spec = steps
@@ -55,51 +55,9 @@ export function checkProtocolRows(
   });
 }
 
-export function toSeedSpec({ lesson }: Scenario, variant: string, seed: number): RunSpec {
-  const { id: scenario, code } = lesson;
-  const spec = { scenario, variant, parameters: {}, seed, interventions: [] };
-  return { ...spec, ...(code !== undefined && { code }) };
-}
-
-export function toClaimSearch(
-  scenario: Scenario,
-  variant: string,
-  { reach, states, depth, budgets, varying }: SearchReport,
-  finding: Finding,
-): ClaimSearch {
-  return {
-    outcome: finding.outcome,
-    ...(finding.outcome === 'violated' && { steps: countSteps(finding.steps) }),
-    ...(finding.outcome === 'not judged' && { why: finding.why }),
-    ...(finding.outcome === 'holds' && finding.limit !== undefined && { limit: finding.limit }),
-    ...(finding.outcome === 'holds' && finding.vacuity && { exercised: false }),
-    isComplete: reach === 'all',
-    states,
-    depth,
-    parameters: getModel(scenario, variant).derived?.parameters ?? {},
-    budgets,
-    ...(varying && { varying }),
-  };
-}
-
-function countSteps(steps: readonly Step[]): number {
-  return steps.filter((step) => !isPlainStart(step)).length;
-}
-
 function findClaim({ findings }: SearchReport, claim: string): Finding {
   const why = 'Only seeded runs can check this claim.';
   return findings.find((one) => one.claim === claim) ?? { claim, outcome: 'not judged', why };
-}
-
-export function runExample(scenario: Scenario, spec: RunSpec, claim: string): ExampleRun {
-  const { verdicts, fingerprint } = run(scenario, spec);
-  const verdict = verdicts.find((one) => one.claim === claim);
-  return {
-    seed: spec.interventions.length === 0 ? spec.seed : null,
-    sentence: verdict?.sentence ?? '',
-    ...getDetails(verdict),
-    link: writeLink({ spec, view: { claim }, fingerprint, format: ENGINE_FORMAT }),
-  };
 }
 
 /** Returns null if the seeds and the search agree, or if the search says nothing. */

@@ -5,8 +5,9 @@
 import { unreachable } from '../base/assert.ts';
 import type { Expectation, Lesson } from '../lesson/lesson.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
+import type { Outcomes } from '../reports/sample.ts';
 import { describeGoal, judgeRow } from './expectations.ts';
-import { NO_OUTCOMES, type Outcomes, type Tally } from './tally.ts';
+import { NO_OUTCOMES, type Tally } from './tally.ts';
 
 /**
  * Compares a variant's tally with its expectations, in the lesson's order. The variant fails if

@@ -6,12 +6,10 @@ import { ok, err, type Result } from '../base/result.ts';
 import { isExercised, type Claim, type Verdict } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
 import { standardStepper } from '../kernel/stepper.ts';
+import type { ClaimOutcome } from '../reports/sample.ts';
 import { buildCluster, runCluster, type RunOptions } from '../run/run.ts';
 import type { Cluster, Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
-
-/** `untested` means that the claim holds but its premise was never met. */
-export type ClaimOutcome = Verdict['outcome'] | 'untested';
 
 interface ClaimResult {
   readonly ending: ClaimOutcome;

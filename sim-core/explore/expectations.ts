@@ -10,10 +10,11 @@
  * warning, which fails the check only in a family with `hasStrictRates`.
  */
 import { unreachable } from '../base/assert.ts';
+import { formatRate } from '../base/format.ts';
 import type { Ratio } from '../base/integers.ts';
 import type { Expectation } from '../lesson/lesson.ts';
+import type { Outcomes } from '../reports/sample.ts';
 import { testRate, type RateHypothesis } from './binomial.ts';
-import type { Outcomes } from './tally.ts';
 
 export interface RowJudgement {
   readonly ok: boolean;
@@ -156,9 +157,4 @@ function formatRuns(runs: number): string {
 
 function formatAllRuns(runs: number): string {
   return runs === 1 ? 'the only run' : `all ${runs} runs`;
-}
-
-/** Formats a rate as "78.5%", or as "1 in 4000" if it is very small. */
-export function formatRate(num: number, of: number): string {
-  return num * 200 < of ? `1 in ${Math.round(of / num)}` : `${Math.round((num * 1000) / of) / 10}%`;
 }

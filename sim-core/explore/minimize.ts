@@ -10,15 +10,16 @@ import { buildCluster, run } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec, Step } from '../spec/spec.ts';
 import { findSteps, withSteps } from '../run/steps.ts';
-import {
-  startShrinking,
-  type ShrinkOptions,
-  type ShrinkTask,
-  type ShrinkReport,
-} from './shrink.ts';
+import { startShrinking, type ShrinkOptions, type ShrinkTask } from './shrink.ts';
 import { findSafeVariants } from './shrink/safe-variants.ts';
 import { keepsClocks } from './shrink/trials.ts';
-import type { Search, SearchReport } from '../reports/search.ts';
+import {
+  DEFAULT_STATES,
+  type MinimizeReport,
+  type SearchReport,
+  type ShrinkReport,
+} from '../reports/search.ts';
+import type { Search } from './states/search.ts';
 import { findUnbudgetedFaults, searchShorter } from './states/shorter.ts';
 
 export interface MinimizeOptions extends ShrinkOptions {
@@ -28,21 +29,6 @@ export interface MinimizeOptions extends ShrinkOptions {
   readonly states?: number;
   /** Memory limit of the search. */
   readonly mostBytes?: number;
-}
-
-export const DEFAULT_STATES = 200_000;
-
-/** Plain data, so a worker can post it. */
-export interface MinimizeReport extends ShrinkReport {
-  readonly stage: 'shrinking' | 'searching' | 'done';
-  /** Null during shrinking, and if the search is skipped. */
-  readonly search: SearchReport | null;
-  /** True if no shorter run violates the claim within the search's budgets. */
-  readonly isProven: boolean;
-  /** True if the search stopped at its state limit or its memory limit. */
-  readonly isGivenUp: boolean;
-  /** A description of what is known about shorter runs. Empty until the work is done. */
-  readonly shorter: string;
 }
 
 export interface MinimizeTask {

@@ -1,21 +1,12 @@
 /** Outcome rates. Evaluates a lesson's question for many seeds. */
 import { recordRunHistory, type RunHistory } from '../lesson/run-history.ts';
 import { poseQuestion, type PosedQuestion } from '../lesson/question.ts';
+import type { SeedOutcome, SeedRange } from '../reports/sample.ts';
 import { poseLessonQuestion } from '../run/pose-question.ts';
 import { buildCluster, getParameters, runCluster } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { standardStepper } from '../kernel/stepper.ts';
-import type { SeedRange } from './tally.ts';
-
-/** The outcome of one run, in terms of the question. */
-export interface SeedOutcome {
-  readonly seed: number;
-  /** Index of the correct choice, or null if the question does not apply to this run. */
-  readonly right: number | null;
-  /** The value of the measure that `RateQuestion.by` names, or null. */
-  readonly measure: number | null;
-}
 
 /** Runs a spec and records what a question needs. Returns null if the run is too long. */
 function playRun(scenario: Scenario, spec: RunSpec): RunHistory | null {

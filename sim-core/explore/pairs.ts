@@ -2,8 +2,9 @@
 import { formatMeasurement } from '../checkers/measure.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
 import type { Lesson, PairedClaim } from '../lesson/lesson.ts';
+import type { OutcomeCount } from '../reports/sample.ts';
 import { createRow } from './check.ts';
-import { NO_OUTCOMES, type OutcomeCount, type Tally } from './tally.ts';
+import { NO_OUTCOMES, type Tally } from './tally.ts';
 
 /**
  * Returns one row for each paired claim whose variants were both run.

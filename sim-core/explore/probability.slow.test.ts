@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
+import { finish } from '../base/computation.ts';
 import { keyedRng } from '../base/rng.ts';
+import type { ProbabilityCurve } from '../reports/sample.ts';
 import { run } from '../run/run.ts';
 import { openTrace } from '../trace/trace.ts';
-import { estimateProbabilities, isBeyondNoise, type ProbabilityCurve } from './probability.ts';
+import { estimateProbabilities, isBeyondNoise } from './probability.ts';
 import { recordDraws } from './draws.ts';
-import { runToCompletion } from './stepwise.ts';
 
 describe.each([
   ['store/put-versus-update', 'silent-conflict', 1, 30_000],
@@ -35,7 +36,7 @@ it('jumps only where the reply to a command is lost', () => {
 
 it('rejects a claim that the variant does not have', () => {
   const { scenario, spec } = lesson('store/aba');
-  expect(estimateProbabilities(scenario, spec, 'no-such')).toMatchObject({ ok: false });
+  expect(finish(estimateProbabilities(scenario, spec, 'no-such'))).toMatchObject({ ok: false });
 });
 
 it.each([
@@ -91,7 +92,7 @@ function computeCurve(
   maxEvents: number,
 ): ProbabilityCurve {
   const { scenario, spec } = lesson(id, seed);
-  const work = estimateProbabilities(scenario, spec, claim, maxEvents);
+  const work = finish(estimateProbabilities(scenario, spec, claim, maxEvents));
   if (!work.ok) throw new Error(work.error);
-  return runToCompletion(work.value);
+  return work.value;
 }

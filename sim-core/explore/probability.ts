@@ -16,43 +16,14 @@
  * and a fall that cancel out within one interval can be missed.
  */
 import type { Choices } from '../base/choices.ts';
+import type { Computation } from '../base/computation.ts';
 import { keyedRng } from '../base/rng.ts';
 import { ok, type Result } from '../base/result.ts';
 import type { Scenario } from '../lesson/scenario.ts';
+import type { ProbabilityCurve } from '../reports/sample.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { recordDraws, type Draws } from './draws.ts';
 import { createClaimRunner, type ClaimRunner } from './claim-runner.ts';
-import type { WorkProgress, Stepwise } from './stepwise.ts';
-
-interface ProbabilityPoint {
-  /** The last event whose draws are kept, or -1 if none are. */
-  readonly event: number;
-  /** The next event that has draws, or null. The probability is constant until that event. */
-  readonly until: number | null;
-  /** From 0 to 1. */
-  readonly chance: number;
-}
-
-/** A statistically significant change in probability, caused by the draws of one event. */
-export interface Jump {
-  readonly event: number;
-  /** Domains of the event's draws, such as `latency`, `loss` or `timer`. */
-  readonly drawn: readonly string[];
-  readonly from: number;
-  readonly to: number;
-}
-
-export interface ProbabilityCurve extends WorkProgress {
-  /** Number of runs per point, or 0 before the first points are available. */
-  readonly runs: number;
-  /** True if a larger budget would not add runs. */
-  readonly isFinest: boolean;
-  /** False while no run has met the claim's premise. */
-  readonly isExercised: boolean;
-  /** Points in event order, from the start to the last event with a draw. */
-  readonly points: readonly ProbabilityPoint[];
-  readonly jumps: readonly Jump[];
-}
 
 /** Runs per point. A rough curve comes first, and each refinement doubles the number. */
 const RUNS = { first: 25, most: 1600 } as const;
@@ -61,27 +32,21 @@ const RUNS = { first: 25, most: 1600 } as const;
  * Returns an error if the spec's variant has no such claim.
  * @param maxEvents event budget for all runs; a refinement that would far exceed it is not started
  */
-export function estimateProbabilities(
+export function* estimateProbabilities(
   scenario: Scenario,
   spec: RunSpec,
   claim: string,
   maxEvents = Infinity,
-): Result<Stepwise<ProbabilityCurve>> {
+): Computation<Result<ProbabilityCurve>, ProbabilityCurve> {
   const runner = createClaimRunner(scenario, spec, claim);
   if (!runner.ok) return runner;
   const curve = new CurveSampler(runner.value, spec.seed);
-  const work = curve.refine(maxEvents);
-  let isOver = false;
-  return ok({
-    advance() {
-      isOver = work.next().done === true;
-      return !isOver;
-    },
-    report() {
-      const { known, events, isExercised } = curve;
-      return { ...known, events, isOver, isExercised, isFinest: known.runs === RUNS.most };
-    },
-  });
+  const report = (isOver: boolean): ProbabilityCurve => {
+    const { known, events, isExercised } = curve;
+    return { ...known, events, isOver, isExercised, isFinest: known.runs === RUNS.most };
+  };
+  for (const _ of curve.refine(maxEvents)) yield { result: () => report(false) };
+  return ok(report(true));
 }
 
 /**

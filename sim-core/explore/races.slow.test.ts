@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
+import { finish } from '../base/computation.ts';
+import type { Race } from '../reports/sample.ts';
 import { buildCluster, run } from '../run/run.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { extractSteps } from '../run/extract-steps.ts';
@@ -7,14 +9,13 @@ import { withSteps } from '../run/steps.ts';
 import { lightCone, relation } from '../trace/causality.ts';
 import { isInTransit } from '../trace/event.ts';
 import { openTrace, type Trace } from '../trace/trace.ts';
-import { findRaces, exploreRaces, type Race } from './races.ts';
-import { runToCompletion } from './stepwise.ts';
+import { findRaces, exploreRaces } from './races.ts';
 import { swapByDelay } from './swap-deliveries.ts';
 
 describe('known results', () => {
   it('store/aba: each of five pairs decides whether A is fooled', () => {
     const { scenario, spec } = lesson('store/aba');
-    const report = runToCompletion(exploreRaces(scenario, spec));
+    const report = finish(exploreRaces(scenario, spec));
     expect(report).toMatchObject({ races: 5, tried: 5, unturned: 0, isOver: true });
     expect(report.decisive.map(({ changed }) => changed[0])).toMatchObject(
       Array.from({ length: 5 }, () => ({ claim: 'fooled', outcome: 'holds' })),
@@ -24,7 +25,7 @@ describe('known results', () => {
 
   it('raft/forgotten-vote: four races decide, and a few cannot be reordered', () => {
     const { scenario, spec } = lesson('raft/forgotten-vote');
-    const { races, decisive, unturned } = runToCompletion(exploreRaces(scenario, spec));
+    const { races, decisive, unturned } = finish(exploreRaces(scenario, spec));
     expect(races).toBeGreaterThan(100);
     expect(decisive).toHaveLength(4);
     expect(unturned).toBeGreaterThan(0);
@@ -33,16 +34,16 @@ describe('known results', () => {
 
   it('raft/election: no race changes a verdict', () => {
     const { scenario, spec } = lesson('raft/election');
-    const { races, decisive } = runToCompletion(exploreRaces(scenario, spec));
+    const { races, decisive } = finish(exploreRaces(scenario, spec));
     expect(races).toBeGreaterThan(100);
     expect(decisive).toEqual([]);
   });
 
   it('finds the order that would violate a claim in a passing run', () => {
     const { scenario, spec } = lesson('store/put-versus-update');
-    const [race] = runToCompletion(exploreRaces(scenario, spec)).decisive;
+    const [race] = finish(exploreRaces(scenario, spec)).decisive;
     const holding = { ...spec, interventions: race!.interventions };
-    const { decisive } = runToCompletion(exploreRaces(scenario, holding));
+    const { decisive } = finish(exploreRaces(scenario, holding));
     expect(decisive.flatMap(({ changed }) => changed)).toContainEqual(
       expect.objectContaining({ claim: 'silent-conflict', outcome: 'violated' }),
     );
@@ -92,7 +93,7 @@ describe.each([
     const { scenario, spec: lessonSpec } = lesson('store/aba');
     const spec = convert(lessonSpec);
     const trace = recordRun('store/aba', spec);
-    const { decisive, unturned } = runToCompletion(exploreRaces(scenario, spec));
+    const { decisive, unturned } = finish(exploreRaces(scenario, spec));
     expect(decisive.length).toBeGreaterThan(2);
     expect(unturned).toBe(0);
     for (const { first, second, interventions, changed } of decisive) {
@@ -109,17 +110,17 @@ describe.each([
 
 it('reorders a duplicated message, but never a copy with its original', () => {
   const { scenario, spec } = lesson('store/aba');
-  const [race] = runToCompletion(exploreRaces(scenario, spec)).decisive;
+  const [race] = finish(exploreRaces(scenario, spec)).decisive;
   const { peer: from, node: to, type, n } = recordRun('store/aba', spec).event(race!.first);
   const interventions = [{ do: 'duplicate', from, to, type, n, copy: 0 }] as const;
-  const { races, unturned } = runToCompletion(exploreRaces(scenario, { ...spec, interventions }));
+  const { races, unturned } = finish(exploreRaces(scenario, { ...spec, interventions }));
   expect(races).toBeGreaterThan(5);
   expect(unturned).toBe(0);
 });
 
 it('stops when its event budget is spent, and reports its progress', () => {
   const { scenario, spec } = lesson('store/aba');
-  expect(runToCompletion(exploreRaces(scenario, spec, 100))).toMatchObject({ races: 5, tried: 2 });
+  expect(finish(exploreRaces(scenario, spec, 100))).toMatchObject({ races: 5, tried: 2 });
 });
 
 function lesson(id: string) {

@@ -16,57 +16,24 @@
  */
 import { assert } from '../base/assert.ts';
 import { getItem } from '../base/checked.ts';
+import type { Computation } from '../base/computation.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import { standardStepper } from '../kernel/stepper.ts';
+import type { DecisiveRace, Race, RaceReport } from '../reports/sample.ts';
 import { buildCluster, runCluster } from '../run/run.ts';
 import type { Cluster, Scenario } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { computeSendPasts } from '../trace/causality.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import { openTrace, type Trace } from '../trace/trace.ts';
-import type { WorkProgress, Stepwise } from './stepwise.ts';
 import { swapByDelay, swapInSteps } from './swap-deliveries.ts';
 
-/** Two deliveries at one node, as event indices. */
-export interface Race {
-  readonly first: number;
-  readonly second: number;
-}
-
-/** A race that changes a verdict when it is reordered. */
-export interface DecisiveRace extends Race {
-  /** Number of deliveries and timers on that node between the two. 0 means a pure swap. */
-  readonly between: number;
-  /** Interventions of the reordered run: the spec's own plus a delay, or reordered steps. */
-  readonly interventions: readonly Intervention[];
-  /** The reordered run's verdicts for the claims whose outcome changed. */
-  readonly changed: readonly Pick<Verdict, 'claim' | 'outcome' | 'sentence' | 'premises'>[];
-}
-
-export interface RaceReport extends WorkProgress {
-  /** Total number of races in the run. */
-  readonly races: number;
-  /**
-   * Pairs that would race if they did not share an ordered link. They are not counted in `races`.
-   */
-  readonly inLine: number;
-  /** Number of races that were run, starting with the closest pairs. */
-  readonly tried: number;
-  /**
-   * Number of races that could not be reordered, because the first message was lost or the second
-   * never arrived.
-   */
-  readonly unturned: number;
-  /** Decisive races, in the order in which they were tried. */
-  readonly decisive: readonly DecisiveRace[];
-}
-
 /** @param maxEvents event budget for all runs; no further race is tried once it is spent */
-export function exploreRaces(
+export function* exploreRaces(
   scenario: Scenario,
   spec: RunSpec,
   maxEvents = Infinity,
-): Stepwise<RaceReport> {
+): Computation<RaceReport, RaceReport> {
   const cluster = buildCluster(scenario, spec);
   const stepper = standardStepper();
   const original = runCluster(cluster, spec, { stepper, record: true });
@@ -101,14 +68,18 @@ export function exploreRaces(
     }
   }
 
-  return {
-    advance() {
-      const race = isOver() ? undefined : all.next().value;
-      if (race) tryRace(race);
-      return !isOver();
-    },
-    report: () => ({ ...counts, ...progress, decisive: [...progress.decisive], isOver: isOver() }),
-  };
+  const report = () => ({
+    ...counts,
+    ...progress,
+    decisive: [...progress.decisive],
+    isOver: isOver(),
+  });
+  for (const race of all) {
+    if (isOver()) break;
+    tryRace(race);
+    yield { result: report };
+  }
+  return report();
 }
 
 export interface RaceList extends Pick<RaceReport, 'races' | 'inLine'> {

@@ -6,11 +6,10 @@
  */
 import { expectedSafetyClaims } from '../run/claim-coverage.ts';
 import type { Lesson } from '../lesson/lesson.ts';
-import type { Scenario } from '../lesson/scenario.ts';
+import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import type { Doubt, StoredSearch, SearchesByVariant } from '../lesson/stored-search.ts';
 import { isModelCheckable } from './states/findings.ts';
 import type { SearchReport } from '../reports/search.ts';
-import { searchAll } from './states/search.ts';
 import { tallyRuns } from './tally.ts';
 
 export interface SearchedLesson {
@@ -35,13 +34,16 @@ interface VariantSearch {
   readonly idle: readonly string[];
 }
 
-/** Searches every variant that has a minimal model. This takes seconds. */
-export function searchLesson(scenario: Scenario): SearchedLesson {
+/** @param getReport returns the search of a variant that has a minimal model */
+export function summarizeSearches(
+  scenario: Scenario,
+  getReport: (variant: string, model: MinimalModel) => SearchReport,
+): SearchedLesson {
   const { lesson } = scenario;
   const searches = lesson.variants.flatMap(({ id: variant }): VariantSearch[] => {
     const config = scenario.smallest?.(variant);
     if (!config) return [];
-    const report = searchAll(config, { symmetry: true });
+    const report = getReport(variant, config);
     const judged = config.claims.filter(isModelCheckable).map(({ name }) => name);
     const vacuous = expectedSafetyClaims(lesson, variant).filter((claim) =>
       report.findings.some((one) => one.claim === claim && one.outcome === 'holds' && one.vacuity),

@@ -2,25 +2,12 @@
  * Seed sampling: the outcome of one claim for each seed, with the measure of the lesson's question.
  */
 import { ok, type Result } from '../base/result.ts';
-import { poseQuestion, type RateQuestion } from '../lesson/question.ts';
+import { poseQuestion } from '../lesson/question.ts';
 import type { Scenario } from '../lesson/scenario.ts';
+import type { SeedRange, SeedSample, SeedSamples } from '../reports/sample.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import { getClaimOutcome, createClaimRunner, type ClaimOutcome } from './claim-runner.ts';
+import { getClaimOutcome, createClaimRunner } from './claim-runner.ts';
 import { createSeedPlayer } from './outcome-rates.ts';
-import type { SeedRange } from './tally.ts';
-
-export interface SeedSample {
-  readonly seed: number;
-  readonly ending: ClaimOutcome;
-  /** The value of the measure that `SeedSamples.by` names, or null if this run has none. */
-  readonly measure: number | null;
-}
-
-export interface SeedSamples {
-  /** The measure by which the lesson's question groups the runs, or null. */
-  readonly by: NonNullable<RateQuestion['by']> | null;
-  readonly runs: readonly SeedSample[];
-}
 
 /**
  * Returns a function that gives, for a range of seeds, the same outcomes as `run`. The rest of the

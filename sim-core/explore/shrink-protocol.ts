@@ -1,24 +1,31 @@
 /**
- * Minimal counterexample of a user's protocol, without a failing run to start from. The search of
- * the small configuration comes first, because its first violation is a shortest one. If it finds
- * none, a failing seed is shrunk.
+ * Minimal counterexample of a protocol or a lesson, without a failing run to start from. The
+ * search of the small configuration comes first, because its first violation is a shortest one. If
+ * it finds none, a failing seed is shrunk.
  */
+import { mapInterim, type Computation } from '../base/computation.ts';
 import { count, formatNumber } from '../base/format.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, ok, type Result } from '../base/result.ts';
+import type { Verdict } from '../checkers/claim.ts';
 import { describeBudgets } from '../lesson/budgets.ts';
 import { isObservation } from '../lesson/observation.ts';
 import { resolveSpec } from '../lesson/resolve.ts';
 import type { Scenario } from '../lesson/scenario.ts';
+import {
+  DEFAULT_STATES,
+  describeParameters,
+  SEEDS_TO_TRY,
+  type MinimizeReport,
+} from '../reports/search.ts';
+import { toSeedSpec } from '../run/example.ts';
 import { createSeedRunner, run } from '../run/run.ts';
 import { findSteps } from '../run/steps.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import { toSeedSpec } from './check-protocol.ts';
-import { DEFAULT_STATES, startMinimizing } from './minimize.ts';
-import type { MinimizeOptions, MinimizeReport } from './minimize.ts';
-import { describeParameters, getModel, searchProtocol, toModelSpec } from './search-protocol.ts';
-import type { ReportingWork } from './search-protocol.ts';
+import { startMinimizing } from './minimize.ts';
+import type { MinimizeOptions } from './minimize.ts';
+import { searchProtocol, toModelSpec } from './search-protocol.ts';
 
 export interface ProtocolShrinkOptions extends MinimizeOptions {
   /** Defaults to the first variant that has a violation. */
@@ -27,14 +34,11 @@ export interface ProtocolShrinkOptions extends MinimizeOptions {
   readonly seed?: number;
 }
 
-/** The number of seeds in which to look for a violation. */
-export const SEEDS_TO_TRY = 1000;
-
 /** Returns null if no violation was found. `seedsTried` is 0 for a run that the search found. */
 export function* shrinkProtocol(
   scenario: Scenario,
   options: ProtocolShrinkOptions,
-): ReportingWork<Result<MinimizeReport | null>> {
+): Computation<Result<MinimizeReport | null>, MinimizeReport> {
   const { lesson } = scenario;
   const { variant: named, claim, seed } = options;
   const first = resolveSpec(toSeedSpec(scenario, named ?? lesson.variants[0]?.id ?? '', 1), lesson);
@@ -51,8 +55,9 @@ export function* shrinkProtocol(
     );
     const searched = yield* findBySearch(scenario, variant, claims, options);
     if (searched) return ok(searched);
-    const failing = yield* findFailingSeed(scenario, variant, claims);
-    if (failing) return yield* minimize(scenario, failing, options);
+    const spec = toSeedSpec(scenario, variant, 1);
+    const failing = yield* mapInterim(findFailingSeed(scenario, spec, claims, SEEDS_TO_TRY));
+    if (failing) return yield* minimize(scenario, { ...spec, seed: failing }, options);
   }
   return ok(null);
 }
@@ -62,8 +67,9 @@ function* findBySearch(
   variant: string,
   wanted: readonly string[],
   { states = DEFAULT_STATES }: MinimizeOptions,
-): ReportingWork<MinimizeReport | null> {
-  const model = getModel(scenario, variant);
+): Computation<MinimizeReport | null, MinimizeReport> {
+  const model = scenario.smallest?.(variant);
+  if (!model) return null;
   const claims = wanted.filter((claim) => model.claims.some(({ name }) => name === claim));
   if (states === 0 || claims.length === 0) return null;
   const search = yield* searchProtocol(scenario, variant, { states, claims, endsAtFirst: true });
@@ -71,7 +77,9 @@ function* findBySearch(
   if (finding?.outcome !== 'violated') return null;
   const spec = toModelSpec(scenario, variant, finding.steps);
   const steps = findSteps(spec)?.steps ?? [];
-  const { events } = run(scenario, spec);
+  const { events, verdicts } = run(scenario, spec);
+  // A lesson's search ignores time, so its steps may not violate the claim in a timed run.
+  if (!isViolated(verdicts, [finding.claim])) return null;
   const parameters = describeParameters(model.derived?.parameters);
   const within = `within these budgets: ${describeBudgets(search.budgets)}`;
   return {
@@ -93,34 +101,40 @@ function* findBySearch(
   };
 }
 
-function* findFailingSeed(
+/** Returns the first seed that violates one of the claims. Yields the number of seeds tried. */
+export function* findFailingSeed(
   scenario: Scenario,
-  variant: string,
+  spec: RunSpec,
   claims: readonly string[],
-): ReportingWork<RunSpec | null> {
-  const spec = toSeedSpec(scenario, variant, 1);
+  seeds: number,
+): Computation<number | null, number> {
   const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
-  for (let seed = 1; seed <= SEEDS_TO_TRY && claims.length > 0; seed++) {
-    const violated = runSeed(seed).verdicts.filter(({ outcome }) => outcome === 'violated');
-    if (violated.some(({ claim }) => claims.includes(claim))) return { ...spec, seed };
-    yield () => `Looking for a violation in ${variant}: ${count(seed, 'seed')}`;
+  for (let seed = 1; seed <= seeds && claims.length > 0; seed++) {
+    if (isViolated(runSeed(seed).verdicts, claims)) return seed;
+    const text = (): string => `Looking for a violation in ${spec.variant}: ${count(seed, 'seed')}`;
+    yield { text, result: () => seed };
   }
   return null;
 }
 
-function* minimize(
+function isViolated(verdicts: readonly Verdict[], claims: readonly string[]): boolean {
+  return verdicts.some(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim));
+}
+
+export function* minimize(
   scenario: Scenario,
   spec: RunSpec,
   options: ProtocolShrinkOptions,
-): ReportingWork<Result<MinimizeReport>> {
+): Computation<Result<MinimizeReport>, MinimizeReport> {
   const seeds = options.seed === undefined ? {} : { seeds: 1 };
   const task = startMinimizing(scenario, spec, { ...options, ...seeds });
   if (!task.ok) return task;
-  while (task.value.advance()) yield () => describeMinimizing(task.value.report());
-  return ok(task.value.report());
+  const result = (): MinimizeReport => task.value.report();
+  while (task.value.advance()) yield { text: () => describeMinimizing(result()), result };
+  return ok(result());
 }
 
-export function describeMinimizing({ steps, progress, search }: MinimizeReport): string {
+function describeMinimizing({ steps, progress, search }: MinimizeReport): string {
   const soFar = count(steps.length, 'step');
   if (search === null) return `Shrinking: ${soFar} so far, ${Math.floor(100 * progress)}%`;
   const { depth, states } = search;

@@ -12,8 +12,8 @@ import { formatList } from '../base/format.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import type { Claim, Verdict } from '../checkers/claim.ts';
-import type { Step } from '../kernel/interventions.ts';
 import { isObservation } from '../lesson/observation.ts';
+import { DEFAULT_SEEDS, type ShrinkReport } from '../reports/search.ts';
 import { buildCluster, runCluster, type RunResult } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { PROTOCOL_ID } from '../spec/protocol-code.ts';
@@ -24,7 +24,7 @@ import { FaultShrinker, followToEnd } from './shrink/fewer-faults.ts';
 import { StepShrinker } from './shrink/fewer-steps.ts';
 import { isMoreReadable } from './shrink/readability.ts';
 import { findSafeVariants } from './shrink/safe-variants.ts';
-import { getStep, getTrace, Trials, type Failure, type Work } from './shrink/trials.ts';
+import { getStep, getTrace, Trials, type Failure } from './shrink/trials.ts';
 
 export interface ShrinkOptions {
   /**
@@ -37,28 +37,6 @@ export interface ShrinkOptions {
    * `DEFAULT_SEEDS`.
    */
   readonly seeds?: number;
-}
-
-export const DEFAULT_SEEDS = 10;
-
-/** Plain data, so a worker can post it. */
-export interface ShrinkReport {
-  readonly claim: string;
-  /** The best run so far. It is step-driven and violates the claim. */
-  readonly spec: RunSpec;
-  readonly steps: readonly Step[];
-  readonly events: number;
-  /** Size of the original run. */
-  readonly before: { readonly events: number; readonly steps: number };
-  readonly seed: number;
-  /** Number of failing seeds that were shrunk. */
-  readonly seedsTried: number;
-  /** Events of the original run that the steps come from. Empty if the result has another seed. */
-  readonly keptEvents: readonly number[];
-  /** The reason why only faults could be removed, or null. */
-  readonly limit: string | null;
-  /** Fraction of the work budget that has been spent, from 0 to 1. */
-  readonly progress: number;
 }
 
 export interface ShrinkTask {
@@ -169,7 +147,7 @@ class Shrinker implements ShrinkTask {
     };
   }
 
-  private *shrinkAll(): Work {
+  private *shrinkAll(): Generator<void> {
     const { trials, original, maxSeeds } = this;
     const isGenuine = yield* this.upTo(FIRST_SEED_BUDGET, this.leader, 'shrink');
     const isLate =
@@ -209,7 +187,11 @@ class Shrinker implements ShrinkTask {
    * go to the earlier failure, which has the run's own seed. Returns false if the steps fail only
    * because the run was stopped.
    */
-  private *upTo(spent: number, shrinker: SeedShrinker, task: 'shrink' | 'polish'): Work<boolean> {
+  private *upTo(
+    spent: number,
+    shrinker: SeedShrinker,
+    task: 'shrink' | 'polish',
+  ): Generator<void, boolean> {
     const work = shrinker[task]();
     for (let isOver = false; !isOver; yield) {
       isOver = this.trials.spent >= spent || work.next().done === true;

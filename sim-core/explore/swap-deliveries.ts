@@ -1,12 +1,12 @@
 /** Swapping two deliveries at one node, so that the second arrives first. */
 import type { FollowedSteps, TakenStep } from '../kernel/world.ts';
+import type { Race } from '../reports/sample.ts';
 import { runCluster } from '../run/run.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { lightCone } from '../trace/causality.ts';
 import { isHoldReason } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
-import type { Race } from './races.ts';
 
 /**
  * Returns the spec's interventions plus a delay of the first message until 1 µs after the second.

@@ -3,34 +3,15 @@
  * order. Each range gives a tally, and the sum of the tallies does not depend on the split.
  */
 import { isExercised, type Verdict } from '../checkers/claim.ts';
+import type { ClaimTally, OutcomeCount, Outcomes, SeedRange } from '../reports/sample.ts';
 import { createSeedRunner, type RunResult } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 
-/** An inclusive range of seeds. */
-export interface SeedRange {
-  readonly first: number;
-  readonly last: number;
-}
-
-/** The outcomes of runs of one variant. Plain data, so that a worker can send it. */
-export interface Tally {
-  readonly runs: number;
-  readonly claims: { readonly [claim: string]: Outcomes };
+/** The outcomes and measurements of runs of one variant. */
+export interface Tally extends ClaimTally {
   /** Measured values by measure and seed. Runs with nothing to measure are omitted. */
   readonly measured: { readonly [measure: string]: ReadonlyMap<number, number> };
-}
-
-/** The count and the first seed of each outcome. */
-export type Outcomes = { readonly [outcome in Verdict['outcome']]: OutcomeCount } & {
-  /** Number of runs that met the claim's premise. The other runs say nothing about the claim. */
-  readonly tested: number;
-};
-
-export interface OutcomeCount {
-  readonly times: number;
-  /** The first seed with this outcome, or `null`. */
-  readonly first: number | null;
 }
 
 const ZERO_COUNT: OutcomeCount = { times: 0, first: null };

@@ -104,3 +104,7 @@ function describeDefaultLimit(max: number, timer: string): string {
 export function getMaxTimeouts({ timeouts }: Budgets, node: string, timer: string): number {
   return timeouts[`${node}/${timer}`] ?? timeouts[timer] ?? timeouts['*'] ?? Infinity;
 }
+
+export const FAULT_BUDGETS = ['crashes', 'losses', 'duplicates', 'partitions'] as const;
+
+export type FaultBudget = (typeof FAULT_BUDGETS)[number];

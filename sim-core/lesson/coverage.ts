@@ -5,6 +5,9 @@
 import { formatNumber } from '../base/format.ts';
 import { describeBudgets, type Budgets } from './budgets.ts';
 
+/** Default number of seeds for `lightcone check`. */
+export const DEFAULT_CHECK_SEEDS = 200;
+
 export type Coverage =
   /** Exhaustive: every reachable state of the minimal model was checked, within the budgets. */
   | ({ readonly on: 'all states' } & SearchExtent)

@@ -1,46 +1,74 @@
 /** Options and results of a liveness search, as plain data, and their wording. */
+import * as z from 'zod/mini';
 import { count, formatNumber } from '../base/format.ts';
-import type { Budgets } from '../lesson/budgets.ts';
-import type { LassoSteps, Livelock } from '../run/lasso/judge-lasso.ts';
-import type { SearchOptions } from './search.ts';
+import {
+  budgetsSchema,
+  flag,
+  listOf,
+  MAX_ITEMS,
+  number,
+  someBudgets,
+  stepsSchema,
+  text,
+  texts,
+  whole,
+  word,
+  type Infer,
+} from './fields.ts';
+import { searchOptionsSchema } from './search.ts';
 
-export interface LivenessOptions extends Pick<SearchOptions, 'claims' | 'seed' | 'mostBytes'> {
+export const livenessOptionsSchema = z.object({
+  ...z.pick(searchOptionsSchema, { claims: true, seed: true, mostBytes: true }).shape,
   /** Overrides the model's fault budgets. Timers have no budgets. */
-  readonly budgets?: Partial<Omit<Budgets, 'timeouts'>>;
+  budgets: z.exactOptional(someBudgets),
   /** The search stops after it has expanded this many states. */
-  readonly maxStates?: number;
-}
+  maxStates: z.exactOptional(whole),
+});
+export type LivenessOptions = Infer<typeof livenessOptionsSchema>;
 
 export const DEFAULT_MAX_STATES = 100_000;
 
-export interface LivenessReport {
-  /** `livelock`: the search stopped because of its lassos. `states` and `memory` are limits. */
-  readonly reach: 'under way' | 'all' | 'livelock' | 'states' | 'memory';
-  readonly budgets: Budgets;
-  readonly seed: number;
-  /** Number of expanded states, and its limit. */
-  readonly states: number;
-  readonly maxStates: number;
-  /** Every run of at most this many steps stays among the expanded states. */
-  readonly depth: number;
-  readonly bytes: number;
-  /** True if a state machine read a clock or a random number. Only one value was tried. */
-  readonly hasReadings: boolean;
-  /** Empty while the search is under way. */
-  readonly findings: readonly LivenessFinding[];
-}
+/** The fields of `Livelock` and `LassoSteps`, which the kernel has confirmed. */
+const lasso = {
+  claim: word,
+  isExact: flag,
+  counters: texts,
+  rounds: whole,
+  escapes: z.exactOptional(z.object({ met: whole, of: whole })),
+  steps: stepsSchema,
+  loop: whole,
+};
 
-export type LivenessFinding =
+const livenessFindingSchema = z.discriminatedUnion('outcome', [
   /** `improbable` is a livelock that random draws can end. */
-  | ({ readonly outcome: 'improbable' } & Livelock & LassoSteps)
-  | ({ readonly outcome: 'livelock' } & Livelock & LassoSteps)
-  | {
-      readonly claim: string;
-      readonly outcome: 'no fair cycle';
-      /** True if a run can end with the claim unmet. That is a violation, but not a livelock. */
-      readonly endsUnmet: boolean;
-    }
-  | { readonly claim: string; readonly outcome: 'not judged'; readonly why: string };
+  z.object({ outcome: z.enum(['livelock', 'improbable']), ...lasso }),
+  z.object({
+    claim: word,
+    outcome: z.literal('no fair cycle'),
+    /** True if a run can end with the claim unmet. That is a violation, but not a livelock. */
+    endsUnmet: flag,
+  }),
+  z.object({ claim: word, outcome: z.literal('not judged'), why: text }),
+]);
+export type LivenessFinding = Infer<typeof livenessFindingSchema>;
+
+export const livenessReportSchema = z.object({
+  /** `livelock`: the search stopped because of its lassos. `states` and `memory` are limits. */
+  reach: z.enum(['under way', 'all', 'livelock', 'states', 'memory']),
+  budgets: budgetsSchema,
+  seed: whole,
+  /** Number of expanded states, and its limit. */
+  states: whole,
+  maxStates: whole,
+  /** Every run of at most this many steps stays among the expanded states. */
+  depth: number,
+  bytes: number,
+  /** True if a state machine read a clock or a random number. Only one value was tried. */
+  hasReadings: flag,
+  /** Empty while the search is under way. */
+  findings: listOf(livenessFindingSchema, MAX_ITEMS),
+});
+export type LivenessReport = Infer<typeof livenessReportSchema>;
 
 /** The assumptions under which a cycle counts. */
 export const FAIRNESS: readonly string[] = [

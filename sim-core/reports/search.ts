@@ -1,29 +1,57 @@
-/** Options and results of a state search. They are plain data, so a worker can post them. */
-import type { ScheduledChoice } from '../kernel/scheduler.ts';
-import type { Budgets } from '../lesson/budgets.ts';
+/** Options and results of model checking and shrinking, and their wording. */
+import * as z from 'zod/mini';
+import { count, formatList } from '../base/format.ts';
+import type { Step } from '../kernel/interventions.ts';
+import type { ClaimSearch } from '../lesson/check-row.ts';
+import { OMISSION_CODES, type Omission } from '../lesson/coverage.ts';
+import type { PublishedSearch } from '../lesson/published.ts';
+import type { MinimalModel } from '../lesson/scenario.ts';
+import { isPlainStart } from '../run/steps.ts';
+import {
+  budgetsSchema,
+  claimKind,
+  flag,
+  listOf,
+  mark,
+  MAX_ITEMS,
+  number,
+  objectOf,
+  recordOf,
+  runSpecSchema,
+  shardSchema,
+  someBudgets,
+  stepsSchema,
+  text,
+  texts,
+  whole,
+  word,
+  type Infer,
+} from './fields.ts';
 
-export interface SearchOptions {
+export const searchOptionsSchema = z.object({
   /** Overrides the configuration's budgets, field by field. */
-  readonly budgets?: Partial<Budgets>;
+  budgets: z.exactOptional(someBudgets),
   /** Names of the claims to check. Defaults to all. An empty list only counts states. */
-  readonly claims?: readonly string[];
+  claims: z.exactOptional(texts),
   /** Maximum number of steps in a run. */
-  readonly depth?: number;
+  depth: z.exactOptional(number),
   /** If true, the search stops as soon as every checked claim is violated. */
-  readonly endsAtViolation?: boolean;
+  endsAtViolation: z.exactOptional(flag),
   /** If true, states that differ only in the names of `symmetric` nodes count as one. */
-  readonly symmetry?: boolean;
+  symmetry: z.exactOptional(flag),
   /** Seed for the random choices that state machines make. Defaults to 0. */
-  readonly seed?: number;
+  seed: z.exactOptional(whole),
   /** Memory limit for stored states. Defaults to `MAX_BYTES`. */
-  readonly mostBytes?: number;
+  mostBytes: z.exactOptional(number),
   /** True to memoize no step. This slow search is the oracle in tests. */
-  readonly isReference?: boolean;
+  isReference: z.exactOptional(flag),
   /** This machine's shard of the runs. Requires `depth`. `part` counts from 1. */
-  readonly shard?: { readonly part: number; readonly of: number };
-}
+  shard: z.exactOptional(shardSchema),
+});
+export type SearchOptions = Infer<typeof searchOptionsSchema>;
 
 export const MEGABYTE = 1024 * 1024;
+
 export const MAX_BYTES = 512 * MEGABYTE;
 
 /**
@@ -33,76 +61,81 @@ export const MAX_BYTES = 512 * MEGABYTE;
  * - `violation`: every claim is violated.
  * - `memory`: the memory limit was reached.
  */
-export type Reach = 'under way' | 'all' | 'depth' | 'violation' | 'memory';
+const reachSchema = z.enum(['under way', 'all', 'depth', 'violation', 'memory']);
+export type Reach = Infer<typeof reachSchema>;
 
-export interface SearchReport {
-  readonly reach: Reach;
-  readonly budgets: Budgets;
+/** The reason why a search did not exercise a claim. */
+const vacuitySchema = z.enum(['no event', 'no premise', 'hidden events']);
+export type Vacuity = Infer<typeof vacuitySchema>;
+
+/** The result for one claim. */
+const findingSchema = z.discriminatedUnion('outcome', [
+  /**
+   * Holds in the states searched so far. With `atRest`, only finished runs were checked, so the
+   * result says nothing about runs that never end or that exhaust their timeout budget.
+   */
+  z.object({
+    claim: word,
+    outcome: z.literal('holds'),
+    atRest: mark,
+    /** Present if the claim was not exercised, so it holds only vacuously. */
+    vacuity: z.exactOptional(vacuitySchema),
+    /** A likely cause of the vacuity, for the claim's author. */
+    hint: z.exactOptional(text),
+    /** Names the declared budget that cut runs off. Later states are not checked. */
+    limit: z.exactOptional(text),
+  }),
+  /**
+   * No shorter run within the budgets violates the claim. With `atRest`, no shorter finished run
+   * does.
+   */
+  z.object({
+    claim: word,
+    outcome: z.literal('violated'),
+    steps: stepsSchema,
+    atRest: mark,
+    /** A cross-check found this violation and the search did not, so a shorter run may exist. */
+    missedBySearch: mark,
+  }),
+  /** `why` is a message for the user. */
+  z.object({ claim: word, outcome: z.literal('not judged'), why: text }),
+]);
+export type Finding = Infer<typeof findingSchema>;
+
+export const searchReportSchema = z.object({
+  reach: reachSchema,
+  budgets: budgetsSchema,
   /** A violation's steps belong to a run with this seed. */
-  readonly seed: number;
-  readonly isSymmetric: boolean;
+  seed: whole,
+  isSymmetric: flag,
   /** If the nodes declared `symmetric` behave differently, a description of the difference. */
-  readonly asymmetry?: string;
+  asymmetry: z.exactOptional(text),
   /** Number of distinct states, and of steps taken from them. */
-  readonly states: number;
-  readonly steps: number;
+  states: whole,
+  steps: whole,
   /** Every run of at most this many steps has been checked. Starting a node is not a step. */
-  readonly depth: number;
+  depth: number,
   /** Number of states first reached at each depth, from 0 to `depth`. */
-  readonly widths: readonly number[];
+  widths: listOf(whole),
   /** Estimated total number of states, or null while the growth is not slowing down. */
-  readonly expected: number | null;
-  readonly bytes: number;
-  readonly mostBytes: number;
+  expected: z.nullable(number),
+  bytes: number,
+  mostBytes: number,
   /** If the search did not finish, the field with the most values, such as `raft.currentTerm`. */
-  readonly varying: { readonly field: string; readonly values: number } | null;
+  varying: z.nullable(z.object({ field: text, values: whole })),
   /** True if a state machine read a clock or made a random choice. Only one value was tried. */
-  readonly hasReadings: boolean;
+  hasReadings: flag,
   /** True if the configuration's `eager` steps were taken immediately, and in no other order. */
-  readonly hasPrompt: boolean;
-  readonly findings: readonly Finding[];
-}
+  hasPrompt: flag,
+  findings: listOf(findingSchema, MAX_ITEMS),
+});
+export type SearchReport = Infer<typeof searchReportSchema>;
 
 /** A search's result without its cost. It is the same on one machine and on many. */
 export type SearchResult = Omit<
   SearchReport,
   'steps' | 'expected' | 'bytes' | 'mostBytes' | 'varying'
 >;
-
-/** The result for one claim. */
-export type Finding =
-  /**
-   * Holds in the states searched so far. With `atRest`, only finished runs were checked, so the
-   * result says nothing about runs that never end or that exhaust their timeout budget.
-   */
-  | {
-      readonly claim: string;
-      readonly outcome: 'holds';
-      readonly atRest?: true;
-      /** Present if the claim was not exercised, so it holds only vacuously. */
-      readonly vacuity?: Vacuity;
-      /** A likely cause of the vacuity, for the claim's author. */
-      readonly hint?: string;
-      /** Names the declared budget that cut runs off. Later states are not checked. */
-      readonly limit?: string;
-    }
-  /**
-   * No shorter run within the budgets violates the claim. With `atRest`, no shorter finished run
-   * does.
-   */
-  | {
-      readonly claim: string;
-      readonly outcome: 'violated';
-      readonly steps: readonly ScheduledChoice[];
-      readonly atRest?: true;
-      /** A cross-check found this violation and the search did not, so a shorter run may exist. */
-      readonly missedBySearch?: true;
-    }
-  /** `why` is a message for the user. */
-  | { readonly claim: string; readonly outcome: 'not judged'; readonly why: string };
-
-/** The reason why a search did not exercise a claim. */
-export type Vacuity = 'no event' | 'no premise' | 'hidden events';
 
 /** Explains why a claim was not exercised. */
 export function describeVacuity(vacuity: Vacuity, hint?: string): string {
@@ -120,31 +153,136 @@ export const MISSED_BY_SEARCH =
   'A cross-check found this violation, but the search missed it. The claim’s eventKinds or ' +
   'state() omits something that the claim depends on.';
 
-/** An incremental search, so that the caller can report progress and cancel it. */
-export interface Search {
-  /** Expands about this many states. Returns false when the search has finished. */
-  advance(states: number): boolean;
-  report(): SearchReport;
-}
-
 /** Number of runs per point of the coverage curve. */
 export const RUNS_PER_POINT = 1000;
 
 /** State coverage of the runs with seeds from 1 to `seeds`. */
-export interface CoverageReport {
-  readonly seeds: number;
+export const coverageReportSchema = z.object({
+  seeds: whole,
   /** Number of distinct states visited. The claims' memory is not part of these states. */
-  readonly states: number;
+  states: whole,
   /** Number of new states in each thousand runs. */
-  readonly fresh: readonly number[];
+  fresh: listOf(whole),
   /** If all states are known, their number, and the number visited after each thousand runs. */
-  readonly known: { readonly states: number; readonly seen: readonly number[] } | null;
+  known: z.nullable(z.object({ states: whole, seen: listOf(whole) })),
   /** True if the measurement stopped at the memory limit. */
-  readonly isFull: boolean;
+  isFull: flag,
+});
+export type CoverageReport = Infer<typeof coverageReportSchema>;
+
+/** The result of shrinking a run. */
+const shrinkReportSchema = z.object({
+  claim: word,
+  /** The best run so far. It is step-driven and violates the claim. */
+  spec: runSpecSchema,
+  steps: stepsSchema,
+  events: whole,
+  /** Size of the original run. */
+  before: z.object({ events: whole, steps: whole }),
+  seed: whole,
+  /** Number of failing seeds that were shrunk. */
+  seedsTried: whole,
+  /** Events of the original run that the steps come from. Empty if the result has another seed. */
+  keptEvents: listOf(whole),
+  /** The reason why only faults could be removed, or null. */
+  limit: z.nullable(text),
+  /** Fraction of the work budget that has been spent, from 0 to 1. */
+  progress: number,
+});
+export type ShrinkReport = Infer<typeof shrinkReportSchema>;
+
+/** A shrunk run, and the result of the search for a shorter one. */
+export const minimizeReportSchema = z.object({
+  ...shrinkReportSchema.shape,
+  stage: z.enum(['shrinking', 'searching', 'done']),
+  /** Null during shrinking, and if the search is skipped. */
+  search: z.nullable(searchReportSchema),
+  /** True if no shorter run violates the claim within the search's budgets. */
+  isProven: flag,
+  /** True if the search stopped at its state limit or its memory limit. */
+  isGivenUp: flag,
+  /** A description of what is known about shorter runs. Empty until the work is done. */
+  shorter: text,
+});
+export type MinimizeReport = Infer<typeof minimizeReportSchema>;
+
+/** Default limits of shrinking: failing seeds, and states of the search for a shorter run. */
+export const DEFAULT_SEEDS = 10;
+export const DEFAULT_STATES = 200_000;
+
+/** The number of seeds in which to look for a violation. */
+export const SEEDS_TO_TRY = 1000;
+
+/** The model that a search of a variant would check. */
+export const modelSummarySchema = z.object({
+  variant: word,
+  /** False if the variant has no minimal model, so that the lesson's own cluster is used. */
+  isMinimalModel: flag,
+  nodes: texts,
+  budgets: budgetsSchema,
+  /** The parameter values of a model that is derived from a user's protocol. */
+  parameters: z.exactOptional(recordOf(number)),
+  /**
+   * Inputs that are disabled, whatever the budgets. Inputs in `whenIdle` occur only when nothing
+   * else can happen.
+   */
+  disabled: texts,
+  whenIdle: texts,
+  /** True if the model declares symmetric nodes. */
+  hasSymmetry: flag,
+  published: z.exactOptional(
+    objectOf<PublishedSearch>({ states: whole, by: text, variant: word, size: z.nullable(whole) }),
+  ),
+  /** True if the model has scripted faults. */
+  hasScript: flag,
+  /** The claims that are not safety properties of this variant. */
+  observations: texts,
+  /**
+   * For each claim, the reason why the lesson does not trust this model's result for that claim.
+   */
+  doubts: recordOf(text),
+  /** For each claim, the reason why no minimal model checks it. */
+  leftOut: recordOf(objectOf<Omission>({ code: z.enum(OMISSION_CODES), sentence: text })),
+  claims: listOf(z.object({ name: word, kind: claimKind }), MAX_ITEMS),
+  /** The reason why the liveness search cannot run. Absent if it can. */
+  whyNoLiveness: z.exactOptional(text),
+});
+export type ModelSummary = Infer<typeof modelSummarySchema>;
+
+/** "participants = 2 and rounds = 1", or '' if the model has no parameters. */
+export function describeParameters(parameters: { readonly [name: string]: number } = {}): string {
+  const settings = Object.entries(parameters).map(([name, value]) => `${name} = ${value}`);
+  return settings.length === 0 ? '' : formatList(settings);
 }
 
-export interface Coverage {
-  /** Runs this many more seeds. Returns false if the memory limit is reached. */
-  advance(seeds: number): boolean;
-  report(): CoverageReport;
+/** "server.log (1,200 values)". A field that starts with `$` belongs to the runtime. */
+export function describeVarying({ field, values }: NonNullable<SearchReport['varying']>): string {
+  const name = field
+    .replace(/^(.*)\.\$runtime$/, 'the script, mailbox and timers of $1')
+    .replace(/^(.*)\.\$.*$/, 'the history of $1');
+  return `${name} (${count(values, 'value')})`;
+}
+
+export function toClaimSearch(
+  model: MinimalModel,
+  { reach, states, depth, budgets, varying }: SearchReport,
+  finding: Finding,
+): ClaimSearch {
+  return {
+    outcome: finding.outcome,
+    ...(finding.outcome === 'violated' && { steps: countSteps(finding.steps) }),
+    ...(finding.outcome === 'not judged' && { why: finding.why }),
+    ...(finding.outcome === 'holds' && finding.limit !== undefined && { limit: finding.limit }),
+    ...(finding.outcome === 'holds' && finding.vacuity && { exercised: false }),
+    isComplete: reach === 'all',
+    states,
+    depth,
+    parameters: model.derived?.parameters ?? {},
+    budgets,
+    ...(varying && { varying }),
+  };
+}
+
+function countSteps(steps: readonly Step[]): number {
+  return steps.filter((step) => !isPlainStart(step)).length;
 }

@@ -1,13 +1,129 @@
-/** Conclusion of a swarm: each claim's result and its wording, for the terminal and the page. */
+/** Options and results of a swarm, and the wording of each claim's result. */
+import * as z from 'zod/mini';
 import { count, formatList, formatNumber } from '../base/format.ts';
-import type { Claim } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
 import { describeDisabledMessages, describeModelBudgets } from '../lesson/budgets.ts';
 import { describeBudgets, isMessage, type Budgets } from '../lesson/budgets.ts';
 import type { Omission } from '../lesson/coverage.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
-import { getLastSearch, type Milestone } from '../explore/swarm/report.ts';
-import type { SwarmTally, SwarmViolation } from '../explore/swarm/report.ts';
+import {
+  budgetsSchema,
+  claimKind,
+  flag,
+  listOf,
+  MAX_ITEMS,
+  number,
+  recordOf,
+  someBudgets,
+  stepsSchema,
+  texts,
+  whole,
+  word,
+  type Infer,
+} from './fields.ts';
+import { MEGABYTE } from './search.ts';
+
+export const swarmOptionsSchema = z.object({
+  /** Selects the searches. */
+  swarmSeed: whole,
+  /** Seed for the random choices that state machines make. */
+  seed: whole,
+  /** Names of the claims to check. */
+  claims: texts,
+  /** Upper limits that replace the swarm's own, fault by fault and timer by timer. */
+  budgets: z.exactOptional(someBudgets),
+  /** Maximum number of steps in a run. */
+  depth: z.exactOptional(number),
+  /** Maximum number of steps that a search takes. */
+  steps: whole,
+  /** Memory limit of one worker. */
+  mostBytes: number,
+});
+export type SwarmOptions = Infer<typeof swarmOptionsSchema>;
+
+export const SWARM_DEFAULTS = {
+  searches: 64,
+  swarmSeed: 1,
+  steps: 20_000,
+  mostBytes: 128 * MEGABYTE,
+} as const;
+
+/** The configuration of one search. */
+const searchPlanSchema = z.object({
+  /** Counts from 1. */
+  search: whole,
+  strategy: z.enum(['depth-first', 'random walks']),
+  /** Maximum number of steps in all runs together. */
+  maxSteps: whole,
+  /** Maximum number of steps in a run. */
+  depth: number,
+  budgets: budgetsSchema,
+  /** Links that deliver nothing in this search: `S1>S2`. */
+  cutLinks: texts,
+  /** The entries of the model's `disabled` list that this search enables. */
+  enabled: texts,
+});
+export type SearchPlan = Infer<typeof searchPlanSchema>;
+
+/** A violation that a real run has confirmed. A shorter counterexample may exist. */
+const swarmViolationSchema = z.object({
+  claim: word,
+  plan: searchPlanSchema,
+  steps: stepsSchema,
+  /** What the steps use that the model does not allow, such as "1 crash (the model allows 0)". */
+  beyondModel: texts,
+});
+export type SwarmViolation = Infer<typeof swarmViolationSchema>;
+
+/**
+ * Something that a search observed:
+ * - `exercised`: the claim's premise occurred.
+ * - `checked`: the search reached a state in which it could check the claim.
+ * - `unconfirmed`: a violation in the search did not occur in a real run.
+ * - `undecided`: the claim's checker gave up on a run.
+ */
+export type Milestone = `${'exercised' | 'checked' | 'unconfirmed' | 'undecided'} ${string}`;
+
+/** The combined result of any set of searches. Its size does not depend on their number. */
+export const swarmTallySchema = z.object({
+  searches: whole,
+  steps: whole,
+  /** The number of searches that the memory limit ended early. */
+  outOfMemory: whole,
+  /** The first search that reached each milestone. */
+  firsts: recordOf(whole),
+  /** The violations of the first search that found any. */
+  violations: listOf(swarmViolationSchema, MAX_ITEMS),
+});
+export type SwarmTally = Infer<typeof swarmTallySchema>;
+
+export const NO_SEARCHES: SwarmTally = {
+  searches: 0,
+  steps: 0,
+  outOfMemory: 0,
+  firsts: {},
+  violations: [],
+};
+
+/** The order and grouping of the tallies do not affect their sum. */
+export function addSwarmTallies(one: SwarmTally, other: SwarmTally): SwarmTally {
+  const firsts: Record<string, number> = { ...one.firsts };
+  for (const [milestone, search] of Object.entries(other.firsts)) {
+    firsts[milestone] = Math.min(search, firsts[milestone] ?? search);
+  }
+  return {
+    searches: one.searches + other.searches,
+    steps: one.steps + other.steps,
+    outOfMemory: one.outOfMemory + other.outOfMemory,
+    firsts,
+    violations: (getLastSearch(other) < getLastSearch(one) ? other : one).violations,
+  };
+}
+
+/** A swarm ends with the first search that finds a violation. Returns `Infinity` until then. */
+function getLastSearch({ violations }: SwarmTally): number {
+  return violations[0]?.plan.search ?? Infinity;
+}
 
 /** What a conclusion needs to know about the searched configuration. */
 export interface SwarmModel {
@@ -35,10 +151,13 @@ export type SwarmFinding = { readonly claim: string; readonly summary: string } 
 );
 
 /** What a conclusion needs to know about a claim. Plain data. */
-export interface SwarmClaim extends Pick<Claim, 'name' | 'kind'> {
-  readonly needsTime: boolean;
-  readonly hasPremise: boolean;
-}
+export const swarmClaimSchema = z.object({
+  name: word,
+  kind: claimKind,
+  needsTime: flag,
+  hasPremise: flag,
+});
+export type SwarmClaim = Infer<typeof swarmClaimSchema>;
 
 export const NO_PROOF = 'A swarm visits only some states, so a violation may still be possible.';
 

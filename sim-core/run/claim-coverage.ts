@@ -9,7 +9,12 @@ import type { Claim } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
 import { disableTimers, isMessage, NO_FAULTS } from '../lesson/budgets.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
-import { isVacuous, type Coverage, type Omission } from '../lesson/coverage.ts';
+import {
+  DEFAULT_CHECK_SEEDS,
+  isVacuous,
+  type Coverage,
+  type Omission,
+} from '../lesson/coverage.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import { buildCluster } from './run.ts';
 import type { Scenario, MinimalModel } from '../lesson/scenario.ts';
@@ -17,9 +22,6 @@ import type { Doubt, StoredSearch } from '../lesson/stored-search.ts';
 
 /** Coverage by claim name. */
 export type CoverageByClaim = { readonly [claim: string]: Coverage };
-
-/** Default number of seeds for `lightcone check`. */
-export const DEFAULT_CHECK_SEEDS = 200;
 
 /** Lists the safety claims (*never* and *always*) that are expected to hold in a variant. */
 export function expectedSafetyClaims({ claims, variants }: Lesson, variant: string): string[] {

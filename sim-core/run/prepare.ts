@@ -6,7 +6,12 @@ import { ok, err, type Result } from '../base/result.ts';
 import { checkInterventions, checkScript } from '../lesson/check-script.ts';
 import { findLesson, resolveSpec } from '../lesson/resolve.ts';
 import { buildCluster, getParameters } from './run.ts';
-import { getLivenessModel, type Cluster, type Scenario } from '../lesson/scenario.ts';
+import {
+  getLivenessModel,
+  type Cluster,
+  type MinimalModel,
+  type Scenario,
+} from '../lesson/scenario.ts';
 import type { PartialSpec } from '../spec/schema.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { findStaleEdits, type SkippedEdit } from './stale-edits.ts';
@@ -64,4 +69,25 @@ export function findScenario(id: string, scenarios: readonly Scenario[]): Result
     scenarios.map((known) => known.lesson),
   );
   return lesson.ok ? err(`Unknown lesson ${id}.`) : lesson;
+}
+
+/** The configuration that a search of a variant uses. */
+export interface Configuration {
+  readonly config: MinimalModel;
+  /** False if the variant has no minimal model. Its state space is then unlikely to be finite. */
+  readonly isMinimalModel: boolean;
+}
+
+/**
+ * Returns the variant's minimal model, or else the lesson's own cluster. A scripted fault may then
+ * occur at any time after its trigger.
+ */
+export function getConfiguration(
+  scenario: Scenario,
+  { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
+): Configuration {
+  const model = scenario.smallest?.(variant, getParameters(scenario, { variant, parameters }));
+  if (model) return { config: model, isMinimalModel: true };
+  const config = { ...buildCluster(scenario, { variant, parameters }), disabled: [] };
+  return { config, isMinimalModel: false };
 }

@@ -39,3 +39,8 @@ export function findSteps(spec: {
 }): Steps | null {
   return spec.interventions?.find((one) => one.do === 'steps') ?? null;
 }
+
+/** True if the step is a fault, or forces a delivery outcome or a time. */
+export function isPerturbed(step: Step): boolean {
+  return 'fault' in step || 'fate' in step || 'at' in step || 'crashAt' in step;
+}

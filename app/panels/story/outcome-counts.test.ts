@@ -46,7 +46,7 @@ class TallyingWorker {
 
   postMessage(request: WorkerRequest) {
     requests.push(request);
-    if (request.type !== 'tally') throw new Error('expected only tally requests');
+    if (request.job !== 'sample') throw new Error('expected only sample requests');
     const { id, spec, seeds } = request;
     waiting.push(() => {
       let tally = NO_RUNS;
@@ -55,7 +55,7 @@ class TallyingWorker {
         const verdict = { claim: table.claim, kind: 'never', outcome, premises: 1 } as const;
         tally = addTallies(tally, tallyVerdicts(seed, [{ ...verdict, sentence: '', witness: [] }]));
       }
-      if (!this.isOver) this.listener({ data: { type: 'tally', id, tally } });
+      if (!this.isOver) this.listener({ data: { type: 'job', id, result: tally, isOver: true } });
     });
   }
 

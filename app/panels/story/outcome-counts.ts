@@ -77,8 +77,8 @@ export function countAll(run: OpenRun, table: OutcomeTable): void {
   const jobs = cells.map(({ variant, parameters }) => {
     return { spec: { ...run.spec, variant, parameters, interventions: [] }, seeds: SEEDS };
   });
-  pool = runSeeds('tally', jobs, {
-    onResult(place, { tally }) {
+  pool = runSeeds('sample', jobs, {
+    onResult(place, tally) {
       const { times = 0, first = null } = tally.claims[table.claim]?.violated ?? {};
       counts.setState((before) => ({
         cells: before.cells.map((cell, at) => {

@@ -1,8 +1,8 @@
 /** Outcome rate. Executes 100 runs live and compares the result with the user's guess. */
 import { useMemo, useRef, useState } from 'react';
-import type { SeedOutcome } from '../../../sim-core/explore/outcome-rates.ts';
 import type { NumberParameter } from '../../../sim-core/lesson/lesson.ts';
 import type { RateQuestion } from '../../../sim-core/lesson/question.ts';
+import type { SeedOutcome } from '../../../sim-core/reports/sample.ts';
 import type { Settings } from '../../../sim-core/spec/spec.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { CoverageIcon } from '../../panels/verdicts/CoverageIcon.tsx';

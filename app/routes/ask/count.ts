@@ -1,6 +1,6 @@
 /** Outcome counts, over the runs to which the question applies. */
-import type { SeedOutcome } from '../../../sim-core/explore/outcome-rates.ts';
 import type { RateQuestion } from '../../../sim-core/lesson/question.ts';
+import type { SeedOutcome } from '../../../sim-core/reports/sample.ts';
 
 export interface OutcomeCounts {
   readonly yes: number;

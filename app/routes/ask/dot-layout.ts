@@ -9,8 +9,8 @@
  */
 import { ticks } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { SeedOutcome } from '../../../sim-core/explore/outcome-rates.ts';
 import type { RateQuestion } from '../../../sim-core/lesson/question.ts';
+import type { SeedOutcome } from '../../../sim-core/reports/sample.ts';
 
 export interface RunDot {
   readonly seed: number;

@@ -1,6 +1,6 @@
 /** Hook that collects the outcomes of many runs as they arrive. */
 import { useEffect, useRef, useState } from 'react';
-import type { SeedOutcome } from '../../../sim-core/explore/outcome-rates.ts';
+import type { SeedOutcome } from '../../../sim-core/reports/sample.ts';
 import { runSeeds, type WorkerPool, type SeedJob } from '../../session/worker-pool.ts';
 
 export interface Outcomes {

@@ -9,7 +9,7 @@ import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { parseSpec, type PartialSpec } from '../../../sim-core/spec/schema.ts';
 import { flagVerdict, type VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
-import { requestCheck, requestRun } from '../../session/client.ts';
+import { requestJob, requestRun } from '../../session/client.ts';
 import { loadCardsFor } from '../../model/run/load-cards.ts';
 import { current } from '../../session/current.ts';
 
@@ -26,6 +26,8 @@ export interface RunSummary {
 export interface CheckOptions {
   readonly variant?: string;
   readonly seeds?: number;
+  /** For a protocol: the state limit of each search. */
+  readonly states?: number;
 }
 
 export async function run(request: RunRequest): Promise<RunSummary> {
@@ -47,15 +49,14 @@ export async function check(
   scenario: string,
   options: CheckOptions = {},
 ): Promise<readonly CheckRow[]> {
-  const { variant, seeds = 200 } = options;
+  const { variant, seeds, states } = options;
   const { code } = scenario === PROTOCOL_ID ? getOpenProtocol() : {};
-  const request = {
+  const spec = {
     scenario,
-    seeds,
     ...(code !== undefined && { code }),
     ...(variant === undefined ? {} : { variant }),
   };
-  return unwrap(await requestCheck(request).answer);
+  return unwrap(await requestJob({ seeds, states, job: 'check', spec }).answer).rows;
 }
 
 /** A script cannot start new code this way, because it may pass on code from anywhere. */

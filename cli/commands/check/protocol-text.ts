@@ -2,10 +2,10 @@
 import { NO_ERRORS } from '../../../sim-core/authoring/program/declaration.ts';
 import { count, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
-import { describeParameters, describeVarying } from '../../../sim-core/explore/search-protocol.ts';
 import { describeBudgets } from '../../../sim-core/lesson/budgets.ts';
 import type { CheckRow, ClaimSearch } from '../../../sim-core/lesson/check-row.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
+import { describeParameters, describeVarying } from '../../../sim-core/reports/search.ts';
 import { formatTable, indent, type Ink, type Terminal } from '../../terminal.ts';
 import { formatCommand, toArgument } from '../../protocol/format-command.ts';
 import { quoteLine, type ProtocolScenario } from '../../protocol/load.ts';

@@ -2,28 +2,21 @@
 import { assert } from '../../../sim-core/base/assert.ts';
 import { formatList, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
+import { runJob } from '../../../sim-core/jobs/execute.ts';
 import { describeFinding, FAIRNESS } from '../../../sim-core/reports/liveness.ts';
 import type { LivenessFinding, LivenessReport } from '../../../sim-core/reports/liveness.ts';
-import { LivenessSearch } from '../../../sim-core/explore/liveness/search.ts';
-import { findLivenessTarget, toLassoSpec } from '../../../sim-core/explore/liveness/target.ts';
-import { describeParameters } from '../../../sim-core/explore/search-protocol.ts';
-import { MEGABYTE } from '../../../sim-core/reports/search.ts';
 import { describeDisabledMessages, isMessage } from '../../../sim-core/lesson/budgets.ts';
 import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';
 import { isObservation } from '../../../sim-core/lesson/observation.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
-import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
-import { describeSteps } from '../../../sim-core/run/describe-steps.ts';
-import { runCluster } from '../../../sim-core/run/run.ts';
-import { writeLink } from '../../../sim-core/spec/link.ts';
-import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
-import { openTrace } from '../../../sim-core/trace/trace.ts';
+import { getLivenessModel, type MinimalModel } from '../../../sim-core/lesson/scenario.ts';
+import { describeParameters } from '../../../sim-core/reports/search.ts';
 import type { Arguments } from '../../arguments.ts';
 import { inputError, toJson, type CommandResult } from '../../command-result.ts';
-import { formatTable, indent, throttleProgress, type Terminal } from '../../terminal.ts';
+import { formatTable, indent, withProgress, type Terminal } from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
-import { toParameters } from './request.ts';
-import type { ExploreContext } from './states.ts';
+import { toSpec } from './request.ts';
+import { replayExample, type ExploreContext } from './states.ts';
 
 const ALLOWED = [
   ...['liveness', 'variant', 'claim', 'json', 'size', 'memory', 'states', 'no-symmetry'],
@@ -49,17 +42,23 @@ export function exploreLiveness(read: Arguments, context: ExploreContext): Comma
   const other = typed.find((option) => !ALLOWED.includes(option));
   if (other !== undefined) return inputError(`--${other} cannot be combined with --liveness.`);
   const [requested, { lesson }] = [asked.options.claims, subject.scenario];
-  const spec = { variant: asked.variant, parameters: toParameters(asked) };
-  const target = findLivenessTarget(subject.scenario, spec, requested);
-  if (!target.ok) return inputError(target);
-  const { model, claims } = target.value;
   const states = read.values.get('states');
-  const limit = states === undefined ? {} : { maxStates: Number(states) };
-  const report = finish(
-    new LivenessSearch(model, { ...asked.options, claims, ...limit }),
-    terminal,
+  const options = { ...asked.options, ...(states !== undefined && { maxStates: Number(states) }) };
+  const found = withProgress(terminal, (show) =>
+    runJob({ job: 'liveness', spec: toSpec(asked), options }, [subject.scenario], show),
   );
-  const runs = new Map(report.findings.flatMap((one) => replay(one, model, report, context)));
+  if (!found.ok) return inputError(found);
+  const { report, examples } = found.value;
+  const built = getLivenessModel(subject.config);
+  assert(built.ok, 'the search has built this model');
+  const model = built.value;
+  const runs = new Map<LivenessFinding, LassoRun>();
+  for (const finding of report.findings) {
+    const example = examples.find(({ claim }) => claim === finding.claim);
+    if (!example) continue;
+    const { told, verdict, link } = replayExample(subject.scenario, example);
+    runs.set(finding, { told, sentence: verdict.sentence, link });
+  }
   const out = (context.isJson ? formatJson : formatText)({ model, report, runs }, context);
   const results = report.findings.map((finding): ClaimResult => {
     const { claim, outcome } = finding;
@@ -80,40 +79,6 @@ export function exploreLiveness(read: Arguments, context: ExploreContext): Comma
 function getOutcome(finding: LivenessFinding): 'violated' | 'holds' | 'not judged' {
   if (finding.outcome === 'livelock') return 'violated';
   return finding.outcome === 'no fair cycle' && !finding.endsUnmet ? 'holds' : 'not judged';
-}
-
-function finish(search: LivenessSearch, terminal: Terminal): LivenessReport {
-  const showProgress = throttleProgress(terminal);
-  while (search.advance()) {
-    showProgress(() => {
-      const { states, maxStates, bytes } = search.report();
-      const size = `${formatNumber(states)} of at most ${formatNumber(maxStates)} states`;
-      return `${size}; ${Math.ceil(bytes / MEGABYTE)} MB`;
-    });
-  }
-  terminal.progress('');
-  return search.report();
-}
-
-/** Runs a lasso as its link would. */
-function replay(
-  finding: LivenessFinding,
-  model: MinimalModel,
-  { seed }: LivenessReport,
-  { asked, subject: { scenario } }: ExploreContext,
-): (readonly [LivenessFinding, LassoRun])[] {
-  if (!('loop' in finding)) return [];
-  const code = scenario.lesson.code;
-  const named = { scenario: asked.id, ...(code !== undefined && { code }), variant: asked.variant };
-  const base = { ...named, parameters: toParameters(asked), seed, interventions: [] };
-  const spec = toLassoSpec(base, finding);
-  const { trace, verdicts, fingerprint } = runCluster(model, spec, { record: true });
-  const verdict = verdicts.find((one) => one.claim === finding.claim);
-  assert(trace !== null && verdict !== undefined, 'a lasso has a trace and a verdict');
-  const guide = scenario.family && { guide: scenario.family.guide };
-  const told = describeSteps(openTrace({ ...trace, ...guide })).map(({ sentence }) => sentence);
-  const link = writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
-  return [[finding, { told, sentence: verdict.sentence, link }]];
 }
 
 function formatJson({ model, report, runs }: Search, { asked }: ExploreContext): string {

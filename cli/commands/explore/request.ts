@@ -5,14 +5,15 @@ import { toScenario } from '../../../scenarios/models/to-scenario.ts';
 import { suggest } from '../../../sim-core/base/nearest.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
+import type { JobRequest } from '../../../sim-core/jobs/schemas.ts';
+import { MEGABYTE, type SearchOptions } from '../../../sim-core/reports/search.ts';
+import { FAULT_BUDGETS, type Budgets } from '../../../sim-core/lesson/budgets.ts';
+import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
 import {
+  findScenario,
   getConfiguration,
   type Configuration,
-} from '../../../sim-core/explore/states/configuration.ts';
-import { MEGABYTE, type SearchOptions } from '../../../sim-core/reports/search.ts';
-import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
-import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
-import { findScenario } from '../../../sim-core/run/prepare.ts';
+} from '../../../sim-core/run/prepare.ts';
 import type { Scenario, MinimalModel, Parameters } from '../../../sim-core/lesson/scenario.ts';
 import { parseNumber, type Arguments, type OptionSpec } from '../../arguments.ts';
 
@@ -30,11 +31,9 @@ export interface SearchTarget extends Configuration {
   readonly scenario: Scenario;
 }
 
-const FAULTS = ['crashes', 'losses', 'duplicates', 'partitions'] as const;
-
 export const OPTIONS = {
   switches: ['json', 'no-symmetry', 'liveness'],
-  values: ['variant', 'size', 'depth', 'memory', 'seeds', 'states', ...FAULTS],
+  values: ['variant', 'size', 'depth', 'memory', 'seeds', 'states', ...FAULT_BUDGETS],
   lists: ['claim', 'timeouts'],
 } as const satisfies OptionSpec;
 
@@ -114,6 +113,21 @@ export function toParameters({ id, size }: Pick<ExploreRequest, 'id' | 'size'>):
   return isDefault ? {} : { size };
 }
 
+export function toSpec(request: ExploreRequest): JobRequest['spec'] {
+  return { scenario: request.id, variant: request.variant, parameters: toParameters(request) };
+}
+
+/** A shard file includes a user's protocol, so that `merge` needs no other file. */
+export function withCode({
+  asked,
+  subject,
+}: {
+  asked: ExploreRequest;
+  subject: SearchTarget;
+}): object {
+  return { ...asked, code: subject.scenario.lesson.code };
+}
+
 type NumericOptions = { readonly [option: string]: number };
 
 function readNumbers(values: Arguments['values']): Result<NumericOptions> {
@@ -154,7 +168,9 @@ function readBudgets(
   typed: readonly string[],
   config: MinimalModel,
 ): Result<Partial<Budgets>> {
-  const faults = Object.entries(numbers).filter(([name]) => FAULTS.some((one) => one === name));
+  const faults = Object.entries(numbers).filter(([name]) =>
+    FAULT_BUDGETS.some((one) => one === name),
+  );
   if (config.derived && numbers['duplicates'] && config.network.links !== 'unordered') {
     return err('--duplicates has no effect, because only an unordered link duplicates messages.');
   }

@@ -1,21 +1,18 @@
 /** `lightcone explore <id> --seeds n`: samples n runs and reports verdicts and state coverage. */
 import { formatNumber } from '../../../sim-core/base/format.ts';
-import { measureCoverage } from '../../../sim-core/explore/states/coverage.ts';
+import { runJob } from '../../../sim-core/jobs/execute.ts';
+import type { ClaimTally } from '../../../sim-core/reports/sample.ts';
 import { RUNS_PER_POINT, type CoverageReport } from '../../../sim-core/reports/search.ts';
-import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../../sim-core/explore/tally.ts';
 import { describeObservation, isObservation } from '../../../sim-core/lesson/observation.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
-import { toJson, type CommandResult } from '../../command-result.ts';
+import { inputError, toJson, type CommandResult } from '../../command-result.ts';
 import { describeVerdict } from '../../describe-verdict.ts';
-import { indent, formatTable, type Terminal } from '../../terminal.ts';
+import { formatTable, indent, withProgress, type Terminal } from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
-import { toParameters } from './request.ts';
+import { toSpec } from './request.ts';
 import type { ExploreContext } from './states.ts';
-
-/** Number of runs between two progress updates. */
-const RUNS_PER_UPDATE = 100;
 
 /** The coverage curve has one row per thousand runs. Beyond this limit, rows are merged. */
 const MAX_ROWS = 20;
@@ -28,21 +25,22 @@ export function sampleSeeds(
 ): CommandResult {
   const { asked, subject, terminal } = context;
   const { variant, options } = asked;
-  const spec = { variant, parameters: toParameters(asked) };
-  const coverage = measureCoverage(scenario, spec);
-  let tally = NO_RUNS;
-  for (let first = 1; first <= seeds; first += RUNS_PER_UPDATE) {
-    const last = Math.min(seeds, first + RUNS_PER_UPDATE - 1);
-    tally = addTallies(tally, tallyRuns(scenario, spec, { first, last }));
-    coverage.advance(last - first + 1);
-    terminal.progress(`${formatNumber(last)} of ${formatNumber(seeds)} seeds`);
-  }
-  terminal.progress('');
-  const claims = listClaims(tally, scenario, variant).filter(({ claim }) => {
+  const spec = toSpec(asked);
+  const [tally, coverage] = withProgress(
+    terminal,
+    (show) =>
+      [
+        runJob({ job: 'sample', spec, seeds: { first: 1, last: seeds } }, [scenario], show),
+        runJob({ job: 'coverage', spec, seeds }, [scenario], show),
+      ] as const,
+  );
+  if (!tally.ok) return inputError(tally);
+  if (!coverage.ok) return inputError(coverage);
+  const claims = listClaims(tally.value, scenario, variant).filter(({ claim }) => {
     return options.claims?.includes(claim) ?? true;
   });
   const conclude = (out: string) => concludeExplore(out, claims.map(classify), options.claims);
-  const seen = { smallest: subject.isMinimalModel, ...coverage.report() };
+  const seen = { smallest: subject.isMinimalModel, ...coverage.value.report };
   const all = { scenario: asked.id, variant, reach: 'seeds', seeds, claims, coverage: seen };
   if (context.isJson) return conclude(toJson(all));
   const rows = claims.map((one) => formatRow(one, seeds, terminal));
@@ -57,7 +55,7 @@ export function sampleSeeds(
 
 type SampledClaim = ReturnType<typeof listClaims>[number];
 
-function listClaims({ claims }: Tally, { lesson }: Scenario, variant: string) {
+function listClaims({ claims }: ClaimTally, { lesson }: Scenario, variant: string) {
   return Object.entries(claims).map(([claim, { violated, unknown, tested }]) => {
     const kind = lesson.claims.find(({ name }) => name === claim)?.kind ?? 'always';
     const { times, first } = violated;

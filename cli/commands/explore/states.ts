@@ -4,14 +4,18 @@ import { assert } from '../../../sim-core/base/assert.ts';
 import { formatList, count, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { getDetails } from '../../../sim-core/base/result.ts';
-import { describeParameters, describeVarying } from '../../../sim-core/explore/search-protocol.ts';
+import type { JobResult } from '../../../sim-core/jobs/schemas.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claim.ts';
-import { auditSearch } from '../../../sim-core/explore/states/audit.ts';
-import { describeVacuity, MISSED_BY_SEARCH } from '../../../sim-core/reports/search.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import {
+  describeParameters,
+  describeVacuity,
+  describeVarying,
+  MISSED_BY_SEARCH,
+} from '../../../sim-core/reports/search.ts';
 import { MEGABYTE, MAX_BYTES } from '../../../sim-core/reports/search.ts';
-import type { Finding, SearchResult, SearchReport } from '../../../sim-core/reports/search.ts';
-import { findSymmetricGroups } from '../../../sim-core/explore/states/symmetry.ts';
+import type { Finding, SearchReport } from '../../../sim-core/reports/search.ts';
 import {
   describeDisabledMessages,
   describeModelBudgets,
@@ -19,25 +23,21 @@ import {
 } from '../../../sim-core/lesson/budgets.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import { getStoredDoubts } from '../../../sim-core/run/claim-coverage.ts';
+import { run } from '../../../sim-core/run/run.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { describeObservation, isObservation } from '../../../sim-core/lesson/observation.ts';
-import { runCluster } from '../../../sim-core/run/run.ts';
-import { describeSteps } from '../../../sim-core/run/describe-steps.ts';
-import { withSteps } from '../../../sim-core/run/steps.ts';
+import { describeSteps, openGuidedTrace } from '../../../sim-core/run/describe-steps.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
-import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { toJson, type CommandResult } from '../../command-result.ts';
 import { describeVerdict } from '../../describe-verdict.ts';
 import { indent, formatTable, type Terminal } from '../../terminal.ts';
 import { describePublished, findPublishedCommand } from './published.ts';
-import { toParameters, type ExploreRequest, type SearchTarget } from './request.ts';
+import { type ExploreRequest, type SearchTarget } from './request.ts';
 import { concludeExplore, concludeProtocol, type ClaimResult } from './exit-code.ts';
 
-export interface SearchOutcome extends SearchResult {
-  /** The field with the most distinct values, shown only at the memory limit. Absent for shards. */
-  readonly varying?: SearchReport['varying'];
-}
+type SearchOutcome = SearchReport & Pick<JobResult<'explore'>, 'symmetric'>;
 
 export interface ExploreContext {
   readonly asked: ExploreRequest;
@@ -63,9 +63,12 @@ export interface Counterexample extends VerdictDetails {
   readonly link: string;
 }
 
-export function reportSearch(searched: SearchOutcome, context: ExploreContext): CommandResult {
-  const found = auditSearch(context.subject.config, searched);
-  const claims = found.findings.map((finding) => buildClaimReport(finding, found, context));
+export function reportSearch(
+  { report, symmetric, examples }: JobResult<'explore'>,
+  context: ExploreContext,
+): CommandResult {
+  const found = { ...report, symmetric };
+  const claims = found.findings.map((finding) => buildClaimReport(finding, examples, context));
   const out = (context.isJson ? formatJson : formatText)(found, claims, context);
   const { subject, asked } = context;
   const results = claims.map(classify);
@@ -114,12 +117,12 @@ function formatJson(
 
 export function buildClaimReport(
   finding: Finding,
-  { seed }: Pick<SearchOutcome, 'seed'>,
+  examples: JobResult<'explore'>['examples'],
   { asked, subject }: ExploreContext,
 ): ClaimReport {
-  const { config, isMinimalModel, scenario } = subject;
+  const { config, scenario } = subject;
   const kind = config.claims.find(({ name }) => name === finding.claim)?.kind ?? 'always';
-  const { id, variant } = asked;
+  const { variant } = asked;
   const isObserved = isObservation(scenario.lesson, variant, finding.claim);
   const flags: VerdictFlags = isObserved ? { observation: true } : {};
   if (finding.outcome === 'holds' && finding.vacuity) {
@@ -131,28 +134,30 @@ export function buildClaimReport(
     const doubt = canDoubt ? getStoredDoubts(scenario, variant)[finding.claim] : undefined;
     return { ...finding, kind, ...flags, ...(doubt === undefined ? {} : { doubt }) };
   }
-  const code = scenario.lesson.code;
-  const named = { scenario: id, ...(code !== undefined && { code }) };
-  const baseSpec = { ...named, variant, parameters: toParameters(asked), seed, interventions: [] };
-  const spec = withSteps(baseSpec, finding.steps, isMinimalModel ? { smallest: true } : {});
-  const { trace, verdicts, fingerprint } = runCluster(config, spec, { record: true });
-  const verdict = verdicts.find(({ claim }) => claim === finding.claim);
-  assert(
-    trace !== null && verdict !== undefined,
-    'a minimal counterexample has a trace and a verdict',
-  );
-  const guide = scenario.family ? { guide: scenario.family.guide } : {};
-  const stepTexts = describeSteps(openTrace({ ...trace, ...guide })).map(
-    ({ sentence }) => sentence,
-  );
-  const link = writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
+  const example = examples.find(({ claim }) => claim === finding.claim);
+  assert(example !== undefined, 'every violation has a run');
+  const { told, verdict, link } = replayExample(scenario, example);
   const sentence = verdict.outcome === 'violated' ? verdict.sentence : ONLY_WITH_STOPPED_CLOCKS;
-  return {
-    ...finding,
-    kind,
-    ...flags,
-    run: { told: stepTexts, sentence, ...getDetails(verdict), witness: verdict.witness, link },
-  };
+  const details = { told, sentence, ...getDetails(verdict), witness: verdict.witness, link };
+  return { ...finding, kind, ...flags, run: details };
+}
+
+/** Runs a counterexample or a lasso as its link would. */
+export function replayExample(
+  scenario: Scenario,
+  { claim, spec }: { claim: string; spec: RunSpec },
+) {
+  const result = run(scenario, spec, { record: true });
+  const verdict = result.verdicts.find((one) => one.claim === claim);
+  assert(verdict !== undefined, 'a counterexample has a verdict');
+  const told = describeSteps(openGuidedTrace(scenario, result)).map(({ sentence }) => sentence);
+  const link = writeLink({
+    spec,
+    view: {},
+    fingerprint: result.fingerprint,
+    format: ENGINE_FORMAT,
+  });
+  return { told, verdict, link };
 }
 
 const ONLY_WITH_STOPPED_CLOCKS =
@@ -243,11 +248,7 @@ function describeSearch(
       whenIdle.length > 0 && `${formatList(whenIdle)}: only when nothing else can happen`,
     ],
     ['eager', hasPrompt && 'some messages and timers are handled immediately, in a fixed order'],
-    [
-      'symmetric',
-      isSymmetric &&
-        findSymmetricGroups(context.subject.config, budgets).map(formatList).join('; '),
-    ],
+    ['symmetric', isSymmetric && found.symmetric.map(formatList).join('; ')],
     ['liveness', hasOpenLivenessClaim(found, context) && 'add --liveness to search for livelocks'],
     ['asymmetric', found.asymmetry ?? false],
     ['script', script.length > 0 && 'scripted faults may occur at any time after their trigger'],

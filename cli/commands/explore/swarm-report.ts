@@ -3,8 +3,8 @@ import { NO_ERRORS } from '../../../sim-core/authoring/program/declaration.ts';
 import { count, formatList, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
-import { describeParameters } from '../../../sim-core/explore/search-protocol.ts';
-import { MEGABYTE } from '../../../sim-core/reports/search.ts';
+import type { JobResult } from '../../../sim-core/jobs/schemas.ts';
+import { describeParameters, MEGABYTE } from '../../../sim-core/reports/search.ts';
 import {
   concludeClaim,
   countSearches,
@@ -13,14 +13,12 @@ import {
   describeUpperLimits,
   explainNoMinimalModel,
   formatSearches,
-  listSwarmClaims,
   NO_PROOF,
   type NoMinimalModel,
   type SwarmFinding,
   type SwarmModel,
+  type SwarmTally,
 } from '../../../sim-core/reports/swarm.ts';
-import { getSwarmLimits } from '../../../sim-core/explore/swarm/limits.ts';
-import type { SwarmTally } from '../../../sim-core/explore/swarm/report.ts';
 import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
@@ -32,19 +30,22 @@ import { buildClaimReport, formatCounterexample } from './states.ts';
 import type { Counterexample, ExploreContext } from './states.ts';
 import type { SwarmRequest } from './swarm.ts';
 
-interface ReportContext extends Omit<ExploreContext, 'asked'> {
+export interface SwarmReportContext extends Omit<ExploreContext, 'asked'> {
   readonly asked: SwarmRequest;
 }
+
+type ReportContext = SwarmReportContext & JobResult<'swarm'>;
 
 type ClaimReport = SwarmFinding &
   VerdictFlags & { readonly kind: ClaimKind; readonly run?: Counterexample };
 
-export function reportSwarm(tally: SwarmTally, context: ReportContext): CommandResult {
-  const { asked, subject, isJson } = context;
-  const claims = listSwarmClaims(subject.config, asked.options.claims).map((claim): ClaimReport => {
+export function reportSwarm(result: JobResult<'swarm'>, given: SwarmReportContext): CommandResult {
+  const context = { ...given, ...result };
+  const { asked, tally, isJson } = context;
+  const claims = context.claims.map((claim): ClaimReport => {
     const finding = concludeClaim(claim, tally, getModel(context));
     if (finding.outcome !== 'violated') return { ...finding, kind: claim.kind };
-    return { ...buildClaimReport(finding, asked.options, context), ...finding };
+    return { ...buildClaimReport(finding, result.examples, context), ...finding };
   });
   const out = (isJson ? formatJson : formatText)(tally, claims, context);
   // Every protocol has the claim `no-errors`, so that claim alone is no reason to exit with 0.
@@ -65,7 +66,7 @@ function getModel({ subject }: ReportContext): SwarmModel {
 function findNoMinimalModel(tally: SwarmTally, context: ReportContext): NoMinimalModel | null {
   const { asked, subject } = context;
   if (subject.isMinimalModel) return null;
-  const claims = listSwarmClaims(subject.config, asked.options.claims);
+  const claims = context.claims;
   return explainNoMinimalModel(claims, tally, whyNotModelChecked(subject.scenario, asked.variant));
 }
 
@@ -82,7 +83,7 @@ function formatJson(
   const { asked, subject } = context;
   const noMinimalModel = findNoMinimalModel(tally, context);
   const { id: scenario, variant, size, options } = asked;
-  const { own, budgets } = getSwarmLimits(subject.config, options.budgets);
+  const { own, budgets } = context;
   const { steps, outOfMemory } = tally;
   return toJson({
     scenario,
@@ -137,7 +138,7 @@ function formatMark({ outcome, observation }: ClaimReport, { terminal }: ReportC
 function describeSwarm(tally: SwarmTally, context: ReportContext): (readonly [string, string])[] {
   const { config, isMinimalModel } = context.subject;
   const { options, searches } = context.asked;
-  const { own, budgets } = getSwarmLimits(config, options.budgets);
+  const { own, budgets } = context;
   const isStopped = tally.violations.length > 0;
   const extent = isStopped
     ? `${formatNumber(countSearches(tally))} of ${formatNumber(searches)}, from seed ` +

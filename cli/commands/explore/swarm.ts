@@ -1,27 +1,39 @@
 /** `lightcone explore <id> --swarm`: many different searches, on all cores or in shards. */
-import { compareNames } from '../../../sim-core/base/names.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
 import { MAX_SEED } from '../../../sim-core/base/rng.ts';
+import { openJob } from '../../../sim-core/jobs/execute.ts';
+import type { Shard } from '../../../sim-core/jobs/job.ts';
 import { MEGABYTE } from '../../../sim-core/reports/search.ts';
-import { formatProgress } from '../../../sim-core/reports/swarm.ts';
-import { addSwarmTallies, getLastSearch } from '../../../sim-core/explore/swarm/report.ts';
-import { NO_SEARCHES, SWARM_DEFAULTS } from '../../../sim-core/explore/swarm/report.ts';
-import type { SwarmOptions, SwarmTally } from '../../../sim-core/explore/swarm/report.ts';
+import {
+  addSwarmTallies,
+  formatProgress,
+  NO_SEARCHES,
+  SWARM_DEFAULTS,
+  type SwarmOptions,
+  type SwarmTally,
+} from '../../../sim-core/reports/swarm.ts';
 import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
 import { isObservation } from '../../../sim-core/lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { parseNumber, readArguments, readCount, type Arguments } from '../../arguments.ts';
 import { countAvailableCores } from '../../available-cores.ts';
-import { inputError, type CommandResult } from '../../command-result.ts';
-import { getOrigin, type ProtocolOrigin } from '../../protocol/load.ts';
-import { describeUnknownLesson, LESSONS_CHANGED, parseSharding } from '../../shard-file.ts';
-import { SHARD_OPTIONS, writeShard, type Shard, type ShardWork } from '../../shard-file.ts';
+import { formatResult, inputError, type CommandResult } from '../../command-result.ts';
+import { getOrigin } from '../../protocol/load.ts';
+import { parseSharding } from '../../shard-file.ts';
+import { SHARD_OPTIONS, writeShard } from '../../shard-file.ts';
 import { throttleProgress, type Terminal } from '../../terminal.ts';
-import { MAX_CORES, runJobs } from '../../worker-pool.ts';
-import { buildTarget, OPTIONS, parseExploreRequest, readTimeouts } from './request.ts';
+import { MAX_CORES, ThreadPool } from '../../threads/pool.ts';
+import {
+  buildTarget,
+  OPTIONS,
+  parseExploreRequest,
+  readTimeouts,
+  toSpec,
+  withCode,
+} from './request.ts';
 import type { ExploreRequest } from './request.ts';
-import { reportSwarm } from './swarm-report.ts';
+import { reportSwarm, type SwarmReportContext } from './swarm-report.ts';
 
 /** All inputs that determine the result, as plain data. */
 export interface SwarmRequest extends Omit<ExploreRequest, 'options'> {
@@ -29,13 +41,6 @@ export interface SwarmRequest extends Omit<ExploreRequest, 'options'> {
   /** True if `--claim` named the claims. */
   readonly hasNamedClaims: boolean;
   readonly options: SwarmOptions;
-}
-
-export type SwarmWork = ShardWork<SwarmRequest, SwarmTally>;
-
-export interface SwarmWorkerData {
-  readonly request: SwarmRequest;
-  readonly origin: ProtocolOrigin | null;
 }
 
 const SWARM_OPTIONS = {
@@ -65,32 +70,47 @@ export async function exploreSwarm(
   const sharding = parseSharding(read.value);
   if (!sharding.ok) return inputError(sharding.error);
   const subject = buildTarget(request, scenarios);
-  const data = { request, origin: getOrigin(subject.scenario) };
+  const context = { asked: request, subject, isJson: read.value.switches.has('json'), terminal };
+  const job = openSearches(context);
+  if (!job.ok) return inputError(job);
   const shard = sharding.value?.shard ?? { part: 1, of: 1 };
-  const tally = await runSearches(data, shard, cores.value, terminal);
-  if (sharding.value === null) {
-    const isJson = read.value.switches.has('json');
-    return reportSwarm(tally, { asked: request, subject, isJson, terminal });
-  }
-  const { code } = subject.scenario.lesson;
-  const asked = { ...request, ...(code !== undefined && { code }) };
-  return writeShard(sharding.value, { command: 'swarm', asked, found: normalize(tally) });
+  const pool = new ThreadPool({ cores: cores.value, origin: getOrigin(subject.scenario) });
+  const found = await pool
+    .run(job.value, shard, trackProgress(context, shard, cores.value))
+    .finally(() => pool.close());
+  terminal.progress('');
+  return sharding.value
+    ? writeShard(sharding.value, { command: 'swarm', asked: withCode(context), found })
+    : formatResult(job.value.conclude(found), reportSwarm, context);
 }
 
-/** Merges the results of all shards into the result that a single machine would print. */
-export function mergeSwarm(
-  { asked, found }: { asked: SwarmRequest; found: readonly SwarmTally[] },
-  isJson: boolean,
-  scenarios: readonly Scenario[],
-  terminal: Terminal,
-): CommandResult {
-  const known = scenarios.find(({ lesson }) => lesson.id === asked.id);
-  if (!known) return inputError(describeUnknownLesson(asked.id));
-  if (!known.lesson.variants.some(({ id }) => id === asked.variant)) {
-    return inputError(LESSONS_CHANGED);
-  }
-  const subject = buildTarget(asked, scenarios);
-  return reportSwarm(found.reduce(addSwarmTallies), { asked, subject, isJson, terminal });
+export function mergeSwarm(parts: readonly unknown[], context: SwarmReportContext): CommandResult {
+  const job = openSearches(context);
+  return formatResult(
+    job.ok ? job.value.conclude(job.value.merge(parts)) : job,
+    reportSwarm,
+    context,
+  );
+}
+
+function openSearches({ asked, subject }: SwarmReportContext) {
+  return openJob({ ...asked, job: 'swarm', spec: toSpec(asked) }, [subject.scenario]);
+}
+
+function trackProgress(
+  { asked, terminal }: SwarmReportContext,
+  { part, of }: Shard,
+  cores: number,
+) {
+  const total = Math.ceil((asked.searches - part + 1) / of);
+  const megabytes = (Math.min(cores, total) * asked.options.mostBytes) / MEGABYTE;
+  const show = throttleProgress(terminal);
+  let tally = NO_SEARCHES;
+  return (search: unknown): void => {
+    // A swarm's parts are tallies.
+    tally = addSwarmTallies(tally, search as SwarmTally);
+    show(() => `${formatProgress(tally, total)}; at most ${megabytes} MB for states`);
+  };
 }
 
 function parseSwarmRequest(read: Arguments, scenarios: readonly Scenario[]): Result<SwarmRequest> {
@@ -139,41 +159,4 @@ function extendTimeouts(typed: Budgets['timeouts'], config: MinimalModel): Budge
     return max === undefined ? [] : [[key, max] as const];
   });
   return { ...Object.fromEntries(covered), ...typed };
-}
-
-/** Runs the shard's searches in order, up to the first that finds a violation. */
-async function runSearches(
-  data: SwarmWorkerData,
-  { part, of }: Shard,
-  cores: number,
-  terminal: Terminal,
-): Promise<SwarmTally> {
-  const { searches, options } = data.request;
-  const total = Math.ceil((searches - part + 1) / of);
-  const workers = { script: 'swarm-worker', data, count: Math.min(cores, total) };
-  const memory = `at most ${(workers.count * options.mostBytes) / MEGABYTE} MB for states`;
-  const showProgress = throttleProgress(terminal);
-  let tally = NO_SEARCHES;
-  function* listSearches(): Generator<number> {
-    for (let next = part; next <= Math.min(searches, getLastSearch(tally)); next += of) yield next;
-  }
-  await runJobs(workers, listSearches(), (_, one: SwarmTally) => {
-    tally = addSwarmTallies(tally, one);
-    showProgress(() => `${formatProgress(tally, total)}; ${memory}`);
-  });
-  terminal.progress('');
-  return tally;
-}
-
-/**
- * Removes the traces of the workers' timing, so that a shard's file is reproducible: the order of
- * the milestones, and the searches after a violation.
- */
-function normalize(tally: SwarmTally): SwarmTally {
-  const last = getLastSearch(tally);
-  const firsts = Object.entries(tally.firsts)
-    .filter(([, search]) => search <= last)
-    .sort(([one], [other]) => compareNames(one, other));
-  const counts = last === Infinity ? tally : NO_SEARCHES;
-  return { ...counts, firsts: Object.fromEntries(firsts), violations: tally.violations };
 }

@@ -6,6 +6,7 @@ import { selectRoles } from '../../../sim-core/authoring/program/combine.ts';
 import type { Program } from '../../../sim-core/authoring/program/program.ts';
 import { createScenario } from '../../../sim-core/authoring/scenario/create-scenario.ts';
 import { loadTrustedProgram } from '../../../sim-core/authoring/source/load-trusted.ts';
+import { finish } from '../../../sim-core/base/computation.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import {
@@ -13,7 +14,6 @@ import {
   gradeCode,
   type CodeTask,
 } from '../../../sim-core/teaching/grading/grade-code.ts';
-import { finish } from '../../../sim-core/explore/search-protocol.ts';
 import { PROTOCOL_ID, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import type { MarkedAnswer } from '../../../sim-core/teaching/mark.ts';
 import { readCount, readStateLimit, type Arguments } from '../../arguments.ts';

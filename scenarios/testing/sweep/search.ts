@@ -2,7 +2,6 @@
 import { expect, it } from 'vitest';
 import { checkOrders } from '../../../scripts/soak/orders.ts';
 import { canEnumerate } from '../../../sim-core/explore/check-interleavings.ts';
-import { searchLesson } from '../../../sim-core/explore/search-lesson.ts';
 import type { SearchOptions, SearchReport } from '../../../sim-core/reports/search.ts';
 import { searchAll } from '../../../sim-core/explore/states/search.ts';
 import type { MinimalModel, Scenario } from '../../../sim-core/lesson/scenario.ts';
@@ -10,6 +9,7 @@ import { buildCluster, run } from '../../../sim-core/run/run.ts';
 import { withSteps } from '../../../sim-core/run/steps.ts';
 import { compareWalksWithRuns } from '../../../sim-core/testing/paths.ts';
 import { searchBothWays } from '../../../sim-core/testing/reference-search.ts';
+import { searchLesson } from '../search-lesson.ts';
 import { createSpec } from './lesson-runs.ts';
 
 export function checkSearch(scenario: Scenario): void {

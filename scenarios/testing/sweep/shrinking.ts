@@ -1,8 +1,9 @@
 /** Shrinking of a lesson's failing run. The result's link must violate the same claim. */
 import { expect, it } from 'vitest';
 import type { MinimizeOptions } from '../../../sim-core/explore/minimize.ts';
-import { shrink, type ShrinkReport } from '../../../sim-core/explore/shrink.ts';
+import { shrink } from '../../../sim-core/explore/shrink.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { ShrinkReport } from '../../../sim-core/reports/search.ts';
 import { describeSteps, openGuidedTrace } from '../../../sim-core/run/describe-steps.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { run, runCluster, type RunResult } from '../../../sim-core/run/run.ts';

@@ -1,6 +1,6 @@
 /** Shared choices and traitors, in seeded runs, searches, links and shrunk runs. */
 import { describe, expect, it } from 'vitest';
-import { finish } from '../../explore/search-protocol.ts';
+import { finish } from '../../base/computation.ts';
 import { shrinkProtocol } from '../../explore/shrink-protocol.ts';
 import { getVerdict, listEvents, loadBody, unwrap } from '../../testing/user-protocol.ts';
 

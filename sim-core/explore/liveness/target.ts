@@ -5,10 +5,10 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import { getLivenessModel, type MinimalModel, type Scenario } from '../../lesson/scenario.ts';
+import { getConfiguration } from '../../run/prepare.ts';
 import { withSteps } from '../../run/steps.ts';
 import type { LassoSteps } from '../../run/lasso/judge-lasso.ts';
 import type { RunSpec } from '../../spec/spec.ts';
-import { getConfiguration } from '../states/configuration.ts';
 
 export interface LivenessTarget {
   readonly model: MinimalModel;

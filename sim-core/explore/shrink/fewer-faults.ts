@@ -9,13 +9,13 @@
  */
 import { withoutRandomFaults } from '../../kernel/follow-steps.ts';
 import type { RunResult } from '../../run/run.ts';
+import { isPerturbed } from '../../run/steps.ts';
 import type { Intervention, Fault } from '../../spec/spec.ts';
 import { extractSteps } from '../../run/extract-steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { FAULT_EVENTS, getDescriptor, isFaultEvent } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { isPerturbed } from './readability.ts';
-import { getTrace, type Failure, type TracedStep, type Trials, type Work } from './trials.ts';
+import { getTrace, type Failure, type TracedStep, type Trials } from './trials.ts';
 
 export class FaultShrinker {
   /**
@@ -34,7 +34,7 @@ export class FaultShrinker {
     public best: Failure,
   ) {}
 
-  *shrink(): Work {
+  *shrink(): Generator<void> {
     const trace = getTrace(this.original);
     const unrepaired = findUnrepaired(trace);
     let faults = listFaults(trace);
@@ -53,7 +53,7 @@ export class FaultShrinker {
   }
 
   /** Does nothing, because the steps of a timed run cannot be moved. */
-  *polish(): Work {}
+  *polish(): Generator<void> {}
 
   private attempt(faults: readonly Intervention[], unrepaired: ReadonlySet<string>): boolean {
     const { trials, original } = this;

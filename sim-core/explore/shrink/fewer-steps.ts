@@ -14,7 +14,7 @@ import { getActionKind } from '../../kernel/follow-steps.ts';
 import { isStart } from '../../run/steps.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { countNodeSwitches, getStepNode } from './readability.ts';
-import type { Failure, TracedStep, Trials, Work } from './trials.ts';
+import type { Failure, TracedStep, Trials } from './trials.ts';
 
 /** The number of pairs is quadratic, so pairs are tried only in runs of at most this many steps. */
 const MAX_STEPS_FOR_PAIRS = 24;
@@ -34,7 +34,7 @@ export class StepShrinker {
     this.spared = trials.findPassingVariants(best);
   }
 
-  *shrink(): Work {
+  *shrink(): Generator<void> {
     yield* this.truncate();
     yield* this.attempt(this.pieces.map(withoutTime));
     for (let before = Infinity; this.pieces.length < before;) {
@@ -47,7 +47,7 @@ export class StepShrinker {
   }
 
   /** Runs the expensive passes, which are worthwhile only for the best of several seeds. */
-  *polish(): Work {
+  *polish(): Generator<void> {
     while (this.pieces.length <= MAX_STEPS_FOR_PAIRS && (yield* this.removePair())) {
       yield* this.shrink();
     }
@@ -62,7 +62,7 @@ export class StepShrinker {
    * If these steps fail in the same way as the best steps, keeps them as the new best and returns
    * true.
    */
-  private *attempt(pieces: readonly TracedStep[]): Work<boolean> {
+  private *attempt(pieces: readonly TracedStep[]): Generator<void, boolean> {
     // A node starts and makes its choices even without a step, so the step must stay, in its place.
     const movesStart = this.pieces.some(
       (piece, index) => isChoosingStart(piece) && !pieces.slice(0, index + 1).includes(piece),
@@ -75,14 +75,14 @@ export class StepShrinker {
     return isSameFailure;
   }
 
-  private *truncate(): Work {
+  private *truncate(): Generator<void> {
     const { verdict, taken } = this.best;
     const last = Math.max(...verdict.witness);
     const needed = taken.filter(({ event }) => event <= last).length;
     if (needed < taken.length) yield* this.attempt(this.pieces.slice(0, needed));
   }
 
-  private *removeGroups(getGroup: (step: Step) => string): Work {
+  private *removeGroups(getGroup: (step: Step) => string): Generator<void> {
     for (const group of new Set(this.pieces.map(({ step }) => getGroup(step)).reverse())) {
       const rest = this.pieces.filter(({ step }) => getGroup(step) !== group);
       if (rest.length + 1 < this.pieces.length) yield* this.attempt(rest);
@@ -90,7 +90,7 @@ export class StepShrinker {
   }
 
   /** Works backwards, because late steps have more dependencies and fewer dependants. */
-  private *removeRanges(): Work {
+  private *removeRanges(): Generator<void> {
     for (let size = this.pieces.length >> 1; size >= 1; size >>= 1) {
       for (let end = this.pieces.length; end > 0; end = Math.min(end - size, this.pieces.length)) {
         const from = Math.max(0, end - size);
@@ -103,7 +103,7 @@ export class StepShrinker {
    * Tries to remove two steps at once. Some steps can only be removed together, such as a crash and
    * its restart, or a timeout and its recovery.
    */
-  private *removePair(): Work<boolean> {
+  private *removePair(): Generator<void, boolean> {
     for (let second = this.pieces.length - 1; second > 0; second--) {
       for (let first = second - 1; first >= 0; first--) {
         if (yield* this.attempt(this.pieces.toSpliced(second, 1).toSpliced(first, 1))) return true;
@@ -112,7 +112,7 @@ export class StepShrinker {
     return false;
   }
 
-  private *simplify(): Work {
+  private *simplify(): Generator<void> {
     if (this.pieces.some(({ step }) => 'at' in step))
       yield* this.attempt(this.pieces.map(withoutTime));
     for (const simplifyStep of [withoutTime, withoutOutcome]) {
@@ -128,7 +128,7 @@ export class StepShrinker {
    * Moves one step so that the run switches between nodes less often. Returns false if no move
    * helps.
    */
-  private *groupByNode(): Work<boolean> {
+  private *groupByNode(): Generator<void, boolean> {
     const { pieces } = this;
     const changes = countNodeSwitches(pieces);
     for (const [from, piece] of pieces.entries()) {

@@ -1,7 +1,7 @@
 /** Readability ranking of failing runs. */
 import { getItem } from '../../base/checked.ts';
 import type { Step } from '../../kernel/interventions.ts';
-import { findSteps } from '../../run/steps.ts';
+import { findSteps, isPerturbed } from '../../run/steps.ts';
 import type { Failure, TracedStep } from './trials.ts';
 
 /**
@@ -20,11 +20,6 @@ export function isMoreReadable(one: Failure, other: Failure): boolean {
 function computeCosts({ spec, pieces }: Failure): number[] {
   const faults = pieces.filter(({ step }) => isPerturbed(step)).length;
   return [findSteps(spec)?.goesOn ? 1 : 0, pieces.length, faults, countNodeSwitches(pieces)];
-}
-
-/** True if the step is a fault, or forces a delivery outcome or a time. */
-export function isPerturbed(step: Step): boolean {
-  return 'fault' in step || 'fate' in step || 'at' in step || 'crashAt' in step;
 }
 
 export function countNodeSwitches(pieces: readonly TracedStep[]): number {

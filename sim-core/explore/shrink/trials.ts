@@ -31,9 +31,6 @@ export interface Failure {
   readonly verdict: Verdict;
 }
 
-/** Work that yields after every run, so that it can be done incrementally and cancelled. */
-export type Work<Result = void> = Generator<void, Result>;
-
 /** The approximate cost of setting up a world, in events. */
 const RUN_SETUP_COST = 30;
 

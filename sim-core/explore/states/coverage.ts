@@ -17,15 +17,16 @@ import { buildCluster, getParameters, runCluster } from '../../run/run.ts';
 import type { Cluster, Scenario, MinimalModel } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { getLimits, type Limits } from '../limits.ts';
-import {
-  MEGABYTE,
-  RUNS_PER_POINT,
-  type Coverage,
-  type CoverageReport,
-} from '../../reports/search.ts';
+import { MEGABYTE, RUNS_PER_POINT, type CoverageReport } from '../../reports/search.ts';
 import { HashSet } from './rows.ts';
 import { searchStates } from './search.ts';
 import { hash64, combineHashes, type Hash } from './values.ts';
+
+interface Coverage {
+  /** Runs this many more seeds. Returns false if the memory limit is reached. */
+  advance(seeds: number): boolean;
+  report(): CoverageReport;
+}
 
 /**
  * Memory limit, both for the search that enumerates all states and for the states that seeds visit.

@@ -24,7 +24,7 @@ import type { ClaimStatus, PathResolver } from './findings.ts';
 import { addGap } from './gaps.ts';
 import { replayPath } from './replay-path.ts';
 import type { Move } from './moves.ts';
-import { MAX_BYTES, type Reach, type Search } from '../../reports/search.ts';
+import { MAX_BYTES, type Reach } from '../../reports/search.ts';
 import type { SearchOptions, SearchReport } from '../../reports/search.ts';
 import { newRow, NO_PARENT, StateSet, type Row } from './rows.ts';
 import { createMoveList, StateSpace, getPosition } from './space.ts';
@@ -32,6 +32,13 @@ import { SymmetryCheck } from './symmetry-check.ts';
 import { findSymmetricGroups, Symmetry } from './symmetry.ts';
 import { validateModel } from './validate-model.ts';
 import { findMostVarying } from './varying.ts';
+
+/** An incremental search, so that the caller can report progress and cancel it. */
+export interface Search {
+  /** Expands about this many states. Returns false when the search has finished. */
+  advance(states: number): boolean;
+  report(): SearchReport;
+}
 
 /** Throws if the options name a claim that the configuration does not have. */
 export function searchStates(config: MinimalModel, options: SearchOptions = {}): StateSearch {
@@ -77,7 +84,7 @@ export class StateSearch implements Search {
   private readonly possible = createMoveList();
 
   constructor(
-    private readonly config: MinimalModel,
+    readonly config: MinimalModel,
     private readonly options: SearchOptions,
   ) {
     validateModel(config);

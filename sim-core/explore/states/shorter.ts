@@ -13,8 +13,8 @@ import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import type { Fault, RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
-import type { Search, SearchOptions } from '../../reports/search.ts';
-import { searchStates } from './search.ts';
+import type { SearchOptions } from '../../reports/search.ts';
+import { searchStates, type Search } from './search.ts';
 import { findLateStarts } from './untimed-world.ts';
 
 /**

@@ -1,9 +1,9 @@
 /** Measurement of a swarm's diversity: the distinct states that its shards visit. */
 import type { MinimalModel } from '../../lesson/scenario.ts';
+import type { SwarmOptions } from '../../reports/swarm.ts';
 import { HashSet, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
 import { combineHashes, type Hash } from '../states/values.ts';
-import type { SwarmOptions } from './report.ts';
 import { Swarm } from './swarm.ts';
 
 export interface DistinctStates {

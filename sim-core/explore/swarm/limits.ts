@@ -3,7 +3,7 @@
  * A fault budget may be an assumption of the claims, so a swarm raises it only as far as the model
  * `tolerates` that fault.
  */
-import { isMessage, NO_FAULTS, type Budgets } from '../../lesson/budgets.ts';
+import { FAULT_BUDGETS, isMessage, NO_FAULTS, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 
 export interface SwarmLimits {
@@ -12,10 +12,6 @@ export interface SwarmLimits {
   /** No search exceeds these budgets. */
   readonly budgets: Budgets;
 }
-
-export const FAULT_BUDGETS = ['crashes', 'losses', 'duplicates', 'partitions'] as const;
-
-export type FaultBudget = (typeof FAULT_BUDGETS)[number];
 
 const EXTRA_TIMEOUTS = 2;
 

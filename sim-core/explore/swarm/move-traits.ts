@@ -1,12 +1,16 @@
 /** Traits of a move: what a swarm needs to know to allow it, to weight it and to find it again. */
 import { canonical } from '../../base/json.ts';
 import { getActionName } from '../../kernel/perform.ts';
-import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
+import {
+  FAULT_BUDGETS,
+  getMaxTimeouts,
+  type Budgets,
+  type FaultBudget,
+} from '../../lesson/budgets.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';
 import { getValue, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
 import { hash64 } from '../states/values.ts';
-import { FAULT_BUDGETS, type FaultBudget } from './limits.ts';
 
 export interface MoveTraits {
   /** A timer without a budget is `other`. */

@@ -7,13 +7,13 @@ import type { Claim } from '../../checkers/claim.ts';
 import { matchNames, type NameTest } from '../../kernel/enumerate-interleavings.ts';
 import type { Stepper } from '../../kernel/stepper.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
+import type { SearchPlan } from '../../reports/swarm.ts';
 import { Findings } from '../states/findings.ts';
 import type { Move } from '../states/moves.ts';
 import { replayPath } from '../states/replay-path.ts';
 import { newRow, type Row } from '../states/rows.ts';
 import { createMoveList, type StateSpace } from '../states/space.ts';
 import { getAllowance, type MoveTraits } from './move-traits.ts';
-import type { SearchPlan } from './report.ts';
 import type { SharedSpaces } from './spaces.ts';
 
 /** What all searches of a swarm have in common. */

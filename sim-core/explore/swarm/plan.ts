@@ -1,10 +1,10 @@
 /** Search plans. A plan depends only on the model, the swarm's seed and the search's number. */
 import { uniformBelow } from '../../base/integers.ts';
 import { keyedRng } from '../../base/rng.ts';
-import type { Budgets } from '../../lesson/budgets.ts';
+import { FAULT_BUDGETS, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { FAULT_BUDGETS, type SwarmLimits } from './limits.ts';
-import type { SearchPlan, SwarmOptions } from './report.ts';
+import type { SearchPlan, SwarmOptions } from '../../reports/swarm.ts';
+import { type SwarmLimits } from './limits.ts';
 
 /** Returns a number below `count` that depends only on the search and the purpose. */
 export type Draw = (purpose: string, count: number) => number;

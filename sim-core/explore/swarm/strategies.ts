@@ -1,7 +1,7 @@
 /** Search strategies. Each one extends and cuts back a path until its search is over. */
+import type { SearchPlan } from '../../reports/swarm.ts';
 import type { MoveOrder } from './move-order.ts';
 import type { PathMove, SearchPath } from './path.ts';
-import type { SearchPlan } from './report.ts';
 
 /** A search, as its strategy sees it. */
 export interface Traversal {

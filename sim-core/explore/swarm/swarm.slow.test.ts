@@ -2,10 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
 import { MEGABYTE } from '../../reports/search.ts';
-import { concludeClaim, listSwarmClaims } from '../../reports/swarm.ts';
+import {
+  addSwarmTallies,
+  concludeClaim,
+  listSwarmClaims,
+  NO_SEARCHES,
+  SWARM_DEFAULTS,
+  type SwarmOptions,
+} from '../../reports/swarm.ts';
 import { getSwarmLimits } from './limits.ts';
 import { planSearch } from './plan.ts';
-import { addSwarmTallies, NO_SEARCHES, SWARM_DEFAULTS, type SwarmOptions } from './report.ts';
 import { Swarm } from './swarm.ts';
 
 const OPTIONS = { ...SWARM_DEFAULTS, steps: 400, seed: 0 };

@@ -11,6 +11,13 @@ import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { isMessage } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
+import type {
+  Milestone,
+  SearchPlan,
+  SwarmOptions,
+  SwarmTally,
+  SwarmViolation,
+} from '../../reports/swarm.ts';
 import type { ClaimStatus } from '../states/findings.ts';
 import { CUT_OFF } from '../states/gaps.ts';
 import { NO_PARENT, StateSet, type Row } from '../states/rows.ts';
@@ -20,8 +27,6 @@ import { getSwarmLimits, type SwarmLimits } from './limits.ts';
 import { MoveOrder } from './move-order.ts';
 import { SearchPath, type PathMove, type SwarmContext } from './path.ts';
 import { createDraw, planSearch } from './plan.ts';
-import type { Milestone, SearchPlan, SwarmOptions } from './report.ts';
-import type { SwarmTally, SwarmViolation } from './report.ts';
 import { shorten } from './shorten.ts';
 import { SharedSpaces } from './spaces.ts';
 import { STRATEGIES, type Traversal } from './strategies.ts';

@@ -2,12 +2,16 @@
 import { formatTimes } from '../../base/format.ts';
 import { matchNames } from '../../kernel/enumerate-interleavings.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
-import { describeDisabledMessages, isMessage, type Budgets } from '../../lesson/budgets.ts';
+import {
+  describeDisabledMessages,
+  isMessage,
+  type Budgets,
+  type FaultBudget,
+} from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { replayPath } from '../states/replay-path.ts';
-import type { FaultBudget } from './limits.ts';
 import { getAllowance, isFaultBudget } from './move-traits.ts';
 import type { PathMove, SwarmContext } from './path.ts';
 

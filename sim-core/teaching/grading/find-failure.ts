@@ -1,12 +1,12 @@
 /** Finds the first reason to fail a submission: a violation, or a lack of progress. */
 import { CALLS_RETURN } from '../../authoring/program/declaration.ts';
-import { toSeedSpec } from '../../explore/check-protocol.ts';
+import type { Computation } from '../../base/computation.ts';
 import { searchProtocol, toModelSpec } from '../../explore/search-protocol.ts';
-import type { ReportingWork } from '../../explore/search-protocol.ts';
 import { count } from '../../base/format.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import { describeSteps, openGuidedTrace } from '../../run/describe-steps.ts';
+import { toSeedSpec } from '../../run/example.ts';
 import { getExceededBound, run } from '../../run/run.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 
@@ -38,7 +38,7 @@ export function* findFailure(
   scenario: Scenario,
   effort: Effort,
   needsWholeSearch: boolean,
-): ReportingWork<Failure | null> {
+): Computation<Failure | null> {
   const { lesson } = scenario;
   const variant = lesson.variants[0]?.id ?? '';
   const isRequired = (claim: string): boolean => !isObservation(lesson, variant, claim);
@@ -46,7 +46,7 @@ export function* findFailure(
   // every operation must return.
   const missing = new Set(lesson.claims.map(({ name }) => name).filter((one) => !isRequired(one)));
   for (let seed = 1; seed <= effort.seeds; seed++) {
-    yield () => `Seed ${seed} of ${effort.seeds}`;
+    yield { text: () => `Seed ${seed} of ${effort.seeds}` };
     const spec = toSeedSpec(scenario, variant, seed);
     const result = run(scenario, spec);
     if (getExceededBound(result) !== null) return { claim: null, sentence: FLOOD, seed };

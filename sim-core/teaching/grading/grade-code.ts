@@ -3,13 +3,13 @@ import { combinePrograms } from '../../authoring/program/combine.ts';
 import type { Program } from '../../authoring/program/program.ts';
 import { restrictSubmission, type Restriction } from '../../authoring/program/restrict.ts';
 import { createScenario } from '../../authoring/scenario/create-scenario.ts';
+import type { Computation } from '../../base/computation.ts';
 import type { Result } from '../../base/result.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
+import type { MinimizeReport } from '../../reports/search.ts';
 import { describeSteps, openGuidedTrace } from '../../run/describe-steps.ts';
 import { run } from '../../run/run.ts';
 import { findFailure, type Effort, type Failure } from './find-failure.ts';
-import type { MinimizeReport } from '../../explore/minimize.ts';
-import type { ReportingWork } from '../../explore/search-protocol.ts';
 import { shrinkProtocol } from '../../explore/shrink-protocol.ts';
 
 export interface CodeTask extends Effort {
@@ -35,7 +35,7 @@ export function* gradeCode(
   task: CodeTask,
   submission: Result<Program>,
   code: string,
-): ReportingWork<CodeGrade> {
+): Computation<CodeGrade> {
   if (!submission.ok) return reject(submission.error);
   const { program, roles, restriction } = task;
   const own = restriction
@@ -62,7 +62,7 @@ function* shrinkFailure(
   scenario: Scenario,
   failure: Failure,
   { states }: Effort,
-): ReportingWork<CodeGrade> {
+): Computation<CodeGrade> {
   const { claim } = failure;
   if (claim === null || failure.isMissing) return { failure };
   const shrunk = yield* shrinkProtocol(scenario, { claim, states, seeds: 3 });

@@ -4,9 +4,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import { formatTime } from '../../../../sim-core/base/time.ts';
-import type { MinimizeReport as Report } from '../../../../sim-core/explore/minimize.ts';
 import controls from '../../../ui/style/controls.module.css';
-import type { SearchRequest } from '../../../worker/search-messages.ts';
+import { MAX_STATES } from '../../../../sim-core/jobs/schemas.ts';
+import type { MinimizeReport as Report } from '../../../../sim-core/reports/search.ts';
+import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { DEFAULT_SEARCH_BYTES } from '../../../worker/job-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
 import { oneOf, useLinkFields } from '../link/fields.ts';
@@ -22,7 +24,7 @@ import {
 } from './counterexample-text.ts';
 import { ShortRunView } from './ShortRunView.tsx';
 import { Strips } from './Strips.tsx';
-import { useSearch } from './use-search.ts';
+import { useSearch, type SearchRequest } from './use-search.ts';
 
 const NAME = 'The shortest run';
 const FIELDS = { search: oneOf('further') };
@@ -50,15 +52,13 @@ export function Shortest({ run, verdict }: ExploreTarget) {
 function Counterexample({ run, verdict }: ExploreTarget) {
   const { claim } = verdict;
   const link = useLinkFields('shortest', FIELDS);
-  const [search, setSearch] = useState<SearchRequest<'shortest'>>(() => {
-    return { for: 'shortest', spec: run.spec, claim, isThorough: 'search' in link.values };
-  });
+  const [search, setSearch] = useState(() => toRequest(run.spec, claim, 'search' in link.values));
   const restart = (isThorough: boolean): void => {
-    setSearch({ ...search, isThorough });
+    setSearch(toRequest(run.spec, claim, isThorough));
     link.update({ search: isThorough ? 'further' : null });
   };
-  const { found, is, trouble, stop } = useSearch<'shortest'>(search);
-  const { report, short } = found;
+  const { found, is, trouble, stop } = useSearch<'shrink'>(search);
+  const [report, short] = [found.report ?? undefined, found.counterexamples?.[0]];
   const isRunning = is === 'running';
   // Block the task queue until this section has a run to show.
   const blocksQueue = isRunning && short === undefined;
@@ -74,7 +74,7 @@ function Counterexample({ run, verdict }: ExploreTarget) {
     short?.steps.length ?? null,
     report?.before.steps,
   );
-  const hasMore = is === 'stopped' || (report?.isGivenUp === true && !search.isThorough);
+  const hasMore = is === 'stopped' || (report?.isGivenUp === true && search.states === undefined);
   return (
     <Finding name={NAME} title={title}>
       <LinkErrors errors={link.errors} />
@@ -104,6 +104,12 @@ function Counterexample({ run, verdict }: ExploreTarget) {
       </p>
     </Finding>
   );
+}
+
+/** @param isThorough true if only the memory limit should end the search for a shorter run */
+function toRequest(spec: RunSpec, claim: string, isThorough: boolean): SearchRequest<'shrink'> {
+  const limits = { mostBytes: DEFAULT_SEARCH_BYTES, ...(isThorough && { states: MAX_STATES }) };
+  return { job: 'shrink', from: 'run', spec, claim, ...limits };
 }
 
 /** Returns a name for the run. A run that only shows an observation is not called failing. */

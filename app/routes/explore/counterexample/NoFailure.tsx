@@ -21,7 +21,7 @@ export function NoFailure({ run, verdict }: ExploreTarget) {
   const search = useMemo(() => {
     if (!failing) return null;
     const spec = { ...run.spec, variant: failing.id, interventions: [] };
-    return { for: 'failure', spec, claim, seeds: SEEDS } as const;
+    return { job: 'failure', spec, claim, seeds: SEEDS } as const;
   }, [run, failing, claim]);
   const { found, is, trouble, stop } = useSearch<'failure'>(search);
   const { tried = 0, seed } = found;

@@ -9,7 +9,7 @@ import { openRun, type OpenRun } from '../../../model/run/open-run.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { splitVerdict, describeVerdict } from '../../../model/text/claim-text.ts';
 import type { DisplayVerdict } from '../../../model/text/tone.ts';
-import type { CounterexampleRun } from '../../../worker/search-messages.ts';
+import type { CounterexampleRun } from '../../../worker/job-messages.ts';
 import { SaveAsTest } from './SaveAsTest.tsx';
 import styles from './counterexample.module.css';
 import { findWitnessSteps } from './step-layout.ts';

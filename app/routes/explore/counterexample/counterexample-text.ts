@@ -1,6 +1,6 @@
 /** Text for a minimal counterexample: its length, its origin and the progress of the search. */
 import { count, formatNumber } from '../../../../sim-core/base/format.ts';
-import type { MinimizeReport } from '../../../../sim-core/explore/minimize.ts';
+import type { MinimizeReport } from '../../../../sim-core/reports/search.ts';
 
 /**
  * @param steps the steps of the counterexample, or null until there is one

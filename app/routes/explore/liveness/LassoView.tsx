@@ -5,14 +5,14 @@ import { ENGINE_FORMAT } from '../../../../sim-core/trace/fingerprint.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { openRun } from '../../../model/run/open-run.ts';
 import controls from '../../../ui/style/controls.module.css';
-import type { LassoRun } from '../../../worker/search-messages.ts';
+import type { CounterexampleRun } from '../../../worker/job-messages.ts';
 import { RunFigure } from '../RunFigure.tsx';
 import styles from './liveness.module.css';
 
 /** Height in CSS pixels beyond the minimum, for the labels and the legend. */
 const EXTRA_HEIGHT = 280;
 
-export function LassoView({ claim, run: payload }: LassoRun) {
+export function LassoView({ claim, run: payload }: CounterexampleRun) {
   const run = useMemo(() => openRun(payload), [payload]);
   const { spec, fingerprint } = run;
   const verdicts = useMemo(() => run.verdicts.filter((one) => one.claim === claim), [run, claim]);

@@ -4,11 +4,12 @@ import { formatNumber } from '../../../../sim-core/base/format.ts';
 import { describeFinding, FAIRNESS } from '../../../../sim-core/reports/liveness.ts';
 import type { LivenessFinding, LivenessReport } from '../../../../sim-core/reports/liveness.ts';
 import { describeBudgets } from '../../../../sim-core/lesson/budgets.ts';
+import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import { ToneIcon } from '../../../panels/verdicts/VerdictChip.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import { formatClaimId } from '../../../model/text/claim-text.ts';
 import type { Tone } from '../../../model/text/tone.ts';
-import type { ModelSummary } from '../../../worker/search-messages.ts';
+import { DEFAULT_SEARCH_BYTES } from '../../../worker/job-messages.ts';
 import { useSearch } from '../counterexample/use-search.ts';
 import { Finding, Progress } from '../Finding.tsx';
 import { oneOf, useLinkFields } from '../link/fields.ts';
@@ -38,7 +39,7 @@ export function Liveness({ run, models }: LivenessProps) {
   const canSearch = model !== undefined && model.whyNoLiveness === undefined;
   const isAsked = canSearch && values.run !== undefined && errors.length === 0;
   const { found, is, trouble, restart } = useLivenessSearch(run, variant, isAsked);
-  const { report, lassos = [] } = found;
+  const { report, counterexamples: lassos = [] } = found;
   const problem = model?.whyNoLiveness ?? trouble;
   const start = useRef<HTMLButtonElement>(null);
   const choose = (chosen: string): void =>
@@ -90,7 +91,12 @@ function useLivenessSearch(run: ExploreTarget['run'], variant: string, isAsked: 
   const [press, setPress] = useState({});
   const request = useMemo(() => {
     const spec = { ...run.spec, variant, interventions: [] };
-    return { ...press, for: 'liveness', spec } as const;
+    return {
+      ...press,
+      job: 'liveness',
+      spec,
+      options: { mostBytes: DEFAULT_SEARCH_BYTES },
+    } as const;
   }, [run, variant, press]);
   return { ...useSearch<'liveness'>(isAsked ? request : null), restart: () => setPress({}) };
 }

@@ -89,9 +89,9 @@ function Findings(target: ExploreTarget) {
 /** The sections that search a variant's model. One request lists the models for both. */
 function ModelSearches(target: ExploreTarget) {
   const { run } = target;
-  const request = useMemo(() => ({ for: 'configurations', spec: run.spec }) as const, [run]);
-  const { found, trouble } = useSearch<'configurations'>(request);
-  const models = found.configurations ?? [];
+  const request = useMemo(() => ({ job: 'models', spec: run.spec }) as const, [run]);
+  const { found, trouble } = useSearch<'models'>(request);
+  const models = found.models ?? [];
   return (
     <>
       <Section name="Model checking">

@@ -1,5 +1,5 @@
 /** Probability curve above the diagram, on the same axis. `Jumps` lists its jumps as text. */
-import type { ProbabilityCurve } from '../../../../sim-core/explore/probability.ts';
+import type { ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import type { Polyline } from '../../../model/canvas/geometry.ts';
 import { textWidth } from '../../../model/canvas/label-placer.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';

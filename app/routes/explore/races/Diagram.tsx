@@ -1,6 +1,6 @@
 /** Diagram of the run with its decisive pairs, below the probability curve. */
 import { useMemo } from 'react';
-import type { ProbabilityCurve } from '../../../../sim-core/explore/probability.ts';
+import type { ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { getOpeningAxis } from '../../../model/run/story-view.ts';
 import { RunFigure } from '../RunFigure.tsx';

@@ -1,7 +1,7 @@
 /** List of the jumps in the probability curve, with an explanation of the curve. */
 import { formatNumber } from '../../../../sim-core/base/format.ts';
-import type { ProbabilityCurve } from '../../../../sim-core/explore/probability.ts';
 import controls from '../../../ui/style/controls.module.css';
+import type { ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import { formatDuration } from '../../../model/text/labels.ts';
 import page from '../explore.module.css';
 import type { ExploreTarget } from '../target.ts';

@@ -3,13 +3,12 @@
  * time. Both share one diagram.
  */
 import { useMemo, useRef, useState } from 'react';
-import type { ProbabilityCurve, Jump } from '../../../../sim-core/explore/probability.ts';
-import type { RaceReport } from '../../../../sim-core/explore/races.ts';
+import type { Jump, ProbabilityCurve, RaceReport } from '../../../../sim-core/reports/sample.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { PHONE, useMedia } from '../../../ui/page/use-media.ts';
 import { findStoryView, getOpeningAxis } from '../../../model/run/story-view.ts';
-import { requestChances, requestRaces } from '../../../session/client.ts';
+import { requestJob } from '../../../session/client.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding } from '../Finding.tsx';
 import { MAX_WORK, useLinkFields, wholeNumber } from '../link/fields.ts';
@@ -101,13 +100,14 @@ function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: E
     name: `races ${name}`,
     budget: values.pairs ?? FIRST_EVENTS,
     onBudget: (pairs) => update({ pairs }),
-    ask: (maxEvents, onSoFar) => requestRaces({ spec, most: maxEvents }, onSoFar),
+    ask: (maxEvents, onSoFar) => requestJob({ job: 'races', spec, most: maxEvents }, onSoFar),
   });
   const chances = useReport<ProbabilityCurve>({
     name: `chances ${name} ${claim}`,
     budget: isRandom ? (values.curve ?? eventBudget) : 0,
     onBudget: (curve) => update({ curve }),
-    ask: (maxEvents, onSoFar) => requestChances({ spec, claim, most: maxEvents }, onSoFar),
+    ask: (maxEvents, onSoFar) =>
+      requestJob({ job: 'probability', spec, claim, most: maxEvents }, onSoFar),
   });
   return { races, chances: isRandom ? chances : null, errors };
 }

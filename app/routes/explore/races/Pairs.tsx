@@ -1,6 +1,6 @@
 /** List of the decisive pairs. Each links to a comparison of both runs. */
 import { count, formatNumber } from '../../../../sim-core/base/format.ts';
-import type { RaceReport } from '../../../../sim-core/explore/races.ts';
+import type { RaceReport } from '../../../../sim-core/reports/sample.ts';
 import { player } from '../../../session/player.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { formatClaimName } from '../../../model/text/claim-text.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ProbabilityCurve } from '../../../../sim-core/explore/probability.ts';
+import type { ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import { layOutCurve, listZoomLabels, probabilityToY } from './curve.ts';
 
 const CHANCES: ProbabilityCurve = {

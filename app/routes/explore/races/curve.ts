@@ -1,5 +1,5 @@
 /** Layout of the probability curve on the diagram's axis. Pure. All values are CSS pixels. */
-import type { ProbabilityCurve, Jump } from '../../../../sim-core/explore/probability.ts';
+import type { Jump, ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import { clipX, pointAtX, type Point, type Polyline } from '../../../model/canvas/geometry.ts';
 import type { Plot } from '../../../timeline/plot/plot.ts';
 import { formatPercent } from '../percent.ts';

@@ -1,5 +1,5 @@
 /** Descriptions of the random choices at which the probability jumps. */
-import type { ProbabilityCurve, Jump } from '../../../../sim-core/explore/probability.ts';
+import type { Jump, ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import type { DisplayEvent } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { describeEvent, summariseMessage } from '../../../model/text/sentences.ts';

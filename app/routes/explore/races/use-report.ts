@@ -2,7 +2,7 @@
  * Hook for a worker task that reports partial results and can be stopped or given a larger budget.
  */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { WorkProgress } from '../../../../sim-core/explore/stepwise.ts';
+import type { WorkProgress } from '../../../../sim-core/reports/sample.ts';
 import { useReportError } from '../../../ui/failures/Section.tsx';
 import type { PendingRequest } from '../../../session/client.ts';
 import { useCachedState } from '../link/result-cache.ts';

@@ -4,7 +4,7 @@
 import { useCallback, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { KeyboardEvent, MouseEvent } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
-import type { SeedSample } from '../../../../sim-core/explore/seeds.ts';
+import type { SeedSample } from '../../../../sim-core/reports/sample.ts';
 import type { Brush } from '../../../model/canvas/brush.ts';
 import { Layer } from '../../../model/canvas/Layer.tsx';
 import { onPalette, palette } from '../../../model/canvas/palette.ts';

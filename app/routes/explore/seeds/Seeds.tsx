@@ -1,7 +1,7 @@
 /** Outcomes over 10,000 seeds. Each dot opens its run. */
 import { useMemo } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
-import type { SeedSamples } from '../../../../sim-core/explore/seeds.ts';
+import type { SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { CoverageIcon } from '../../../panels/verdicts/CoverageIcon.tsx';

@@ -1,5 +1,5 @@
 /** Grouping of runs by the measure that decides the answer to the lesson's question. */
-import type { SeedSamples, SeedSample } from '../../../../sim-core/explore/seeds.ts';
+import type { SeedSample, SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import { formatDuration } from '../../../model/text/labels.ts';
 
 export interface Group {

@@ -1,5 +1,5 @@
 /** Painter of the seed dots. Each outcome has its own shape and size as well as a colour. */
-import type { ClaimOutcome } from '../../../../sim-core/explore/claim-runner.ts';
+import type { ClaimOutcome } from '../../../../sim-core/reports/sample.ts';
 import type { Brush } from '../../../model/canvas/brush.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { getCentre, type Field } from './field.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { SeedSamples, SeedSample } from '../../../../sim-core/explore/seeds.ts';
+import type { SeedSample, SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import { formatPercent } from '../percent.ts';
 import { getCentre, moveDot, findDot, layOutField, type Dot } from './field.ts';
 import { groupRuns } from './groups.ts';

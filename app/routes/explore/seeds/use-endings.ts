@@ -1,6 +1,6 @@
 /** Hook that collects one claim's outcome for each seed from the worker pool. */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import type { SeedSamples, SeedSample } from '../../../../sim-core/explore/seeds.ts';
+import type { SeedSample, SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { runSeeds } from '../../../session/worker-pool.ts';
 import { useLinkFields, wholeNumber } from '../link/fields.ts';
@@ -46,10 +46,10 @@ export function useEndings(spec: RunSpec, claim: string, events: number): SeedRe
     const collector = createCollector(endings, setKnown);
     const batchSize = Math.ceil(Math.min(250, EVENTS.hand / events));
     const pool = runSeeds(
-      'samples',
+      'endings',
       [{ spec, claim, first: endings.runs.length + 1, seeds, batchSize }],
       {
-        onResult: (_, answer) => collector.add(answer.endings),
+        onResult: (_, answer) => collector.add(answer),
         onDone: (error) => {
           collector.show();
           setTrouble(error);

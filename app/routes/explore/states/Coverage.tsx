@@ -3,13 +3,12 @@ import { useMemo, useRef } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import type { CoverageReport } from '../../../../sim-core/reports/search.ts';
 import controls from '../../../ui/style/controls.module.css';
-import type { SearchRequest } from '../../../worker/search-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
 import { useLinkFields, wholeNumber } from '../link/fields.ts';
 import { LinkErrors } from '../link/LinkErrors.tsx';
 import { formatPercent } from '../percent.ts';
-import { useSearch, useStopPoint } from '../counterexample/use-search.ts';
+import { useSearch, useStopPoint, type SearchRequest } from '../counterexample/use-search.ts';
 import { describeCoverage, getBatches } from './coverage-text.ts';
 import { Curve } from './Curve.tsx';
 import styles from './states.module.css';
@@ -86,7 +85,7 @@ function useCoverage(run: ExploreTarget['run']) {
 }
 
 function toRequest({ spec }: ExploreTarget['run'], seeds: number): SearchRequest<'coverage'> {
-  return { for: 'coverage', spec: { ...spec, interventions: [] }, seeds };
+  return { job: 'coverage', spec: { ...spec, interventions: [] }, seeds };
 }
 
 function CoverageDetails({ report }: { readonly report: CoverageReport }) {

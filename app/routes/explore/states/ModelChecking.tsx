@@ -4,16 +4,16 @@
  */
 import { useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { isSameData } from '../../../ui/page/merge.ts';
 import { current } from '../../../session/current.ts';
-import type { ModelSummary, SearchRequest } from '../../../worker/search-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding } from '../Finding.tsx';
-import { forgetSearch } from '../counterexample/use-search.ts';
+import { forgetSearch, type SearchRequest } from '../counterexample/use-search.ts';
 import { replaceFields, useLinkFields } from '../link/fields.ts';
 import { LinkErrors } from '../link/LinkErrors.tsx';
-import { createSwarmRequests, type SwarmRequests } from './swarm-requests.ts';
+import { createSwarmRequest } from './swarm-requests.ts';
 import { SwarmResults } from './SwarmResults.tsx';
 import { VariantSelect } from '../VariantSelect.tsx';
 import { listCheckFields, NO_SEARCH, readSearchOptions, type CheckValues } from './check-link.ts';
@@ -75,7 +75,7 @@ interface CheckFormProps extends ExploreTarget {
 
 function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
   const { values, errors, update, search } = useCheckLink({ run, spec, configuration });
-  const swarm = createSwarmRequests(spec, configuration, values, verdict.claim);
+  const swarm = createSwarmRequest(spec, configuration, values, verdict.claim);
   const { presses, start } = useStart(search, swarm, (kind) => update({ ...NO_SEARCH, run: kind }));
   const startButton = useRef<HTMLButtonElement>(null);
   // Move the focus, because the pressed button is about to be removed.
@@ -117,7 +117,7 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
         />
       )}
       {kind === 'swarm' && (
-        <SwarmResults key={JSON.stringify([presses, swarm])} {...shared} requests={swarm} />
+        <SwarmResults key={JSON.stringify([presses, swarm])} {...shared} request={swarm} />
       )}
       {kind === 'seeds' && (
         <SamplingResults key={presses} {...shared} spec={spec} seeds={values.stop ?? SEEDS} />
@@ -130,14 +130,14 @@ type CheckKind = NonNullable<CheckValues['run']>;
 
 /** Each press of a button counts, so that an identical request still restarts the search. */
 function useStart(
-  { spec, options }: SearchRequest<'states'>,
-  swarm: SwarmRequests,
+  { spec, options }: SearchRequest<'explore'>,
+  swarm: SearchRequest<'swarm'>,
   onStart: (kind: CheckKind) => void,
 ) {
   const [presses, setPresses] = useState(0);
   const start = (kind: CheckKind): void => {
-    if (kind === 'states') forgetSearch({ for: 'states', spec, options });
-    if (kind === 'swarm') swarm.forEach(forgetSearch);
+    if (kind === 'states') forgetSearch({ job: 'explore', spec, options });
+    if (kind === 'swarm') forgetSearch(swarm);
     setPresses(presses + 1);
     onStart(kind);
   };
@@ -151,9 +151,9 @@ function useCheckLink({ run, spec, configuration }: Omit<CheckFormProps, 'verdic
   const link = useLinkFields('check', listCheckFields(configuration, variants, isSampling));
   const until = link.values.stop;
   const options = readSearchOptions(configuration, link.values);
-  const request = { for: 'states', spec, options, ...(until && { until }) } as const;
+  const request = { job: 'explore', spec, options, ...(until && { until }) } as const;
   // A new object would restart the search, so an equal request keeps the old object.
-  const [search, setSearch] = useState<SearchRequest<'states'>>(request);
+  const [search, setSearch] = useState<SearchRequest<'explore'>>(request);
   if (!isSameData(search, request)) setSearch(request);
   return { ...link, search };
 }

@@ -1,9 +1,9 @@
 /** A model's published state count, and a link to the search that reaches it. */
 import { formatNumber } from '../../../../sim-core/base/format.ts';
+import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import { writeExploreFields } from '../../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { toExploreHash } from '../../../session/routes.ts';
-import type { ModelSummary } from '../../../worker/search-messages.ts';
 import { labLink } from '../target.ts';
 import styles from './states.module.css';
 

@@ -1,10 +1,10 @@
 /** Check results: a heading and a figure for the selected claim, and a list of all claims. */
 import type { ReactNode } from 'react';
+import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import type { Guide } from '../../../../sim-core/trace/guide.ts';
 import { NoticedIcon, UntestedIcon, ViolatedIcon } from '../../../ui/controls/icons.tsx';
 import { CoverageIcon } from '../../../panels/verdicts/CoverageIcon.tsx';
 import { formatClaimName } from '../../../model/text/claim-text.ts';
-import type { ModelSummary } from '../../../worker/search-messages.ts';
 import { describeResult, formatHeading, type ClaimResult } from './results.ts';
 import styles from './states.module.css';
 

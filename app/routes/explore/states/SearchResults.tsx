@@ -1,17 +1,21 @@
 /** Progress and results of a state-space search. */
 import { count } from '../../../../sim-core/base/format.ts';
-import { MISSED_BY_SEARCH, type SearchReport } from '../../../../sim-core/reports/search.ts';
+import {
+  MISSED_BY_SEARCH,
+  type ModelSummary,
+  type SearchReport,
+} from '../../../../sim-core/reports/search.ts';
 import { describeModelBudgets } from '../../../../sim-core/lesson/budgets.ts';
 import controls from '../../../ui/style/controls.module.css';
-import type {
-  ModelSummary,
-  SearchRequest,
-  SearchUpdate,
-  CounterexampleRun,
-} from '../../../worker/search-messages.ts';
+import type { CounterexampleRun } from '../../../worker/job-messages.ts';
 import { Progress } from '../Finding.tsx';
 import { ShortRunView } from '../counterexample/ShortRunView.tsx';
-import { useSearch, useStopPoint } from '../counterexample/use-search.ts';
+import {
+  useSearch,
+  useStopPoint,
+  type SearchRequest,
+  type SearchUpdate,
+} from '../counterexample/use-search.ts';
 import { getSearchResults, describeEnd, describeLimits } from './results.ts';
 import { markObservations, describeProgress } from './results.ts';
 import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
@@ -19,7 +23,7 @@ import { Shape } from './Shape.tsx';
 import styles from './states.module.css';
 
 export interface SearchResultsProps {
-  readonly search: SearchRequest<'states'>;
+  readonly search: SearchRequest<'explore'>;
   readonly configuration: ModelSummary;
   readonly subject: CheckSubject;
   /** The claim whose counterexample the user has asked for. */
@@ -33,13 +37,13 @@ export interface SearchResultsProps {
 
 export function SearchResults(props: SearchResultsProps) {
   const { search, configuration, subject, chosen, onChoose, onStop, onStopped, onSeeds } = props;
-  const state = useSearch<'states'>(search);
+  const state = useSearch<'explore'>(search);
   const { found, is, trouble, stop } = state;
   useStopPoint(state, () => {
     const until = found.expanded ?? 0;
     return { search: { ...search, until }, write: () => onStopped(until) };
   });
-  const { report, milliseconds = 0, violations = [] } = found;
+  const { report, milliseconds = 0, counterexamples = [] } = found;
   const answers = markObservations(
     report ? getSearchResults(report) : [],
     subject.observations,
@@ -47,7 +51,7 @@ export function SearchResults(props: SearchResultsProps) {
   );
   const first = findSelectedResult(subject, answers);
   const claim = chosen ?? (first && 'how' in first ? first.claim : null);
-  const shown = violations.find((one) => one.claim === claim);
+  const shown = counterexamples.find((one) => one.claim === claim);
   const isRunning = is === 'running';
   return (
     <>
@@ -92,8 +96,8 @@ export function SearchResults(props: SearchResultsProps) {
 
 /** A search that repeats a stopped one knows its end. Any other has at most an estimate. */
 function getFraction(
-  { until }: SearchRequest<'states'>,
-  { report, expanded = 0 }: SearchUpdate<'states'>,
+  { until }: SearchRequest<'explore'>,
+  { report, expanded = 0 }: SearchUpdate<'explore'>,
 ): number | null {
   if (until !== undefined) return expanded / until;
   return report?.expected ? Math.min(1, report.states / report.expected) : null;

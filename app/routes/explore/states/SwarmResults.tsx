@@ -1,5 +1,6 @@
 /** Progress and results of *Search harder*: a swarm of small, different searches. */
 import { count } from '../../../../sim-core/base/format.ts';
+import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import {
   concludeClaim,
   describeNoMinimalModel,
@@ -13,17 +14,17 @@ import {
 import { NoticedIcon, UntestedIcon, ViolatedIcon } from '../../../ui/controls/icons.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import { formatClaimName } from '../../../model/text/claim-text.ts';
-import type { ModelSummary } from '../../../worker/search-messages.ts';
 import { ShortRunView } from '../counterexample/ShortRunView.tsx';
 import { Progress } from '../Finding.tsx';
+import type { SearchRequest } from '../counterexample/use-search.ts';
 import { toMegabytes } from './results.ts';
 import type { CheckSubject } from './ResultView.tsx';
 import styles from './states.module.css';
-import type { SwarmRequests } from './swarm-requests.ts';
+import { SWARM_WORKERS } from './swarm-requests.ts';
 import { useSwarm, type SwarmState } from './use-swarm.ts';
 
 export interface SwarmResultsProps {
-  readonly requests: SwarmRequests;
+  readonly request: SearchRequest<'swarm'>;
   /** The number of searches after which the user stopped, if the link has one. */
   readonly until: number | undefined;
   readonly configuration: ModelSummary;
@@ -33,9 +34,9 @@ export interface SwarmResultsProps {
 }
 
 export function SwarmResults(props: SwarmResultsProps) {
-  const { requests, until = Infinity, configuration, onStop, onStopped } = props;
-  const limit = Math.min(until, requests[0].searches);
-  const swarm = useSwarm(requests, limit, onStopped);
+  const { request, until = Infinity, configuration, onStop, onStopped } = props;
+  const limit = Math.min(until, request.searches);
+  const swarm = useSwarm(request, limit, onStopped);
   const { tally, isRunning, trouble } = swarm;
   const rows = listRows(swarm, props);
   const [violation] = tally.violations;
@@ -88,22 +89,22 @@ function listRows({ claims, tally }: SwarmState, props: SwarmResultsProps): Clai
   });
 }
 
-interface SummaryProps extends Pick<SwarmResultsProps, 'requests' | 'subject' | 'configuration'> {
+interface SummaryProps extends Pick<SwarmResultsProps, 'request' | 'subject' | 'configuration'> {
   readonly swarm: SwarmState;
   readonly rows: readonly ClaimRow[];
 }
 
-function Summary({ swarm, rows, requests, subject, configuration }: SummaryProps) {
+function Summary({ swarm, rows, request, subject, configuration }: SummaryProps) {
   const { tally, claims, budgets } = swarm;
   const { isMinimalModel, leftOut, disabled } = configuration;
-  const { depth, mostBytes } = requests[0].options;
+  const { depth, mostBytes } = request.options;
   const found = rows.find(({ is }) => is === 'violated' || is === 'observation');
   const searches = formatSearches(tally.searches);
   const isChecked = rows.some(({ is }) => is === 'not found');
   const heading = found
     ? `Found by search ${tally.searches}`
     : `${isChecked ? 'Not found' : 'Nothing was checked'} in ${searches}`;
-  const megabytes = toMegabytes(requests.length * mostBytes);
+  const megabytes = toMegabytes(SWARM_WORKERS * mostBytes);
   const notes = [
     !isMinimalModel && describeNoMinimalModel(explainNoMinimalModel(claims, tally, leftOut)),
     !rows.some(({ claim }) => claim === subject.claim) &&

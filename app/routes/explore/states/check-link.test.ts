@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
-import { MEGABYTE } from '../../../../sim-core/reports/search.ts';
+import { MEGABYTE, type ModelSummary } from '../../../../sim-core/reports/search.ts';
 import { NO_FAULTS } from '../../../../sim-core/lesson/budgets.ts';
 import { writeExploreFields } from '../../../../sim-core/spec/link.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
-import type { ModelSummary } from '../../../worker/search-messages.ts';
 import { parseFields } from '../link/fields.ts';
 import { listCheckFields, readSearchOptions } from './check-link.ts';
 

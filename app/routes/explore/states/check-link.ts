@@ -1,6 +1,5 @@
 /** The model checker's fields in a link: the variant, the limits, and the search that was run. */
-import type { SearchOptions } from '../../../../sim-core/reports/search.ts';
-import type { ModelSummary } from '../../../worker/search-messages.ts';
+import type { ModelSummary, SearchOptions } from '../../../../sim-core/reports/search.ts';
 import { MAX_WORK, oneOf, wholeNumber, type Field, type FieldValues } from '../link/fields.ts';
 import { getLimits, toSearchOptions } from './limits.ts';
 import { SEEDS } from './use-tallies.ts';

@@ -1,9 +1,13 @@
 /** Search limits as form fields, and the conversion of the entered values to search options. */
-import { MEGABYTE, type SearchOptions } from '../../../../sim-core/reports/search.ts';
+import {
+  MEGABYTE,
+  type ModelSummary,
+  type SearchOptions,
+} from '../../../../sim-core/reports/search.ts';
 import { isMessage } from '../../../../sim-core/lesson/budgets.ts';
-import { DEFAULT_SEARCH_BYTES, type ModelSummary } from '../../../worker/search-messages.ts';
 import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
 import { formatTimerName } from '../../../model/text/format-data.ts';
+import { DEFAULT_SEARCH_BYTES } from '../../../worker/job-messages.ts';
 import { toMegabytes } from './results.ts';
 
 export interface Limit {

@@ -5,9 +5,13 @@
 import { min, sum } from 'd3-array';
 import { formatList, count, formatNumber } from '../../../../sim-core/base/format.ts';
 import type { ClaimKind } from '../../../../sim-core/checkers/claim.ts';
-import { describeVacuity, MISSED_BY_SEARCH } from '../../../../sim-core/reports/search.ts';
+import type { ClaimTally } from '../../../../sim-core/reports/sample.ts';
+import {
+  describeVacuity,
+  MISSED_BY_SEARCH,
+  type ModelSummary,
+} from '../../../../sim-core/reports/search.ts';
 import { MEGABYTE, type SearchReport } from '../../../../sim-core/reports/search.ts';
-import type { Tally } from '../../../../sim-core/explore/tally.ts';
 import {
   describeDisabledMessages,
   disableTimers,
@@ -17,7 +21,6 @@ import { describeCoverageLimits, type Coverage } from '../../../../sim-core/less
 import { describeObservation } from '../../../../sim-core/lesson/observation.ts';
 import { capitalise } from '../../../model/text/claim-text.ts';
 import { describeCheckedClaim } from '../../../model/text/coverage-text.ts';
-import type { ModelSummary } from '../../../worker/search-messages.ts';
 import { describeConfidence } from '../seeds/seed-text.ts';
 
 export type ClaimResult = { readonly claim: string } &
@@ -85,7 +88,7 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
  * Returns each claim's result over the sampled runs. A run counts towards a claim's coverage only
  * if it exercised and decided the claim.
  */
-export function getSampleResults(tallies: readonly Tally[]): readonly ClaimResult[] {
+export function getSampleResults(tallies: readonly ClaimTally[]): readonly ClaimResult[] {
   const claims = new Set(tallies.flatMap((tally) => Object.keys(tally.claims)));
   return [...claims].map((claim): ClaimResult => {
     const claimTallies = tallies.flatMap((tally) => tally.claims[claim] ?? []);
@@ -126,7 +129,7 @@ export function markObservations(
   });
 }
 
-export function countRuns(tallies: readonly Tally[]): number {
+export function countRuns(tallies: readonly ClaimTally[]): number {
   return sum(tallies, ({ runs }) => runs);
 }
 

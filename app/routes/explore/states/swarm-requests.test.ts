@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { NO_FAULTS } from '../../../../sim-core/lesson/budgets.ts';
-import type { ModelSummary } from '../../../worker/search-messages.ts';
-import { createSwarmRequests } from './swarm-requests.ts';
+import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
+import { createSwarmRequest } from './swarm-requests.ts';
 
 const SPEC = { scenario: 'raft/election', variant: '', parameters: {}, seed: 1, interventions: [] };
 
@@ -26,6 +26,6 @@ it.each([
   [{ timeouts: 0 }, { timeouts: { '*': 0 } }],
   [{ crashes: 0 }, { crashes: 0, timeouts: {} }],
 ])('passes only the limits that the link sets: %o', (values, budgets) => {
-  const [{ options }] = createSwarmRequests(SPEC, MODEL, values, 'safe');
+  const { options } = createSwarmRequest(SPEC, MODEL, values, 'safe');
   expect(options.budgets).toEqual(budgets);
 });

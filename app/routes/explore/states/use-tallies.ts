@@ -1,6 +1,6 @@
 /** Hook that tallies the outcomes of all claims over the first seeds as the runs finish. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Tally } from '../../../../sim-core/explore/tally.ts';
+import type { ClaimTally } from '../../../../sim-core/reports/sample.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { runSeeds } from '../../../session/worker-pool.ts';
 import { useCachedState } from '../link/result-cache.ts';
@@ -10,7 +10,7 @@ export const SEEDS = 10_000;
 
 export interface Tallies {
   /** One tally per batch of runs, in seed order and without gaps. */
-  readonly tallies: readonly Tally[];
+  readonly tallies: readonly ClaimTally[];
   readonly isRunning: boolean;
   readonly trouble: string | null;
 }
@@ -21,15 +21,15 @@ export interface Tallies {
  */
 export function useTallies(spec: RunSpec, seeds: number): Tallies {
   const key = JSON.stringify(['tallies', { ...spec, seed: 0 }]);
-  const [known, setKnown] = useCachedState<readonly Tally[]>(key, []);
+  const [known, setKnown] = useCachedState<readonly ClaimTally[]>(key, []);
   const [trouble, setTrouble] = useState<string | null>(null);
   const tallies = takeRuns(known, seeds);
   const isRunning = trouble === null && countRuns(tallies) < seeds;
   const start = useEffectEvent((last: number) => {
-    const early = new Map<number, Tally>();
-    const inOrder: Tally[] = [];
-    return runSeeds('tally', [{ spec, first: countRuns(tallies) + 1, seeds: last }], {
-      onResult(_, { id, tally }) {
+    const early = new Map<number, ClaimTally>();
+    const inOrder: ClaimTally[] = [];
+    return runSeeds('sample', [{ spec, first: countRuns(tallies) + 1, seeds: last }], {
+      onResult(_, tally, id) {
         early.set(id, tally);
         for (let next = early.get(inOrder.length); next; next = early.get(inOrder.length)) {
           inOrder.push(next);
@@ -44,7 +44,7 @@ export function useTallies(spec: RunSpec, seeds: number): Tallies {
 }
 
 /** Returns the first batches that have at most this many runs together. */
-function takeRuns(tallies: readonly Tally[], runs: number): readonly Tally[] {
+function takeRuns(tallies: readonly ClaimTally[], runs: number): readonly ClaimTally[] {
   let total = 0;
   return tallies.filter((tally) => (total += tally.runs) <= runs);
 }

@@ -1,13 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import * as z from 'zod/mini';
 import { loadTrustedScenario } from '../../../../sim-core/authoring/source/load-trusted.ts';
 import { assert } from '../../../../sim-core/base/assert.ts';
 import type { Scenario } from '../../../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { openTrace } from '../../../../sim-core/trace/trace.ts';
+import type { JobRequest } from '../../../panels/tables/search.ts';
 import type { WorkerResponse } from '../../messages.ts';
-import type { SearchRequest } from '../../search-messages.ts';
 import { createWork, type ScenarioRequest } from '../../serve.ts';
+import { parse } from './parse.ts';
 import { readResponse } from './read-response.ts';
 
 /** A search is cut off after this many responses. */
@@ -27,7 +29,7 @@ async function ask(scenario: Scenario, request: ScenarioRequest): Promise<Worker
   const work = await createWork(request, [scenario]);
   const responses: WorkerResponse[] = [];
   // Chunks depend on the computer's speed, and the test needs the failing seed.
-  const isFailure = request.type === 'search' && request.search.for === 'failure';
+  const isFailure = request.job === 'failure';
   const most = isFailure ? Infinity : MAX_RESPONSES;
   for (let next = work.next(); !next.done && responses.length < most; next = work.next()) {
     const response = structuredClone(next.value);
@@ -46,12 +48,9 @@ test.each(EXAMPLES)('every response about %s passes, and loses no field', async 
   const expectations = Object.entries(variants.at(-1)?.expect ?? {});
   const [claim = ''] =
     expectations.find(([, one]) => one.is !== 'holds' && !one.isObservation) ?? [];
-  const search = (request: SearchRequest) =>
-    ask(scenario, { type: 'search', id: 1, search: request });
-  const failure = await search({ for: 'failure', spec: first, claim, seeds: 1000 });
-  const [seed = 1] = failure.flatMap((one) =>
-    'found' in one && 'seed' in one.found ? one.found.seed : [],
-  );
+  const search = (request: JobRequest) => ask(scenario, { type: 'job', id: 1, ...request });
+  const failure = await search({ job: 'failure', spec: first, claim, seeds: 1000 });
+  const [seed = 1] = failure.flatMap((one) => one.result?.seed ?? []);
   const spec = { ...first, seed };
   const [run] = await ask(scenario, { type: 'run', id: 1, spec });
   assert(run?.type === 'run', 'the run succeeds');
@@ -60,22 +59,22 @@ test.each(EXAMPLES)('every response about %s passes, and loses no field', async 
   const seeds = { first: 1, last: 3 };
   const requests: readonly ScenarioRequest[] = [
     { type: 'lesson', id: 1, scenario: name, code },
-    { type: 'check', id: 1, scenario: name, code, seeds: 2 },
-    { type: 'tally', id: 1, spec, seeds },
-    { type: 'samples', id: 1, spec, seeds, claim },
-    { type: 'races', id: 1, spec, most: 5000 },
-    { type: 'probability', id: 1, spec, claim, most: 5000 },
+    { type: 'job', job: 'check', id: 1, spec: { scenario: name, code }, seeds: 2, states: 100 },
+    { type: 'job', job: 'sample', id: 1, spec, seeds },
+    { type: 'job', job: 'endings', id: 1, spec, seeds, claim },
+    { type: 'job', job: 'races', id: 1, spec, most: 5000 },
+    { type: 'job', job: 'probability', id: 1, spec, claim, most: 5000 },
     { type: 'machines', id: 1, spec },
     { type: 'coverage', id: 1, spec },
     { type: 'steps', id: 1, spec, events },
   ];
   for (const request of requests) await ask(scenario, request);
-  await search({ for: 'shortest', spec, claim, isThorough: false });
-  await search({ for: 'configurations', spec });
-  await search({ for: 'states', spec, options: {} });
+  await search({ job: 'shrink', spec, claim, from: 'run' });
+  await search({ job: 'models', spec });
+  await search({ job: 'explore', spec, options: {} });
   const options = { swarmSeed: 1, claims: [claim], steps: 400, mostBytes: 10_000_000 };
-  await search({ for: 'swarm', spec, options, searches: 4, shard: { part: 1, of: 1 } });
-  await search({ for: 'coverage', spec, seeds: 3 });
+  await search({ job: 'swarm', spec, options, searches: 4 });
+  await search({ job: 'coverage', spec, seeds: 3 });
 });
 
 describe('a forged run', async () => {
@@ -100,8 +99,8 @@ describe('a forged run', async () => {
 
   test.each([
     ['type', 'correction', 'expected run'],
-    ['type', 'progress', 'expected run'],
-    ['run', null, 'an object'],
+    ['type', 'job', 'expected run'],
+    ['run', null, 'expected object'],
     ['extra', cyclic, 'levels of nesting'],
     ['extra', shared, 'at most 50 MB'],
     ['extra', Object.assign([], { length: 2 ** 32 - 1 }), 'at most 50 MB'],
@@ -112,9 +111,9 @@ describe('a forged run', async () => {
     ['run.lesson.code', '1.AAAA', 'the requested code'],
     ['run.lesson.variants', [], 'a known variant'],
     ['run.lesson.variants.0.id', 'a&embed', 'a word'],
-    ['run.lesson.title', { toString: 1 }, 'a string'],
+    ['run.lesson.title', { toString: 1 }, 'expected string'],
     ['run.fingerprint', '0&code=1.AAAA', 'a fingerprint'],
-    ['run.protocols', ['raft'], 'at most 0 items'],
+    ['run.protocols', ['raft'], 'protocols: 0: expected never'],
     ['run.solved', true, 'expected false'],
     ['run.verdicts.0.witness', [1e6], 'a whole number from 0'],
     ['run.trace.length', 3, 'one row for each event'],
@@ -151,5 +150,33 @@ describe('a forged run', async () => {
       ok: true,
       value: { type: 'inputError', id: 1, error: 'The protocol could not be run: Oops.' },
     });
+  });
+});
+
+describe('a forged result of a job', () => {
+  const { spec } = loadExample('starter.ts');
+  const read = (job: string, fields: object) =>
+    readResponse(
+      { type: 'job', id: 1, isOver: true, milliseconds: 0, ...fields },
+      { type: 'job', id: 1, job, spec },
+    );
+  const foreign = { claim: 'safe', spec: { ...spec, code: '1.AAAA' } };
+
+  test.each([
+    ['check', {}, 'expected object'],
+    ['check', { type: 'part' }, 'expected job'],
+    ['failure', { result: { tried: -1 } }, 'tried'],
+    ['shrink', { result: { report: null, examples: [foreign] } }, 'the requested code'],
+    ['endings', { result: { by: { title: '', unit: 'ms' }, runs: [] } }, 'no question'],
+    ['failure', { result: { tried: 1 }, counterexamples: [{ run: null }] }, 'expected object'],
+  ])('is rejected (%s, %#)', (job, fields, reason) => {
+    expect(read(job, fields)).toEqual({ ok: false, error: expect.stringContaining(reason) });
+  });
+
+  test('is read only up to its first mistake', () => {
+    let reads = 0;
+    const item = z.custom(() => ++reads < 0);
+    expect(() => parse(z.array(item), [1, 2, 3])).toThrow('invalid value');
+    expect(reads).toBe(1);
   });
 });

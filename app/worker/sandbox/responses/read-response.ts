@@ -1,4 +1,5 @@
 /** Validation of a sandbox's responses. The protocol's code can send anything. */
+import * as z from 'zod/mini';
 import { shorten } from '../../../../sim-core/base/packed.ts';
 import {
   err,
@@ -8,30 +9,21 @@ import {
   type Result,
 } from '../../../../sim-core/base/result.ts';
 import { MAX_RECORDING_BYTES } from '../../../../sim-core/formats/exchange/recording/recording.ts';
+import { coverageSchema } from '../../../../sim-core/reports/check.ts';
+import { listOf, objectOf, recordOf, text, whole } from '../../../../sim-core/reports/fields.ts';
 import type { WorkerRequest, WorkerResponse } from '../../messages.ts';
-import {
-  checkSize,
-  count,
-  flag,
-  listOf,
-  object,
-  oneOf,
-  optional,
-  recordOf,
-  text,
-} from './readers.ts';
-import type { Reader } from './readers.ts';
-import { checkRow, coverage, explainedStep, machine, probability } from './reports.ts';
-import { races, samples, tally } from './reports.ts';
-import { exactRunOf, lessonOf } from './run.ts';
-import { updateOf } from './search.ts';
+import { partSchema, planSchema, readJobUpdate } from './job.ts';
+import { explainedStep, machine } from './machines.ts';
+import { parse } from './parse.ts';
+import { createLessonSchema, readExactRun } from './run.ts';
+import { checkSize } from './size.ts';
 
 const MAX_ERROR_LENGTH = 1000;
 
-const readProblem = object<Problem>({
+const problemSchema = objectOf<Problem>({
   error: text,
-  code: optional(oneOf(...ERROR_CODES)),
-  line: optional(count),
+  code: z.optional(z.enum(ERROR_CODES)),
+  line: z.optional(whole),
 });
 
 /** An internal error becomes an input error, because the protocol's code may have caused it. */
@@ -39,54 +31,46 @@ export function readResponse(data: unknown, request: WorkerRequest): Result<Work
   const { id } = request;
   try {
     checkSize(data, MAX_RECORDING_BYTES);
-    const progress = request.type === 'check' ? (['progress'] as const) : [];
-    const readType = oneOf(request.type, 'inputError', 'internalError', ...progress);
-    const { type } = object({ type: readType })(data);
-    if (type === 'progress') return ok({ type, id, ...object({ done: count, of: count })(data) });
+    const types = z.enum([...listResponseTypes(request), 'inputError', 'internalError']);
+    const { type } = parse(z.object({ type: types }), data);
     if (type === 'inputError' || type === 'internalError') {
-      const problem = readProblem(data);
+      const problem = parse(problemSchema, data);
       const error = shorten(problem.error, MAX_ERROR_LENGTH);
       const lead = type === 'inputError' ? '' : 'The protocol could not be run: ';
       return ok({ type: 'inputError', id, ...problem, error: lead + error });
     }
-    return ok({ type, id, ...fieldsOf(request)(data) } as WorkerResponse);
+    return ok({ type, id, ...readFields(data, type, request) } as WorkerResponse);
   } catch (error) {
     const reason = shorten(error instanceof Error ? error.message : String(error), 200);
     return err(`The protocol was stopped, because its result is invalid or too large (${reason}).`);
   }
 }
 
-/** Returns the reader for the fields of the response to a request. */
-function fieldsOf(request: WorkerRequest): Reader<object> {
+function listResponseTypes(request: WorkerRequest): string[] {
+  const step = request.type === 'job' && request.step?.do;
+  return step === 'plan' ? ['plan'] : step === 'run' ? ['job', 'part'] : [request.type];
+}
+
+function readFields(data: unknown, type: string, request: WorkerRequest): object {
   switch (request.type) {
     case 'lesson':
-      return object({ lesson: lessonOf(request.code) });
+      return parse(z.object({ lesson: createLessonSchema(request.code) }), data);
     case 'run':
-      return object({ run: exactRunOf(request.spec) });
-    case 'check':
-      return object({ rows: listOf(checkRow) });
-    case 'tally':
-      return object({ tally });
-    case 'samples':
-      return object({ endings: samples });
-    case 'races':
-      return object({ report: races });
-    case 'probability':
-      return object({ report: probability });
+      return { run: readExactRun(parse(z.object({ run: z.unknown() }), data).run, request.spec) };
     case 'machines':
-      return object({ machines: listOf(machine) });
+      return parse(z.object({ machines: listOf(machine) }), data);
     case 'coverage':
-      return object({ coverage: recordOf(coverage) });
+      return parse(z.object({ coverage: recordOf(coverageSchema) }), data);
     case 'steps':
-      return object({ steps: listOf(explainedStep) });
-    case 'search':
-      return object({ found: updateOf(request.search), isOver: flag });
+      return parse(z.object({ steps: listOf(explainedStep) }), data);
+    case 'job':
+      if (type === 'plan') return parse(planSchema, data);
+      return type === 'part' ? parse(partSchema, data) : readJobUpdate(data, request);
     default:
       throw new Error(`a protocol has no “${request.type}”`);
   }
 }
 
 export function isLastResponse(response: WorkerResponse): boolean {
-  if (response.type === 'search') return response.isOver;
-  return 'report' in response ? response.report.isOver : response.type !== 'progress';
+  return response.type !== 'job' || response.isOver;
 }

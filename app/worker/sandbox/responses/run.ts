@@ -1,7 +1,7 @@
 /** Validation of a protocol's lesson and runs. They have none of a lesson's links or questions. */
+import * as z from 'zod/mini';
 import { canonical, type LooseJson } from '../../../../sim-core/base/json.ts';
 import {
-  VERDICT_CODES,
   type ClaimInfo,
   type HistoryModel,
   type Lasso,
@@ -16,35 +16,47 @@ import type {
   Lesson,
 } from '../../../../sim-core/lesson/lesson.ts';
 import type { NumberParameter, Source, Variant } from '../../../../sim-core/lesson/lesson.ts';
+import {
+  claimKind,
+  listOf,
+  mark,
+  MAX_ITEMS,
+  number,
+  objectOf,
+  outcomeSchema,
+  recordOf,
+  runSpecSchema,
+  text,
+  texts,
+  verdictDetails,
+  whole,
+  word,
+} from '../../../../sim-core/reports/fields.ts';
+import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import { isReserved } from '../../../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
-import { PARAMETER, parseSpec } from '../../../../sim-core/spec/schema.ts';
+import { PARAMETER } from '../../../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import type { LocatedBeat, RunPayload } from '../../messages.ts';
-import { check, count, emptyList, integer, json, listOf, nullable, number } from './readers.ts';
-import { object, oneOf, optional, parsedBy, recordOf, text, texts } from './readers.ts';
-import { union, where, word, type Reader } from './readers.ts';
+import { json, parse } from './parse.ts';
+import { check } from './size.ts';
 import { readTrace } from './trace.ts';
 
-/** Limit on variants, parameters and claims. The authoring API allows fewer. */
-export const MAX_ITEMS = 1000;
+const absent = z.optional(z.never());
+const emptyList = listOf(z.never());
 
-export const claimKind = oneOf('always', 'never', 'eventually');
-export const outcome = oneOf('holds', 'violated', 'unknown');
-export const mark = optional(oneOf(true));
-const absent = oneOf(undefined);
-
-const expectation = union<Expectation, 'is'>('is', {
-  holds: {},
-  sometimes: {
-    share: optional(object({ num: count, of: count })),
+const expectation: z.ZodMiniType<Expectation> = z.discriminatedUnion('is', [
+  z.object({ is: z.literal('holds') }),
+  z.object({
+    is: z.literal('sometimes'),
+    share: z.exactOptional(z.object({ num: whole, of: whole })),
     isObservation: mark,
     isOptional: mark,
-  },
-  breaks: { isObservation: mark },
-});
+  }),
+  z.object({ is: z.literal('breaks'), isObservation: mark }),
+]);
 
-const variant = object<Omit<Variant, 'kind' | 'rule' | 'otherwise'>>({
+const variant = objectOf<Omit<Variant, 'kind' | 'rule' | 'otherwise'>>({
   id: word,
   title: text,
   ends: text,
@@ -52,18 +64,20 @@ const variant = object<Omit<Variant, 'kind' | 'rule' | 'otherwise'>>({
   story: emptyList,
 });
 
-const parameter = object<Omit<NumberParameter, 'choices'>>({
-  name: where((name) => PARAMETER.test(text(name)) && !isReserved(text(name)), 'a parameter name'),
+const parameter = objectOf<Omit<NumberParameter, 'choices'>>({
+  name: text.check(
+    z.refine((name) => PARAMETER.test(name) && !isReserved(name), 'expected a parameter name'),
+  ),
   title: text,
-  unit: oneOf('ms', ''),
+  unit: z.enum(['ms', '']),
   least: number,
   most: number,
   usual: number,
 });
 
-const historyModel = optional(object<HistoryModel>({ model: text, initial: recordOf(json) }));
+const historyModel = z.optional(objectOf<HistoryModel>({ model: text, initial: recordOf(json) }));
 
-const claim = object<ClaimInfo>({
+const claim = objectOf<ClaimInfo>({
   name: word,
   kind: claimKind,
   sentence: text,
@@ -72,7 +86,7 @@ const claim = object<ClaimInfo>({
   historyModel,
 });
 
-const heldValue = object<Omit<HeldValue, 'fact' | 'nodes'>>({
+const heldValue = objectOf<Omit<HeldValue, 'fact' | 'nodes'>>({
   name: text,
   part: text,
   path: texts,
@@ -83,104 +97,98 @@ type BareLesson = {
   [Key in keyof Lesson as undefined extends Lesson[Key] ? never : Key]: Lesson[Key];
 };
 
-export function lessonOf(code: string | undefined): Reader<Lesson> {
-  return object<BareLesson & Pick<Lesson, 'code' | 'picture'>>({
-    id: oneOf(PROTOCOL_ID),
-    code: where((value) => value === code, 'the requested code'),
+export function createLessonSchema(code: string | undefined): z.ZodMiniType<Lesson> {
+  return objectOf<BareLesson & Pick<Lesson, 'code' | 'picture'>>({
+    id: z.literal(PROTOCOL_ID),
+    code: z.literal(code, 'expected the requested code'),
     title: text,
     theme: word,
     question: text,
-    source: object<Source>({ document: text, where: text }),
+    source: objectOf<Source>({ document: text, where: text }),
     text: emptyList,
-    advice: oneOf(''),
-    challenge: oneOf(''),
-    goal: oneOf(null),
-    seed: oneOf(1),
+    advice: z.literal(''),
+    challenge: z.literal(''),
+    goal: z.literal(null),
+    seed: z.literal(1),
     variants: listOf(variant, MAX_ITEMS),
     parameters: listOf(parameter, MAX_ITEMS),
-    picture: object<Pick<DiagramOptions, 'holds'>>({ holds: listOf(heldValue, MAX_ITEMS) }),
+    picture: objectOf<Pick<DiagramOptions, 'holds'>>({ holds: listOf(heldValue, MAX_ITEMS) }),
     claims: listOf(claim, MAX_ITEMS),
   });
 }
 
-/** Reads a spec of the requested protocol, with any variant, seed, parameters and edits. */
-export function specOf({ scenario, code }: RunSpec): Reader<RunSpec> {
-  return (value) => {
-    const spec = parsedBy(parseSpec)(value);
-    check(spec.scenario === scenario && spec.code === code, 'the requested code');
-    return { ...spec, variant: word(spec.variant), seed: count(spec.seed) };
-  };
+/** Accepts a spec of the requested protocol, with any variant, seed, parameters and edits. */
+export function checkCode(spec: RunSpec, { scenario, code }: Partial<RunSpec>): void {
+  check(spec.scenario === scenario && spec.code === code, 'the requested code');
 }
 
-export function runOf(requested: RunSpec): Reader<RunPayload> {
-  return (value) => {
-    const { trace } = object({ trace: readTrace })(value);
-    const event = integer(0, trace.length - 1);
-    const run = object<RunPayload>({
-      lesson: lessonOf(requested.code),
-      spec: specOf(requested),
-      fingerprint: where((one) => /^[0-9a-f]{16}$/.test(text(one)), 'a fingerprint'),
-      verdicts: listOf(verdictOf(event), MAX_ITEMS),
-      measured: emptyList,
-      historyModel,
-      trace: () => trace,
-      lines: optional(listOf(count, trace.length)),
-      protocols: emptyList,
-      links: oneOf('ordered', 'fifo', 'unordered'),
-      beats: listOf(
-        object<Pick<LocatedBeat, 'text' | 'event' | 'isAboutClaim'>>({
-          isAboutClaim: mark,
-          text,
-          event: integer(-1, trace.length - 1),
-        }),
-      ),
-      solved: oneOf(false),
-      notApplied: texts,
-      skipped: absent,
-      question: oneOf(null),
-    })(value);
-    check(
-      run.lesson.variants.some(({ id }) => id === run.spec.variant),
-      'a known variant',
-    );
-    return run;
-  };
-}
-
-/** Like `runOf`, but the run must have exactly the requested spec. */
-export function exactRunOf(requested: RunSpec): Reader<RunPayload> {
-  return (value) => {
-    const run = runOf(requested)(value);
-    // The engine omits parameters that have their default value.
-    const defaults = Object.fromEntries(run.lesson.parameters.map((one) => [one.name, one.usual]));
-    const write = (spec: RunSpec): string =>
-      canonical({
-        ...spec,
-        parameters: { ...defaults, ...spec.parameters },
-      } as unknown as LooseJson);
-    check(write(run.spec) === write(specOf(requested)(requested)), 'the requested run');
-    return run;
-  };
-}
-
-function verdictOf(event: Reader<number>): Reader<Verdict> {
-  const operation = { begun: event, words: text };
-  const order = object<EvidenceOrder>({
-    steps: listOf(object<PlacedOperation>({ ...operation, leaves: text, point: optional(number) })),
-    stuck: nullable(object<StuckOperation>({ ...operation, because: text })),
+export function readRun(value: unknown, requested: Partial<RunSpec>): RunPayload {
+  const trace = readTrace(parse(z.object({ trace: z.unknown() }), value).trace);
+  const event = integer('it', 0, trace.length - 1);
+  const schema = objectOf<Omit<RunPayload, 'trace'>>({
+    lesson: createLessonSchema(requested.code),
+    spec: runSpecSchema,
+    fingerprint: text.check(z.regex(/^[0-9a-f]{16}$/, 'expected a fingerprint')),
+    verdicts: listOf(createVerdictSchema(event), MAX_ITEMS),
+    measured: emptyList,
+    historyModel,
+    lines: z.optional(listOf(whole, trace.length)),
+    protocols: emptyList,
+    links: z.enum(['ordered', 'fifo', 'unordered']),
+    beats: listOf(
+      objectOf<Pick<LocatedBeat, 'text' | 'event' | 'isAboutClaim'>>({
+        isAboutClaim: mark,
+        text,
+        event: integer('it', -1, trace.length - 1),
+      }),
+    ),
+    solved: z.literal(false),
+    notApplied: texts,
+    skipped: absent,
+    question: z.literal(null),
   });
-  return object<Verdict>({
+  const run = { ...parse(schema, value), trace };
+  checkCode(run.spec, requested);
+  check(
+    run.lesson.variants.some(({ id }) => id === run.spec.variant),
+    'a known variant',
+  );
+  return run;
+}
+
+/** Like `readRun`, but the run must have exactly the requested spec. */
+export function readExactRun(value: unknown, requested: RunSpec): RunPayload {
+  const run = readRun(value, requested);
+  // The engine omits parameters that have their default value.
+  const defaults = Object.fromEntries(run.lesson.parameters.map((one) => [one.name, one.usual]));
+  const write = (spec: RunSpec): string =>
+    canonical({
+      ...spec,
+      parameters: { ...defaults, ...spec.parameters },
+    } as unknown as LooseJson);
+  check(write(run.spec) === write(parse(runSpecSchema, requested)), 'the requested run');
+  return run;
+}
+
+function createVerdictSchema(event: z.ZodMiniType<number>): z.ZodMiniType<Verdict> {
+  const operation = { begun: event, words: text };
+  const order = objectOf<EvidenceOrder>({
+    steps: listOf(
+      objectOf<PlacedOperation>({ ...operation, leaves: text, point: z.optional(number) }),
+    ),
+    stuck: z.nullable(objectOf<StuckOperation>({ ...operation, because: text })),
+  });
+  return objectOf<Verdict>({
     claim: word,
     kind: claimKind,
-    outcome,
+    outcome: outcomeSchema,
     sentence: text,
     witness: listOf(event),
-    premises: count,
-    code: optional(oneOf(...VERDICT_CODES)),
-    line: optional(count),
-    lasso: optional(object<Lasso>({ from: event, title: text, label: text })),
-    evidence: optional(
-      object<Evidence>({ kind: oneOf('orders'), key: text, orders: listOf(order) }),
+    premises: whole,
+    ...verdictDetails,
+    lasso: z.optional(objectOf<Lasso>({ from: event, title: text, label: text })),
+    evidence: z.optional(
+      objectOf<Evidence>({ kind: z.literal('orders'), key: text, orders: listOf(order) }),
     ),
   });
 }

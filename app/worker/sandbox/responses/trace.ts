@@ -1,9 +1,20 @@
 /** Validation of a trace: every column has its length, and every reference has a target. */
+import * as z from 'zod/mini';
+import { MAX_DEPTH } from '../../../../sim-core/base/json-text.ts';
 import {
   MAX_DURATION,
   MAX_EVENTS,
   MAX_NODES,
 } from '../../../../sim-core/formats/exchange/recording/recording.ts';
+import {
+  flag,
+  listOf,
+  objectOf,
+  recordOf,
+  text,
+  texts,
+} from '../../../../sim-core/reports/fields.ts';
+import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import type {
   NarrowArray,
   NodeInfo,
@@ -14,25 +25,30 @@ import type { TraceData, ValueTable } from '../../../../sim-core/trace/columns.t
 import { EVENT_KINDS } from '../../../../sim-core/trace/event.ts';
 import type { DisplayNames, Guide } from '../../../../sim-core/trace/guide.ts';
 import { openTexts } from '../../../../sim-core/trace/texts.ts';
-import { check, checkSize, flag, integer, listOf, MAX_DEPTH, object, optional } from './readers.ts';
-import { recordOf, text, texts, where, type Reader } from './readers.ts';
+import { parse } from './parse.ts';
+import { check, checkSize } from './size.ts';
 
 /** Values share their parts, so a small table can describe a huge value. This many parts fit. */
 const MAX_VALUE_SIZE = 10_000_000;
 
-function column<T>(...types: readonly (abstract new (length: number) => unknown)[]): Reader<T> {
-  return where((value) => types.some((type) => value instanceof type), 'a typed array');
+function column<T>(
+  ...types: readonly (abstract new (length: number) => unknown)[]
+): z.ZodMiniType<T> {
+  return z.custom<T>(
+    (value) => types.some((type) => value instanceof type),
+    'expected a typed array',
+  );
 }
 
 const narrow = column<NarrowArray>(Uint8Array, Uint16Array, Uint32Array);
 const words = column<Uint32Array>(Uint32Array);
-const names = optional(recordOf(text));
+const names = z.optional(recordOf(text));
 
 /** The fields that a protocol's guide has. */
-const guide = object<Pick<Guide, 'words' | 'claims' | 'happened' | 'didNotHappen'>>({
-  words: optional(
-    object<Pick<DisplayNames, 'isLiteral' | 'fields'>>({
-      isLiteral: optional(flag),
+const guide = objectOf<Pick<Guide, 'words' | 'claims' | 'happened' | 'didNotHappen'>>({
+  words: z.optional(
+    objectOf<Pick<DisplayNames, 'isLiteral' | 'fields'>>({
+      isLiteral: z.optional(flag),
       fields: names,
     }),
   ),
@@ -41,15 +57,15 @@ const guide = object<Pick<Guide, 'words' | 'claims' | 'happened' | 'didNotHappen
   didNotHappen: names,
 });
 
-const readColumns = object<Omit<TraceData, 'annotations'>>({
+const traceColumns = objectOf<Omit<TraceData, 'annotations'>>({
   nodes: listOf(
-    object<NodeInfo>({ name: text, group: text, parts: texts, threads: texts }),
+    objectOf<NodeInfo>({ name: text, group: text, parts: texts, threads: texts }),
     MAX_NODES,
   ),
   places: texts,
   types: texts,
-  length: integer(0, MAX_EVENTS),
-  ends: integer(0, MAX_DURATION) as Reader<TraceData['ends']>,
+  length: integer('it', 0, MAX_EVENTS),
+  ends: integer('it', 0, MAX_DURATION) as z.ZodMiniType as z.ZodMiniType<TraceData['ends']>,
   at: words,
   kind: column(Uint8Array),
   place: narrow,
@@ -59,21 +75,21 @@ const readColumns = object<Omit<TraceData, 'annotations'>>({
   cause: column(Int32Array),
   detail: words,
   details: words,
-  states: object<StateTable>({
+  states: objectOf<StateTable>({
     fields: texts,
     node: column(Uint16Array),
     step: words,
     slot: narrow,
     value: words,
   }),
-  values: object<ValueTable>({ refs: words, starts: words }),
-  texts: object<TextTable>({ bytes: column(Uint8Array), starts: words }),
+  values: objectOf<ValueTable>({ refs: words, starts: words }),
+  texts: objectOf<TextTable>({ bytes: column(Uint8Array), starts: words }),
   marks: words,
-  guide: optional(guide),
+  guide: z.optional(guide),
 });
 
 export function readTrace(value: unknown): TraceData {
-  const data = readColumns(value);
+  const data = parse(traceColumns, value);
   checkEvents(data);
   checkStarts(data.texts.starts, data.texts.bytes.length);
   const checkJson = createJsonChecker(data.texts);

@@ -1,0 +1,114 @@
+/** The thread executor. It runs the tasks of any job on worker threads. */
+import { extname } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { finish } from '../../sim-core/base/computation.ts';
+import type { OpenJob } from '../../sim-core/jobs/execute.ts';
+import { runTask, TaskQueue, type Shard, type TaskResult } from '../../sim-core/jobs/job.ts';
+import type { ProtocolOrigin } from '../protocol/load.ts';
+import { throttleProgress } from '../terminal.ts';
+import type { TaskMessage } from './serve-tasks.ts';
+
+export const MAX_CORES = 256;
+
+/** Parts are merged in groups of this size, so that a long job needs little memory. */
+const MAX_PARTS = 1000;
+
+export interface PoolOptions {
+  readonly cores: number;
+  /** The user's protocol, if the jobs are not about lessons. */
+  readonly origin?: ProtocolOrigin | null;
+  /** A script that calls `serveTasks`. Defaults to `job-worker`. */
+  readonly script?: URL;
+  /** Receives the progress of long tasks. */
+  readonly onProgress?: (text: string) => void;
+}
+
+export class ThreadPool {
+  private readonly workers: Worker[] = [];
+  private readonly idle: Worker[] = [];
+  private readonly waiting: (() => void)[] = [];
+  private claimed = 0;
+  private isClosed = false;
+  private readonly options: PoolOptions;
+
+  constructor(options: PoolOptions) {
+    this.options = options;
+  }
+
+  /**
+   * Returns the merged parts of all tasks, or of one shard. Jobs start in the order of these calls.
+   * Rejects if a task throws.
+   */
+  async run(job: OpenJob, shard?: Shard, onPart?: (part: unknown) => void): Promise<unknown> {
+    const queue = new TaskQueue(job.plan(shard));
+    const { cores, script, onProgress } = this.options;
+    // A single thread would only load the same code again.
+    const isInline = cores === 1 && !script;
+    const show = throttleProgress({ progress: (text) => onProgress?.(text) });
+    // A thread stays with its job while that has tasks, because it keeps only one job open.
+    const work = async (): Promise<void> => {
+      let worker: Worker | undefined;
+      for (const [task, complete] of queue) {
+        if (this.isClosed) throw new Error('The thread pool is closed.');
+        const result = isInline
+          ? finish(runTask(job, task), ({ text }) => text && show(text))
+          : await this.send((worker ??= this.idle.pop() ?? this.start()), {
+              request: job.request,
+              task,
+            });
+        complete(result);
+        onPart?.(result.part);
+        if (queue.parts.length >= MAX_PARTS) queue.parts = [job.merge(queue.parts)];
+      }
+      if (worker) this.idle.push(worker);
+    };
+    await Promise.all(Array.from({ length: cores }, () => this.withCore(work)));
+    return job.merge(queue.parts);
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true;
+    await Promise.all(this.workers.map((worker) => worker.terminate()));
+  }
+
+  private async withCore(work: () => Promise<void>): Promise<void> {
+    if (++this.claimed > this.options.cores)
+      await new Promise<void>((resolve) => this.waiting.push(resolve));
+    try {
+      await work();
+    } finally {
+      this.claimed--;
+      this.waiting.shift()?.();
+    }
+  }
+
+  private start(): Worker {
+    const name = `job-worker${extname(import.meta.url)}`;
+    const { script = new URL(name, import.meta.url), origin } = this.options;
+    const worker = startWorker(script, origin);
+    this.workers.push(worker);
+    return worker;
+  }
+
+  private send(worker: Worker, message: TaskMessage): Promise<TaskResult> {
+    return new Promise((resolve, reject) => {
+      const receive = (reply: TaskResult | string): void => {
+        if (typeof reply === 'string') return this.options.onProgress?.(reply);
+        worker.off('message', receive).off('error', reject);
+        resolve(reply);
+      };
+      worker.on('message', receive).on('error', reject).postMessage(message);
+    });
+  }
+}
+
+/**
+ * In Node 20, worker threads do not inherit the TypeScript loader, so a checkout starts each worker
+ * with a script that registers it. The URLs are absolute, so any working directory will do.
+ */
+function startWorker(worker: URL, workerData: unknown): Worker {
+  if (extname(worker.pathname) !== '.ts') return new Worker(worker, { workerData });
+  const loader = JSON.stringify(import.meta.resolve('tsx/esm/api'));
+  const start = `import { register } from ${loader}; register(); await import("${worker.href}");`;
+  return new Worker(new URL(`data:text/javascript,${encodeURIComponent(start)}`), { workerData });
+}

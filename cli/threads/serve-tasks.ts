@@ -1,0 +1,30 @@
+/** A thread's side of the thread executor. It posts lines of progress, and then a task's result. */
+import { parentPort } from 'node:worker_threads';
+import { assert } from '../../sim-core/base/assert.ts';
+import { finish } from '../../sim-core/base/computation.ts';
+import { reopenJob, type OpenJob } from '../../sim-core/jobs/execute.ts';
+import { runTask, type TaskResult } from '../../sim-core/jobs/job.ts';
+import type { JobRequest } from '../../sim-core/jobs/schemas.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { throttleProgress } from '../terminal.ts';
+
+export interface TaskMessage {
+  readonly request: OpenJob['request'];
+  readonly task: unknown;
+}
+
+/** An error ends the thread, and reaches the pool as an `error` event. */
+export function serveTasks(
+  load: (lesson: string) => Promise<readonly Scenario[]>,
+  guard = (work: () => Promise<TaskResult>) => work(),
+): void {
+  const post = (reply: TaskResult | string): void => parentPort?.postMessage(reply);
+  parentPort?.on('message', ({ request, task }: TaskMessage) => {
+    void guard(async () => {
+      const job = reopenJob(request as JobRequest, await load(request.spec.scenario));
+      assert(job.ok, 'a job that the main thread has opened also opens in a worker');
+      const show = throttleProgress({ progress: post });
+      return finish(runTask(job.value, task), ({ text }) => text && show(text));
+    }).then(post);
+  });
+}

@@ -1,0 +1,66 @@
+/** The terminal, the library and the page give the same results for the same requests. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import * as library from '../lib/index.js';
+import { test } from './fixtures.ts';
+import { BRIEF, open } from './page-actions.ts';
+
+/** No seed delays a reply for 300 ms, so only the search finds this bug. */
+const source = readFileSync('examples/starter.ts', 'utf8')
+  .replace(/const forgets = .*/, 'const forgets = true;')
+  .replace("'retry', 30)", "'retry', 300)");
+
+const SUBJECTS = [
+  { name: 'a lesson', subject: 'store/counter', variant: 'get-and-update', fails: [] },
+  { name: 'a model', subject: 'models/two-phase', variant: 'forgets-a-vote', fails: [] },
+  { name: 'a protocol', subject: { source }, variant: 'main', fails: ['applied-at-most-once'] },
+];
+
+for (const { name, subject, variant, fails } of SUBJECTS) {
+  test(`all front ends agree about ${name}`, async ({ page }) => {
+    const isLesson = typeof subject === 'string';
+    const { link, scenario } = await library.run(
+      isLesson ? { scenario: subject, variant } : subject,
+    );
+    const argument = isLesson ? subject : link;
+    const show = (to: string) =>
+      page.evaluate((hash) => window.lightcone.open(hash, { trust: true }), to);
+    await open(page, '#/');
+    await show(link);
+
+    const rows = runCommand('check', argument, '--seeds', '30');
+    expect(rows.filter(({ ok }) => !ok)).toMatchObject(
+      fails.map((claim) => ({ claim, violated: 0 })),
+    );
+    expect(await library.check(subject, { seeds: 30 })).toEqual(rows);
+    expect(
+      await page.evaluate((id) => window.lightcone.check(id, { seeds: 30 }), scenario),
+    ).toEqual(rows);
+
+    const { states, claims } = runCommand('explore', argument, '--variant', variant);
+    expect(await library.explore(subject, { variant })).toMatchObject(
+      claims.map(({ claim, outcome }) => ({ claim, outcome, states })),
+    );
+
+    const shortest = await library.shrink(subject, { variant });
+    const shrunk = runCommand('shrink', shortest.link);
+    expect(claims.find(({ claim }) => claim === shortest.claim).run.told).toEqual(shortest.steps);
+    expect(shrunk.steps).toHaveLength(shortest.steps.length);
+
+    await show(`${shortest.link.replace('#/', '#/explore/')}&${BRIEF}&check.run=states`);
+    const checker = page.getByRole('region', { name: 'All states' });
+    await expect(checker).toContainText(`${states.toLocaleString('en')} states`);
+    for (const step of shortest.steps) await expect(checker).toContainText(step);
+    await expect(
+      page.getByRole('region', { name: 'The shortest run' }).getByRole('listitem'),
+    ).toContainText(shrunk.steps.map(({ sentence }) => sentence));
+  });
+}
+
+function runCommand(...args: string[]) {
+  const command = ['lightcone.js', ...args, '--trust', '--json'];
+  const { stdout, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
+  if (stdout === '') throw new Error(stderr);
+  return JSON.parse(stdout);
+}

@@ -1,0 +1,92 @@
+/** Opening of any job, and the inline executor, which runs its tasks in the calling thread. */
+import * as z from 'zod/mini';
+import { finish, type Computation, type ProgressListener } from '../base/computation.ts';
+import { err, ok, type Result } from '../base/result.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import { prepareRun } from '../run/prepare.ts';
+import { parseSpec } from '../spec/schema.ts';
+import { openCheck } from './check.ts';
+import { openExplore, openModels } from './explore.ts';
+import { runTask, TaskQueue, type Job, type JobFactory, type Shard } from './job.ts';
+import { openLiveness } from './liveness.ts';
+import { openProbability, openRaces } from './races.ts';
+import { openCoverage, openEndings, openOutcomes, openSample } from './sample.ts';
+import {
+  JOB_SCHEMAS,
+  type JobName,
+  type JobOptions,
+  type JobRequest,
+  type JobResult,
+} from './schemas.ts';
+import { openFailure, openShrink } from './shrink.ts';
+import { openSwarm } from './swarm.ts';
+
+const FACTORIES: { readonly [Name in JobName]: JobFactory<Name> } = {
+  check: openCheck,
+  explore: openExplore,
+  liveness: openLiveness,
+  swarm: openSwarm,
+  shrink: openShrink,
+  failure: openFailure,
+  races: openRaces,
+  probability: openProbability,
+  sample: openSample,
+  endings: openEndings,
+  outcomes: openOutcomes,
+  coverage: openCoverage,
+  models: openModels,
+};
+
+export interface OpenJob<Name extends JobName = JobName> extends Job<JobResult<Name>> {
+  readonly scenario: Scenario;
+  /** Another thread opens the same job from this request. */
+  readonly request: Pick<JobRequest, 'job' | 'spec'>;
+}
+
+/** Validates a request, which may come from a script. */
+export function openJob<Name extends JobName>(
+  request: JobRequest<Name>,
+  scenarios: readonly Scenario[],
+): Result<OpenJob<Name>> {
+  const name: Name = request.job;
+  const given = parseSpec(request.spec);
+  if (!given.ok) return given;
+  const options = z.safeParse<z.ZodMiniType>(JOB_SCHEMAS[name].request, request);
+  if (!options.success) return err(options.error.issues.map(({ message }) => message)[0] ?? '');
+  const prepared = prepareRun(scenarios, given.value);
+  if (!prepared.ok) return prepared;
+  // The compiler cannot tell that the schema and the factory have the same name.
+  const job = FACTORIES[name](
+    { ...prepared.value, given: given.value },
+    options.data as JobOptions<Name>,
+  );
+  return job.ok ? ok({ ...job.value, scenario: prepared.value.scenario, request }) : job;
+}
+
+let latest: { key: string; scenario: Scenario | undefined; job: Result<OpenJob> } | undefined;
+
+/** Keeps the latest job open, because a worker's tasks share state machines and memoized steps. */
+export function reopenJob(request: JobRequest, scenarios: readonly Scenario[]): Result<OpenJob> {
+  const key = JSON.stringify(request);
+  const scenario = scenarios.find(({ lesson }) => lesson.id === request.spec.scenario);
+  if (latest?.key !== key || latest.scenario !== scenario) {
+    latest = { key, scenario, job: openJob(request, scenarios) };
+  }
+  return latest.job;
+}
+
+/** Runs all tasks, or those of one shard, and merges their parts. */
+export function* runTasks<Output>(job: Job<Output>, shard?: Shard): Computation<unknown, Output> {
+  const queue = new TaskQueue(job.plan(shard));
+  for (const [task, complete] of queue) complete(yield* runTask(job, task));
+  return job.merge(queue.parts);
+}
+
+export function runJob<Name extends JobName>(
+  request: JobRequest<Name>,
+  scenarios: readonly Scenario[],
+  onProgress?: ProgressListener<JobResult<Name>>,
+): Result<JobResult<Name>> {
+  const job = openJob<Name>(request, scenarios);
+  return job.ok ? job.value.conclude(finish(runTasks(job.value), onProgress)) : job;
+}

@@ -1,0 +1,117 @@
+/** The `explore` job, which searches a variant and audits the result, and the `models` job. */
+import { mapInterim } from '../base/computation.ts';
+import { suggest } from '../base/nearest.ts';
+import { quoted } from '../base/quoted.ts';
+import { err, ok } from '../base/result.ts';
+import { findLivenessTarget } from '../explore/liveness/target.ts';
+import { advanceSearch, type SearchSnapshot } from '../explore/search-protocol.ts';
+import { auditSearch } from '../explore/states/audit.ts';
+import { searchStates } from '../explore/states/search.ts';
+import { mergeShards, toShardResult, type ShardResult } from '../explore/states/shards.ts';
+import type { Step } from '../kernel/interventions.ts';
+import { findSymmetricGroups } from '../explore/states/symmetry.ts';
+import { NO_FAULTS } from '../lesson/budgets.ts';
+import { isObservation } from '../lesson/observation.ts';
+import { findPublished } from '../lesson/published.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { ModelSummary, SearchOptions } from '../reports/search.ts';
+import { getStoredDoubts, whyNotModelChecked } from '../run/claim-coverage.ts';
+import { getConfiguration } from '../run/prepare.ts';
+import { getParameters } from '../run/run.ts';
+import { withSteps } from '../run/steps.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { createSingleTaskJob, takeShard, type Job, type JobFactory } from './job.ts';
+import type { JobResult } from './schemas.ts';
+
+/** The search of the whole state space, or the searches of some shards. */
+type ExplorePart = readonly (SearchSnapshot | ShardResult)[];
+
+/** A shard does not report the cost of its search. */
+const NO_COST = { steps: 0, expected: null, bytes: 0, mostBytes: 0, varying: null };
+
+export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, { options, ...limits }) => {
+  const { config, isMinimalModel } = getConfiguration(scenario, spec);
+  const known = config.claims.map(({ name }) => name);
+  const unknown = options.claims?.find((claim) => !known.includes(claim));
+  if (unknown !== undefined)
+    return err(`The search has no claim ${quoted(unknown)}. ${suggest(unknown, known)}`);
+  // A depth-bounded search continues after a violation, as every shard does.
+  const settings = {
+    seed: scenario.lesson.seed,
+    endsAtViolation: options.depth === undefined,
+    ...options,
+  };
+  const canSplit =
+    options.depth !== undefined && !options.symmetry && !limits.states && !limits.until;
+  const toResult = ({ report, expanded }: SearchSnapshot): JobResult<'explore'> => {
+    const violations = report.findings.filter((one) => one.outcome === 'violated');
+    const examples = toExamples({ ...spec, seed: report.seed }, violations, isMinimalModel);
+    return { report, expanded, symmetric: findSymmetricGroups(config, report.budgets), examples };
+  };
+  return ok<Job<JobResult<'explore'>, Pick<SearchOptions, 'shard'>, ExplorePart>>({
+    plan: (shard) => (shard && canSplit ? [{ shard }] : takeShard([{}], shard)),
+    *run(task) {
+      const search = searchStates(config, { ...settings, ...task });
+      const { report, expanded } = yield* mapInterim(
+        advanceSearch(search, spec.variant, limits),
+        toResult,
+      );
+      if (task.shard) return [toShardResult(search)];
+      // The user saw a stopped search before its audit, and its link must show the same.
+      const isStopped = expanded === limits.until && report.reach === 'under way';
+      return [{ report: isStopped ? report : auditSearch(config, report), expanded }];
+    },
+    merge: (parts) => parts.flat(),
+    conclude(part) {
+      const snapshot = part.find((one) => 'report' in one);
+      if (snapshot) return ok(toResult(snapshot));
+      const merged = mergeShards(part.filter((one) => 'names' in one));
+      return ok(toResult({ report: auditSearch(config, { ...merged, ...NO_COST }), expanded: 0 }));
+    },
+  });
+};
+
+/** @param spec has the seed of the search */
+export function toExamples(
+  spec: RunSpec,
+  violations: readonly { readonly claim: string; readonly steps: readonly Step[] }[],
+  isMinimalModel: boolean,
+) {
+  return violations.map(({ claim, steps }) => ({
+    claim,
+    spec: withSteps(spec, steps, isMinimalModel ? { smallest: true } : {}),
+  }));
+}
+
+export const openModels: JobFactory<'models'> = ({ scenario, spec }) =>
+  createSingleTaskJob<JobResult<'models'>>(function* () {
+    yield {};
+    return ok({ models: listModels(scenario, spec) });
+  });
+
+function listModels(scenario: Scenario, spec: RunSpec): ModelSummary[] {
+  const published = findPublished(scenario, getParameters(scenario, spec));
+  return scenario.lesson.variants.map(({ id: variant }): ModelSummary => {
+    const { config, isMinimalModel } = getConfiguration(scenario, { ...spec, variant });
+    const liveness = findLivenessTarget(scenario, { ...spec, variant });
+    return {
+      variant,
+      isMinimalModel,
+      ...(config.derived && { parameters: config.derived.parameters }),
+      hasSymmetry: (config.symmetric ?? []).length > 0,
+      ...(published && { published }),
+      hasScript: config.script.length > 0,
+      disabled: config.disabled,
+      whenIdle: config.whenIdle ?? [],
+      observations: scenario.lesson.claims
+        .map(({ name }) => name)
+        .filter((name) => isObservation(scenario.lesson, variant, name)),
+      doubts: getStoredDoubts(scenario, variant),
+      leftOut: whyNotModelChecked(scenario, variant),
+      nodes: config.nodes.map(({ name }) => name),
+      budgets: { ...NO_FAULTS, ...config.budgets },
+      claims: config.claims.map(({ name, kind }) => ({ name, kind })),
+      ...(!liveness.ok && { whyNoLiveness: liveness.error }),
+    };
+  });
+}

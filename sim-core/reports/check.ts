@@ -1,0 +1,87 @@
+/** Schema of a check's rows. Their type is part of the library, and is in `lesson/check-row.ts`. */
+import * as z from 'zod/mini';
+import type { CheckRow, ChoiceRow, ClaimSearch, ExampleRun } from '../lesson/check-row.ts';
+import type { Coverage } from '../lesson/coverage.ts';
+import {
+  budgetsSchema,
+  flag,
+  listOf,
+  mark,
+  number,
+  objectOf,
+  recordOf,
+  text,
+  texts,
+  verdictDetails,
+  whole,
+  word,
+} from './fields.ts';
+
+const exercised = z.exactOptional(z.literal(false));
+const extent = {
+  states: whole,
+  budgets: budgetsSchema,
+  besides: z.exactOptional(texts),
+  onRecord: mark,
+  exercised,
+};
+
+export const coverageSchema: z.ZodMiniType<Coverage> = z.discriminatedUnion('on', [
+  z.object({ on: z.literal('all states'), ...extent }),
+  z.object({ on: z.literal('depth'), depth: whole, ...extent }),
+  z.object({ on: z.literal('seeds'), seeds: whole, why: text }),
+]);
+
+const search = objectOf<ClaimSearch>({
+  outcome: z.enum(['holds', 'violated', 'not judged']),
+  steps: z.optional(whole),
+  why: z.optional(text),
+  limit: z.optional(text),
+  exercised,
+  isComplete: flag,
+  states: whole,
+  depth: number,
+  parameters: recordOf(number),
+  budgets: budgetsSchema,
+  varying: z.optional(z.object({ field: text, values: whole })),
+});
+
+const choice = objectOf<ChoiceRow>({
+  parameter: text,
+  value: number,
+  choice: text,
+  runs: whole,
+  violated: whole,
+  first: z.nullable(whole),
+});
+
+const example = objectOf<ExampleRun>({
+  seed: z.nullable(whole),
+  sentence: text,
+  ...verdictDetails,
+  link: text.check(z.regex(/^#\//)),
+});
+
+export const checkRowSchema = objectOf<CheckRow>({
+  scenario: text,
+  variant: word,
+  claim: word,
+  expect: z.enum(['holds', 'sometimes', 'breaks']),
+  stated: number,
+  runs: whole,
+  violated: whole,
+  unknown: whole,
+  tested: whole,
+  exercised,
+  rate: number,
+  ok: flag,
+  sentence: text,
+  rateWarning: z.optional(z.enum(['high', 'low'])),
+  footing: z.optional(coverageSchema),
+  choices: z.optional(listOf(choice)),
+  observation: mark,
+  search: z.optional(search),
+  disagreement: z.optional(text),
+  example: z.optional(example),
+  warnings: z.optional(texts),
+});
