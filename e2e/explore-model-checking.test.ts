@@ -2,14 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { runCli } from './node.ts';
 import { test } from './fixtures.ts';
-import {
-  BRIEF,
-  countSimulationWorkers,
-  waitForIdle,
-  makeExploreBrief,
-  open,
-  verdict,
-} from './page-actions.ts';
+import { BRIEF, countSimulationWorkers, waitForIdle, open, verdict } from './page-actions.ts';
 
 const LESSON = 'proxy/fast-worker';
 
@@ -31,7 +24,6 @@ test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, as
     /could have been reordered\. Of these, \d+ changes? the verdict\.$/,
   );
   await expect(orders.getByRole('link').first()).toBeVisible();
-  await makeExploreBrief(page);
 
   const checker = section(page, 'All states');
   await checker.getByRole('combobox', { name: 'Variant to check' }).selectOption('senders');

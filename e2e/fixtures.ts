@@ -12,8 +12,10 @@ export const plainTest = base.extend<{ cpuTime: void }>({
     async ({ browserName: _ }, provide, { annotations }) => {
       await provide();
       // Counts from the end of the previous test, to include start-up and `beforeAll`.
-      const seconds = Math.max(0, readCpuSeconds() - reportedSeconds);
-      reportedSeconds += seconds;
+      const total = readCpuSeconds();
+      // The total falls if a process outlives its parent, as when a test kills a browser.
+      const seconds = Math.max(0, total - reportedSeconds);
+      reportedSeconds = total;
       annotations.push({ type: 'cpu', description: seconds.toFixed(2) });
     },
     { auto: true },

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { BRIEF, makeExploreBrief, open, verdict, waitForIdle } from './page-actions.ts';
+import { BRIEF, open, verdict, waitForIdle } from './page-actions.ts';
 
 const DUEL = 'steps 26 to 51 repeat with higher values of ballot and promised';
 
@@ -69,7 +69,6 @@ test(
     await open(page, `#/playground/protocol?code=1.${code}`);
     await page.getByRole('button', { name: 'Run this code' }).click();
     await page.getByRole('button', { name: 'Explore', exact: true }).click();
-    await makeExploreBrief(page);
     await search(page);
     await livelocks(page).getByRole('link', { name: 'Open the lasso as a run' }).click();
     await expect(verdict(page, 'Livelock')).toBeVisible();

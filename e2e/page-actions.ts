@@ -3,17 +3,10 @@
  * signal to wait for.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { openLink } from './automation.ts';
 import { isWaitingForLink } from './shared-page.ts';
 
 /** Link fields for Explore: few seeds and swaps, and a coarse curve. The page is soon idle. */
 export const BRIEF = 'seeds.count=20&races.pairs=3000&races.curve=3000';
-
-/** Applies `BRIEF` to an Explore page that a button has opened. */
-export async function makeExploreBrief(page: Page): Promise<void> {
-  await expect(page).toHaveURL(/#\/explore\//);
-  await openLink(page, `${page.url()}&${BRIEF}`);
-}
 
 /** Opens a route such as `#/store/counter?seed=7`, relative to the site root. */
 export async function open(page: Page, hash = ''): Promise<void> {
