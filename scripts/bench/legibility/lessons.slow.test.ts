@@ -4,9 +4,10 @@ import { getFigure } from '../../../app/model/figure/figure.ts';
 import { getLabelsOfMessage } from '../../../app/model/figure/message-labels.ts';
 import { sampleRun } from '../../../app/testing/sample-run.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { measureLegibility } from './measure.ts';
+import { hasAllStepsInside, measureLegibility } from './measure.ts';
 import { openLesson } from './open-lesson.ts';
 import { layOutOpeningScene } from './opening-scene.ts';
+import { findOverlappingPairs, listPaintedTexts } from './painted-texts.ts';
 import { isLegible } from './summary.ts';
 
 /** The diagram's size in a window of 1440 × 900, and on a phone. */
@@ -44,9 +45,9 @@ describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
       const run = sampleRun({ scenario: lesson.id, variant: id, seed });
       for (const size of [DESKTOP, PHONE]) {
         const scene = layOutOpeningScene(run, size);
-        const row = measureLegibility(run, size, scene);
-        expect(row.overlaps.map((pair) => pair.map(({ text }) => text))).toEqual([]);
-        expect(row.hasAllStepsInside).toBe(true);
+        const overlaps = findOverlappingPairs(listPaintedTexts(scene));
+        expect(overlaps.map((pair) => pair.map(({ text }) => text))).toEqual([]);
+        expect(hasAllStepsInside(run, scene, size)).toBe(true);
         const texts = scene.arrows
           .filter(({ label }) => label !== null)
           .flatMap(({ sent }) => getLabelsOfMessage(run.trace, sent).texts);

@@ -84,11 +84,15 @@ export function measureLegibility(
         isKey: key.has(message),
         reason: isHidden ? 'hidden' : isSteep ? 'steep' : 'unlabelled',
       })),
-    hasAllStepsInside: steps.every((event) => isInside(event, scene, size)),
+    hasAllStepsInside: hasAllStepsInside(run, scene, size),
     hasNumberedSteps: steps.length > 0 && scene.steps.length >= new Set(steps).size,
     labels: countLabels(scene, texts),
     overlaps: findOverlappingPairs(texts),
   };
+}
+
+export function hasAllStepsInside(run: OpenRun, scene: Scene, size: DiagramSize): boolean {
+  return listStepEvents(run).every((event) => isInside(event, scene, size));
 }
 
 interface JudgedMessage {

@@ -65,6 +65,9 @@ export function findPaintedLabel(texts: readonly PaintedText[], label: Label): P
 
 /** Two rotated boxes overlap unless one of their four axes separates them. */
 export function isOverlapping(a: PaintedText, b: PaintedText): boolean {
+  // Most pairs are too far apart to overlap at any angle.
+  const reach = (a.width + a.fontSize + b.width + b.fontSize) / 2;
+  if (Math.abs(a.x - b.x) > reach || Math.abs(a.y - b.y) > reach) return false;
   return [a.turn, a.turn + Math.PI / 2, b.turn, b.turn + Math.PI / 2].every((axis) => {
     const gap = Math.abs((a.x - b.x) * Math.cos(axis) + (a.y - b.y) * Math.sin(axis));
     return gap < (projectOnto(axis, a) + projectOnto(axis, b)) / 2;
