@@ -14,19 +14,22 @@ const RESULTS: Record<StageName, RegExp> = {
   runs: /No failures in 20 random runs, with [1-9]/,
 };
 
-test('every stage passes', async () => {
-  const options = ['--each=50', '--runs=20', `--only=${STAGES.join()}`];
+test('the stages of a soak with a fixed count pass', async () => {
+  // The timed soak below draws the charts.
+  const stages = STAGES.filter((stage) => stage !== 'charts');
+  const options = ['--each=50', '--runs=20', '--steps=200', `--only=${stages.join()}`];
   const output = await soak(LESSON, 'models/transaction-commit', ...options);
-  for (const stage of STAGES) expect(output).toMatch(RESULTS[stage]);
+  for (const stage of stages) expect(output).toMatch(RESULTS[stage]);
 });
 
 test('runs with random faults pass', async () => {
   expect(await soak('raft/election', '--faults=2')).toMatch(/no failures in 2 runs with faults/);
 });
 
-test('a timed soak continues until every state machine has taken enough steps', async () => {
-  const output = await soak(LESSON, '--minutes=0.001', '--seed=1', '--each=50');
-  expect(output).toMatch(/^Passed after .*: [1-9]\d* runs, .* 100000\+ steps each/m);
+test('a timed soak draws the charts, and walks every state machine far enough', async () => {
+  const output = await soak(LESSON, '--minutes=0.001', '--seed=1', '--each=50', '--steps=200');
+  expect(output).toMatch(RESULTS.charts);
+  expect(output).toMatch(/^Passed after .*: [1-9]\d* runs, .* 200\+ steps each/m);
 });
 
 async function soak(...args: string[]): Promise<string> {

@@ -10,6 +10,7 @@
  *                                              whose claims must hold under all faults;
  *                                              `raft/parts` is Raft with any mix of its features
  *     npm run soak -- --runs 100000            a fixed count: the same result on any machine
+ *     npm run soak -- --steps 1000             this many steps per state machine, not 100,000
  *     npm run soak -- --only walks,runs        only these `STAGES`, also with a fixed count
  *     npm run soak -- locks models/two-phase   only these families, lessons and models
  *     npm run soak -- --shard 3/8 --out 3.json one shard of a fixed count, for `lightcone merge`
@@ -36,7 +37,7 @@ import {
   type ProgressListener,
 } from './soak/tasks.ts';
 import * as stages from './soak/stages.ts';
-import { MIN_STEPS, SCENARIOS } from './soak/stages.ts';
+import { SCENARIOS } from './soak/stages.ts';
 import { listTrainingSpecs, startWalks } from './soak/walks.ts';
 
 const PROGRESS_SECONDS = 10;
@@ -66,7 +67,7 @@ async function runSoak(args: readonly string[]): Promise<CommandResult> {
 }
 
 /** Returns no stage if the named lessons and models leave it nothing to do. */
-function planStage(name: StageName, { scope, seed, each, runs }: SoakOptions): Stage[] {
+function planStage(name: StageName, { scope, seed, each, runs, steps }: SoakOptions): Stage[] {
   const { names, scenarios, models } = scope;
   const lessons = stages.listLessons(scenarios);
   const stage = {
@@ -74,7 +75,7 @@ function planStage(name: StageName, { scope, seed, each, runs }: SoakOptions): S
     states: () => stages.stateCountStage(models),
     seeds: () => stages.seedStage(lessons, each),
     orders: () => stages.interleavingStage(lessons),
-    walks: () => stages.stepperStage(scenarios, seed),
+    walks: () => stages.stepperStage(scenarios, seed, steps),
     runs: () => stages.randomRunStage(scenarios, seed, runs),
   }[name]();
   if (names.length === 0) return [stage];
@@ -142,7 +143,7 @@ function runCheck({ scope, each }: SoakOptions): CommandResult {
  * Alternates walks and runs until the time is up and every state machine has taken enough steps.
  */
 function runWalksAndRuns(
-  { scope: { scenarios }, seed }: SoakOptions,
+  { scope: { scenarios }, seed, steps }: SoakOptions,
   minutes: number,
 ): CommandResult {
   const started = performance.now();
@@ -157,7 +158,7 @@ function runWalksAndRuns(
   );
   if ('wrong' in first) return commandResult(first.wrong, 1);
   let { counts } = first;
-  const walks = startWalks(specsByScenario, seed);
+  const walks = startWalks(specsByScenario, seed, steps);
   print(
     `seed ${seed}, ${minutes} min, ${scenarios.length} scenarios, ${walks.machines} state machines`,
   );
@@ -166,8 +167,8 @@ function runWalksAndRuns(
     `${walks.minSteps()}+ steps each`;
   for (let round = 0, lastPrinted = 0; ; round++) {
     const isLate = elapsed() >= 60 * minutes;
-    if (isLate && walks.minSteps() >= MIN_STEPS) break;
-    const divergence = walks.minSteps() < MIN_STEPS ? stages.continueWalks(walks) : null;
+    if (isLate && walks.minSteps() >= steps) break;
+    const divergence = walks.minSteps() < steps ? stages.continueWalks(walks) : null;
     if (divergence !== null) return commandResult(divergence, 1);
     const done: TaskResult = isLate
       ? { counts: {} }

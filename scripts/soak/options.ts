@@ -17,6 +17,8 @@ export interface SoakOptions {
   /** Duration, or null if the soak has a fixed number of runs. */
   readonly minutes: number | null;
   readonly runs: number;
+  /** Minimum number of steps per state machine, however long they take. */
+  readonly steps: number;
   readonly seed: number;
   /** Number of seeds to check first for each variant. */
   readonly each: number;
@@ -37,8 +39,15 @@ export interface Scope {
 
 const DEFAULT_MINUTES = 5;
 const DEFAULT_RUNS = 10_000;
+const DEFAULT_STEPS = 100_000;
 const MAX_MINUTES = 100_000;
-const MAX = { runs: 100_000_000, seed: MAX_SEED, each: 1_000_000, faults: 1_000_000 };
+const MAX = {
+  runs: 100_000_000,
+  steps: 100_000_000,
+  seed: MAX_SEED,
+  each: 1_000_000,
+  faults: 1_000_000,
+};
 
 /** @param now the default seed, unless the run count is fixed and the seed must be reproducible */
 export function parseSoakOptions(
@@ -66,6 +75,7 @@ export function parseSoakOptions(
   return ok({
     minutes: isCounted || faultRuns > 0 ? null : number('minutes', DEFAULT_MINUTES),
     runs: number('runs', DEFAULT_RUNS),
+    steps: number('steps', DEFAULT_STEPS),
     seed: number('seed', isCounted ? 1 : now % (MAX_SEED + 1)),
     each,
     faultRuns,

@@ -22,9 +22,6 @@ import { listTrainingSpecs, startWalks, type Walks } from './walks.ts';
 /** All lessons, and Raft with any combination of features. */
 export const SCENARIOS = [...LESSONS, RAFT_PARTS];
 
-/** Minimum number of steps per state machine, however long they take. */
-export const MIN_STEPS = 100_000;
-
 /** One run in this many uses a combination of Raft features. */
 const COMBINATION_ODDS = 10;
 const RUNS_PER_ROUND = 50;
@@ -103,13 +100,13 @@ export function interleavingStage(lessons: readonly Scenario[]): Stage {
   return createStage('orders', sentence, tasks);
 }
 
-export function stepperStage(scenarios: readonly Scenario[], seed: number): Stage {
+export function stepperStage(scenarios: readonly Scenario[], seed: number, steps: number): Stage {
   const walk = (scenario: Scenario) => (): TaskResult => {
     const specs = listTrainingSpecs(scenario, seed);
     const checked = checkRuns(specs.map((spec) => [scenario, spec]));
     if ('wrong' in checked) return checked;
-    const walks = startWalks(new Map([[scenario, specs]]), seed);
-    while (walks.minSteps() < MIN_STEPS) {
+    const walks = startWalks(new Map([[scenario, specs]]), seed, steps);
+    while (walks.minSteps() < steps) {
       const wrong = continueWalks(walks);
       if (wrong !== null) return { wrong };
     }

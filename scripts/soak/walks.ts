@@ -42,7 +42,9 @@ export function listTrainingSpecs(scenario: Scenario, seed: number): RunSpec[] {
 export function startWalks(
   training: ReadonlyMap<Scenario, readonly RunSpec[]>,
   seed: number,
+  stepsEach: number,
 ): Walks {
+  const batchSteps = Math.min(BATCH_STEPS, stepsEach);
   const machines = [...training]
     .flatMap(([scenario, specs]) => learnMachines(scenario, specs))
     .map((machine) => ({ ...machine, steps: 0, turn: 0 }));
@@ -56,8 +58,8 @@ export function startWalks(
       const machine = findLagging();
       const walker = machine.walkers[machine.turn++ % machine.walkers.length];
       assert(walker !== undefined, 'a state machine belongs to a variant');
-      const { divergence } = walk(walker, BATCH_STEPS, seed + machine.steps);
-      machine.steps += BATCH_STEPS;
+      const { divergence } = walk(walker, batchSteps, seed + machine.steps);
+      machine.steps += batchSteps;
       return divergence && { machine: walker.name, parting: divergence };
     },
   };
