@@ -66,7 +66,7 @@ test('without the earlier commit, only the current code is measured', async () =
 
 test.each([
   ['kernal', 'Unknown section "kernal".'],
-  ['--jsno', 'Unknown option --jsno. Did you mean --json or --against?'],
+  ['--jsno', 'Unknown option --jsno. Did you mean --json, --tiny or --against?'],
 ])('%s is an error', async (typo, problem) => {
   expect(await runNpmScript('bench', 'checkers', typo)).toMatchObject({
     code: 2,

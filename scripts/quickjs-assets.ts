@@ -22,22 +22,24 @@ export function inlineQuickJS(): Plugin {
   return {
     name: 'lightcone:quickjs',
     enforce: 'pre',
-    async load(id) {
-      if (!id.endsWith('/quickjs/assets.ts')) return null;
-      const { wasm, guest } = await buildAssets();
-      const base64 = Buffer.from(wasm).toString('base64');
-      return `let assets;
+    load: {
+      filter: { id: /\/quickjs\/assets\.ts$/ },
+      async handler() {
+        const { wasm, guest } = await buildAssets();
+        const base64 = Buffer.from(wasm).toString('base64');
+        return `let assets;
         export async function loadAssets() {
           return (assets ??= {
             wasm: Uint8Array.from(atob('${base64}'), (one) => one.charCodeAt(0)),
             guest: ${JSON.stringify(guest)},
           });
         }`;
+      },
     },
     // Emscripten's own URL for the file is never used, but Vite would emit a second copy for it.
-    transform: (code, id) =>
-      id.includes('/emscripten-module.')
-        ? code.replace('new URL("emscripten-module.wasm",import.meta.url)', '{}')
-        : null,
+    transform: {
+      filter: { id: /\/emscripten-module\./ },
+      handler: (code) => code.replace('new URL("emscripten-module.wasm",import.meta.url)', '{}'),
+    },
   };
 }

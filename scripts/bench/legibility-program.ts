@@ -9,12 +9,11 @@ import { measureLegibility } from './legibility/measure.ts';
 import { openLesson } from './legibility/open-lesson.ts';
 import type { DiagramSizes } from './legibility/size.ts';
 import { describeLesson, isLegible, summarise } from './legibility/summary.ts';
-import { pickCases } from './workload.ts';
 
 const sizes = JSON.parse(process.argv[2] ?? '{}') as DiagramSizes;
-const rows = pickCases(SCENARIOS).map(({ lesson }) => {
-  const size = sizes[lesson.id];
-  assert(size !== undefined, 'every lesson must have a diagram size');
+const rows = Object.entries(sizes).map(([id, size]) => {
+  const lesson = SCENARIOS.find((scenario) => scenario.lesson.id === id)?.lesson;
+  assert(lesson !== undefined, 'every lesson of the page must have a scenario');
   return measureLegibility(openLesson(lesson), size);
 });
 for (const row of rows) if (!isLegible(row)) process.stderr.write(`${describeLesson(row)}\n`);

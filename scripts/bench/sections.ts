@@ -7,6 +7,7 @@ import { benchPageLoad } from './page-load.ts';
 import { withBuilds } from './compare.ts';
 import type { Figures } from './figure.ts';
 import { benchLauncher } from './launcher.ts';
+import { measureDiagramSizes } from './legibility/diagram-sizes.ts';
 import { runProgram } from './run-program.ts';
 import { compareRuns, compareSearches } from './speed-ups.ts';
 import { benchTimeline } from './timeline.ts';
@@ -55,8 +56,6 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
     yield* benchInBrowser(benchImports);
   },
   async *legibility() {
-    // This loads every lesson, which the other sections do not need.
-    const { measureDiagramSizes } = await import('./legibility/diagram-sizes.ts');
     yield* benchInBrowser(async function* (browser) {
       yield* runProgram('legibility', JSON.stringify(await measureDiagramSizes(browser)));
     });

@@ -52,7 +52,7 @@ async function buildInto(folder: string, edits: readonly Edit[]): Promise<void> 
     root: ROOT,
     publicDir: false,
     logLevel: 'error',
-    plugins: [plantEdits(edits), inlineQuickJS()],
+    plugins: [edits.length > 0 && plantEdits(edits), inlineQuickJS()],
     build: { ...library.build, outDir: join(folder, 'lib') },
   });
 }
@@ -68,9 +68,12 @@ function plantEdits(edits: readonly Edit[]): Plugin {
   return {
     name: 'lightcone:mutant',
     enforce: 'pre',
-    load(id) {
-      unused.delete(id);
-      return sources.get(id) ?? null;
+    load: {
+      filter: { id: edits.map(({ file }) => `**/${file}`) },
+      handler(id) {
+        unused.delete(id);
+        return sources.get(id) ?? null;
+      },
     },
     generateBundle() {
       if (unused.size > 0) throw new Error(`The command does not use ${[...unused].join(', ')}.`);

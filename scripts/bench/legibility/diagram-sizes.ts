@@ -1,6 +1,5 @@
 /** The size of each lesson's diagram. Only a browser can tell, because CSS decides it. */
 import type { Browser } from '@playwright/test';
-import { SCENARIOS } from '../../../scenarios/all.ts';
 import { ROOT } from '../../command.ts';
 import { withBuiltPage } from '../built-page.ts';
 import { WINDOW, type DiagramSize, type DiagramSizes } from './size.ts';
@@ -11,8 +10,12 @@ export function measureDiagramSizes(browser: Browser): Promise<DiagramSizes> {
     const page = await browser.newPage({ viewport: WINDOW, reducedMotion: 'reduce' });
     try {
       await page.goto(home);
+      const catalogue = await page.waitForFunction(() =>
+        Reflect.get(window, 'lightcone')?.catalogue(),
+      );
+      const lessons = (await catalogue.jsonValue()) as readonly { id: string; title: string }[];
       const sizes: Record<string, DiagramSize> = {};
-      for (const { id, title } of pickCases(SCENARIOS).map(({ lesson }) => lesson)) {
+      for (const { id, title } of pickCases(lessons)) {
         sizes[id] = await page.evaluate(openAndMeasure, { id, title });
       }
       return sizes;
