@@ -47,7 +47,7 @@ export async function getFingerprint(page: Page): Promise<string> {
   return (await body.getAttribute('data-fingerprint')) ?? '';
 }
 
-/** `evaluateAll` needs fewer round trips to the browser than `evaluate`, which matters in a loop. */
+/** `evaluateAll` needs fewer round trips than `evaluate`, which matters in a loop. */
 export function hasFocus(control: Locator): Promise<boolean> {
   return control.evaluateAll(([element]) => element === document.activeElement);
 }
@@ -109,7 +109,7 @@ export async function getShareLink(page: Page): Promise<string> {
   return link;
 }
 
-/** Omits the workers for statechart layout and TypeScript, which an earlier test can have started. */
+/** Omits the workers for statechart layout and TypeScript, which outlast a reset. */
 export function countSimulationWorkers(page: Page): number {
   return page.workers().filter((one) => !/\/(elk-worker|typescript)/.test(one.url())).length;
 }
