@@ -3,6 +3,7 @@ import { unreachable } from '../../sim-core/base/assert.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { JobName, JobRequest, JobResult } from '../../sim-core/jobs/schemas.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
@@ -10,13 +11,7 @@ import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { FetchError, classifyLoadError } from '../ui/page/loads.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
-import type {
-  WorkerRequest,
-  Grade,
-  RunPayload,
-  SimulationWorker,
-  WorkerResponse,
-} from '../worker/messages.ts';
+import type { WorkerRequest, Grade, SimulationWorker, WorkerResponse } from '../worker/messages.ts';
 import { isWorkerForbidden, nextWorker } from '../worker/start-worker.ts';
 
 /** A pending request. The promise rejects only on an internal error. */

@@ -1,6 +1,7 @@
 /** Loading, updating and cancelling the compared run, and its errors. */
 import { beforeEach, expect, it, vi } from 'vitest';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { getFigure } from '../model/figure/figure.ts';
 import { findStoryView } from '../model/run/story-view.ts';
@@ -10,7 +11,6 @@ import { sampleRun, shownSample } from '../testing/sample-run.ts';
 import { loadComparedRun, compareWith, stopComparing, swapRuns } from './comparison.ts';
 import { current } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
-import type { RunPayload } from '../worker/messages.ts';
 import { vary } from './change-run.ts';
 
 interface RunRequest {

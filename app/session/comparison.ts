@@ -2,6 +2,7 @@
  * Run comparison. The compared run is stored as its differences from the active run, so that a new
  * seed or edit applies to both.
  */
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { ComparedRun } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TimedRun } from '../model/axis/axis.ts';
@@ -12,7 +13,6 @@ import { requestRun, type PendingRequest } from './client.ts';
 import { applyCourseHiding } from './course.ts';
 import { addNotices, reportRunFailure, current, showProblem } from './current.ts';
 import { NO_HISTORY, type EditHistory } from './undo/history.ts';
-import type { RunPayload } from '../worker/messages.ts';
 import { findStoryView, isStoryView } from '../model/run/story-view.ts';
 import { getRunPair, listDifferences, nextDifference } from './pair.ts';
 import type { HalfName, RunDifference, RunPair } from './pair.ts';

@@ -3,6 +3,7 @@
  * stored on this device for the next visit.
  */
 import { CARDS } from '../../scenarios/cards.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import { startsWithQuestion, decodeLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { HiddenSection, Pack, Step } from '../../sim-core/teaching/pack.ts';
@@ -12,7 +13,6 @@ import { matchesStep, findNearestStep } from '../../sim-core/teaching/match-step
 import type { StepRun, RunIdentity } from '../../sim-core/teaching/match-step.ts';
 import { StoredValue } from '../ui/page/storage.ts';
 import { hasSpec } from '../model/run/open-run.ts';
-import type { RunPayload } from '../worker/messages.ts';
 import { current } from './current.ts';
 import { createStore, onReset } from '../ui/page/state.ts';
 

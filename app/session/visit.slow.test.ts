@@ -2,6 +2,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import type { Result } from '../../sim-core/base/result.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { editorStore, getOpenMenu, openMenu } from '../panels/editing/editor-state.ts';
 import { withIntervention } from '../panels/editing/offers/interventions.ts';
@@ -10,7 +11,6 @@ import { SCENARIOS } from '../../scenarios/all.ts';
 import { dropAt, sampleRun } from '../testing/sample-run.ts';
 import { current, enterGallery } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
-import type { RunPayload } from '../worker/messages.ts';
 import { findNextOccurrence, seedAfter } from './seeds.ts';
 import { buildRunPayload } from '../worker/run-payload.ts';
 import { intervene, redoLast, setText, undo, vary } from './change-run.ts';

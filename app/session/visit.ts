@@ -4,6 +4,7 @@
  */
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import { startsWithQuestion, type Link, type ParsedLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
@@ -38,7 +39,6 @@ import {
   type RunRequest,
 } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
-import type { RunPayload } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
 import { loadLinkParser, tryParseLink } from '../model/run/link-parser.ts';
 import { onReset } from '../ui/page/state.ts';

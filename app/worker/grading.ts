@@ -7,8 +7,9 @@ import { loadScenariosFor } from '../../scenarios/load.ts';
 import { LOADERS } from '../../scenarios/loaders.ts';
 import { ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { AttemptResult, FailingRun } from '../../sim-core/teaching/challenge.ts';
-import type { WorkerRequest, RunPayload, WorkerResponse } from './messages.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
 import { buildRunPayload } from './run-payload.ts';
 
 type GradeRequest = Extract<WorkerRequest, { type: 'grade' }>;

@@ -1,7 +1,7 @@
 /** Messages about jobs between the page and a worker. */
 import type { TaskResult } from '../../sim-core/jobs/job.ts';
 import type { JobRequest, JobResult } from '../../sim-core/jobs/schemas.ts';
-import type { RunPayload } from './messages.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 
 /** One step of a job that several workers share. The page passes tasks and parts on, unread. */
 export type JobStep =

@@ -1,15 +1,12 @@
 /** Messages between the page and the worker. All of them are plain data. */
 import type { Problem } from '../../sim-core/base/result.ts';
-import type { TraceData } from '../../sim-core/trace/columns.ts';
-import type { Measurement } from '../../sim-core/checkers/measure.ts';
-import type { HistoryModel, Verdict } from '../../sim-core/checkers/claim.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
-import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
-import type { LinkKind, RunSpec } from '../../sim-core/spec/spec.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { AttemptResult } from '../../sim-core/teaching/challenge.ts';
 import type { JobMessage, JobResponse } from './job-messages.ts';
@@ -74,38 +71,6 @@ export type WorkerResponse =
   /** An internal error: a broken invariant, or a protocol module that failed to load. */
   | { readonly type: 'internalError'; readonly id: number; readonly error: string };
 
-/** A run with everything that the page needs to display it. */
-export interface RunPayload {
-  /** The full lesson. Before the first run, the page has only its card. */
-  readonly lesson: Lesson;
-  readonly spec: RunSpec;
-  readonly fingerprint: string;
-  readonly verdicts: readonly Verdict[];
-  readonly measured: readonly Measurement[];
-  /** The model of the operations, if a claim declares one. */
-  readonly historyModel?: HistoryModel;
-  readonly trace: TraceData;
-  /** For a user's protocol, the source line of each event (`Scenario.findSourceLines`). */
-  readonly lines?: readonly number[];
-  /** Protocol folders that contain the run's rules. */
-  readonly protocols: readonly string[];
-  /** Datagrams or connections. Determines which edits a message allows. */
-  readonly links: LinkKind;
-  /** Each story beat with its event in this run, or -1 if it did not occur. */
-  readonly beats: readonly LocatedBeat[];
-  /** True if the run solves the lesson's challenge. */
-  readonly solved: boolean;
-  /** Messages about interventions that matched nothing. */
-  readonly notApplied: readonly string[];
-  /** Notices about edits of a released link that were skipped. Omitted if there are none. */
-  readonly skipped?: readonly string[];
-  /**
-   * The question to ask before the end is shown. Null if it was not requested, or if the run has no
-   * suitable point at which to ask.
-   */
-  readonly question: PosedQuestion | null;
-}
-
 /** Result of an attempt at a challenge. */
 export interface Grade extends Omit<AttemptResult, 'shownBy'> {
   /**
@@ -113,15 +78,4 @@ export interface Grade extends Omit<AttemptResult, 'shownBy'> {
    * worker serves requests about the run until another attempt is graded.
    */
   readonly shownBy: RunPayload | null;
-}
-
-export interface LocatedBeat {
-  readonly text: string;
-  readonly event: number;
-  /** Caption in the diagram. */
-  readonly label?: string;
-  /** True if the beat is triggered by a claim's violation. */
-  readonly isAboutClaim?: boolean;
-  /** Events of the messages that the beat names. */
-  readonly messages?: readonly number[];
 }

@@ -5,10 +5,11 @@
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { toProblem, type Result } from '../../sim-core/base/result.ts';
 import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import { findScenario } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { getBuffers } from '../../sim-core/trace/columns.ts';
-import type { RunPayload, WorkerRequest, WorkerResponse } from './messages.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
 import { buildRunPayload } from './run-payload.ts';
 
 /** The page's end of a worker. */

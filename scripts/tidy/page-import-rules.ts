@@ -26,7 +26,6 @@ const MODEL = [
   ...UI,
   ...ENGINE,
   'app/ui',
-  'app/worker/messages.ts',
   'sim-core/formats/exchange',
   'sim-core/protocols/shown-data.ts',
   'scenarios/cards.ts',
@@ -37,6 +36,7 @@ const MODEL = [
 const SESSION = [
   ...MODEL,
   'app/model',
+  'app/worker/messages.ts',
   'app/worker/start-worker.ts',
   'app/worker/imports/messages.ts',
   'sim-core/formats/imports',

@@ -1,11 +1,11 @@
 /** The figure of each open run. It is planned once, when it is first needed. */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
+import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { setStoryPlan } from '../axis/story.ts';
 import { isMarked, type DisplayVerdict } from '../text/tone.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
-import type { LocatedBeat } from '../../worker/messages.ts';
 import { listArrowSpans } from './arrows.ts';
 import { findKeyMessages, findNearMessages } from './key-messages.ts';
 import { planFigure, type Figure } from './plan.ts';

@@ -1,7 +1,7 @@
 /** Numbered steps. The story, the diagram and Present all number a run's beats in this way. */
+import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { DisplayVerdict } from '../text/tone.ts';
-import type { LocatedBeat } from '../../worker/messages.ts';
 
 export interface Step extends LocatedBeat {
   /** From 1, in the order of events. */

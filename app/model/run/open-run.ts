@@ -15,13 +15,13 @@ import {
 import type { Recording as Recorded } from '../../../sim-core/formats/exchange/recording/recording.ts';
 import type { Measurement } from '../../../sim-core/checkers/measure.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
+import type { LocatedBeat, RunPayload } from '../../../sim-core/run/display-run.ts';
 import type { LinkKind, RunSpec } from '../../../sim-core/spec/spec.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import { openMoments, type MomentAt } from '../../../sim-core/trace/moment.ts';
 import { computeSpans, type Spans } from '../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { attachFigure } from '../figure/figure.ts';
-import type { LocatedBeat, RunPayload } from '../../worker/messages.ts';
 import { annotateVerdicts, type DisplayVerdict } from '../text/tone.ts';
 
 /** Everything needed to display a run, whether it was simulated here or loaded from a file. */

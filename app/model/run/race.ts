@@ -5,9 +5,9 @@ import type { ClaimInfo, Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
 import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
+import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { findMainClaim } from './race-rates.ts';
-import type { LocatedBeat } from '../../worker/messages.ts';
 import type { OpenRun } from './open-run.ts';
 
 interface CheckedRun {

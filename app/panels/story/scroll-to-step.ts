@@ -1,7 +1,7 @@
 /** Hook that scrolls the story to the step at the playhead, unless the user has scrolled away. */
 import { useEffect, useRef, type RefObject } from 'react';
+import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
 import { player, type Player } from '../../session/player.ts';
-import type { LocatedBeat } from '../../worker/messages.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 
 /** @returns the `ref` for the list of steps */

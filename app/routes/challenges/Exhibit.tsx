@@ -1,5 +1,6 @@
 /** Read-only diagram of a run that shows why an attempt is wrong. */
 import { useMemo, useState } from 'react';
+import type { RunPayload } from '../../../sim-core/run/display-run.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
 import { openRun } from '../../model/run/open-run.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
@@ -7,7 +8,6 @@ import { findStoryView, getOpeningAxis } from '../../model/run/story-view.ts';
 import { Timeline } from '../../timeline/Timeline.tsx';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
 import type { TimeView } from '../../model/axis/view.ts';
-import type { RunPayload } from '../../worker/messages.ts';
 import styles from './challenges.module.css';
 
 export function Exhibit({ shown }: { readonly shown: RunPayload }) {

@@ -32,12 +32,12 @@ import {
   whole,
   word,
 } from '../../../../sim-core/reports/fields.ts';
+import type { LocatedBeat, RunPayload } from '../../../../sim-core/run/display-run.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import { isReserved } from '../../../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
 import { PARAMETER } from '../../../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
-import type { LocatedBeat, RunPayload } from '../../messages.ts';
 import { json, parse } from './parse.ts';
 import { check } from './size.ts';
 import { readTrace } from './trace.ts';

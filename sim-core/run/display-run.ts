@@ -1,0 +1,212 @@
+/**
+ * Simulation of the run that the page displays. Records it, checks its claims and locates its story
+ * beats.
+ */
+import { ok, type Result } from '../base/result.ts';
+import { assert } from '../base/assert.ts';
+import type { HistoryModel, Verdict } from '../checkers/claim.ts';
+import type { Measurement } from '../checkers/measure.ts';
+import { freezeStepper, freezeRecorder } from '../kernel/frozen.ts';
+import type { Recorder } from '../kernel/recorder.ts';
+import { standardStepper } from '../kernel/stepper.ts';
+import type { LinkKind } from '../network/rules.ts';
+import { needsIntervention, watchGoal } from './goal.ts';
+import type { Beat, Lesson } from '../lesson/lesson.ts';
+import { prepareRun } from './prepare.ts';
+import { recordRunHistory } from '../lesson/run-history.ts';
+import { withQuestionParameters, type PosedQuestion } from '../lesson/question.ts';
+import { poseLessonQuestion } from './pose-question.ts';
+import { getParameters, runCluster, type RunResult } from './run.ts';
+import { parseSpec } from '../spec/schema.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import type { PartialSpec } from '../spec/schema.ts';
+import { PROTOCOL_ID } from '../spec/protocol-code.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { describeSteps } from './describe-steps.ts';
+import { describeWitnessSteps } from './witness-steps.ts';
+import { isModelId } from '../lesson/model-id.ts';
+import { isObservation } from '../lesson/observation.ts';
+import { findSteps } from './steps.ts';
+import { watchStory, type StoryWatcher } from '../lesson/story.ts';
+import { describeNotApplied } from '../lesson/describe-fault.ts';
+import type { TraceData } from '../trace/columns.ts';
+import type { Guide } from '../trace/guide.ts';
+import { openTrace } from '../trace/trace.ts';
+
+/** A run with everything that the page needs to display it. */
+export interface RunPayload {
+  /** The full lesson. Before the first run, the page has only its card. */
+  readonly lesson: Lesson;
+  readonly spec: RunSpec;
+  readonly fingerprint: string;
+  readonly verdicts: readonly Verdict[];
+  readonly measured: readonly Measurement[];
+  /** The model of the operations, if a claim declares one. */
+  readonly historyModel?: HistoryModel;
+  readonly trace: TraceData;
+  /** For a user's protocol, the source line of each event (`Scenario.findSourceLines`). */
+  readonly lines?: readonly number[];
+  /** Protocol folders that contain the run's rules. */
+  readonly protocols: readonly string[];
+  /** Datagrams or connections. Determines which edits a message allows. */
+  readonly links: LinkKind;
+  /** Each story beat with its event in this run, or -1 if it did not occur. */
+  readonly beats: readonly LocatedBeat[];
+  /** True if the run solves the lesson's challenge. */
+  readonly solved: boolean;
+  /** Messages about interventions that matched nothing. */
+  readonly notApplied: readonly string[];
+  /** Notices about edits of a released link that were skipped. Omitted if there are none. */
+  readonly skipped?: readonly string[];
+  /**
+   * The question to ask before the end is shown. Null if it was not requested, or if the run has no
+   * suitable point at which to ask.
+   */
+  readonly question: PosedQuestion | null;
+}
+
+export interface LocatedBeat {
+  readonly text: string;
+  readonly event: number;
+  /** Caption in the diagram. */
+  readonly label?: string;
+  /** True if the beat is triggered by a claim's violation. */
+  readonly isAboutClaim?: boolean;
+  /** Events of the messages that the beat names. */
+  readonly messages?: readonly number[];
+}
+
+/** Validates the spec like one from a link, because a script on the page can request anything. */
+export function runForDisplay(
+  scenarios: readonly Scenario[],
+  requested: RunSpec,
+  { asks, isFrozen }: { readonly asks: boolean; readonly isFrozen: boolean },
+): Result<RunPayload> {
+  const parsed = parseSpec(requested);
+  if (!parsed.ok) return parsed;
+  const question = asks ? findQuestion(scenarios, parsed.value) : undefined;
+  const prepared = prepareRun(scenarios, withQuestionParameters(question, parsed.value));
+  if (!prepared.ok) return prepared;
+  const { scenario, spec, cluster, skipped } = prepared.value;
+  const story = getStory(scenario, spec.variant);
+  const watch = watchStory(story);
+  const goal = findSteps(spec) ? null : watchGoal(scenario.lesson, spec);
+  const reader = question && recordRunHistory();
+  const watcher: Recorder = {
+    event(event, entered) {
+      watch.see(event, entered);
+      reader?.event(event, entered);
+      goal?.see(event, entered);
+    },
+  };
+  const result = runCluster(cluster, spec, {
+    record: true,
+    // A write to frozen shared data throws at its source.
+    ...(isFrozen
+      ? { stepper: freezeStepper(standardStepper()), recorder: freezeRecorder(watcher) }
+      : { recorder: watcher }),
+  });
+  assert(result.trace !== null, 'a recorded run must have a trace');
+  const trace = { ...result.trace, ...(scenario.family && { guide: buildGuide(scenario) }) };
+  const { verdicts, measured } = result;
+  const parameters = getParameters(scenario, spec);
+  const played = reader?.played({ variant: spec.variant, parameters, verdicts, measured });
+  return ok({
+    lesson: scenario.lesson,
+    spec,
+    fingerprint: result.fingerprint,
+    verdicts: result.verdicts,
+    measured: result.measured,
+    ...(result.historyModel && { historyModel: result.historyModel }),
+    trace,
+    beats:
+      stepsAsBeats(trace, spec, verdicts) ??
+      witnessAsBeats(trace, scenario, result) ??
+      locateBeats(story, watch, verdicts),
+    ...(scenario.findSourceLines && { lines: scenario.findSourceLines(spec) }),
+    protocols: scenario.family?.protocols ?? [],
+    links: cluster.network.links,
+    solved:
+      goal?.isReached(result.verdicts) === true &&
+      needsIntervention(scenario.lesson, cluster, spec),
+    notApplied: result.notApplied.map(describeNotApplied),
+    ...(skipped.length > 0 && { skipped: skipped.map(({ sentence }) => sentence) }),
+    question: played ? poseLessonQuestion(scenario, spec, played) : null,
+  });
+}
+
+/** Returns the family's guide, with the lesson's own labels. */
+function buildGuide({ family, lesson }: Scenario): Guide {
+  const [guide = {}, own] = [family?.guide, lesson.picture?.labels];
+  if (!own) return guide;
+  const messages = { ...guide.labels?.messages, ...own.messages };
+  const operations = { ...guide.labels?.operations, ...own.operations };
+  return { ...guide, labels: { messages, operations } };
+}
+
+function locateBeats(
+  story: readonly Beat[],
+  watch: StoryWatcher,
+  verdicts: readonly Verdict[],
+): LocatedBeat[] {
+  const events = watch.found(verdicts);
+  return story.map(({ when, text, label, messages }, beat) => ({
+    text,
+    event: events[beat] ?? -1,
+    ...('violated' in when ? { isAboutClaim: true } : {}),
+    ...(label === undefined ? {} : { label }),
+    ...(messages ? { messages: watch.foundMessages(beat) } : {}),
+  }));
+}
+
+/** Returns the lesson's question, unless the run has edits or a text parameter. */
+function findQuestion(
+  scenarios: readonly Scenario[],
+  { scenario: id, interventions, parameters }: PartialSpec,
+) {
+  const isTyped = Object.values(parameters).some((value) => typeof value === 'string');
+  if (interventions.length > 0 || isTyped) return undefined;
+  return scenarios.find(({ lesson }) => lesson.id === id)?.question;
+}
+
+/**
+ * Returns the steps as story beats if the run is defined by steps, and otherwise null. The lesson's
+ * own story applies only to the lesson's script.
+ */
+function stepsAsBeats(
+  trace: TraceData,
+  spec: RunSpec,
+  verdicts: readonly Verdict[],
+): LocatedBeat[] | null {
+  const steps = findSteps(spec)?.steps;
+  if (!steps) return null;
+  const described = describeSteps(openTrace(trace), steps.length);
+  const lasso = verdicts.find((verdict) => verdict.lasso)?.lasso;
+  const first = lasso ? described.findIndex(({ event }) => event >= lasso.from) : -1;
+  return described.map(({ sentence, event }, index) => {
+    const before = index === first ? 'The loop of the livelock begins. ' : '';
+    const isLast = first >= 0 && index === described.length - 1;
+    const after = isLast ? ` The loop returns to step ${first + 1}.` : '';
+    return { text: `${before}${sentence}.${after}`, event };
+  });
+}
+
+/** Tells a protocol's or a model's story from its first violation. Returns null for a lesson. */
+function witnessAsBeats(
+  trace: TraceData,
+  { lesson }: Scenario,
+  { spec, verdicts }: RunResult,
+): LocatedBeat[] | null {
+  if (lesson.id !== PROTOCOL_ID && !isModelId(lesson.id)) return null;
+  const violated = verdicts.filter(({ outcome }) => outcome === 'violated');
+  const main = violated.find(({ claim }) => !isObservation(lesson, spec.variant, claim));
+  const described = describeWitnessSteps(openTrace(trace), (main ?? violated[0])?.witness ?? []);
+  return described.map(({ sentence, event }) => ({
+    text: `${sentence}.`,
+    event,
+  }));
+}
+
+function getStory({ lesson }: Scenario, variant: string): readonly Beat[] {
+  return lesson.variants.find(({ id }) => id === variant)?.story ?? [];
+}
