@@ -1,13 +1,14 @@
-/** The searches that `npm run update` stores for a lesson, run in this thread. */
+/**
+ * The searches that `npm run update` stores for a lesson. That command also audits them, which
+ * takes longer than most searches. The sweep tests the claims' memories directly instead.
+ */
 import { createSearchRequest } from '../../scripts/update/search-request.ts';
 import { summarizeSearches, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
-import { runJob } from '../../sim-core/jobs/execute.ts';
+import { searchAll } from '../../sim-core/explore/states/search.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 
 export function searchLesson(scenario: Scenario): SearchedLesson {
-  return summarizeSearches(scenario, (variant) => {
-    const result = runJob(createSearchRequest(scenario, variant), [scenario]);
-    if (!result.ok) throw new Error(result.error);
-    return result.value.report;
-  });
+  return summarizeSearches(scenario, (variant, model) =>
+    searchAll(model, createSearchRequest(scenario, variant).options),
+  );
 }
