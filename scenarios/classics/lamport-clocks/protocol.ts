@@ -10,7 +10,7 @@ export default protocol<Messages>('Lamport clocks and happens-before', (sim) => 
   const countsAlone = sim.variant('each counts alone', { breaks: { [CONDITION]: 0.85 } });
   const noIncrement = sim.variant('max without increment', { breaks: { [CONDITION]: 0.85 } });
   // The clocks of this variant are correct. It claims more than they promise.
-  const claimsConverse = sim.variant('the converse', { breaks: { [CONVERSE]: 0.99 } });
+  const claimsConverse = sim.variant('the converse', { breaks: { [CONVERSE]: 0.9999 } });
   sim.defaultVariant('max plus one');
   const sends = sim.parameter('sends', 2, { min: 1, max: 6, explore: 1 });
 

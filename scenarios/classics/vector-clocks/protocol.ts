@@ -13,8 +13,8 @@ function isLess(u: Vector, v: Vector): boolean {
 }
 
 export default protocol<Messages>('Vector clocks', (sim) => {
-  const oneEntry = sim.variant('one entry', { breaks: { [CONVERSE]: 0.99 } });
-  const twoEntries = sim.variant('two entries', { breaks: { [CONVERSE]: 0.99 } });
+  const oneEntry = sim.variant('one entry', { breaks: { [CONVERSE]: 0.9999 } });
+  const twoEntries = sim.variant('two entries', { breaks: { [CONVERSE]: 0.998 } });
   const senderOnly = sim.variant('merge only the sender', { breaks: { [CONDITION]: 0.7 } });
   sim.defaultVariant('entrywise max');
   const sends = sim.parameter('sends', 2, { min: 1, max: 6, explore: 1 });

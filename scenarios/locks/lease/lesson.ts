@@ -221,7 +221,7 @@ export const lesson: Lesson = {
         token is lower than that of an earlier write, but ignores tokens on reads.`,
       ends: 'an update is sometimes lost',
       expect: {
-        'update-lost': sometimes(12),
+        'update-lost': sometimes(14),
         'older-token-after-newer': holds,
         'token-grows': holds,
         'an-update-is-written': holds,

@@ -89,7 +89,7 @@ export const lesson: Lesson = {
         *completed* or *errored*.`,
       ends: 'done, but marked as failed',
       expect: {
-        'old-owner-ends-the-new-run': sometimes(35),
+        'old-owner-ends-the-new-run': sometimes(38),
         'failed-though-there': sometimes(35),
         'a-result-is-there': holds,
       },

@@ -120,7 +120,7 @@ export const lesson: Lesson = {
       rule: 'Queries are submitted independently, in any order, and queue for a thread.',
       ends: 'deadlock, or computed twice',
       expect: {
-        deadlock: sometimes(42),
+        deadlock: sometimes(45),
         'paid-twice': sometimes(16),
         'is-accepted': holds,
       },

@@ -111,7 +111,7 @@ export const lesson: Lesson = {
       rule: 'This Raft has one bug: a voter does not save its vote (`votedFor`) or term to disk.',
       ends: 'two leaders',
       expect: {
-        'two-leaders-in-a-term': sometimes(38),
+        'two-leaders-in-a-term': sometimes(35),
         'one-leader': holds,
         // Very rarely, every term has a split vote or two leaders that depose each other.
         'a-command-commits': { is: 'sometimes', share: ratio(1, 5000) },

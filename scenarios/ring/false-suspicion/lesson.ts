@@ -130,8 +130,8 @@ export const lesson: Lesson = {
       expect: {
         'living-member-dropped': breaks,
         'two-member-lists-at-work': sometimes(22),
-        'result-recorded-twice': sometimes(63),
-        'executed-twice': sometimes(63),
+        'result-recorded-twice': sometimes(67),
+        'executed-twice': sometimes(67),
         'the-ring-resumes': holds,
       },
       story: [
@@ -170,7 +170,7 @@ export const lesson: Lesson = {
         'living-member-dropped': observed(breaks),
         'two-member-lists-at-work': holds,
         'result-recorded-twice': holds,
-        'executed-twice': observed(sometimes(63)),
+        'executed-twice': observed(sometimes(67)),
         'the-ring-resumes': holds,
       },
       story: [

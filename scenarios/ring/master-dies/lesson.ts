@@ -121,8 +121,8 @@ export const lesson: Lesson = {
       ends: 'stuck forever',
       expect: {
         ...allHold,
-        'ring-stopped-for-ever': sometimes(56),
-        'the-ring-resumes': sometimes(57),
+        'ring-stopped-for-ever': sometimes(61),
+        'the-ring-resumes': sometimes(61),
       },
       story: [
         STOPS_ALL,

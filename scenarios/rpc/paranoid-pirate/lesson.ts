@@ -167,7 +167,7 @@ export const lesson: Lesson = {
       rule: prose`Any heartbeat puts a worker’s socket on the list, and a worker that hears nothing
         for 3 s sleeps, replaces its socket and registers again.`,
       ends: 'a closed socket gets the job',
-      expect: { ...afterTheRestart, 'job-given-to-a-ghost': sometimes(55) },
+      expect: { ...afterTheRestart, 'job-given-to-a-ghost': sometimes(50) },
       story: [
         ...silence,
         {
@@ -187,7 +187,7 @@ export const lesson: Lesson = {
       rule: prose`Any heartbeat lists a socket and Q skips closed ones, but a worker that hears
         nothing for 3 s sleeps before it closes its socket and registers again.`,
       ends: 'fails while a worker sleeps',
-      expect: { ...afterTheRestart, 'job-given-to-a-ghost': sometimes(10) },
+      expect: { ...afterTheRestart, 'job-given-to-a-ghost': sometimes(8) },
       story: [
         ...silence,
         {

@@ -13,6 +13,9 @@ import { createSpec, getSampleSize, type LessonRuns } from './lesson-runs.ts';
 
 const MIN_SEEDS = 200;
 
+/** A higher rate is shown as “about 100%”, which no count can exceed. */
+const ALMOST_ALWAYS = 0.9995;
+
 /** Returns a message for each rate that is wrong, and one if any rate was left out. */
 export function findWrongRates(runs: LessonRuns): string[] {
   const { lesson } = runs.scenario;
@@ -58,7 +61,8 @@ function sampleRate(runs: LessonRuns, { claim, variants }: StatedRate): CheckRow
       tally: runs.tally(variant, seeds),
     }));
     const row = lessonRows(scenario, batches).find((one) => one.claim === claim)!;
-    if (isWrong(row) || (row.violated > 0 && row.violated < row.runs)) return row;
+    if (isWrong(row) || row.stated > ALMOST_ALWAYS) return row;
+    if (row.violated > 0 && row.violated < row.runs) return row;
   }
 }
 
