@@ -96,19 +96,31 @@ export async function createWork(
   request: ScenarioRequest,
   scenarios: readonly Scenario[],
 ): Promise<Responses> {
+  const { id } = request;
+  const withScenario = (name: string, respond: (scenario: Scenario) => WorkerResponse) =>
+    singleChunk(() => {
+      const found = findScenario(name, scenarios);
+      return found.ok ? respond(found.value) : { type: 'inputError', id, ...toProblem(found) };
+    });
   switch (request.type) {
     case 'job':
       return (await import('./serve-job.ts')).serveJob(scenarios, request);
     case 'lesson':
-      return lessonWork(request, scenarios);
+      return withScenario(request.scenario, ({ lesson }) => ({ type: 'lesson', id, lesson }));
     case 'run':
-      return runWork(request, scenarios);
+      return singleChunk(() =>
+        toRunResponse(id, buildRunPayload(scenarios, request.spec, request.asks)),
+      );
     case 'machines': {
       const { describeMachines } = await import('./machines.ts');
       return singleChunk(() => describeMachines(scenarios, request));
     }
     case 'coverage':
-      return coverageWork(request, scenarios);
+      return withScenario(request.spec.scenario, (scenario) => ({
+        type: 'coverage',
+        id,
+        coverage: computeCoverage(scenario, request.spec.variant),
+      }));
     case 'steps': {
       const { describeSteps } = await import('./machines.ts');
       return singleChunk(() => describeSteps(scenarios, request));
@@ -120,37 +132,10 @@ export async function createWork(
   }
 }
 
-type RunRequestMessage = Extract<WorkerRequest, { type: 'run' }>;
-
-function* runWork(
-  { id, spec, asks = false }: RunRequestMessage,
-  scenarios: readonly Scenario[],
-): Responses {
-  yield toRunResponse(id, buildRunPayload(scenarios, spec, asks));
-}
-
 export function toRunResponse(id: number, run: Result<RunPayload>): WorkerResponse {
   return run.ok
     ? { type: 'run', id, run: run.value }
     : { type: 'inputError', id, ...toProblem(run) };
-}
-
-type LessonRequest = Extract<WorkerRequest, { type: 'lesson' }>;
-
-function* lessonWork({ id, scenario }: LessonRequest, scenarios: readonly Scenario[]): Responses {
-  const found = findScenario(scenario, scenarios);
-  yield found.ok
-    ? { type: 'lesson', id, lesson: found.value.lesson }
-    : { type: 'inputError', id, error: found.error };
-}
-
-type CoverageRequest = Extract<WorkerRequest, { type: 'coverage' }>;
-
-function* coverageWork({ id, spec }: CoverageRequest, scenarios: readonly Scenario[]): Responses {
-  const scenario = findScenario(spec.scenario, scenarios);
-  yield scenario.ok
-    ? { type: 'coverage', id, coverage: computeCoverage(scenario.value, spec.variant) }
-    : { type: 'inputError', id, error: scenario.error };
 }
 
 function* singleChunk(compute: () => WorkerResponse): Responses {
