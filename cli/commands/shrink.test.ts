@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { follow, InputError } from '../../package/index.ts';
 import { SCENARIOS } from '../../scenarios/store/scenarios.ts';
 import { replayLink } from './replay.ts';
@@ -20,6 +20,10 @@ function runShrink(...args: string[]) {
 }
 
 test('prints numbered steps and a link that replays', () => {
+  // Progress is throttled. With this clock, every line is due.
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1000));
+  onTestFinished(() => clock.mockRestore());
   const { out, exit } = runShrink(LINK, '--seeds', '2');
   expect(exit).toBe(0);
   expect(out.match(/^ +\d\. /gm)).toHaveLength(8);
