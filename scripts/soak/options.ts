@@ -31,7 +31,7 @@ export interface SoakOptions {
 }
 
 /** The scenarios and models that the command line names. Without names, it has all of them. */
-export interface Scope {
+interface Scope {
   readonly names: readonly string[];
   readonly scenarios: readonly Scenario[];
   readonly models: readonly Model[];

@@ -6,7 +6,7 @@
 export type Computation<Value, Interim = unknown> = Generator<Progress<Interim>, Value>;
 
 /** Progress can be costly to describe, so a caller computes only what it shows. */
-export interface Progress<Interim = unknown> {
+interface Progress<Interim = unknown> {
   /** One line for the user. */
   readonly text?: (() => string) | undefined;
   /** The result so far. */

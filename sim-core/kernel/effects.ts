@@ -150,4 +150,4 @@ export interface MachineTimer extends KeyedTimer {
 }
 
 /** A note that the runtime of a user's protocol writes. The user's own notes have no `why`. */
-export type AutomaticNote = { readonly text: string; readonly why: 'choice' | 'discard' };
+type AutomaticNote = { readonly text: string; readonly why: 'choice' | 'discard' };

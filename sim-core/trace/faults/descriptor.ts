@@ -30,4 +30,4 @@ export interface FaultEventDescriptor {
   readonly sequenceDiagram?: 'omitted' | 'with data';
 }
 
-export type FaultEventFields = Pick<TraceEvent, 'node' | 'peer' | 'data'>;
+type FaultEventFields = Pick<TraceEvent, 'node' | 'peer' | 'data'>;

@@ -1,7 +1,7 @@
 /** Limits on the size and depth of untrusted data. They apply before any schema reads it. */
 
 /** Deeper data would overflow the stack of code that walks it. */
-export const MAX_DEPTH = 200;
+const MAX_DEPTH = 200;
 
 export function check(condition: boolean, expected: string): asserts condition {
   if (!condition) throw new Error(`expected ${expected}`);
