@@ -105,6 +105,7 @@ test('a history that no model supports is rejected, naming the operation', () =>
   expect(text).toContain('"operation":"acquire"');
   expect(parseHistory(text, { model: toAnyModel(entryStore) })).toEqual({
     ok: false,
+    line: 5,
     error: expect.stringMatching(
       /^Event 0, on line 5: the model entry-store has no operation “acquire”\. Did you mean \S+, /,
     ),

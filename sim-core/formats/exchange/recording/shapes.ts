@@ -1,4 +1,5 @@
 /** Shapes of the objects in a recording: their fields, and which fields are required. */
+import { VERDICT_CODES } from '../../../checkers/claim.ts';
 import type { FactFields } from '../../../checkers/stated.ts';
 import { CONTENTS, SPAN_KINDS } from '../../../trace/annotations.ts';
 import { EVENT_KINDS, type EventKind, type FactName } from '../../../trace/event.ts';
@@ -77,6 +78,8 @@ export const VERDICT: Shape = {
     outcome: oneOf(['holds', 'violated', 'unknown']),
     title: lenient(TEXT),
     sentence: TEXT,
+    code: lenient(oneOf(VERDICT_CODES)),
+    line: lenient(COUNT),
     promise: TEXT,
     source: TEXT,
     witness: IDS,
