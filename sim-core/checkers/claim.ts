@@ -37,6 +37,8 @@ export interface Claim {
   readonly source: string;
   /** For a claim about a write conflict: how its outcome classifies the conflict. */
   readonly conflict?: ConflictRule;
+  /** A more general claim, which every violation of this one also violates. */
+  readonly refines?: string;
   /** For a claim about a history: the model that the operations are checked against. */
   readonly historyModel?: HistoryModel;
   /** Creates a monitor for one run. */

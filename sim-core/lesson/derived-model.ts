@@ -45,6 +45,8 @@ export interface Gap {
   readonly why: string;
   /** True if the author chose this limit. The claim then holds within the limit. */
   readonly isDeclared: boolean;
+  /** A timer's budget stopped a run while the claim was still false. */
+  readonly isCutOff?: true;
 }
 
 /** Returns the model for a search whose budgets may allow faults that the protocol does not. */

@@ -26,6 +26,7 @@ export interface DisplayVerdict extends Verdict {
   readonly title?: string;
   /** The claim is not a safety property of this variant. */
   readonly isObservation?: boolean;
+  readonly refines?: string | undefined;
   /** The family's description of a violation. */
   readonly happened?: string | undefined;
   /** The family's description of a `never` claim that holds. */
@@ -70,6 +71,7 @@ export function annotateVerdicts(
       ...(isLiteral && { isLiteral }),
       ...(verdict.lasso && { title: verdict.lasso.title }),
       isObservation: isObservationIn(lesson, variant, verdict.claim),
+      refines: lesson.claims.find(({ name }) => name === verdict.claim)?.refines,
       happened: guide.happened?.[verdict.claim],
       didNotHappen: guide.didNotHappen?.[verdict.claim],
       words: guide.claims?.[verdict.claim],

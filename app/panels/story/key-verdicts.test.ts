@@ -33,10 +33,10 @@ it('reports the lesson’s main claim if nothing is violated', () => {
 
 it('reports one failure once, with the most specific description', () => {
   const [first] = sampleRun({ seed: 19 }).verdicts;
-  const lost = { ...first!, sentence: 'A replaced 11.', happened: 'An update was lost' };
-  const silently = { ...lost, happened: 'An update was lost, and no client was told' };
+  const lost = { ...first!, claim: 'update-lost', witness: [3, 11] };
+  const silently = { ...lost, claim: 'lost-silently', refines: 'update-lost' };
   expect(selectKeyVerdicts([lost, silently])).toEqual([silently]);
-  const another = { ...silently, sentence: 'B replaced 12.' };
+  const another = { ...silently, witness: [3, 12] };
   expect(selectKeyVerdicts([lost, another])).toEqual([lost, another]);
 });
 

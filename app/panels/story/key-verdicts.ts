@@ -1,5 +1,4 @@
 /** Selection of the verdicts that summarise a run. */
-import { describeVerdict } from '../../model/text/claim-text.ts';
 import { isMarked, NO_ERRORS, type DisplayVerdict } from '../../model/text/tone.ts';
 
 /**
@@ -29,11 +28,7 @@ function isRoutine({ claim, outcome, kind, isObservation }: DisplayVerdict): boo
   );
 }
 
-/**
- * True if `verdict` subsumes `than`. For the same update, “An update was lost, and no client was
- * told” subsumes “An update was lost”.
- */
+/** For the same update, “An update was lost silently” subsumes “An update was lost”. */
 function isMoreSpecific(verdict: DisplayVerdict, than: DisplayVerdict): boolean {
-  const [words, fewer] = [describeVerdict(verdict), describeVerdict(than)];
-  return verdict.sentence === than.sentence && words !== fewer && words.startsWith(fewer);
+  return verdict.refines === than.claim && verdict.witness.join() === than.witness.join();
 }

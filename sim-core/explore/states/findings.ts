@@ -58,7 +58,7 @@ export class Findings {
   /** Indices of the claims that have no memory and were exercised by a complete run. */
   private readonly exercised = new Set<number>();
   private readonly scratch = createMoveList();
-  private readonly gaps = new Map<number, string>();
+  private readonly gaps = new Map<number, Gap>();
   private restsAfter: number | null = null;
   readonly predicates: Predicates;
 
@@ -106,7 +106,7 @@ export class Findings {
       const { index, isAboutTheEnd } = predicate;
       if (!isAboutTheEnd || this.violations.has(index) || this.gaps.has(index)) continue;
       const isFalse = (row: Row): boolean => this.predicates.testState(predicate, row) !== true;
-      if (hasCycle(graph, roots, isFalse)) this.gaps.set(index, CYCLE);
+      if (hasCycle(graph, roots, isFalse)) this.gaps.set(index, { why: CYCLE, isDeclared: false });
     }
   }
 
@@ -118,7 +118,7 @@ export class Findings {
       const { hasSeenEvent, hasMetPremise } = claim.predicate
         ? { hasSeenEvent: true, hasMetPremise: true }
         : this.space.memories.exerciseOf(index);
-      const why = this.gaps.get(index);
+      const gap = this.gaps.get(index);
       return {
         claim: name,
         hasSeenEvent,
@@ -127,7 +127,7 @@ export class Findings {
         needsRest: kind === 'eventually' || isAboutTheEnd,
         restsAfter: this.restsAfter,
         isUnknown: this.unknown.has(index),
-        ...(why !== undefined && { gap: { why, isDeclared: false } }),
+        ...(gap && { gap }),
         violation: this.violations.get(index) ?? null,
       };
     });
@@ -147,7 +147,7 @@ export class Findings {
 
   private note(index: number, result: PredicateResult, state: number, move?: number): void {
     if (result === false) this.violations.set(index, this.paths.violationAt(state, move));
-    else if (result !== true) this.gaps.set(index, result);
+    else if (result !== true) this.gaps.set(index, { why: result, isDeclared: false });
   }
 
   private seeAtRest(state: number, memory: number): void {

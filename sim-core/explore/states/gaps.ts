@@ -1,16 +1,20 @@
 /** Gaps of a search of a derived model: the reasons why a claim is *not checked*. */
 import type { Claim } from '../../checkers/claim.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
-import type { LimitsMet } from '../../lesson/derived-model.ts';
+import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import type { ClaimStatus } from './findings.ts';
 import type { Reach } from '../../reports/search.ts';
 
-export const CUT_OFF =
-  'The claim is false in a state where only a timer’s budget stops the run. ' +
-  'The run may never make it true.';
+export const CUT_OFF: Gap = {
+  why:
+    'The claim is false in a state where only a timer’s budget stops the run. ' +
+    'The run may never make it true.',
+  isDeclared: false,
+  isCutOff: true,
+};
 
 export const CYCLE =
   'The claim is false on a cycle of states, so a run may never settle with it true. ' +

@@ -19,7 +19,6 @@ import type {
   SwarmViolation,
 } from '../../reports/swarm.ts';
 import type { ClaimStatus } from '../states/findings.ts';
-import { CUT_OFF } from '../states/gaps.ts';
 import { NO_PARENT, StateSet, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
 import { validateModel } from '../states/validate-model.ts';
@@ -177,7 +176,7 @@ class SingleSearch implements Traversal {
       ['exercised', hasSeenEvent && hasMetPremise],
       ['checked', this.isApplicable(status) && (!needsRest || restsAfter !== null)],
       ['unconfirmed', this.violated.get(claim) === null],
-      ['undecided', isUnknown || (gap !== undefined && gap.why !== CUT_OFF)],
+      ['undecided', isUnknown || (gap !== undefined && !gap.isCutOff)],
     ] as const;
     return reached.flatMap(([name, isReached]) => (isReached ? [`${name} ${claim}` as const] : []));
   }

@@ -83,6 +83,7 @@ export const UPDATE_LOST: ClaimInfo = {
 export const LOST_SILENTLY: ClaimInfo = {
   name: 'lost-silently',
   kind: 'never',
+  refines: UPDATE_LOST.name,
   sentence: 'An update is lost, and no client can detect that from its replies.',
   source: `${MANUAL}, L122: the problem is operating without realizing that there was a conflict`,
   conflict: { is: 'silent', when: 'violated' },
