@@ -10,6 +10,7 @@ import { isObservation } from '../lesson/observation.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { runExample, toSeedSpec } from '../run/example.ts';
 import { checkRows } from './check.ts';
+import { describeAbsence } from './expectations.ts';
 import { getModel, toModelSpec } from './search-protocol.ts';
 import {
   describeParameters,
@@ -43,11 +44,16 @@ export function checkProtocolRows(
     // A declared rate is a statement about seeds alone.
     const hasRate = row.stated > 0;
     const isExpected = steps === null || hasRate ? row.ok : row.expect !== 'holds';
+    // An error in the claim's own code is never the bug that a variant plants.
+    const ok = isExpected && found.example?.code !== 'claim-error';
+    const observation = isObservation(scenario.lesson, variant, claim);
+    // If the search alone meets the expectation, the seeds' sentence must not report a failure.
+    const isMetBySearch = ok && !row.ok && row.expect === 'sometimes' && row.violated === 0;
     return {
       ...found,
-      // An error in the claim's own code is never the bug that a variant plants.
-      ok: isExpected && found.example?.code !== 'claim-error',
-      ...(isObservation(scenario.lesson, variant, claim) && { observation: true }),
+      ok,
+      ...(isMetBySearch && { sentence: `${describeAbsence(observation, row.runs)}.` }),
+      ...(observation && { observation }),
       ...(search && { search }),
       ...(disagreement && { disagreement }),
       ...(index === 0 && warnings.length > 0 && { warnings }),

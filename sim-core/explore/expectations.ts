@@ -73,6 +73,10 @@ function judgeBreaks({ holds, violated, unknown }: Outcomes, runs: number): RowJ
   return fail(`Violated in ${where} (expected in all).`);
 }
 
+export function describeAbsence(isObservation: boolean | undefined, runs: number): string {
+  return `${isObservation ? 'Not seen' : 'Not violated'} in ${formatRuns(runs)}`;
+}
+
 const TOO_RARE = 'Seeds rarely or never find this bug, but `lightcone explore` does.';
 
 /** Judges a claim without an expected rate. An observation is not called a violation. */
@@ -87,7 +91,7 @@ function judgeOccurs(
     );
   }
   if (violated.times === 0) {
-    const sentence = `${isObservation ? 'Not seen' : 'Not violated'} in ${formatRuns(runs)}`;
+    const sentence = describeAbsence(isObservation, runs);
     if (isOptional && !isObservation) return pass(`${sentence}. ${TOO_RARE}`);
     return isOptional ? pass(`${sentence}.`) : fail(`${sentence} (expected at least once).`);
   }

@@ -35,10 +35,8 @@ function formatClaim(row: CheckRow, ink: Ink): string[][] {
   const isIdle = !isFound && (row.tested === 0 || row.observation);
   const passed = row.rateWarning ? ink.unsure('!') : isIdle ? ink.unsure('–') : ink.good('✓');
   const mark = ok ? passed : ink.bad('✕');
-  // With a result from the search, the seeds' own expectation would mislead.
-  const seeds = ok ? row.sentence.replace(' (expected at least once)', '') : row.sentence;
   return [
-    [mark, claim, ink.soft('seeds'), seeds],
+    [mark, claim, ink.soft('seeds'), row.sentence],
     ...(search ? [['', '', ink.soft('search'), printable(describeFinding(row, search))]] : []),
     ...(disagreement ? [['', '', ink.unsure('differ'), printable(disagreement)]] : []),
   ];
