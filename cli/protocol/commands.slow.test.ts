@@ -64,7 +64,7 @@ describe('check', () => {
     expect(exit).toBe(1);
     expect(main).toMatchObject({ ok: false, violated: 0, search: { steps: 3 } });
     expect(main.disagreement).toContain('timed: true');
-    expect(planted).toMatchObject({ ok: true, violated: 0 });
+    expect(planted).toMatchObject({ ok: true, violated: 0, sentence: 'Not violated in 50 runs.' });
   });
 
   test('names the budgets when only the seeds find a violation', async () => {

@@ -83,6 +83,7 @@ const claim = objectOf<ClaimInfo>({
   sentence: text,
   source: text,
   conflict: absent,
+  refines: absent,
   historyModel,
 });
 
