@@ -1,7 +1,7 @@
 /**
- * Checks that the quick tier, which runs the tests tagged `@smoke`, covers every feature. A file
- * without a smoke test must be named `*.slow.test.ts`. Such a file is a broad sweep, or its feature
- * has a smoke test in another file.
+ * Checks that the quick tier, which runs the tests tagged `@smoke`, leaves out no file by
+ * accident. A file without a smoke test must be named `*.slow.test.ts`. Such a file is a broad
+ * sweep, runs long searches, or tests a feature that has a smoke test in another file.
  */
 import { expect } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';

@@ -35,15 +35,13 @@ export const TIERS: readonly Tier[] = [
   {
     name: 'quick',
     stages: [
-      // This project includes all of sim-core, which is therefore checked only once.
+      // This project has no host types. Each project checks the engine again, so there are few.
       staticCheck('types of the engine', checkTypes('scenarios')),
-      staticCheck('types of app', checkTypes('app')),
       staticCheck('types of examples', checkTypes('examples')),
       staticCheck('types of the rest', checkTypes('.')),
       staticCheck('lint', tool('oxlint', '--deny-warnings')),
       staticCheck('format', tool('oxfmt', '--check')),
       staticCheck('unused code', tool('knip', '--no-progress')),
-      staticCheck('test-only code', tool('knip', '--no-progress', '--production')),
       BUILD,
       { name: 'unit tests', run: () => runVitest('--project=quick*') },
       { name: 'browser smoke tests', run: () => runBrowserTests('--grep=@smoke') },
@@ -52,6 +50,7 @@ export const TIERS: readonly Tier[] = [
   {
     name: 'slow',
     stages: [
+      staticCheck('test-only code', tool('knip', '--no-progress', '--production')),
       BUILD,
       { name: 'slow unit tests', run: runSlowUnitTests },
       { name: 'other browser tests', run: runOtherBrowserTests },

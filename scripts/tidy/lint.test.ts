@@ -53,6 +53,8 @@ describe('lint', () => {
     ['app/h.ts', "import { g } from './g.ts';\nexport const h = g;", 'no-cycle'],
     ['app/i.tsx', 'export function A(p) {\n if (p.b) useState(1);\n}', 'rules-of-hooks'],
     ['app/j.ts', 'export const a = (b) => b == 1;', 'eqeqeq'],
+    ['app/m.ts', "import 'node:fs';", 'no-nodejs-modules'],
+    ['app/n.ts', 'export const a = process.argv;', 'no-restricted-globals'],
     ['app/k.ts', 'const a = 1;', 'no-unused-vars'],
   ];
 

@@ -9,7 +9,7 @@ const BUGGY = `#/explore/models/two-phase?variant=forgets-a-vote&${BRIEF}`;
 /** Without a limit on timeouts, this search ends only at the memory limit. */
 const ENDLESS = `#/explore/models/election?${BRIEF}&check.timeouts.raft/electionTimeout=any`;
 
-freshTest('budgets and results survive Back and a new tab', { tag: '@smoke' }, async ({ page }) => {
+freshTest('budgets and results survive Back and a new tab', async ({ page }) => {
   await open(page, BUGGY);
   const entries = await page.evaluate(() => history.length);
   await limit(page, 'Duplicates').fill('1');

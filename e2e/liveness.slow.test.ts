@@ -61,21 +61,17 @@ test('a model without an eventually claim says so, and offers no search', async 
   }
 });
 
-test(
-  'a lasso of a user’s protocol passes through the sandbox',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    const code = deflateRawSync(ECHO).toString('base64url');
-    await open(page, `#/playground/protocol?code=1.${code}`);
-    await page.getByRole('button', { name: 'Run this code' }).click();
-    await page.getByRole('button', { name: 'Explore', exact: true }).click();
-    await search(page);
-    await livelocks(page).getByRole('link', { name: 'Open the lasso as a run' }).click();
-    await expect(verdict(page, 'Livelock')).toBeVisible();
-    await expect(page.getByRole('img', { name: 'Livelock: step 1 repeats forever' })).toBeVisible();
-    await expect(page.getByRole('alert')).toHaveCount(0);
-    await page.goBack();
-    await expect(page).toHaveURL(/liveness\.run=search/);
-    await expect(livelocks(page)).toContainText('it finishes: livelock');
-  },
-);
+test('a lasso of a user’s protocol passes through the sandbox', async ({ page }) => {
+  const code = deflateRawSync(ECHO).toString('base64url');
+  await open(page, `#/playground/protocol?code=1.${code}`);
+  await page.getByRole('button', { name: 'Run this code' }).click();
+  await page.getByRole('button', { name: 'Explore', exact: true }).click();
+  await search(page);
+  await livelocks(page).getByRole('link', { name: 'Open the lasso as a run' }).click();
+  await expect(verdict(page, 'Livelock')).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Livelock: step 1 repeats forever' })).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await page.goBack();
+  await expect(page).toHaveURL(/liveness\.run=search/);
+  await expect(livelocks(page)).toContainText('it finishes: livelock');
+});

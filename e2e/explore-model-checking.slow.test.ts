@@ -6,7 +6,7 @@ import { BRIEF, countSimulationWorkers, waitForIdle, open, verdict } from './pag
 
 const LESSON = 'proxy/fast-worker';
 
-test('a failing run is shrunk, and its fix model-checked', { tag: '@smoke' }, async ({ page }) => {
+test('a failing run is shrunk, and its fix model-checked', async ({ page }) => {
   const fromCli = runCli<{ readonly states: number }>('explore', LESSON, '--variant', 'senders');
   await open(page, `#/${LESSON}?seed=3`);
   await page.getByRole('button', { name: 'Minimal counterexample' }).first().click();

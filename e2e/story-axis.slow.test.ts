@@ -8,7 +8,7 @@ const LESSON = '#/raft/leader-in-the-minority?seed=1';
 /** A run that continues after its figure. */
 const LONG = '#/raft/forgotten-vote?seed=1';
 
-test('a reload keeps the axis, window and playhead', { tag: '@smoke' }, async ({ page }) => {
+test('a reload keeps the axis, window and playhead', async ({ page }) => {
   await open(page, LESSON);
   await expect(axis(page, 'Story')).toBeChecked();
   await expectSameAfterReload(page, 'Story');

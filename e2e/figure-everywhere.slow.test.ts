@@ -40,7 +40,7 @@ for (const width of [360, 1280]) {
   });
 }
 
-test('a presentation numbers its caption', { tag: '@smoke' }, async ({ page }) => {
+test('a presentation numbers its caption', async ({ page }) => {
   await open(page, `${LESSON}?show&present`);
   await expect(page.getByRole('contentinfo').getByRole('status')).toHaveText(/^3\D/);
   await page.keyboard.press('PageUp');

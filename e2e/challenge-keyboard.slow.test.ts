@@ -4,7 +4,7 @@ import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { hasFocus, open, waitForIdle } from './page-actions.ts';
 
-test('make it happen: drop a message', { tag: '@smoke' }, async ({ page }) => {
+test('make it happen: drop a message', async ({ page }) => {
   await openRun(page, 'make/lost-booking', 'Select the message, then press Delete.');
   expect(await findAxeViolations(page, '[aria-label^="Challenge:"]')).toEqual([]);
   await selectEvent(page, /B sent update/);

@@ -25,7 +25,7 @@ const PACK = JSON.stringify({
   solutions: { who: { choice: 2 } },
 });
 
-freshTest('answers from two tabs are both stored', { tag: '@smoke' }, async ({ context }) => {
+freshTest('answers from two tabs are both stored', async ({ context }) => {
   const course = await openTab(context, COURSE);
   const first = await openTab(context, LESSON);
   const second = await openTab(context, '#/store/counter');
