@@ -67,6 +67,17 @@ describe('check', () => {
     expect(planted).toMatchObject({ ok: true, violated: 0, sentence: 'Not violated in 50 runs.' });
   });
 
+  test('warns about a wrong rate, and still passes', async () => {
+    const source = STARTER.replace('[1, 20]', '[10, 20]').replace(
+      "breaks: 'applied at most once'",
+      "breaks: { 'applied at most once': 0.03 }",
+    );
+    const { exit, out } = await lightcone('check', save('rate.ts', source), ...FAST);
+    expect(exit).toBe(0);
+    expect(out).toMatch(/! +applied-at-most-once +seeds +Violated in \d\d of 50/);
+    expect(out).toContain('See 1 warning above.');
+  });
+
   test('names the budgets when only the seeds find a violation', async () => {
     const file = save(
       'small.ts',
