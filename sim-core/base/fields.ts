@@ -68,3 +68,11 @@ export function describeUnknownField(
 ): string {
   return `${prefix} ${quoted(unknownField)}. ${suggest(unknownField, known)}`.trimEnd();
 }
+
+/** Reads a table by a name from outside, which may be that of an inherited field: `toString`. */
+export function getOwn<Value>(
+  table: Readonly<Record<string, Value>>,
+  name: string,
+): Value | undefined {
+  return Object.hasOwn(table, name) ? table[name] : undefined;
+}

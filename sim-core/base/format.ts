@@ -39,3 +39,7 @@ export function omitHeadline(sentence: string, headline: string): string | null 
 export function formatRate(num: number, of: number): string {
   return num * 200 < of ? `1 in ${Math.round(of / num)}` : `${Math.round((num * 1000) / of) / 10}%`;
 }
+
+export function lowerFirst(text: string): string {
+  return text.charAt(0).toLowerCase() + text.slice(1);
+}

@@ -59,5 +59,9 @@ export function majoritySize(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
+export function exactly(value: number): Range {
+  return { low: value, high: value };
+}
+
 /** @deprecated Former names, kept for third-party code. @public */
 export { isDrawHit as happens, majoritySize as majorityOf };

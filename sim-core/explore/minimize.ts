@@ -3,7 +3,7 @@
  * tries all runs with fewer steps. The search finds a shorter run, proves that none exists within
  * its budgets, or gives up.
  */
-import { count, formatNumber } from '../base/format.ts';
+import { lowerFirst, count, formatNumber } from '../base/format.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { describeBudgets } from '../lesson/budgets.ts';
 import { buildCluster, run } from '../run/run.ts';
@@ -98,7 +98,9 @@ function conclude(scenario: Scenario, shrunk: ShrinkReport, search: SearchReport
   const { reach, depth, states, budgets, hasReadings } = search;
   const finding = search.findings.find(({ claim }) => claim === shrunk.claim);
   if (finding?.outcome === 'not judged')
-    return { shorter: `${MAY_BE_SHORTER} Model checking does not apply: ${lower(finding.why)}` };
+    return {
+      shorter: `${MAY_BE_SHORTER} Model checking does not apply: ${lowerFirst(finding.why)}`,
+    };
   const tried = `${formatNumber(states)} states`;
   const readings = hasReadings
     ? ' Only one value was tried for each clock reading and random choice.'
@@ -124,10 +126,6 @@ function conclude(scenario: Scenario, shrunk: ShrinkReport, search: SearchReport
 }
 
 const MAY_BE_SHORTER = 'There may be a shorter run.';
-
-function lower(sentence: string): string {
-  return sentence.charAt(0).toLowerCase() + sentence.slice(1);
-}
 
 /** Accepts the search's untimed counterexample only if it shows the same failure in a timed run. */
 function acceptShorter(

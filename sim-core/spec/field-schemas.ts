@@ -3,6 +3,7 @@
  * message. The `what` parameter names the field and begins the message.
  */
 import * as z from 'zod/mini';
+import { lowerFirst } from '../base/format.ts';
 import type { Range } from '../base/integers.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
@@ -152,11 +153,6 @@ interface SchemaIssue {
 function describeMismatch(what: string, expected: string, input: unknown): string {
   if (input === undefined) return `${what} is missing.`;
   return `${what} should be ${expected}, not ${quoted(input)}.`;
-}
-
-/** Lowers the first letter, so that "The crash" can appear in the middle of a sentence. */
-function lowerFirst(what: string): string {
-  return what.charAt(0).toLowerCase() + what.slice(1);
 }
 
 function hasNoDuplicates(names: readonly string[]): boolean {

@@ -6,7 +6,7 @@
  *     displayed as         { key: 'car', value: 'sedan' }
  */
 import { errorName } from '../base/errno.ts';
-import { isObject, type Fields } from '../base/fields.ts';
+import { getOwn, isObject, type Fields } from '../base/fields.ts';
 import { formatTime } from '../base/time.ts';
 import type { Json } from '../base/json.ts';
 import type { TraceEvent } from './event.ts';
@@ -31,8 +31,8 @@ export function toDisplayMessage(
     const { [phase]: step, ...others } = data;
     return toDisplayMessage({ type: `${type} ${String(step)}`, data: others }, words);
   }
-  const name = lookUp(messages, type) ?? type;
-  const template = lookUp(words.says ?? {}, type);
+  const name = getOwn(messages, type) ?? type;
+  const template = getOwn(words.says ?? {}, type);
   if (template === undefined || !isObject(data))
     return { type: name, data: toDisplayData(data, words) };
   const used = new Set<string>();
@@ -47,10 +47,6 @@ export function toDisplayMessage(
     short: short.trim(),
     data: toDisplayData(Object.fromEntries(others), words),
   };
-}
-
-function lookUp(names: Names, name: string): string | undefined {
-  return Object.hasOwn(names, name) ? names[name] : undefined;
 }
 
 function getField(value: Json | undefined, field: string): Json | undefined {
@@ -80,7 +76,7 @@ function toDisplayData(data: Json, words: DisplayNames): Json {
     return [name, valueAt(data, path.split('.'))] as const;
   });
   const others = Object.entries(data).map(([field, held]) => {
-    const name = lookUp(fields, field);
+    const name = getOwn(fields, field);
     const isMoment = typeof held === 'number' && moments.includes(field);
     const isNullValue = field === 'value' && held === null && nothing !== undefined;
     const value = isNullValue ? nothing : isMoment ? formatTime(held) : held;
@@ -152,13 +148,13 @@ const DEFAULT_TIMERS: Names = { patience: 'timeout' };
 
 /** Returns the display name of a timer. `name` does not include the part. */
 export function displayTimer(name: string, { timers = {} }: DisplayNames = {}): string {
-  return lookUp(timers, name) || (lookUp(DEFAULT_TIMERS, name) ?? name);
+  return getOwn(timers, name) || (getOwn(DEFAULT_TIMERS, name) ?? name);
 }
 
 /** Replaces every string in `data` that has a display name. Field names stay unchanged. */
 export function displayValues(data: Json, words: DisplayNames = {}): Json {
   if (!words.values) return data;
-  if (typeof data === 'string') return lookUp(words.values, data) ?? data;
+  if (typeof data === 'string') return getOwn(words.values, data) ?? data;
   if (Array.isArray(data)) return data.map((item) => displayValues(item as Json, words));
   if (!isObject(data)) return data;
   return Object.fromEntries(
@@ -170,7 +166,7 @@ export function displayValues(data: Json, words: DisplayNames = {}): Json {
 export function toOwnData(data: Json, { fields = {} }: DisplayNames = {}): Json {
   if (!isObject(data)) return data;
   const named = Object.entries(data).map(
-    ([key, one]) => [lookUp(fields, key) ?? key, one] as const,
+    ([key, one]) => [getOwn(fields, key) ?? key, one] as const,
   );
   return Object.fromEntries(named.filter(([key]) => !key.startsWith('$')));
 }

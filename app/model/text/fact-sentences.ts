@@ -1,4 +1,5 @@
 /** Sentences for the facts that protocols report, one for each fact in `kernel/facts.ts`. */
+import { getOwn } from '../../../sim-core/base/fields.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { describeDrawing } from '../../../sim-core/trace/drawings.ts';
 import {
@@ -13,7 +14,7 @@ import {
 /** Returns a sentence without a full stop: "server stores car = sedan (version 2)". */
 export function describeFact(node: string, fact: string, data: Json): string {
   if (fact === 'drawn') return `${node} ${describeDrawing(data)}`;
-  const words = Object.hasOwn(SENTENCES, fact) ? SENTENCES[fact] : undefined;
+  const words = getOwn(SENTENCES, fact);
   return words ? words(node, getFields(data)) : `${node} reports ${fact}: ${formatFields(data)}`;
 }
 

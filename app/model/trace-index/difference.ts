@@ -4,6 +4,7 @@
  * In two lists, the common prefix and suffix are unchanged. The items between them are paired in
  * order, and any that remain count as added or removed.
  */
+import { getOwn } from '../../../sim-core/base/fields.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import { isUnordered } from '../../../sim-core/base/packed.ts';
 
@@ -91,10 +92,6 @@ function diffRecords(before: Fields, after: Fields): readonly DifferenceBranch[]
   return [...Object.keys(after), ...removed].map((field) =>
     diffValues(field, getOwn(before, field), getOwn(after, field)),
   );
-}
-
-function getOwn(fields: Fields, field: string): OptionalJson {
-  return Object.hasOwn(fields, field) ? fields[field] : undefined;
 }
 
 function diffLists(before: readonly Json[], after: readonly Json[]): readonly DifferenceBranch[] {

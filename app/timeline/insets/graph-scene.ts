@@ -3,6 +3,7 @@
  * vertex moves during playback. In a single row, edges to the right arc above the vertices and
  * edges to the left arc below them, which keeps opposite edges apart.
  */
+import { shorten } from '../../../sim-core/base/packed.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { between, boxAround, type Point } from '../../model/canvas/geometry.ts';
 import { memoize } from '../../ui/page/memoize.ts';
@@ -131,10 +132,6 @@ function routeArc(from: Point, to: Point, pitch: number): Route {
 
 function labelEdge({ labels }: Edge): string {
   return shorten(labels.join(', '), MAX_LABEL);
-}
-
-function shorten(text: string, length: number): string {
-  return text.length > length ? `${text.slice(0, length - 1)}…` : text;
 }
 
 function describeGraph({ vertices, isTruncated }: Graph, shown: number, hasCycle: boolean): string {

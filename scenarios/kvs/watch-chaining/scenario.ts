@@ -43,7 +43,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) =>
-    buildCluster(getConfig(variant), variant, { ranks: 2, states: STATES, parameters }),
+    buildCluster(lookUp(VARIANTS, variant), variant, { ranks: 2, states: STATES, parameters }),
   smallest: (variant) => ({
     ...buildMinimalModel(variant),
     disabled: [],
@@ -56,23 +56,18 @@ export const scenario: Scenario = {
  * responses only let `wreck` continue, and JSC reads a fixed version.
  */
 function getEagerLinks(variant: string): readonly string[] {
-  return getConfig(variant).by === 'events' ? ['rank0>wreck', 'JSC>rank0'] : ['rank0>wreck'];
+  return lookUp(VARIANTS, variant).by === 'events' ? ['rank0>wreck', 'JSC>rank0'] : ['rank0>wreck'];
 }
 
 /** Minimal model: both clients on one rank, and a job with few states. */
 function buildMinimalModel(variant: string): Cluster {
-  const config = getConfig(variant);
+  const config = lookUp(VARIANTS, variant);
   const states =
     config.by === 'touch-point' ? ['reserved', 'running', 'complete'] : ['reserved', 'complete'];
   // Model checking ignores time, so only an explicit wait makes JSC subscribe before the first
   // event.
   const modelConfig = config.by === 'events' ? { ...config, awaitsListener: true } : config;
   return buildCluster(modelConfig, variant, { ranks: 1, states, parameters: {} });
-}
-
-function getConfig(variant: string): FollowStrategy {
-  const config = lookUp(VARIANTS, variant);
-  return config;
 }
 
 function buildCluster(

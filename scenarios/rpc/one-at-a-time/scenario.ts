@@ -2,8 +2,8 @@
  * Scenario: A makes a long request and B makes short ones. The variants differ in the server's
  * architecture.
  */
-import type { Range } from '../../../sim-core/base/integers.ts';
-import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
+import { exactly } from '../../../sim-core/base/integers.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { pirateQueue, pirateWorker } from '../../../sim-core/protocols/pirate/index.ts';
 import {
@@ -67,7 +67,7 @@ export const scenario: Scenario = {
    * claims are about waiting times, and model checking ignores time.
    */
   smallest: (variant) => {
-    if (getConfig(variant).at !== 'S/router')
+    if (lookUp(VARIANTS, variant).at !== 'S/router')
       return minimalModel(buildCluster(variant, DEFAULTS, 1), {
         disabled: ['queue/poll', 'socket/rcvtimeo'],
         whenIdle: ORDERS.whenIdle,
@@ -84,14 +84,9 @@ function build(variant: string, parameters: Parameters): Cluster {
   return buildCluster(variant, { ...DEFAULTS, ...parameters }, 4);
 }
 
-function getConfig(variant: string): VariantConfig {
-  const config = lookUp(VARIANTS, variant);
-  return config;
-}
-
 /** @param requests how many B makes */
 function buildCluster(variant: string, parameters: typeof DEFAULTS, requests: number): Cluster {
-  const { at, server } = getConfig(variant);
+  const { at, server } = lookUp(VARIANTS, variant);
   const work = { takes: [SHORT], for: { A: exactly(ms(parameters.work)) } };
   const workers = Array.from({ length: parameters.workers }, (_, index) => `W${index + 1}`);
   return {
@@ -111,8 +106,4 @@ function buildCluster(variant: string, parameters: typeof DEFAULTS, requests: nu
     ]),
     measures: [longestClientWait('B')],
   };
-}
-
-function exactly(micros: Micros): Range {
-  return { low: micros, high: micros };
 }

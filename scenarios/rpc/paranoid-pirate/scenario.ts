@@ -69,7 +69,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Cluster {
-  const config = getConfig(variant);
+  const config = lookUp(VARIANTS, variant);
   const isRestarted = config.fault === 'the queue restarts';
   const downtime = ms(parameters['away'] ?? 3500);
   return {
@@ -79,11 +79,6 @@ function build(variant: string, parameters: Parameters): Cluster {
     claims: createClaims(variant),
     ends: config.fault === 'none' ? seconds(8) : seconds(19),
   };
-}
-
-function getConfig(variant: string): VariantConfig {
-  const config = lookUp(VARIANTS, variant);
-  return config;
 }
 
 const POOL = { queue: 'Q', workers: ['W1', 'W2'] };
@@ -150,7 +145,7 @@ function upTo(millis: number): Range {
  * heartbeat timeouts of both queue and worker.
  */
 function buildMinimalModel(variant: string): MinimalModel | null {
-  const config = getConfig(variant);
+  const config = lookUp(VARIANTS, variant);
   const common = {
     network: reliableNetwork,
     claims: createClaims(variant),

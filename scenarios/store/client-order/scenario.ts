@@ -59,12 +59,12 @@ const HANDLES = [1, 2, 3, 4, 5];
 export const scenario: Scenario = { lesson, question, build, smallest: buildMinimalModel };
 
 function build(variant: string, parameters: Parameters): Cluster {
-  return buildCluster(variant, getConfig(variant).prices, parameters);
+  return buildCluster(variant, lookUp(VARIANTS, variant).prices, parameters);
 }
 
 function buildMinimalModel(variant: string): MinimalModel {
   return {
-    ...buildCluster(variant, getConfig(variant).fewest, {}),
+    ...buildCluster(variant, lookUp(VARIANTS, variant).fewest, {}),
     disabled: ['store/timeout', ...HANDLES.map((key) => `handle#${key}/timeout`)],
   };
 }
@@ -74,7 +74,7 @@ function buildCluster(
   prices: Prices,
   { think = 0, gap = 0 }: Parameters,
 ): Cluster {
-  const { waits, network } = getConfig(variant);
+  const { waits, network } = lookUp(VARIANTS, variant);
   const timing = { waits, think: ms(think), gap: ms(gap) };
   const clients = Object.entries(prices).map(([name, count]) => {
     const clientPrices = Array.from({ length: count }, (_, n) =>
@@ -95,9 +95,4 @@ function buildCluster(
     ]),
     measures: [untilAllWritten()],
   };
-}
-
-function getConfig(variant: string): VariantConfig {
-  const config = lookUp(VARIANTS, variant);
-  return config;
 }

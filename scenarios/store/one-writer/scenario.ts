@@ -66,15 +66,15 @@ export const scenario: Scenario = {
   /** In the lossy variant, A's connection breaks twice, at any point. */
   smallest: (variant) => ({
     ...build(variant, {}),
-    script: getConfig(variant).losesReplies ? [1, 2].map(() => at(0, BREAK)) : [],
-    ...getConfig(variant).orders,
+    script: lookUp(VARIANTS, variant).losesReplies ? [1, 2].map(() => at(0, BREAK)) : [],
+    ...lookUp(VARIANTS, variant).orders,
   }),
 };
 
 const BREAK: Fault = { type: 'reset', between: ['A', 'server'] };
 
 function build(variant: string, parameters: Parameters): Cluster {
-  const config = getConfig(variant);
+  const config = lookUp(VARIANTS, variant);
   const think = ms(parameters['think'] ?? 0);
   const start = ms(60);
   const setPrice = (alias: keyof typeof SEPARATE_ENTRIES, to: string): Part =>
@@ -109,9 +109,4 @@ function build(variant: string, parameters: Parameters): Cluster {
       storeIsLinearizable(contents),
     ]),
   };
-}
-
-function getConfig(variant: string): VariantConfig {
-  const config = lookUp(VARIANTS, variant);
-  return config;
 }

@@ -1,4 +1,5 @@
 /** Question: a mailbox is emptied while letters arrive. Is any letter lost? */
+import { formatList } from '../../../sim-core/base/format.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   beforeOrAfter,
@@ -135,9 +136,4 @@ function describeLoss(senders: readonly string[]): string {
   return senders.length === 1
     ? `The letter from ${list} was lost.`
     : `The letters from ${list} were lost.`;
-}
-
-/** "B", "B and C", "B, C and D" */
-function formatList(names: readonly string[]): string {
-  return names.join(', ').replace(/, (\w+)$/, ' and $1');
 }

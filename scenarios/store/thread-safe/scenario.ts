@@ -50,7 +50,7 @@ function build(variant: string, { think = 0 }: Parameters): Cluster {
 
 /** With two processes, each has only one thread. More threads give too many interleavings. */
 function buildMinimalModel(variant: string): MinimalModel {
-  const { mutex, processes } = getConfig(variant);
+  const { mutex, processes } = lookUp(VARIANTS, variant);
   const isAlone = processes.length === 1;
   return {
     ...buildCluster(variant, isAlone ? ['T1', 'T2'] : ['T1'], 0),
@@ -61,7 +61,7 @@ function buildMinimalModel(variant: string): MinimalModel {
 }
 
 function buildCluster(variant: string, threads: readonly string[], think: Micros): Cluster {
-  const { processes, ...counting } = getConfig(variant);
+  const { processes, ...counting } = lookUp(VARIANTS, variant);
   const program = { ...counting, threads, think, alias: 'counter' };
   const [a = '', ...others] = processes;
   return {
@@ -80,9 +80,4 @@ function buildCluster(variant: string, threads: readonly string[], think: Micros
       callsAreExactlyOnce(),
     ]),
   };
-}
-
-function getConfig(variant: string): VariantConfig {
-  const config = lookUp(VARIANTS, variant);
-  return config;
 }

@@ -1,5 +1,5 @@
 /** Collects the operations and marks of a run for claims that read the history. */
-import { getFields } from '../../base/fields.ts';
+import { getOwn, getFields } from '../../base/fields.ts';
 import { readFact } from '../../checkers/stated.ts';
 import { isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import type { HistoryData, MarkData, OperationData, VectorClock } from '../program/program.ts';
@@ -79,14 +79,14 @@ export class HistoryRecorder {
       ...(this.keepsTimes && { time: at }),
     };
     const { marks } = this.data;
-    const earlier = Object.hasOwn(marks, node) ? (marks[node] ?? []) : [];
+    const earlier = getOwn(marks, node) ?? [];
     this.data = { ...this.data, marks: { ...marks, [node]: [...earlier, mark] } };
     this.markEvents.set(node, [...(this.markEvents.get(node) ?? []), index]);
   }
 
   private getOperations(node: string): readonly OperationData[] {
     const { operations } = this.data;
-    return Object.hasOwn(operations, node) ? (operations[node] ?? []) : [];
+    return getOwn(operations, node) ?? [];
   }
 
   private setOperations(node: string, list: readonly OperationData[]): void {

@@ -1,4 +1,5 @@
 /** The model of a build, for model checking. The declared faults become budgets. */
+import { getOwn } from '../../base/fields.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { CrashLimit, DerivedModel } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -60,7 +61,7 @@ function hasRate({ network }: Declaration, fault: keyof typeof RATES): boolean {
 
 function deriveBudgets(declaration: Declaration, crashes: readonly FaultDeclaration[]): Budgets {
   const { maxTimeouts, maxCrashes, maxLosses, maxDuplicates } = declaration.budgets;
-  const find = (name: string) => (Object.hasOwn(maxTimeouts, name) ? maxTimeouts[name] : undefined);
+  const find = (name: string) => getOwn(maxTimeouts, name);
   // A sleep has no budget, because a script cannot continue without it.
   const timeouts = declaration.roles.flatMap((role) =>
     listTimers(role)

@@ -16,6 +16,7 @@ import {
   type ValueKind,
 } from '../../checkers/models/model.ts';
 import {
+  getOwn,
   coerceInteger,
   coerceKeyword,
   isObject,
@@ -223,7 +224,7 @@ function omitNullArguments({ takes }: OperationModel, args: Fields): Fields {
 function coerceArguments({ takes }: OperationModel, args: Fields): Fields {
   const written = Object.entries(takes).flatMap(([field, kind]) => {
     const fieldName = field.replace(/\?$/, '');
-    const value = Object.hasOwn(args, fieldName) ? args[fieldName] : undefined;
+    const value = getOwn(args, fieldName);
     const coerced = value === undefined ? undefined : coerceValue(kind, value);
     return coerced === undefined || coerced === value ? [] : [[fieldName, coerced] as const];
   });
@@ -305,7 +306,7 @@ function checkArguments(name: string, { takes }: OperationModel, args: Fields): 
   const names = Object.keys(takes).map((field) => field.replace(/\?$/, ''));
   for (const [field, kind] of Object.entries(takes)) {
     const fieldName = field.replace(/\?$/, '');
-    const value = Object.hasOwn(args, fieldName) ? args[fieldName] : undefined;
+    const value = getOwn(args, fieldName);
     if (value === undefined && fieldName === field) return `${name} needs “${field}” in “args”.`;
     if (value === undefined || hasKind(kind, value)) continue;
     return `the “${fieldName}” of ${name} must be ${KIND_NAMES[kind]}, not ${quoted(value)}.`;

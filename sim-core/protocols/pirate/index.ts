@@ -2,7 +2,7 @@
  * Pirate patterns from chapter 4 of the ZeroMQ guide: a queue with a list of ready workers, and the
  * workers. The clients come from `protocols/rpc`, and connect to the queue's `frontend`.
  */
-import type { Range } from '../../base/integers.ts';
+import { exactly } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { RANDOM, defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
@@ -94,8 +94,4 @@ export function pirateWorker(name: NodeId, options: WorkerOptions): NodeSpec {
 /** Casts the context, which the kernel types only as a record of JSON fields. */
 function asWorker(context: { readonly [field: string]: Json }): Worker {
   return context as unknown as Worker;
-}
-
-function exactly(micros: number): Range {
-  return { low: micros, high: micros };
 }

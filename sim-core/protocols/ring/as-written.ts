@@ -3,7 +3,7 @@
  * of the Master and the members. Options add the variants that its author suggests and other common
  * variants.
  */
-import type { Range } from '../../base/integers.ts';
+import { exactly, type Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
@@ -126,8 +126,4 @@ function resolveSettings({ to }: RingConfig, options: OriginalRingOptions): Mast
     hasOneThread: options.hasOneThread ?? false,
     standby: options.standby !== undefined,
   };
-}
-
-function exactly(time: Micros): Range {
-  return { low: time, high: time };
 }

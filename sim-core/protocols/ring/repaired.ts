@@ -18,7 +18,7 @@
  * is unique.
  */
 import { assert } from '../../base/assert.ts';
-import type { Range } from '../../base/integers.ts';
+import { exactly } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
@@ -123,8 +123,4 @@ function singleServerRecord(machine: StateMachine): Part {
 function recordLibrary({ record = [RECORD] }: Repairs): Part {
   const part = record.length === 1 ? 'record' : 'raft';
   return raftLibrary({ servers: record, patience: RECORD_TIMEOUT, part });
-}
-
-function exactly(time: Micros): Range {
-  return { low: time, high: time };
 }

@@ -3,7 +3,7 @@
  * them in "Summary of My Explorative Work on the RPC Library". The client is the Lazy Pirate from
  * chapter 4 of the ZeroMQ guide, with a 2.5 s timeout and three attempts.
  */
-import type { Range } from '../../base/integers.ts';
+import { exactly, type Range } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
@@ -251,10 +251,6 @@ export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
     }),
     simplifiedSocket('router', 'ROUTER'),
   ]);
-}
-
-function exactly(micros: Micros): Range {
-  return { low: micros, high: micros };
 }
 
 /** @deprecated Former name, kept for third-party code. @public */

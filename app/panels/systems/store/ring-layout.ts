@@ -2,7 +2,7 @@
  * Ring layout. Ids run clockwise from 0 at the top, and a node is at the end of its range. If two
  * nodes claim overlapping ranges, as in a split ring, the second range is drawn further in.
  */
-import { ID_COUNT, isOnArc, type Arc } from '../../../../sim-core/base/circle.ts';
+import { arcsOverlap, ID_COUNT, type Arc } from '../../../../sim-core/base/circle.ts';
 import type { Size } from '../../../ui/page/use-size.ts';
 import { arcPath, onCircle, type Circle } from '../shared/circle.ts';
 import type { HiveRing, RingEntry, RingNode } from './ring.ts';
@@ -91,15 +91,11 @@ function layOutRanges(nodes: readonly RingNode[], circle: Circle): readonly Draw
   return nodes.flatMap((node) => {
     const { owns } = node;
     if (owns === null) return [];
-    const free = tracks.findIndex((arcs) => !arcs.some((arc) => isOverlap(arc, owns)));
+    const free = tracks.findIndex((arcs) => !arcs.some((arc) => arcsOverlap(arc, owns)));
     const track = free < 0 ? tracks.length : free;
     (tracks[track] ??= []).push(owns);
     return [{ node, path: rangePath({ ...circle, radius: circle.radius - track * STEP }, owns) }];
   });
-}
-
-function isOverlap(a: Arc, b: Arc): boolean {
-  return isOnArc(a, b.upto) || isOnArc(b, a.upto);
 }
 
 function rangePath(circle: Circle, { after, upto }: Arc): string {

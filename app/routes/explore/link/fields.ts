@@ -3,6 +3,7 @@
  * and how far, and never hold its result. Changing one replaces the current history entry.
  */
 import { useStore } from 'zustand';
+import { getOwn } from '../../../../sim-core/base/fields.ts';
 import { suggest } from '../../../../sim-core/base/nearest.ts';
 import { quoted } from '../../../../sim-core/base/quoted.ts';
 import type { ExploreSection } from '../../../../sim-core/spec/link.ts';
@@ -75,7 +76,7 @@ export function parseFields<Known extends Fields>(
   for (const [written, text] of Object.entries(texts)) {
     if (!written.startsWith(prefix)) continue;
     const name = written.slice(prefix.length);
-    const field = Object.hasOwn(known, name) ? known[name] : undefined;
+    const field = getOwn(known, name);
     const value = field?.read(text);
     if (value !== undefined) values[name] = value;
     else if (field) {

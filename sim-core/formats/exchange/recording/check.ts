@@ -2,7 +2,7 @@
 import type { Json } from '../../../base/json.ts';
 import { nearest, suggest } from '../../../base/nearest.ts';
 import { quoted } from '../../../base/quoted.ts';
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { getOwn, isObject, type Fields } from '../../../base/fields.ts';
 import { COUNT } from './kinds.ts';
 import type { Shape } from './shapes.ts';
 
@@ -20,7 +20,7 @@ export function checkShape(shape: Shape, value: Json, onUnknownField: OnUnknownF
   if (!isObject(value)) return `${shape.what} must be an object, not ${quoted(value)}.`;
   let found = 0;
   for (const field in value) {
-    const kind = Object.hasOwn(shape.fields, field) ? shape.fields[field] : undefined;
+    const kind = getOwn(shape.fields, field);
     if (kind === undefined) onUnknownField(describeUnknownField(shape, field));
     else if (kind.is(value[field] ?? null)) found += shape.required.includes(field) ? 1 : 0;
     else if (kind.isLenient) onUnknownField(`“${field}” is not ${kind.words}`);

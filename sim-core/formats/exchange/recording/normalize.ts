@@ -2,7 +2,7 @@
  * Alternative spellings in a recording, converted before validation: null for an absent field, a
  * number as text, and an integer where a name is expected. Values such as `data` stay unchanged.
  */
-import { coerceInteger, isObject, type Fields } from '../../../base/fields.ts';
+import { getOwn, coerceInteger, isObject, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { EventKind } from '../../../trace/event.ts';
 import { normalizeFault } from './faults.ts';
@@ -15,7 +15,7 @@ export function normalize({ fields: kinds }: Pick<Shape, 'fields'>, value: Json)
   let normal: Record<string, Json> | null = null;
   for (const field in value) {
     const written = value[field] ?? null;
-    const kind = Object.hasOwn(kinds, field) ? kinds[field] : undefined;
+    const kind = getOwn(kinds, field);
     if (kind ? kind.is(written) : written !== null) continue;
     normal ??= { ...value };
     if (written === null) delete normal[field];

@@ -4,7 +4,7 @@ import { nearest, suggest } from '../../../base/nearest.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { EVENT_KINDS, type EventKind } from '../../../trace/event.ts';
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { getOwn, isObject, type Fields } from '../../../base/fields.ts';
 import { describePosition, refuseEvent, type FindLine } from '../event-position.ts';
 import { checkShape, describeWrongKind, type OnUnknownField, type Problem } from './check.ts';
 import { checkFault } from './faults.ts';
@@ -59,7 +59,7 @@ function checkFact(name: string, data: Json): Problem {
   const fields = Object.hasOwn(FACTS, name) ? FACTS[name as keyof typeof FACTS] : {};
   for (const [field, kind] of Object.entries<Kind>(fields)) {
     const fieldName = field.replace(/\?$/, '');
-    const value = Object.hasOwn(data, fieldName) ? data[fieldName] : undefined;
+    const value = getOwn(data, fieldName);
     if (value === undefined && fieldName === field) {
       return `“${field}” is missing from the “data” of the fact “${name}”.`;
     }

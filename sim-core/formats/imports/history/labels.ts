@@ -1,4 +1,5 @@
 /** Short texts for the diagram: "w 3", "r→2", "cas 1→4". */
+import { shorten } from '../../../base/packed.ts';
 import { isObject } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
@@ -40,10 +41,6 @@ export function format(value: Json): string {
   if (isList(value)) return `[${formatItems(value)}]`;
   if (isObject(value)) return `{${Object.entries(value).map(formatItems).join(', ')}}`;
   return value === '' ? '""' : String(value ?? 'nil');
-}
-
-export function shorten(text: string, length: number): string {
-  return text.length > length ? `${text.slice(0, length - 1)}…` : text;
 }
 
 /** Puts "n2" before "n10". */

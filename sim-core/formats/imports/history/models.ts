@@ -1,4 +1,5 @@
 /** The choice of a model and an initial value for a Jepsen history, and the checker's input. */
+import { shorten } from '../../../base/packed.ts';
 import type { Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
@@ -8,7 +9,7 @@ import { groupBy } from '../../../checkers/linearizability-parts.ts';
 import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
 import { hasKind, isList } from '../../../checkers/models/model.ts';
 import { hasResult, type History, type Operation } from './history.ts';
-import { format, shorten } from './labels.ts';
+import { format } from './labels.ts';
 import { isPair } from './operations.ts';
 
 /** The models that are checked unasked. Counters and sets are rarely meant to be linearizable. */

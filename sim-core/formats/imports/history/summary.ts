@@ -1,4 +1,5 @@
 /** The summary of a history: what was recognised, and what the check assumes. */
+import { shorten } from '../../../base/packed.ts';
 import { formatList } from '../../../base/format.ts';
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
@@ -6,7 +7,7 @@ import type { AnyModel } from '../../../checkers/models/all.ts';
 import { isEqualJson } from '../../../checkers/models/model.ts';
 import { countLarge } from '../count-large.ts';
 import type { History } from './history.ts';
-import { format, shorten } from './labels.ts';
+import { format } from './labels.ts';
 
 /** "Jepsen history: 1,500 operations by 10 clients on 5 keys". */
 export function describeHistory({ title, operations }: History): string {
