@@ -1,6 +1,6 @@
 /** The terminal, the library and the page give the same results for the same requests. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import * as library from '../lib/index.js';
 import { test } from './fixtures.ts';
@@ -18,7 +18,7 @@ const SUBJECTS = [
 ];
 
 for (const { name, subject, variant, fails } of SUBJECTS) {
-  test(`all front ends agree about ${name}`, async ({ page }) => {
+  test(`all front ends agree about ${name}`, async ({ page }, info) => {
     const isLesson = typeof subject === 'string';
     const { link, scenario } = await library.run(
       isLesson ? { scenario: subject, variant } : subject,
@@ -44,17 +44,26 @@ for (const { name, subject, variant, fails } of SUBJECTS) {
     );
 
     const shortest = await library.shrink(subject, { variant });
-    const shrunk = runCommand('shrink', shortest.link);
-    expect(claims.find(({ claim }) => claim === shortest.claim).run.told).toEqual(shortest.steps);
-    expect(shrunk.steps).toHaveLength(shortest.steps.length);
+    const file = info.outputPath('mine.ts');
+    writeFileSync(file, source);
+    const shrunk = runCommand('shrink', ...(isLesson ? [link] : [file, '--variant', variant]));
+    expect(shortest).toMatchObject({
+      claim: shrunk.claim,
+      seed: shrunk.seed,
+      steps: shrunk.steps.map(({ sentence }) => sentence),
+      isProven: shrunk.shorter.isProven,
+    });
 
-    await show(`${shortest.link.replace('#/', '#/explore/')}&${BRIEF}&check.run=states`);
+    // The page shrinks the open run, and no seed of the protocol fails.
+    const failing = isLesson ? link : shortest.link;
+    await show(`${failing.replace('#/', '#/explore/')}&${BRIEF}&check.run=states`);
     const checker = page.getByRole('region', { name: 'All states' });
     await expect(checker).toContainText(`${states.toLocaleString('en')} states`);
-    for (const step of shortest.steps) await expect(checker).toContainText(step);
+    const { told } = claims.find(({ claim }) => claim === shortest.claim).run;
+    for (const step of told) await expect(checker).toContainText(step);
     await expect(
       page.getByRole('region', { name: 'The shortest run' }).getByRole('listitem'),
-    ).toContainText(shrunk.steps.map(({ sentence }) => sentence));
+    ).toContainText(shortest.steps);
   });
 }
 

@@ -135,8 +135,8 @@ export async function explore(
 }
 
 /**
- * Finds a minimal counterexample of a lesson or a protocol, first by model checking and then among
- * 1,000 seeds. Returns null if there is none.
+ * Finds a minimal counterexample of a lesson's run. For a protocol, it looks for a failing run,
+ * first by model checking and then among 1,000 seeds. Returns null if there is no violation.
  *
  * @throws {InputError} as `explore` does
  */

@@ -39,11 +39,11 @@ export interface ExploreRow extends ClaimSearch {
 }
 
 export interface ShrinkOptions {
-  /** Defaults to the first variant that has a violation. */
+  /** Defaults to a lesson's first variant, or to a protocol's first that has a violation. */
   readonly variant?: string | undefined;
   /** Defaults to the first claim that is found violated. */
   readonly claim?: string | undefined;
-  /** Shrinks the run of this seed, instead of looking for a failing run. */
+  /** Shrinks the run of this seed, instead of the lesson's own run or any failing run. */
   readonly seed?: number | undefined;
   /** The state limit of the search. The default is 200,000, and 0 skips the search. */
   readonly states?: number | undefined;
@@ -118,7 +118,8 @@ export function findCounterexample(
   const { claim: wanted, states } = options;
   return withScenario(subject, options, (scenario, given) => {
     const limits = omitUndefined({ claim: wanted && findClaimId(scenario, wanted), states });
-    const result = runJob({ job: 'shrink', from: 'any', spec: given, ...limits }, [scenario]);
+    const from = isProtocolInput(subject) ? 'any' : 'run';
+    const result = runJob({ job: 'shrink', from, spec: given, ...limits }, [scenario]);
     const found = !result.ok && result.code === 'no-violation' ? null : unwrap(result).report;
     if (found === null) return null;
     const { spec, claim, isProven } = found;
@@ -146,7 +147,9 @@ async function withScenario<Value>(
   work: (scenario: Scenario, spec: PartialSpec) => Value,
 ): Promise<Value> {
   const parse = (scenario: string, id = variant) =>
-    unwrap(parseSpec(omitUndefined({ scenario, variant: id, seed })));
+    unwrap(
+      parseSpec(omitUndefined({ scenario, variant: id ?? undefined, seed: seed ?? undefined })),
+    );
   if (isProtocolInput(subject)) {
     return withProtocol(subject, (scenario) =>
       work(scenario, parse(scenario.lesson.id, variant && findVariantId(scenario, variant))),
