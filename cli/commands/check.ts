@@ -1,6 +1,6 @@
 /** `lightcone check`: checks each claim's expectation, for lessons or for a user's protocol. */
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import type { CheckPart } from '../../sim-core/jobs/check.ts';
+import type { CheckPart, CheckTask } from '../../sim-core/jobs/check.ts';
 import { openJob, type OpenJob } from '../../sim-core/jobs/execute.ts';
 import type { Shard } from '../../sim-core/jobs/job.ts';
 import { DEFAULT_CHECK_STATES, MAX_SEEDS, type JobResult } from '../../sim-core/jobs/schemas.ts';
@@ -133,13 +133,18 @@ async function runChecks(
 ) {
   const { part, of } = shard ?? { part: 1, of: 1 };
   let [planned, done, total] = [0, 0, 0];
+  // The casts are safe because these are `check` jobs.
   const running = jobs.map((job) => {
     const own = { part: ((part - 1 + of - (planned % of)) % of) + 1, of };
     planned += [...job.plan()].length;
-    total += [...job.plan(own)].length;
-    return pool.run(job, own, () => terminal.progress(`${++done} of ${total} tasks`));
+    for (const { seeds } of job.plan(own) as CheckTask[]) {
+      if (seeds) total += seeds.last - seeds.first + 1;
+    }
+    return pool.run(job, own, (found) => {
+      for (const { tally } of found as CheckPart) done += tally.runs;
+      terminal.progress(`${done} of ${total} runs`);
+    });
   });
-  // These are the parts of `check` jobs.
   const parts = (await Promise.all(running)) as CheckPart[];
   terminal.progress('');
   return parts;

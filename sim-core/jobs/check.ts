@@ -18,7 +18,7 @@ import { splitSeeds, takeShard, type Job, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';
 
 /** A range of seeds from one batch, or else the search of the batch's variant. */
-interface CheckTask extends RunBatch {
+export interface CheckTask extends RunBatch {
   /** Index of the batch. */
   readonly index: number;
   readonly seeds?: SeedRange;
