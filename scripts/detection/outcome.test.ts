@@ -11,7 +11,7 @@ const ROW = {
   expect: 'holds',
   violated: 2,
   ok: false,
-  sentence: 'Violated in 2 of 200 runs, first with seed 17.',
+  failingSeed: 17,
 };
 
 const print = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
@@ -30,9 +30,14 @@ it('counts a violated safety claim, and names the run that shows it', () => {
 });
 
 it.each([
-  ['a changed rate', CHECK, 1, print([{ ...ROW, expect: 'sometimes' }])],
+  ['a changed rate', CHECK, 1, print([{ ...ROW, expect: 'sometimes', failingSeed: undefined }])],
   ['a lack of progress', CHECK, 1, print([{ ...ROW, claim: 'one-leader' }])],
-  ['a claim that is no longer exercised', CHECK, 1, print([{ ...ROW, violated: 0 }])],
+  [
+    'a claim that is no longer exercised',
+    CHECK,
+    1,
+    print([{ ...ROW, violated: 0, failingSeed: undefined }]),
+  ],
   [
     'an observation',
     EXPLORE,

@@ -34,11 +34,10 @@ export function readOutcome(command: SuiteCommand, code: number | null, output: 
 function readCheck({ safetyClaims }: SuiteCommand, rows: readonly CheckRow[]): Outcome {
   const failed = rows.filter(({ ok }) => !ok);
   const row = failed.find(
-    ({ claim, expect, violated }) =>
-      expect === 'holds' && violated > 0 && safetyClaims.includes(claim),
+    ({ claim, failingSeed }) => failingSeed !== undefined && safetyClaims.includes(claim),
   );
   if (!row) return describeOthers(failed);
-  const seed = /first with seed (\d+)/.exec(row.sentence)?.[1] ?? '1';
+  const seed = String(row.failingSeed);
   const replay = ['run', row.scenario, '--variant', row.variant, '--seed', seed];
   return { is: 'violated', claim: row.claim, replay };
 }

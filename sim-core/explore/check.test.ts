@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Expectation } from '../lesson/lesson.ts';
-import { checkRows } from './check.ts';
+import { checkRows, createRow } from './check.ts';
 import { judgeRow } from './expectations.ts';
 import { NO_RUNS, addTallies, tallyVerdicts, tallyRuns, type Tally } from './tally.ts';
 
@@ -170,4 +170,15 @@ describe('a check of a scenario', () => {
     expect(rows.at(-1)).toMatchObject({ claim: 'run-is-bounded', expect: 'holds', ok: false });
     expect(rows.at(-1)?.sentence).toMatch(/first with seed 5/);
   });
+});
+
+test('only a claim that should hold has a failing seed', () => {
+  const subject = { scenario: 's', variant: 'v', claim: 'a' };
+  const findSeed = (expectation, outcome) => {
+    const { claims } = tallyVerdicts(17, [verdict('a', outcome, 1)]);
+    return createRow(subject, expectation, claims['a'], 1).failingSeed;
+  };
+  expect(findSeed({ is: 'holds' }, 'violated')).toBe(17);
+  expect(findSeed({ is: 'holds' }, 'holds')).toBeUndefined();
+  expect(findSeed(sometimes(5, 100), 'violated')).toBeUndefined();
 });

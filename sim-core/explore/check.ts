@@ -39,6 +39,7 @@ export function createRow(
   outcomes: Outcomes,
   runs: number,
 ): CheckRow {
+  const failingSeed = expectation.is === 'holds' ? outcomes.violated.first : null;
   return {
     ...subject,
     expect: expectation.is,
@@ -49,6 +50,7 @@ export function createRow(
     tested: outcomes.tested,
     ...(outcomes.tested === 0 ? { exercised: false } : {}),
     rate: runs === 0 ? 0 : outcomes.violated.times / runs,
+    ...(failingSeed !== null && { failingSeed }),
     ...judgeRow(expectation, outcomes, runs),
   };
 }

@@ -25,6 +25,8 @@ export interface CheckRow {
   readonly rate: number;
   /** Present if only the binomial test finds `rate` too low or too high for `stated`. */
   readonly rateWarning?: 'low' | 'high';
+  /** The first seed that violates a claim that should hold. */
+  readonly failingSeed?: number;
   readonly ok: boolean;
   readonly sentence: string;
   /** Coverage of a safety claim (*never* or *always*) that held as expected. */

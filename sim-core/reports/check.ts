@@ -77,6 +77,7 @@ export const checkRowSchema = objectOf<CheckRow>({
   ok: flag,
   sentence: text,
   rateWarning: z.optional(z.enum(['high', 'low'])),
+  failingSeed: z.optional(whole),
   footing: z.optional(coverageSchema),
   choices: z.optional(listOf(choice)),
   observation: mark,

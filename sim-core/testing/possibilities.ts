@@ -28,7 +28,7 @@ export function listPossible(
     verdicts.filter(({ outcome }) => outcome === 'violated'),
   );
   const error = violations.find(
-    ({ claim, sentence }) => claim === 'no-errors' || sentence.includes('has an error'),
+    ({ claim, code }) => claim === 'no-errors' || code === 'claim-error',
   );
   if (error) throw new Error(error.sentence);
   const violated = new Set(violations.map(({ claim }) => claim));
