@@ -7,34 +7,46 @@ import { getCatalogue, openLink } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
 import { waitForIdle, open, verdict } from './page-actions.ts';
 
-freshTest(
-  'every lesson asks a question, takes an answer, and samples 100 runs',
-  async ({ page }) => {
-    test.slow();
-    // Each Web Worker of a pool compiles the engine again. The other tests use the full pool.
-    await page.addInitScript(() =>
-      Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }),
-    );
-    await open(page);
-    const lessons = (await getCatalogue(page)).map(({ id }) => id);
-    const counted: string[] = [];
-    for (const id of lessons) {
-      await test.step(id, async () => {
-        await openLink(page, `#/${id}?ask`);
-        await answerQuestion(page, id);
-        await expect(page.getByRole('button', { name: 'Open your run' })).toBeVisible();
-        // Only some questions are followed by a "How often?" guess.
-        if (!(await page.getByRole('button', { name: 'How often?' }).isVisible())) return;
-        counted.push(id);
-        const runs = await countHundredRuns(page);
-        await openLink(page, (await runs.nth(7).getAttribute('href')) ?? '');
-        await expect(verdict(page, /^Verdict/)).toBeVisible();
-      });
-    }
-    const families = (ids: string[]) => new Set(ids.map((id) => id.split('/')[0]));
-    expect(families(counted)).toEqual(families(lessons));
-  },
-);
+/** The families are divided among tests. One long test would still run after all the others. */
+const PARTS = 3;
+
+for (let part = 0; part < PARTS; part++) {
+  freshTest(
+    `every lesson asks, takes an answer, and samples 100 runs: part ${part + 1}`,
+    async ({ page }) => {
+      test.slow();
+      // Each Web Worker of a pool compiles the engine again. The other tests use the full pool.
+      await page.addInitScript(() =>
+        Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }),
+      );
+      await open(page);
+      const all = (await getCatalogue(page)).map(({ id }) => id);
+      const families = [...new Set(all.map(getFamily))].filter(
+        (_, index) => index % PARTS === part,
+      );
+      const lessons = all.filter((id) => families.includes(getFamily(id)));
+      const counted: string[] = [];
+      for (const id of lessons) {
+        await test.step(id, async () => {
+          await openLink(page, `#/${id}?ask`);
+          await answerQuestion(page, id);
+          await expect(page.getByRole('button', { name: 'Open your run' })).toBeVisible();
+          // Only some questions are followed by a "How often?" guess.
+          if (!(await page.getByRole('button', { name: 'How often?' }).isVisible())) return;
+          counted.push(id);
+          const runs = await countHundredRuns(page);
+          await openLink(page, (await runs.nth(7).getAttribute('href')) ?? '');
+          await expect(verdict(page, /^Verdict/)).toBeVisible();
+        });
+      }
+      expect(new Set(counted.map(getFamily))).toEqual(new Set(families));
+    },
+  );
+}
+
+function getFamily(id: string): string {
+  return id.split('/')[0];
+}
 
 test('a lesson asks, then samples runs that open in tabs', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/counter');
