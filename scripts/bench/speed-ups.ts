@@ -34,13 +34,14 @@ const SLOWEST_VARIANTS: readonly VariantName[] = [
 /** The default of `check`. */
 const CHECK_SEEDS = pickSize(200, 25);
 
-const RAFT_ROUNDS = pickSize({ warmUp: 2, timed: 10 }, { warmUp: 0, timed: 1 });
+/** A difference of a few percent shows only over many rounds. */
+const RAFT_ROUNDS = pickSize({ warmUp: 2, timed: 60 }, { warmUp: 0, timed: 1 });
 
 /** Searches with faults. The ring's search is limited to its first 182,045 states. */
 const SEARCHES: readonly { name: string; rounds: number; search: FaultSearch }[] = [
   {
     name: 'ringResize',
-    rounds: 2,
+    rounds: 12,
     search: {
       scenario: 'ring/resize',
       variant: 'repaired',
@@ -50,7 +51,7 @@ const SEARCHES: readonly { name: string; rounds: number; search: FaultSearch }[]
   },
   {
     name: 'putVersusUpdate',
-    rounds: 3,
+    rounds: 20,
     search: {
       scenario: 'store/put-versus-update',
       variant: 'both-put',
