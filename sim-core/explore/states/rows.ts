@@ -25,8 +25,8 @@ export function newRow(): Row {
  * A row that has overflowed has length -1, and all its positions are filled.
  */
 export function getValue({ values, length }: Row, position: number): number {
-  const value = position < length || length < 0 ? values[position] : undefined;
-  return value ?? outOfRange(position, length);
+  if (position >= length && length >= 0) outOfRange(position, length);
+  return values[position] ?? outOfRange(position, length);
 }
 
 /** The parent of the initial state. */

@@ -53,7 +53,8 @@ export function createMoveList(): MoveList {
 
 /** A checked read. Lists are reused, so the positions beyond the count are stale. */
 export function getPosition({ positions, count }: MoveList, index: number): number {
-  return (index < count ? positions[index] : undefined) ?? outOfRange(index, count);
+  if (index >= count) outOfRange(index, count);
+  return positions[index] ?? outOfRange(index, count);
 }
 
 export class StateSpace {
