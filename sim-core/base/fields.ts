@@ -69,7 +69,7 @@ export function describeUnknownField(
   return `${prefix} ${quoted(unknownField)}. ${suggest(unknownField, known)}`.trimEnd();
 }
 
-/** Reads a table by a name from outside, which may be that of an inherited field: `toString`. */
+/** Reads a field, and ignores inherited fields such as `toString`. */
 export function getOwn<Value>(
   table: Readonly<Record<string, Value>>,
   name: string,

@@ -25,9 +25,9 @@ test('a mistyped value becomes empty, and its neighbours are kept', () => {
 });
 
 test('any data is read as the shape’s type', () => {
-  const any = fc.jsonValue({ maxDepth: 2 });
+  const json = fc.jsonValue({ maxDepth: 2 });
   fc.assert(
-    fc.property(fc.oneof(any, fc.record({ term: any, voters: any, next: any })), (data) => {
+    fc.property(fc.oneof(json, fc.record({ term: json, voters: json, next: json })), (data) => {
       const { term, voters, next } = readExample(data);
       expect(term).toBeTypeOf('number');
       for (const voter of voters) expect(voter).toBeTypeOf('string');
