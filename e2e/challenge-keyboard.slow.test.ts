@@ -22,7 +22,7 @@ test('make it happen: duplicate a message', async ({ page }) => {
   await selectEvent(page, /A sent update.*502/);
   await page.keyboard.press('Shift+F10');
   const item = page.getByRole('menuitem', { name: 'Duplicate' });
-  await expect(item).toBeVisible();
+  await expect(page.locator('[role="menu"]:focus-within')).toBeVisible();
   await moveTo(page, item, 'ArrowDown');
   await page.keyboard.press('Enter');
   await expect(outcome(page)).toContainText('Solved');
@@ -145,9 +145,17 @@ async function moveTo(page: Page, control: Locator, key = 'Tab'): Promise<void> 
   await control.waitFor({ state: 'attached' });
   for (let presses = 0; presses < MAX_PRESSES; presses++) {
     if (await hasFocus(control)) break;
-    await page.keyboard.press(key);
+    if (key === 'Tab') await page.keyboard.press(key);
+    else await pressArrow(page, key);
   }
   await expect(control).toBeFocused();
+}
+
+/** A menu moves the focus a moment after the key. An early second press would pass an item. */
+async function pressArrow(page: Page, key: string): Promise<void> {
+  const before = await page.evaluateHandle(() => document.activeElement);
+  await page.keyboard.press(key);
+  await page.waitForFunction((element) => document.activeElement !== element, before);
 }
 
 const MAX_PRESSES = 60;
