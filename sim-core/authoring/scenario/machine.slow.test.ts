@@ -335,8 +335,8 @@ test.each([
   [`after: { negative: {} }`, /Line 4: A delay should be a number/],
   [`on: { go: { guard: () => ++outer } }`, /Line 2: “outer” is declared outside the nodes/],
   [`on: { go: { guard: () => { for (;;); } } }`, /Line 3: This loop did not end/],
-  [LOOP, /Line 4: The machine did not settle/],
-  [`on: { go: { actions: x.raise({ type: 'go' }) } }`, /Line 4: The machine did not settle/],
+  [LOOP, /Line 4: XState reports: Infinite loop/],
+  [`on: { go: { actions: x.raise({ type: 'go' }) } }`, /Line 4: XState reports: Infinite loop/],
 ])('%s violates no-errors', (fields, error) => {
   const config = `{ context: { n: 0 }, on: { go: {} }, ...{ ${fields} } }`;
   const delays = '{ random: () => Math.random(), negative: -1 }';

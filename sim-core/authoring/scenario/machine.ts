@@ -55,9 +55,6 @@ export function createUserMachine(
 const MAX_MICROSTEPS = 1000;
 const MAX_EFFECTS = 10_000;
 
-const ENDLESS =
-  'The machine did not settle after 1,000 transitions. Is a cycle of “always” or raise endless?';
-
 /**
  * Leaves out the fields that differ between nodes, such as a list of peers, until they change.
  * Nodes that behave the same then have the same state, as symmetry reduction requires.
@@ -103,8 +100,7 @@ class StepRunner {
       if (state.status === 'error') throw state.error;
       reply = this.finishStep(before, state.context);
     } catch (error) {
-      const message = error instanceof Error ? error.message : String(error);
-      const problem = message.startsWith('Infinite loop') ? ENDLESS : `XState reports: ${message}`;
+      const problem = `XState reports: ${error instanceof Error ? error.message : String(error)}`;
       [state, reply] = [null, failStep(this.error ?? withLine(role.line, problem))];
     }
     tracer?.(reply);
