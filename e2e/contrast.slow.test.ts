@@ -158,3 +158,18 @@ function measureContrasts(element: Element): Contrast[] {
     return 0.2126 * r + 0.7152 * g + 0.0722 * b;
   }
 }
+
+test('a diagram follows a theme that was chosen on another page', async ({ page }) => {
+  const link = '#/store/counter?variant=get-and-update&seed=7';
+  const diagram = page
+    .getByRole('img', { name: /^Space-time/ })
+    .locator('canvas')
+    .first();
+  const readPixels = () => diagram.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  await open(page, link);
+  const light = await readPixels();
+  await open(page, '#/assignments');
+  await page.getByRole('button', { name: 'Dark theme' }).click();
+  await open(page, link);
+  expect((await readPixels()) === light).toBe(false);
+});

@@ -88,22 +88,25 @@ export function palette(): Palette {
   return (current ??= readPalette());
 }
 
+const listeners = new Set<() => void>();
+let system: MediaQueryList | undefined;
+
 /** Subscribes to theme changes and font loads. Returns a function that unsubscribes. */
 export function onPalette(changed: () => void): () => void {
-  const reread = (): void => {
-    current = readPalette();
-    changed();
-  };
-  const system = matchMedia('(prefers-color-scheme: dark)');
-  const switched = new MutationObserver(reread);
-  switched.observe(document.documentElement, { attributes: true });
-  system.addEventListener('change', reread);
-  document.fonts.addEventListener('loadingdone', reread);
-  return () => {
-    switched.disconnect();
-    system.removeEventListener('change', reread);
-    document.fonts.removeEventListener('loadingdone', reread);
-  };
+  // The watch never ends, because the theme may also change while nothing is drawn.
+  if (!system) {
+    system = matchMedia('(prefers-color-scheme: dark)');
+    system.addEventListener('change', reread);
+    new MutationObserver(reread).observe(document.documentElement, { attributes: true });
+    document.fonts.addEventListener('loadingdone', reread);
+  }
+  listeners.add(changed);
+  return () => listeners.delete(changed);
+}
+
+function reread(): void {
+  current = readPalette();
+  for (const changed of listeners) changed();
 }
 
 /** Returns the custom property for a colour: `term0Soft` becomes `--term-0-soft`. */
