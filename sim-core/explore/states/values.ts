@@ -5,7 +5,7 @@
  * Numbers depend on discovery order, but hashes depend only on the value. Hashes are therefore used
  * for all ordering and for comparisons between machines.
  */
-import { outOfRange } from '../../base/checked.ts';
+import { getItem } from '../../base/checked.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
 import { PairTable } from './pair-table.ts';
 
@@ -35,20 +35,15 @@ export class Values {
   pair(first: number, second: number): number {
     const known = this.pairs.get(first, second);
     if (known >= 0) return known;
-    const [a, b] = [this.hash64(first), this.hash64(second)];
-    const high = mix32(mix32(a[0]) + b[0]);
-    const low = mix32(mix32(a[1]) + b[1]);
+    const high = combineHalves(this.high, first, second);
+    const low = combineHalves(this.low, first, second);
     const value = this.add([first, second], high, low);
     this.pairs.add(first, second, value);
     return value;
   }
 
   hash64(value: number): Hash {
-    const high = this.high[value];
-    const low = this.low[value];
-    return high === undefined || low === undefined
-      ? outOfRange(value, this.high.length)
-      : [high, low];
+    return [getItem(this.high, value), getItem(this.low, value)];
   }
 
   /** Returns the text of a value, or '' for a pair. */
@@ -82,6 +77,10 @@ export class Values {
     this.bytes += 4 * ENTRY_BYTES;
     return value;
   }
+}
+
+function combineHalves(halves: readonly number[], first: number, second: number): number {
+  return mix32(mix32(getItem(halves, first)) + getItem(halves, second));
 }
 
 /** Estimated size of one map entry. */
