@@ -7,6 +7,8 @@ import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import { withSteps } from '../run/steps.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { describeVarying, type SearchOptions, type SearchReport } from '../reports/search.ts';
+import { toSeedSpec } from '../run/example.ts';
+import { auditSearch } from './states/audit.ts';
 import { searchStates, type StateSearch } from './states/search.ts';
 import { findMostVarying } from './states/varying.ts';
 
@@ -62,6 +64,16 @@ export function* searchProtocol(
   return (yield* mapInterim(advanceSearch(search, variant, options))).report;
 }
 
+/** The search of `check` and of grading, whose `holds` findings are audited. */
+export function* checkModel(
+  scenario: Scenario,
+  variant: string,
+  states: number,
+): Computation<SearchReport, never> {
+  const report = yield* searchProtocol(scenario, variant, { states });
+  return auditSearch(getModel(scenario, variant), report);
+}
+
 export function getModel(scenario: Scenario, variant: string): MinimalModel {
   const model = scenario.smallest?.(variant);
   assert(model !== undefined && model !== null, 'every variant of a protocol has a model');
@@ -69,14 +81,8 @@ export function getModel(scenario: Scenario, variant: string): MinimalModel {
 }
 
 /** Returns the run that takes the steps of a finding. */
-export function toModelSpec(
-  { lesson }: Scenario,
-  variant: string,
-  steps: readonly Step[],
-): RunSpec {
-  const { id: scenario, code, seed } = lesson;
-  const spec = { scenario, variant, parameters: {}, seed, interventions: [] };
-  return withSteps({ ...spec, ...(code !== undefined && { code }) }, steps, { smallest: true });
+export function toModelSpec(scenario: Scenario, variant: string, steps: readonly Step[]): RunSpec {
+  return withSteps(toSeedSpec(scenario, variant, scenario.lesson.seed), steps, { smallest: true });
 }
 
 function describeProgress(search: StateSearch): string {

@@ -5,9 +5,8 @@
 import { ok } from '../base/result.ts';
 import { checkProtocolRows } from '../explore/check-protocol.ts';
 import { lessonRows, listBatches, type RunBatch } from '../explore/lesson-rows.ts';
-import { getModel, searchProtocol } from '../explore/search-protocol.ts';
+import { checkModel } from '../explore/search-protocol.ts';
 import { serializeTally, sumTallies, type SerializedTally } from '../explore/serialized-tally.ts';
-import { auditSearch } from '../explore/states/audit.ts';
 import { NO_RUNS, tallyRuns } from '../explore/tally.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import type { SeedRange } from '../reports/sample.ts';
@@ -48,12 +47,7 @@ export const openCheck: JobFactory<'check'> = ({ scenario, given }, { seeds, sta
       yield {};
       const found = task.seeds
         ? { tally: serializeTally(tallyRuns(scenario, task, task.seeds)) }
-        : {
-            search: auditSearch(
-              getModel(scenario, task.variant),
-              yield* searchProtocol(scenario, task.variant, { states }),
-            ),
-          };
+        : { search: yield* checkModel(scenario, task.variant, states) };
       return batches.map((_, index) => (index === task.index ? { ...empty, ...found } : empty));
     },
     merge: (parts) =>

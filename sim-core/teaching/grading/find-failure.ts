@@ -1,13 +1,13 @@
 /** Finds the first reason to fail a submission: a violation, or a lack of progress. */
 import { CALLS_RETURN } from '../../authoring/program/declaration.ts';
 import type { Computation } from '../../base/computation.ts';
-import { searchProtocol, toModelSpec } from '../../explore/search-protocol.ts';
+import { checkModel, toModelSpec } from '../../explore/search-protocol.ts';
 import { count } from '../../base/format.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import { describeSteps, openGuidedTrace } from '../../run/describe-steps.ts';
 import { toSeedSpec } from '../../run/example.ts';
-import { getExceededBound, run } from '../../run/run.ts';
+import { createSeedRunner, getExceededBound, run } from '../../run/run.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 
 export interface Effort {
@@ -45,20 +45,21 @@ export function* findFailure(
   // Doing nothing violates no safety claim. So each possibility must occur, and in at least one run
   // every operation must return.
   const missing = new Set(lesson.claims.map(({ name }) => name).filter((one) => !isRequired(one)));
+  const first = toSeedSpec(scenario, variant, 1);
+  const runSeed = createSeedRunner(scenario, first, { skipFingerprint: true });
   for (let seed = 1; seed <= effort.seeds; seed++) {
     yield { text: () => `Seed ${seed} of ${effort.seeds}` };
-    const spec = toSeedSpec(scenario, variant, seed);
-    const result = run(scenario, spec);
+    const result = runSeed(seed);
     if (getExceededBound(result) !== null) return { claim: null, sentence: FLOOD, seed };
     for (const { claim, outcome, sentence } of result.verdicts) {
       if (isRequired(claim) && outcome !== 'holds') {
-        return { claim, sentence, seed, ...listSteps(scenario, spec, effort) };
+        return { claim, sentence, seed, ...listSteps(scenario, result.spec, effort) };
       }
       if (outcome === (claim === CALLS_RETURN ? 'holds' : 'violated')) missing.delete(claim);
     }
   }
   const { states } = effort;
-  const report = states > 0 ? yield* searchProtocol(scenario, variant, { states }) : null;
+  const report = states > 0 ? yield* checkModel(scenario, variant, states) : null;
   for (const finding of report?.findings ?? []) {
     if (finding.outcome !== 'violated') continue;
     const { claim } = finding;
@@ -78,7 +79,7 @@ export function* findFailure(
     claim === CALLS_RETURN
       ? 'In every run, an operation never returns.'
       : `${scenario.family?.guide?.didNotHappen?.[claim]} in any run.`;
-  const steps = listSteps(scenario, toSeedSpec(scenario, variant, 1), effort);
+  const steps = listSteps(scenario, first, effort);
   return { claim, sentence, seed: null, isMissing: true, ...steps };
 }
 
