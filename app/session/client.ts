@@ -1,5 +1,4 @@
 /** Worker client. Sends requests to the simulation worker and returns promises of the responses. */
-import { unreachable } from '../../sim-core/base/assert.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { JobName, JobRequest, JobResult } from '../../sim-core/jobs/schemas.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
@@ -179,34 +178,9 @@ function handleResponse(response: WorkerResponse): void {
   const entry = pending.get(response.id);
   if (!entry) return;
   switch (response.type) {
-    case 'run':
-      entry.settle(ok(response.run));
-      break;
-    case 'lesson':
-      entry.settle(ok(response.lesson));
-      break;
     case 'job':
       if (!response.isOver) return response.result && entry.onSoFar?.(response.result);
       entry.settle(ok(response.result));
-      break;
-    case 'plan':
-    case 'part':
-      // Only dedicated workers get these requests.
-      return;
-    case 'grade':
-      entry.settle(ok(response.grade));
-      break;
-    case 'machines':
-      entry.settle(ok(response.machines));
-      break;
-    case 'coverage':
-      entry.settle(ok(response.coverage));
-      break;
-    case 'steps':
-      entry.settle(ok(response.steps));
-      break;
-    case 'correction':
-      entry.settle(ok(response.correction));
       break;
     case 'inputError':
       entry.settle(err(response));
@@ -215,7 +189,8 @@ function handleResponse(response: WorkerResponse): void {
       entry.fail(classifyLoadError(response.error));
       break;
     default:
-      unreachable(response);
+      // Every other response to this client has its value in the field that its type names.
+      entry.settle(ok(Reflect.get(response, response.type)));
   }
   done(response.id);
 }

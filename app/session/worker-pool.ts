@@ -1,13 +1,12 @@
 /**
  * Worker pool for running many seeds on all cores, such as the 100 runs after a lesson's question.
- * Seeds are split into small batches, and an idle worker takes the next batch. Results are reported
- * as they arrive, so that they can be drawn early.
+ * Each batch of seeds is a job of its own, so that its result can be drawn early.
  */
+import { splitSeeds } from '../../sim-core/jobs/job.ts';
 import type { JobResult } from '../../sim-core/jobs/schemas.ts';
-import type { SeedRange } from '../../sim-core/reports/sample.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { trackPending } from '../ui/page/loads.ts';
-import type { WorkerRequest, WorkerResponse } from '../worker/messages.ts';
+import { runAllInWorkers } from '../worker/run-in-workers.ts';
 import { nextWorker } from '../worker/start-worker.ts';
 
 /** The seeds to run for one spec, from `first` to `seeds`. */
@@ -22,81 +21,53 @@ export interface SeedJob {
   readonly claim?: string;
 }
 
-export interface WorkerPool {
-  /** Cancels the remaining batches. */
-  stop(): void;
-}
-
 /** Sampling jobs: the outcomes of the runs, the rates of all claims, or the rate of one claim. */
 type Kind = 'outcomes' | 'sample' | 'endings';
 
 export interface PoolCallbacks<RequestKind extends Kind> {
-  /** @param jobIndex index of the spec in the request */
-  onResult(jobIndex: number, result: JobResult<RequestKind>, batchIndex: number): void;
+  /** Receives the batches in the order of their specs and seeds. */
+  onResult(result: JobResult<RequestKind>, specIndex: number): void;
   /** Called at the end, with null on success or with an error message. */
   onDone(error: string | null): void;
 }
 
-const DEFAULT_BATCH_SIZE = 10;
 /** Each worker uses about 50 MB. */
 const MAX_WORKERS = 8;
 /** Phones also report eight cores, but have less memory and overheat. */
 const MAX_PHONE_WORKERS = 3;
 
-interface SeedBatch {
-  readonly id: number;
-  readonly spec: RunSpec;
-  readonly seeds: SeedRange;
-  readonly claim: string;
-  readonly jobIndex: number;
-}
-
+/** Returns a function that cancels the remaining batches. */
 export function runSeeds<RequestKind extends Kind>(
-  type: RequestKind,
+  job: RequestKind,
   jobs: readonly SeedJob[],
   callbacks: PoolCallbacks<RequestKind>,
-): WorkerPool {
+): () => void {
   const release = trackPending();
-  const batches = jobs.flatMap(splitIntoBatches);
-  let remaining = batches.length;
+  const batches = jobs.flatMap(({ spec, seeds: last, first = 1, batchSize = 10, claim = '' }, at) =>
+    splitSeeds({ first, last }, batchSize).map((seeds) => ({
+      at,
+      request: { job: job as Kind, spec, seeds, claim },
+    })),
+  );
   const limit = matchMedia('(pointer: coarse)').matches ? MAX_PHONE_WORKERS : MAX_WORKERS;
-  const size = Math.min(navigator.hardwareConcurrency || 1, limit, batches.length);
-  const workers = Array.from({ length: size }, () => nextWorker(jobs[0]?.spec.code));
+  const length = Math.min(navigator.hardwareConcurrency || 1, limit, batches.length);
+  const workers = Array.from({ length }, () => nextWorker(jobs[0]?.spec.code));
   const stop = (): void => {
-    for (const worker of workers) worker.terminate();
+    stopWorkers();
     release();
   };
   const end = (error: string | null): void => {
     stop();
     callbacks.onDone(error);
   };
-  for (const worker of workers) {
-    let batch = batches.shift();
-    worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => {
-      if (data.type === 'inputError' || data.type === 'internalError') return end(data.error);
-      if (data.type !== 'job' || !data.isOver || !batch) return;
-      // The request determines the type of the result.
-      callbacks.onResult(batch.jobIndex, data.result as JobResult<RequestKind>, batch.id);
-      remaining--;
-      if (remaining === 0) return end(null);
-      batch = batches.shift();
-      if (batch) worker.postMessage(toRequest(type, batch));
-    });
-    worker.addEventListener('error', () => end('The runs could not be computed.'));
-    if (batch) worker.postMessage(toRequest(type, batch));
-  }
-  return { stop };
-}
-
-function toRequest(job: Kind, { jobIndex: _, ...batch }: SeedBatch): WorkerRequest {
-  return { type: 'job', job, ...batch };
-}
-
-function splitIntoBatches(jobs: SeedJob, jobIndex: number): SeedBatch[] {
-  const { spec, seeds, first: from = 1, batchSize = DEFAULT_BATCH_SIZE, claim = '' } = jobs;
-  return Array.from({ length: Math.ceil((seeds - from + 1) / batchSize) }, (_, number) => {
-    const first = from + number * batchSize;
-    const last = Math.min(first + batchSize - 1, seeds);
-    return { id: number, spec, seeds: { first, last }, claim, jobIndex };
+  const requests = batches.map(({ request }) => request);
+  let done = 0;
+  const stopWorkers = runAllInWorkers(requests, workers, (response) => {
+    if ('error' in response) return end(response.error || 'The runs could not be computed.');
+    if (response.type !== 'job' || !response.isOver) return;
+    // The request determines the type of the result.
+    callbacks.onResult(response.result as JobResult<RequestKind>, batches[done++]!.at);
+    if (done === batches.length) end(null);
   });
+  return stop;
 }

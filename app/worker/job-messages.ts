@@ -23,6 +23,10 @@ export type JobResponse = { readonly id: number } & (
   | ({ readonly type: 'job'; readonly isOver: boolean; readonly result?: JobResult } & JobExtras)
 );
 
+export function isLastResponse(response: { type: string; isOver?: boolean }): boolean {
+  return response.type !== 'job' || response.isOver === true;
+}
+
 /** What a worker adds to a job's result. */
 export interface JobExtras {
   /** Time since the job started, by the worker's clock. */

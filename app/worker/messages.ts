@@ -14,9 +14,17 @@ import type { JobMessage, JobResponse } from './job-messages.ts';
 /** The part of a `Worker` that the page uses. A sandbox offers the same. */
 export interface SimulationWorker {
   postMessage(request: WorkerRequest): void;
-  addEventListener(type: 'message', listener: (event: MessageEvent<WorkerResponse>) => void): void;
-  addEventListener(type: 'error', listener: (event: ErrorEvent) => void): void;
+  addEventListener<Type extends keyof WorkerEvents>(
+    type: Type,
+    listener: (event: WorkerEvents[Type]) => void,
+    options?: AddEventListenerOptions,
+  ): void;
   terminate(): void;
+}
+
+interface WorkerEvents {
+  readonly message: MessageEvent<WorkerResponse>;
+  readonly error: ErrorEvent;
 }
 
 export type WorkerRequest =

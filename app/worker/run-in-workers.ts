@@ -3,65 +3,124 @@
  * has no scenario, so a worker also plans the job and concludes it.
  */
 import { assert } from '../../sim-core/base/assert.ts';
-import { TaskQueue } from '../../sim-core/jobs/job.ts';
+import { TaskQueue, type TaskResult } from '../../sim-core/jobs/job.ts';
 import type { JobRequest } from '../../sim-core/jobs/schemas.ts';
-import type { JobResponse, JobStep } from './job-messages.ts';
+import { isLastResponse, type JobResponse, type JobStep } from './job-messages.ts';
 import type { SimulationWorker, WorkerResponse } from './messages.ts';
+import { releaseWorker } from './start-worker.ts';
 
-/** @param onResponse receives the results so far, and then the last result or an error */
+/** Receives the results so far, and then the last result or an error. */
+type Listener = (response: WorkerResponse) => void;
+
+/** Returns a function that stops the job and frees the workers. Call it after the end, too. */
 export function runInWorkers(
   request: JobRequest,
   workers: readonly SimulationWorker[],
-  onResponse: (response: WorkerResponse) => void,
-): void {
-  const [first] = workers;
-  assert(first !== undefined, 'a job needs a worker');
-  const handlers: ((response: JobResponse) => void)[] = [];
-  const send = (
-    worker: SimulationWorker,
-    step: JobStep | null,
-    handle: (typeof handlers)[0],
-  ): void =>
-    worker.postMessage({
-      ...request,
-      type: 'job',
-      id: handlers.push(handle) - 1,
-      ...(step && { step }),
-    });
-  for (const worker of workers) {
-    // A worker answers a job's message with a `JobResponse` or an error.
-    worker.addEventListener('message', ({ data }) =>
-      'error' in data ? onResponse(data) : handlers[data.id]?.(data as JobResponse),
-    );
-  }
-  if (workers.length === 1) return send(first, null, onResponse);
-  send(first, { do: 'plan' }, (plan) => {
-    if (plan.type !== 'plan') return;
-    const queue = new TaskQueue(plan.tasks);
+  onResponse: Listener,
+): () => void {
+  return withConnections(workers, onResponse, async (connections) => {
+    const [first] = connections;
+    assert(first !== undefined, 'a job needs a worker');
+    if (workers.length === 1) return onResponse(await first.send(request));
+    const { tasks } = await first.send<'plan'>(request, { do: 'plan' });
+    const queue = new TaskQueue(tasks);
     let shown = 0;
-    const conclude = (worker: SimulationWorker, then?: () => void): void => {
+    const conclude = async (connection: Connection): Promise<void> => {
       const { accepted, parts } = queue;
-      const isOver = queue.isCutShort || accepted === plan.tasks.length;
-      send(worker, { do: 'conclude', parts }, (response) => {
-        // Another worker may have concluded more parts meanwhile.
-        if (response.type === 'job' && accepted >= shown) onResponse({ ...response, isOver });
-        shown = Math.max(shown, accepted);
-        then?.();
-      });
+      const isOver = queue.isCutShort || accepted === tasks.length;
+      const response = await connection.send(request, { do: 'conclude', parts });
+      // Another worker may have concluded more parts meanwhile.
+      if (accepted >= shown) onResponse({ ...response, isOver });
+      shown = Math.max(shown, accepted);
     };
-    const runNext = (worker: SimulationWorker): void => {
-      const [next] = queue;
-      if (!next) return;
-      const [task, complete] = next;
-      send(worker, { do: 'run', task }, (response) => {
-        if (response.type !== 'part') return onResponse(response);
-        const before = queue.accepted;
-        complete(response);
-        if (queue.accepted > before) conclude(worker, () => runNext(worker));
-        else runNext(worker);
-      });
-    };
-    if (plan.tasks.length === 0) conclude(first);
-    workers.forEach(runNext);
+    if (tasks.length === 0) return conclude(first);
+    const run: TaskRunner = (one, task) => one.send<'part'>(request, { do: 'run', task });
+    return shareQueue(queue, connections, run, conclude);
   });
+}
+
+/**
+ * Runs several jobs, each in one worker. Their last responses arrive in the order of the requests.
+ * Short runs finish first, so any other order would bias the counts that the page shows meanwhile.
+ */
+export function runAllInWorkers(
+  requests: readonly JobRequest[],
+  workers: readonly SimulationWorker[],
+  onResponse: Listener,
+): () => void {
+  const queue = new TaskQueue(requests);
+  // The queue returns the requests and the responses that it is given.
+  const run: TaskRunner = async (one, task) => ({
+    part: await one.send(task as JobRequest),
+    isFinal: false,
+  });
+  return withConnections(workers, onResponse, (connections) =>
+    shareQueue(queue, connections, run, () => {
+      for (const part of queue.parts.splice(0)) onResponse(part as JobResponse);
+    }),
+  );
+}
+
+type TaskRunner = (connection: Connection, task: unknown) => Promise<TaskResult>;
+
+async function shareQueue(
+  queue: TaskQueue,
+  connections: readonly Connection[],
+  run: TaskRunner,
+  onAccepted: (connection: Connection) => unknown,
+): Promise<void> {
+  const work = async (connection: Connection): Promise<void> => {
+    for (const [task, complete] of queue) {
+      const result = await run(connection, task);
+      const before = queue.accepted;
+      complete(result);
+      if (queue.accepted > before) await onAccepted(connection);
+    }
+  };
+  await Promise.all(connections.map(work));
+}
+
+function withConnections(
+  workers: readonly SimulationWorker[],
+  onResponse: Listener,
+  work: (connections: readonly Connection[]) => Promise<void>,
+): () => void {
+  const stopper = new AbortController();
+  void work(workers.map((worker) => connect(worker, onResponse, stopper.signal)));
+  return () => stopper.abort();
+}
+
+interface Connection {
+  /** Waits for the last response. After an error or a stop, the promise never settles. */
+  send<Type extends JobResponse['type'] = 'job'>(
+    request: JobRequest,
+    step?: JobStep,
+  ): Promise<Extract<JobResponse, { type: Type }>>;
+}
+
+/** A connection carries one request at a time. The listener gets every response but the last. */
+function connect(worker: SimulationWorker, onResponse: Listener, signal: AbortSignal): Connection {
+  let id = 0;
+  let isIdle = false;
+  let finish: ((response: never) => void) | undefined;
+  const receive = ({ data }: MessageEvent<WorkerResponse>): void => {
+    if ('error' in data || !isLastResponse(data)) return onResponse(data);
+    isIdle = true;
+    // The request determines the type of its last response.
+    finish?.(data as never);
+  };
+  const fail = ({ message = '' }: ErrorEvent): void =>
+    onResponse({ type: 'internalError', id, error: message });
+  worker.addEventListener('message', receive, { signal });
+  worker.addEventListener('error', fail, { signal });
+  // A worker that is busy, has failed or may still fail to load is of no use to another job.
+  signal.addEventListener('abort', () => (isIdle ? releaseWorker(worker) : worker.terminate()));
+  return {
+    send: (request, step) =>
+      new Promise((resolve) => {
+        if (signal.aborted) return;
+        [isIdle, finish] = [false, resolve];
+        worker.postMessage({ ...request, type: 'job', id: ++id, ...(step && { step }) });
+      }),
+  };
 }

@@ -3,6 +3,7 @@
  * no content security policy, so it must never load a user's protocol (see `app/worker/sandbox/`).
  */
 import { loadScenarios, gradeAttempt } from './grading.ts';
+import { withLatestBuild } from './latest-build.ts';
 import { prefetchRun, takePrefetched } from './prefetch.ts';
 import { createWork, serve, toRunResponse, type Port } from './serve.ts';
 import type { Responses, WorkRequest } from './serve.ts';
@@ -24,7 +25,7 @@ async function loadWork(request: WorkRequest): Promise<Responses> {
   if (request.type === 'grade') return [await gradeAttempt(request)].values();
   const { scenario } = 'spec' in request ? request.spec : request;
   // A script on the page can send a value of any type.
-  const scenarios = await loadScenarios(String(scenario));
+  const scenarios = (await loadScenarios(String(scenario))).map(withLatestBuild);
   const run = request.type === 'run' && takePrefetched(request.spec, request.asks ?? false);
   return run ? [toRunResponse(request.id, run)].values() : createWork(request, scenarios);
 }

@@ -18,7 +18,7 @@ import { createRaftRunner, recordRaftTrace } from './raft.ts';
 import type { FaultSearch, Task, TaskResult } from './tasks.ts';
 
 const SEEDS_PER_ROUND = 5;
-/** As in `cli/threads/pool.ts`. */
+/** As in `splitSeeds` of `sim-core/jobs/job.ts`. */
 const SEEDS_PER_JOB = 25;
 
 const runRaft = createRaftRunner();

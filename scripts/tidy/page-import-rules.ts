@@ -42,6 +42,7 @@ const SESSION = [
   'sim-core/formats/imports',
   ...JOB_DATA,
   'app/worker/job-messages.ts',
+  'app/worker/run-in-workers.ts',
 ];
 
 const PANELS = [...SESSION, 'app/timeline', 'app/session', '@lezer/highlight'];
@@ -65,7 +66,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // The space-time diagram of any run.
   'app/timeline': [...MODEL, 'app/model', 'd3-selection', 'd3-zoom'],
   // The open run: worker, URL, undo and the user's view. Lower layers do not know which is open.
-  'app/session': [...SESSION, 'app/worker/sandbox'],
+  'app/session': [...SESSION, 'app/worker/sandbox', 'sim-core/jobs/job.ts'],
   // Views and editors of the open run.
   'app/panels': [
     ...PANELS,
@@ -79,7 +80,6 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...PANELS,
     'app/panels',
     'app/worker/assignment-messages.ts',
-    'app/worker/run-in-workers.ts',
     'scenarios/assignments/all.ts',
     'scenarios/challenges/all.ts',
     'scenarios/courses/all.ts',

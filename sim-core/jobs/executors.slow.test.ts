@@ -84,7 +84,7 @@ function runInPage(request, scenario, count) {
         }
       };
       return {
-        addEventListener: (_, added) => (listener = added),
+        addEventListener: (type, added) => type === 'message' && (listener = added),
         postMessage: (message) => void serve(viaJson(message)).catch(reject),
       };
     });

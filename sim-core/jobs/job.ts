@@ -62,12 +62,11 @@ export function createSingleTaskJob<Output>(
   });
 }
 
-const SEEDS_PER_TASK = 25;
-
-export function splitSeeds({ first, last }: SeedRange): SeedRange[] {
-  return Array.from({ length: Math.ceil((last - first + 1) / SEEDS_PER_TASK) }, (_, index) => {
-    const from = first + index * SEEDS_PER_TASK;
-    return { first: from, last: Math.min(last, from + SEEDS_PER_TASK - 1) };
+/** @param size the number of seeds in each range */
+export function splitSeeds({ first, last }: SeedRange, size = 25): SeedRange[] {
+  return Array.from({ length: Math.ceil((last - first + 1) / size) }, (_, index) => {
+    const from = first + index * size;
+    return { first: from, last: Math.min(last, from + size - 1) };
   });
 }
 

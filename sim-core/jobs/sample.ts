@@ -6,7 +6,6 @@ import { createSeedSampler } from '../explore/seeds.ts';
 import { sumTallies } from '../explore/serialized-tally.ts';
 import { measureCoverage } from '../explore/states/coverage.ts';
 import { tallyRuns, type Tally } from '../explore/tally.ts';
-import type { Scenario } from '../lesson/scenario.ts';
 import type { ClaimTally, SeedRange } from '../reports/sample.ts';
 import { createSingleTaskJob, splitSeeds, takeShard, type Job, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';
@@ -19,21 +18,13 @@ export const openSample: JobFactory<'sample'> = ({ scenario, spec }, { seeds }) 
   );
 
 export const openEndings: JobFactory<'endings'> = ({ scenario, spec }, { seeds, claim }) => {
-  const key = JSON.stringify([spec, claim]);
-  if (latest?.scenario !== scenario || latest.key !== key) {
-    latest = { scenario, key, sampler: createSeedSampler(scenario, spec, claim) };
-  }
-  if (!latest.sampler.ok) return latest.sampler;
-  return createSeedJob(seeds, latest.sampler.value, (parts) => ({
+  const sampler = createSeedSampler(scenario, spec, claim);
+  if (!sampler.ok) return sampler;
+  return createSeedJob(seeds, sampler.value, (parts) => ({
     by: parts.find(({ by }) => by)?.by ?? null,
     runs: parts.flatMap(({ runs }) => runs).sort(bySeed),
   }));
 };
-
-/** A worker gets many ranges of seeds for one spec, so the state machines are built once. */
-let latest:
-  | { scenario: Scenario; key: string; sampler: ReturnType<typeof createSeedSampler> }
-  | undefined;
 
 export const openOutcomes: JobFactory<'outcomes'> = ({ scenario, spec }, { seeds }) =>
   createSeedJob(

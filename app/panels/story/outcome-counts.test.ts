@@ -16,6 +16,7 @@ let requests: WorkerRequest[] = [];
 let waiting: (() => void)[] = [];
 
 beforeEach(() => {
+  vi.useFakeTimers();
   requests = [];
   waiting = [];
   vi.stubGlobal('Worker', TallyingWorker);
@@ -26,6 +27,8 @@ beforeEach(() => {
 
 afterEach(() => {
   stopCounting();
+  vi.runAllTimers();
+  vi.useRealTimers();
   vi.unstubAllGlobals();
   current.setState({ run: null, place: 'gallery' });
 });
@@ -64,8 +67,11 @@ class TallyingWorker {
   }
 }
 
-function replyToAll() {
-  for (let next = waiting.pop(); next; next = waiting.pop()) next();
+async function replyToAll() {
+  for (let next = waiting.pop(); next; next = waiting.pop()) {
+    next();
+    await vi.advanceTimersByTimeAsync(0);
+  }
 }
 
 function cells(of = open) {
@@ -82,10 +88,10 @@ it('starts with an empty row per choice and a column per variant', () => {
   expect(cells().every(({ runs }) => runs === 0)).toBe(true);
 });
 
-it('counts every cell and records the first violating seed', () => {
+it('counts every cell and records the first violating seed', async () => {
   countAll(open, table);
   expect(counts.getState().isRunning).toBe(true);
-  replyToAll();
+  await replyToAll();
   expect(counts.getState()).toMatchObject({ isRunning: false, trouble: null });
   expect(cells().map(({ runs }) => runs)).toEqual(Array.from({ length: 9 }, () => SEEDS));
   const [together, noticed, swapped, ...others] = cells();
@@ -93,22 +99,23 @@ it('counts every cell and records the first violating seed', () => {
   for (const cell of [swapped, ...others]) expect(cell).toMatchObject({ violated: 0, first: null });
 });
 
-it('uses separate counts when another parameter changes', () => {
+it('uses separate counts when another parameter changes', async () => {
   const changed = { ...open, spec: { ...open.spec, parameters: { think: 9, start: 2 } } };
   countAll(changed, table);
   expect(requests[0]).toMatchObject({ spec: { parameters: { think: 9, start: 0 } } });
-  replyToAll();
+  await replyToAll();
   expect(cells(changed)[0]?.runs).toBe(SEEDS);
   expect(cells()[0]?.runs).toBe(0);
 });
 
-it('keeps partial counts when it is stopped or the lesson is closed', () => {
+it('keeps partial counts when it is stopped or the lesson is closed', async () => {
   for (const leave of [stopCounting, () => current.setState({ place: 'gallery' })]) {
     current.setState({ place: 'lab' });
     countAll(open, table);
     waiting.shift()?.();
+    await vi.advanceTimersByTimeAsync(0);
     leave();
-    replyToAll();
+    await replyToAll();
     expect(counts.getState().isRunning).toBe(false);
     expect(cells().reduce((sum, { runs }) => sum + runs, 0)).toBe(10);
   }

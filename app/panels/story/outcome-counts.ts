@@ -6,7 +6,7 @@ import { canonical } from '../../../sim-core/base/json.ts';
 import type { OutcomeTable } from '../../../sim-core/lesson/lesson.ts';
 import type { RunSpec, Settings } from '../../../sim-core/spec/spec.ts';
 import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
-import { runSeeds, type WorkerPool } from '../../session/worker-pool.ts';
+import { runSeeds } from '../../session/worker-pool.ts';
 import { current } from '../../session/current.ts';
 import { createStore } from '../../ui/page/state.ts';
 
@@ -70,15 +70,15 @@ export function getRows(
 
 /** Recounts every cell, starting at seed 1. */
 export function countAll(run: OpenRun, table: OutcomeTable): void {
-  pool?.stop();
+  stopPool?.();
   const cells = getRows(run, table, EMPTY).flatMap((row) => row.cells);
   const others = canonical(getOtherParameters(run.spec, table.parameter));
   counts.setState({ ...EMPTY, scenario: run.spec.scenario, others, cells, isRunning: true });
   const jobs = cells.map(({ variant, parameters }) => {
     return { spec: { ...run.spec, variant, parameters, interventions: [] }, seeds: SEEDS };
   });
-  pool = runSeeds('sample', jobs, {
-    onResult(place, tally) {
+  stopPool = runSeeds('sample', jobs, {
+    onResult(tally, place) {
       const { times = 0, first = null } = tally.claims[table.claim]?.violated ?? {};
       counts.setState((before) => ({
         cells: before.cells.map((cell, at) => {
@@ -91,20 +91,18 @@ export function countAll(run: OpenRun, table: OutcomeTable): void {
 }
 
 export function stopCounting(): void {
-  pool?.stop();
-  pool = null;
+  stopPool?.();
   counts.setState({ isRunning: false });
 }
 
-let pool: WorkerPool | null = null;
+let stopPool: (() => void) | null = null;
 
 function addRuns(cell: Cell, runs: number, violated: number, first: number | null): Cell {
-  const firsts = [cell.first, first].filter((one) => one !== null);
   return {
     ...cell,
     runs: cell.runs + runs,
     violated: cell.violated + violated,
-    first: firsts.length > 0 ? Math.min(...firsts) : null,
+    first: cell.first ?? first,
   };
 }
 

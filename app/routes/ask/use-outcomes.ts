@@ -1,7 +1,7 @@
 /** Hook that collects the outcomes of many runs as they arrive. */
 import { useEffect, useRef, useState } from 'react';
 import type { SeedOutcome } from '../../../sim-core/reports/sample.ts';
-import { runSeeds, type WorkerPool, type SeedJob } from '../../session/worker-pool.ts';
+import { runSeeds, type SeedJob } from '../../session/worker-pool.ts';
 
 export interface Outcomes {
   /** Outcomes received so far for each request, sorted by seed. */
@@ -25,23 +25,22 @@ interface State extends Omit<Outcomes, 'done' | 'of' | 'stop'> {
 export function useOutcomes(jobs: readonly SeedJob[]): Outcomes {
   const [state, setState] = useState<State>({ wanted: jobs, ...INITIAL });
   if (state.wanted !== jobs) setState({ wanted: jobs, ...INITIAL });
-  const pool = useRef<WorkerPool>(null);
+  const stopPool = useRef<() => void>(null);
   useEffect(() => {
-    const started = runSeeds('outcomes', jobs, {
-      onResult: (index, { outcomes }) => {
+    stopPool.current = runSeeds('outcomes', jobs, {
+      onResult: ({ outcomes }, index) => {
         setState((before) => ({ ...before, found: addOutcomes(before.found, index, outcomes) }));
       },
       onDone: (trouble) => setState((before) => ({ ...before, isRunning: false, trouble })),
     });
-    pool.current = started;
-    return started.stop;
+    return stopPool.current;
   }, [jobs]);
   return {
     ...state,
     done: state.found.reduce((sum, outcomes) => sum + (outcomes?.length ?? 0), 0),
     of: jobs.reduce((sum, { seeds }) => sum + seeds, 0),
     stop: () => {
-      pool.current?.stop();
+      stopPool.current?.();
       setState((before) => ({ ...before, isRunning: false }));
     },
   };
@@ -55,6 +54,6 @@ function addOutcomes(
   more: readonly SeedOutcome[],
 ): OutcomeLists {
   const next = [...found];
-  next[index] = [...(found[index] ?? []), ...more].sort((a, b) => a.seed - b.seed);
+  next[index] = [...(found[index] ?? []), ...more];
   return next;
 }

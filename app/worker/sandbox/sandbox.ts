@@ -3,10 +3,10 @@
  * every response is untrusted. If the sandbox hangs, floods the page or sends an invalid response,
  * it is closed and its requests get an input error. The next request opens a new frame.
  */
-import type { SimulationWorker } from '../messages.ts';
-import type { WorkerRequest, WorkerResponse } from '../messages.ts';
+import { isLastResponse } from '../job-messages.ts';
+import type { SimulationWorker, WorkerRequest, WorkerResponse } from '../messages.ts';
 import { closeSpareFrame, takeFrame, type EngineKind, type Frame } from './frame.ts';
-import { isLastResponse, readResponse } from './responses/read-response.ts';
+import { readResponse } from './responses/read-response.ts';
 
 export interface SandboxOwner {
   /** The packed source of the only protocol that this sandbox runs. */
@@ -51,8 +51,12 @@ export class Sandbox implements SimulationWorker {
     this.owner = owner;
   }
 
-  addEventListener(type: 'message' | 'error', listener: (event: never) => void): void {
-    this.events.addEventListener(type, listener as EventListener);
+  addEventListener(
+    type: 'message' | 'error',
+    listener: (event: never) => void,
+    options?: AddEventListenerOptions,
+  ): void {
+    this.events.addEventListener(type, listener as EventListener, options);
   }
 
   postMessage(request: WorkerRequest): void {

@@ -61,15 +61,10 @@ export function useSearch<Kind extends JobName>(
         const isWanted = before.search === search && before.is === 'running';
         return isWanted ? { ...before, ...update(before) } : before;
       });
-    for (const worker of workers) {
-      worker.addEventListener('error', ({ message }) => {
-        change(() => ({ failure: message ? new Error(message) : new FetchError() }));
-      });
-    }
     // The cast widens one job's request to the union of all requests.
-    runInWorkers(search as JobRequest, workers, (response) => change(handleResponse(response)));
+    const stop = runInWorkers(search as JobRequest, workers, (one) => change(handleResponse(one)));
     return () => {
-      for (const worker of workers) worker.terminate();
+      stop();
       markDone();
     };
   }, [search, isRunning, workerCount]);
@@ -136,7 +131,9 @@ function createState<Kind extends JobName>(search: SearchRequest<Kind> | null): 
 function handleResponse<Kind extends JobName>(response: WorkerResponse) {
   return ({ found }: State<Kind>): Partial<State<Kind>> => {
     if (response.type === 'inputError') return { is: 'over', trouble: response.error };
-    if (response.type === 'internalError') return { failure: classifyLoadError(response.error) };
+    // A worker that failed to load gives no message.
+    if (response.type === 'internalError')
+      return { failure: response.error ? classifyLoadError(response.error) : new FetchError() };
     if (response.type !== 'job' || !response.result) return {};
     const { result, milliseconds, counterexamples = found.counterexamples, isOver } = response;
     return {

@@ -1,6 +1,6 @@
 /** Hook that collects one claim's outcome for each seed from the worker pool. */
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import type { SeedSample, SeedSamples } from '../../../../sim-core/reports/sample.ts';
+import type { SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { runSeeds } from '../../../session/worker-pool.ts';
 import { useLinkFields, wholeNumber } from '../link/fields.ts';
@@ -43,21 +43,26 @@ export function useEndings(spec: RunSpec, claim: string, events: number): SeedRe
   const [trouble, setTrouble] = useState<string | null>(null);
   const isRunning = trouble === null && endings.runs.length < wanted;
   const work = useEffectEvent((seeds: number, onDone: () => void) => {
-    const collector = createCollector(endings, setKnown);
+    const runs = [...endings.runs];
+    let { by } = endings;
+    let shownAt = -Infinity;
+    const show = (): void => {
+      shownAt = performance.now();
+      setKnown({ by, runs: [...runs] });
+    };
     const batchSize = Math.ceil(Math.min(250, EVENTS.hand / events));
-    const pool = runSeeds(
-      'endings',
-      [{ spec, claim, first: endings.runs.length + 1, seeds, batchSize }],
-      {
-        onResult: (_, answer) => collector.add(answer),
-        onDone: (error) => {
-          collector.show();
-          setTrouble(error);
-          onDone();
-        },
+    return runSeeds('endings', [{ spec, claim, first: runs.length + 1, seeds, batchSize }], {
+      onResult(more) {
+        by = more.by;
+        runs.push(...more.runs);
+        if (performance.now() - shownAt >= REPAINT_INTERVAL) show();
       },
-    );
-    return pool.stop;
+      onDone(error) {
+        show();
+        setTrouble(error);
+        onDone();
+      },
+    });
   });
   useEffect(
     () => (isRunning ? enqueueTask((onDone) => work(wanted, onDone)) : undefined),
@@ -72,28 +77,4 @@ export function useEndings(spec: RunSpec, claim: string, events: number): SeedRe
     stop: () => update({ count: endings.runs.length }),
     runAll: () => update({ count: ALL_SEEDS }),
   };
-}
-
-/**
- * Collects batches and shows them in seed order. Short runs finish first, so showing batches as
- * they arrive would bias the counts.
- */
-function createCollector(known: SeedSamples, onShow: (endings: SeedSamples) => void) {
-  const runs = [...known.runs];
-  const early = new Map<number, readonly SeedSample[]>();
-  let { by } = known;
-  let lastShownAt = -Infinity;
-  const show = (): void => {
-    lastShownAt = performance.now();
-    onShow({ by, runs: [...runs] });
-  };
-  const add = (more: SeedSamples): void => {
-    by = more.by;
-    early.set(more.runs[0]?.seed ?? 0, more.runs);
-    for (let next = early.get(runs.length + 1); next; next = early.get(runs.length + 1)) {
-      runs.push(...next);
-    }
-    if (performance.now() - lastShownAt >= REPAINT_INTERVAL) show();
-  };
-  return { add, show };
 }

@@ -26,18 +26,11 @@ export function useTallies(spec: RunSpec, seeds: number): Tallies {
   const tallies = takeRuns(known, seeds);
   const isRunning = trouble === null && countRuns(tallies) < seeds;
   const start = useEffectEvent((last: number) => {
-    const early = new Map<number, ClaimTally>();
-    const inOrder: ClaimTally[] = [];
+    let all = tallies;
     return runSeeds('sample', [{ spec, first: countRuns(tallies) + 1, seeds: last }], {
-      onResult(_, tally, id) {
-        early.set(id, tally);
-        for (let next = early.get(inOrder.length); next; next = early.get(inOrder.length)) {
-          inOrder.push(next);
-        }
-        setKnown([...tallies, ...inOrder]);
-      },
+      onResult: (tally) => setKnown((all = [...all, tally])),
       onDone: setTrouble,
-    }).stop;
+    });
   });
   useEffect(() => (isRunning ? start(seeds) : undefined), [isRunning, seeds]);
   return { tallies, isRunning, trouble };

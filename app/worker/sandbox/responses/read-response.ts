@@ -70,7 +70,3 @@ function readFields(data: unknown, type: string, request: WorkerRequest): object
       throw new Error(`a protocol has no “${request.type}”`);
   }
 }
-
-export function isLastResponse(response: WorkerResponse): boolean {
-  return response.type !== 'job' || response.isOver;
-}
