@@ -1,5 +1,6 @@
 /** Cross-platform determinism. The engine computes the same results in Node and in the browser. */
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { readFingerprints } from '../scripts/engines/golden.ts';
 import { getCatalogue, checkInPage, openLink, runInPage, getState } from './automation.ts';
 import { runCli, runScript } from './node.ts';
 import { test } from './fixtures.ts';
@@ -14,31 +15,38 @@ interface FingerprintedSpec {
 /** Seeds per variant. `npm run test:engines` compares more seeds, in more browsers. */
 const SEEDS = 2;
 
-// Comparing with Node is enough, because the unit tests compare Node's fingerprints with the
-// committed ones.
-test('fingerprints match Node’s for every variant', async ({ page }) => {
-  const fromNode = await runScript<FingerprintedSpec[]>('scripts/fingerprints.ts', String(SEEDS));
+// The sweeps compare Node's fingerprints with the stored ones.
+test('fingerprints match the stored ones for every variant', async ({ page }) => {
   await open(page);
-  const variants = (await getCatalogue(page)).flatMap(({ variants: all }) => all);
-  expect(fromNode).toHaveLength(SEEDS * variants.length);
-  await expectSameFingerprints(page, fromNode);
+  const stored = readFingerprints();
+  const runs = (await getCatalogue(page)).flatMap(({ id: scenario, variants }) =>
+    variants.flatMap(({ id: variant }) => {
+      // The first column is a hash over all seeds.
+      const columns = stored.get(`${scenario} ${variant}`)!.split(/ +/);
+      return Array.from({ length: SEEDS }, (_, index) => ({
+        spec: { scenario, variant, seed: index + 1 },
+        fingerprint: columns[index + 1],
+      }));
+    }),
+  );
+  expect(runs).toHaveLength(SEEDS * stored.size);
+  const fromBrowser = await runInPage(
+    page,
+    runs.map(({ spec }) => spec),
+  );
+  expect(runs.map(({ spec }, at) => ({ spec, fingerprint: fromBrowser[at].fingerprint }))).toEqual(
+    runs,
+  );
 });
 
 test('fingerprints match Node’s for 50 unusual specs', async ({ page }) => {
   const fromNode = await runScript<FingerprintedSpec[]>('scripts/fingerprints.ts');
   expect(fromNode).toHaveLength(50);
   await open(page);
-  await expectSameFingerprints(page, fromNode);
-});
-
-async function expectSameFingerprints(
-  page: Page,
-  fromNode: readonly FingerprintedSpec[],
-): Promise<void> {
   const specs = fromNode.map(({ spec }) => spec);
   const fromBrowser = await runInPage(page, specs);
   expect(fromBrowser).toEqual(fromNode.map(({ fingerprint, events }) => ({ fingerprint, events })));
-}
+});
 
 test('verdicts match Node’s for every lesson', async ({ page }) => {
   await open(page);
