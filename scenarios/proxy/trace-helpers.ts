@@ -25,9 +25,3 @@ export function getMessages(call: TraceEvent | null): readonly Message[] {
 export function getBody(event: TraceEvent): Partial<Body> {
   return (event.data as { readonly body?: Body } | null)?.body ?? {};
 }
-
-/** Returns a list such as `worker_1, worker_2 and worker_3`. */
-export function formatList(names: readonly string[]): string {
-  const last = names.at(-1) ?? '';
-  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
-}

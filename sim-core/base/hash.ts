@@ -88,6 +88,6 @@ function rotate(value: number, by: number): number {
   return (value << by) | (value >>> (32 - by));
 }
 
-function hex(value: number): string {
+export function hex(value: number): string {
   return (value >>> 0).toString(16).padStart(8, '0');
 }

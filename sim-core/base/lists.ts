@@ -1,4 +1,4 @@
-/** List operations for hot paths. */
+/** List operations, mostly for hot paths. */
 
 /** Like the method of arrays, which takes about ten times as long in V8. */
 export function flatMap<T, U>(items: readonly T[], expand: (item: T) => readonly U[]): U[] {
@@ -16,4 +16,22 @@ export function sortDescending(numbers: number[]): number[] {
     numbers[index] = number;
   }
   return numbers;
+}
+
+/**
+ * Binary search. Returns the first index below `length` that is not before the place sought, or
+ * else `length`.
+ */
+export function bisect(length: number, isBefore: (index: number) => boolean): number {
+  let [low, high] = [0, length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isBefore(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, one) => total + one, 0);
 }

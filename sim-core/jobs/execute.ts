@@ -1,9 +1,10 @@
 /** Opening of any job, and the inline executor, which runs its tasks in the calling thread. */
-import * as z from 'zod/mini';
+import type * as z from 'zod/mini';
 import { finish, type Computation, type ProgressListener } from '../base/computation.ts';
-import { err, ok, type Result } from '../base/result.ts';
+import { ok, type Result } from '../base/result.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { prepareRun } from '../run/prepare.ts';
+import { parseWith } from '../spec/field-schemas.ts';
 import { parseSpec } from '../spec/schema.ts';
 import { openCheck } from './check.ts';
 import { openExplore, openModels } from './explore.ts';
@@ -51,14 +52,14 @@ export function openJob<Name extends JobName>(
   const name: Name = request.job;
   const given = parseSpec(request.spec);
   if (!given.ok) return given;
-  const options = z.safeParse<z.ZodMiniType>(JOB_SCHEMAS[name].request, request);
-  if (!options.success) return err(options.error.issues.map(({ message }) => message)[0] ?? '');
+  const options = parseWith<z.ZodMiniType>(JOB_SCHEMAS[name].request, request);
+  if (!options.ok) return options;
   const prepared = prepareRun(scenarios, given.value);
   if (!prepared.ok) return prepared;
   // The compiler cannot tell that the schema and the factory have the same name.
   const job = FACTORIES[name](
     { ...prepared.value, given: given.value },
-    options.data as JobOptions<Name>,
+    options.value as JobOptions<Name>,
   );
   return job.ok ? ok({ ...job.value, scenario: prepared.value.scenario, request }) : job;
 }

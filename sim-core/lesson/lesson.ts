@@ -7,6 +7,7 @@ import type { ClaimInfo } from '../checkers/claim.ts';
 import type { MeasureInfo } from '../checkers/measure.ts';
 import type { Pattern } from '../kernel/pattern.ts';
 import type { DiagramLabels } from '../trace/guide.ts';
+import type { HeldValue } from '../trace/value-intervals.ts';
 
 /** A lesson's topic, independent of the system: `consensus`. */
 export type Theme = string;
@@ -124,22 +125,7 @@ export interface LogStep {
   readonly caption: string;
 }
 
-/** A value read from a part's state. */
-export interface HeldValue {
-  /** Label on the lane, or '' if the value needs none. */
-  readonly name: string;
-  /** The part that holds the value: `store`. */
-  readonly part: string;
-  /** Path in the part's context: `['entries', 'car', 'content']`. */
-  readonly path: readonly string[];
-  /**
-   * Reads `path` in the part's latest such fact instead. For a value with no fixed place in the
-   * context, such as a key in a hash tree.
-   */
-  readonly fact?: Pick<Pattern, 'type' | 'data'>;
-  /** Nodes to show the value for. Defaults to every node with the part. */
-  readonly nodes?: readonly string[];
-}
+export type { HeldValue };
 
 export interface Goal {
   /** The variant that the challenge is about. */

@@ -7,6 +7,7 @@ import { lowerFirst } from '../base/format.ts';
 import type { Range } from '../base/integers.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
+import { err, ok } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
 
 // Compiling schemas with `new Function` is forbidden by the page's content security policy.
@@ -155,6 +156,13 @@ function describeMismatch(what: string, expected: string, input: unknown): strin
   return `${what} should be ${expected}, not ${quoted(input)}.`;
 }
 
-function hasNoDuplicates(names: readonly string[]): boolean {
+export function hasNoDuplicates(names: readonly string[]): boolean {
   return new Set(names).size === names.length;
+}
+
+/** Parses the input, or returns the message of its first mistake. */
+export function parseWith<Schema extends z.ZodMiniType>(schema: Schema, input: unknown) {
+  const outcome = schema.safeParse(input);
+  if (outcome.success) return ok(outcome.data);
+  return err(outcome.error.issues[0]?.message ?? 'The input is invalid.');
 }

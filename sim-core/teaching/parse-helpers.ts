@@ -16,6 +16,7 @@ import type { Json } from '../base/json.ts';
 import { count } from '../base/format.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
+import { parseWith } from '../spec/field-schemas.ts';
 
 export interface FileKind {
   readonly format: string;
@@ -50,7 +51,7 @@ export function openObject(text: string, kind: FileKind): Result<Fields> {
     return err(`This file has ${text.length} characters. ${max}.`);
   }
   const read = readJson(text);
-  if (!read.ok) return err(`This file cannot be read as ${displayName}. ${read.error}`);
+  if (!read.ok) return err(`This file cannot be read as ${displayName}. ${read.error}`, read);
   const { value } = read.value;
   if (!isObject(value))
     return err(`This file is not ${displayName}: it does not contain a JSON object.`);
@@ -87,9 +88,7 @@ export function parseFields<Schema extends z.ZodMiniObject>(
   const known = [...Object.keys(schema.shape), ...alsoKnown];
   const misspelt = findMisspeltField(fields, known, known, (field) => notices.ignore(field));
   if (misspelt !== null) return err(describeUnknownField('Unknown field', misspelt, known));
-  const outcome = schema.safeParse(withNumbers(fields));
-  if (outcome.success) return ok(outcome.data);
-  return err(outcome.error.issues[0]?.message ?? 'The input is invalid.');
+  return parseWith(schema, withNumbers(fields));
 }
 
 const NUMBERS = ['seed', 'minutes', 'engine', 'choice', 'often', 'hints'];

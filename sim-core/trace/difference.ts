@@ -1,4 +1,5 @@
 /** Run divergence. Finds the first event at which two runs differ. */
+import { bisect } from '../base/lists.ts';
 import { isSilent, type EventKind, type TraceEvent } from './event.ts';
 
 /** The part of a run that is compared: a trace, or any other ordered source of events. */
@@ -69,16 +70,11 @@ function getCause(run: ComparableRun, event: TraceEvent | null): TraceEvent | nu
  */
 function lastCommonMark(a: ComparableRun, b: ComparableRun): [number, number] {
   const [left, right] = [a.data.marks, b.data.marks];
-  let low = 0;
-  let high = Math.min(left.length, right.length) / 3;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const agree =
-      left[3 * middle + 1] === right[3 * middle + 1] &&
-      left[3 * middle + 2] === right[3 * middle + 2];
-    if (agree) low = middle + 1;
-    else high = middle;
-  }
+  const low = bisect(
+    Math.min(left.length, right.length) / 3,
+    (mark) =>
+      left[3 * mark + 1] === right[3 * mark + 1] && left[3 * mark + 2] === right[3 * mark + 2],
+  );
   if (low === 0) return [0, 0];
   return [(left[3 * low - 3] ?? -1) + 1, (right[3 * low - 3] ?? -1) + 1];
 }

@@ -6,14 +6,20 @@ import { listMachineChanges, type MachineChange } from './states.ts';
 import type { TraceData } from './columns.ts';
 import { openTrace } from './trace.ts';
 
-/** The location and label of a value. */
-export interface ValueLocation {
+/** A value read from a part's state. */
+export interface HeldValue {
+  /** Label on the lane, or '' if the value needs none. */
   readonly name: string;
+  /** The part that holds the value: `store`. */
   readonly part: string;
-  /** Path in the part's context. */
+  /** Path in the part's context: `['entries', 'car', 'content']`. */
   readonly path: readonly string[];
-  /** If given, `path` is read in the part's latest such fact instead. */
+  /**
+   * Reads `path` in the part's latest such fact instead. For a value with no fixed place in the
+   * context, such as a key in a hash tree.
+   */
   readonly fact?: Pick<Pattern, 'type' | 'data'>;
+  /** Nodes to show the value for. Defaults to every node with the part. */
   readonly nodes?: readonly string[];
 }
 
@@ -27,10 +33,7 @@ export interface ValueInterval {
 }
 
 /** Lists the intervals in step order. An empty or missing value has no interval. */
-export function findValueIntervals(
-  data: TraceData,
-  location: ValueLocation,
-): readonly ValueInterval[] {
+export function findValueIntervals(data: TraceData, location: HeldValue): readonly ValueInterval[] {
   const { part, path, fact, nodes } = location;
   const [field = '', ...inside] = path;
   const found: { -readonly [Field in keyof ValueInterval]: ValueInterval[Field] }[] = [];
@@ -87,7 +90,7 @@ function valueAt(value: Json, path: readonly string[]): Json {
   return here ?? null;
 }
 
-function formatLabel({ name }: ValueLocation, words: string): string {
+function formatLabel({ name }: HeldValue, words: string): string {
   return words === '' || name === '' ? words : `${name} = ${words}`;
 }
 

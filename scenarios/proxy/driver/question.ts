@@ -1,6 +1,6 @@
 /** Question: six tasks for a worker that is temporarily unreachable. */
+import { formatList } from '../../../sim-core/base/format.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { formatList } from '../trace-helpers.ts';
 import sampled from './outcomes.json' with { type: 'json' };
 
 const begins = { kind: 'begin', node: 'worker_1', type: 'work' } as const;

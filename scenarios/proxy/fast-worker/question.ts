@@ -1,7 +1,8 @@
 /** Question: the number of workers that three updates come from. */
+import { formatList } from '../../../sim-core/base/format.ts';
 import { timeFrom } from '../../../sim-core/lesson/run-history.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { formatList, getMessages } from '../trace-helpers.ts';
+import { getMessages } from '../trace-helpers.ts';
 import sampled from './outcomes.json' with { type: 'json' };
 
 const update = { kind: 'deliver', node: 'master', type: 'update' } as const;

@@ -1,6 +1,7 @@
 /** Question: four names contain “worker”. Which of them does a rule for `worker` match? */
+import { formatList } from '../../../sim-core/base/format.ts';
 import { prose, type Question } from '../../vocabulary.ts';
-import { formatList, getMessages } from '../trace-helpers.ts';
+import { getMessages } from '../trace-helpers.ts';
 
 const acts = { kind: 'begin', node: 'master', type: 'on_update' } as const;
 

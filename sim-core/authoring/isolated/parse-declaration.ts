@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import { err, ok, type Result } from '../../base/result.ts';
 import { MODELS } from '../../checkers/models/all.ts';
 import { MODELS_BY_CLAIM } from '../../checkers/protocol-models.ts';
+import { hasNoDuplicates } from '../../spec/field-schemas.ts';
 import { findConsistencyProblem } from '../program/consistency.ts';
 import { ADDED_CLAIM_IDS } from '../program/declaration.ts';
 import type * as Declared from '../program/declaration.ts';
@@ -16,7 +17,6 @@ import {
   DATA,
   INPUT_TYPE,
   integer,
-  isDistinct,
   LINE,
   list,
   matching,
@@ -51,9 +51,9 @@ const MAX_ITEMS = 256;
 
 const line = LINE;
 const NAMED = { line, id: matching(/^[a-z0-9]+(?:-[a-z0-9]+)*$/, 64), title: TITLE };
-const NODES = list(NAME, MAX_NODES, 1).check(z.refine(isDistinct));
+const NODES = list(NAME, MAX_NODES, 1).check(z.refine(hasNoDuplicates));
 const FIELD = matching(/^(?!\$)\P{Cc}*$/u, 240);
-const FIELD_NAMES = list(FIELD, MAX_ITEMS).check(z.refine(isDistinct));
+const FIELD_NAMES = list(FIELD, MAX_ITEMS).check(z.refine(hasNoDuplicates));
 const handlers = (name: Schema<string>) =>
   list(object<Declared.HandlerDeclaration>({ line, name }), MAX_ITEMS);
 const VALUE = integer(Number.MIN_SAFE_INTEGER);
@@ -197,7 +197,7 @@ function findProblem(declaration: Declaration): string | null {
     parameters.map(({ id }) => id),
     [...ADDED_CLAIM_IDS, ...claims.map(({ id }) => id)],
   ];
-  if (!names.every(isDistinct)) return 'it declares a name twice';
+  if (!names.every(hasNoDuplicates)) return 'it declares a name twice';
   if (findConsistencyProblem(declaration)) return 'its claims about the history conflict';
   if (nodes.length > MAX_NODES) return `it declares over ${MAX_NODES} nodes`;
   if (faults.some((fault) => findConflict(fault, faults))) return 'its faults conflict';

@@ -5,6 +5,7 @@ import { address } from '../../base/names.ts';
 import { ok, type Problem, type Result } from '../../base/result.ts';
 import type { Effect, Outgoing } from '../../kernel/effects.ts';
 import { findHistoryModel } from '../../checkers/protocol-models.ts';
+import { hasNoDuplicates } from '../../spec/field-schemas.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { ESCAPED_FIELDS, OWN_REPLY_FIELD, PAST_FIELD } from '../program/payload.ts';
 import {
@@ -22,7 +23,6 @@ import {
   FIELDS,
   INPUT_TYPE,
   integer,
-  isDistinct,
   LINE,
   list,
   matching,
@@ -77,7 +77,7 @@ const REQUEST = z
       })
       .check(z.refine(({ options, weights }) => options.length === weights.length)),
   ])
-  .check(z.refine((request) => request.for !== 'choice' || isDistinct(request.options)));
+  .check(z.refine((request) => request.for !== 'choice' || hasNoDuplicates(request.options)));
 
 export function createEffectSchema({ roles }: Declaration, role: RoleDeclaration): Schema<Effect> {
   const past = z.partialRecord(z.enum(roles.flatMap(({ nodes }) => nodes)), integer());

@@ -59,10 +59,6 @@ export function matching(pattern: RegExp, max: number): Schema<string> {
   return z.string().check(z.maxLength(max), z.regex(pattern));
 }
 
-export function isDistinct(items: readonly string[]): boolean {
-  return new Set(items).size === items.length;
-}
-
 export const CHANCE = ratio('A chance');
 export const NAME = matching(/^[\p{L}\p{N}][\p{L}\p{N} _-]*$/u, 40);
 export const INPUT_TYPE = matching(/^(?!xstate\.)[\p{L}\p{N}][\p{L}\p{N} ._-]*$/u, 64);

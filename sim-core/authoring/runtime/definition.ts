@@ -1,8 +1,12 @@
 /** A described protocol on the runtime's side: its declarations, with the user's functions. */
 import type { AnyStateMachine } from 'xstate';
-import type { Fields } from '../../base/fields.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
-import type { ByzantineDeclaration, ClaimDeclaration, Located } from '../program/declaration.ts';
+import type {
+  ByzantineDeclaration,
+  ClaimDeclaration,
+  Located,
+  RoleDeclaration,
+} from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { MachineDeclaration } from '../program/machine.ts';
 import type { ClaimSource } from '../program/program.ts';
@@ -12,14 +16,11 @@ export interface UserFunction extends Located {
   readonly call: (...args: unknown[]) => unknown;
 }
 
-export interface RoleDefinition extends Located {
-  readonly name: string;
-  readonly nodes: readonly string[];
-  /** Packed, in the order in which the fields were written. */
-  readonly state: Fields;
-  readonly durable: readonly string[];
-  readonly show: readonly string[];
-  readonly symmetric: boolean;
+/** `state` has its fields in the order in which they were written. */
+export interface RoleDefinition extends Omit<
+  RoleDeclaration,
+  'messages' | 'timers' | 'script' | 'machine'
+> {
   readonly messages: Map<string, UserFunction>;
   readonly timers: Map<string, UserFunction>;
   /** `until` is present exactly if the script repeats. */

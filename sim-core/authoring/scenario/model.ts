@@ -1,5 +1,6 @@
 /** The model of a build, for model checking. The declared faults become budgets. */
 import { getOwn } from '../../base/fields.ts';
+import { sum } from '../../base/lists.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { CrashLimit, DerivedModel } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -116,8 +117,4 @@ function guessSymmetricGroups(
       if (more <= MAX_PERMUTATIONS) permutations = more;
       return more <= MAX_PERMUTATIONS;
     });
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
 }

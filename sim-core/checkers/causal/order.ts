@@ -3,6 +3,7 @@
  * closure of program order and of these reads-from pairs, stored as one vector clock per operation.
  */
 import { getInt } from '../../base/checked.ts';
+import { bisect } from '../../base/lists.ts';
 import type { HistoryOperation } from '../history.ts';
 import { buildClientChains } from '../search/chains.ts';
 import { sortGraph } from '../sort-graph.ts';
@@ -116,11 +117,5 @@ function listProgramPredecessors(operations: readonly HistoryOperation[]): numbe
 }
 
 function findLastUpTo(ascending: readonly number[], limit: number): number | undefined {
-  let [low, high] = [0, ascending.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((ascending[middle] ?? 0) <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return ascending[low - 1];
+  return ascending[bisect(ascending.length, (index) => ascending[index]! <= limit) - 1];
 }

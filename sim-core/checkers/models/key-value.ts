@@ -2,6 +2,7 @@
  * Key-value model with string values. `put` replaces the value, `append` extends it and `get`
  * returns it. A key that was never written holds the empty string.
  */
+import { bisect } from '../../base/lists.ts';
 import { compareNames } from '../../base/names.ts';
 import { getArgument, becomes, hasKind, expectResult } from './model.ts';
 import type { Model, ModelCall, OperationModel } from './model.ts';
@@ -100,13 +101,8 @@ function mergeUnobserved(calls: readonly ModelCall[]): (text: string) => string 
 
 /** True if any string has this prefix. Only the first string not smaller than it needs checking. */
 function isPrefixOfAny(text: string, sorted: readonly string[]): boolean {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (compareNames(sorted[middle] ?? '', text) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return sorted[low]?.startsWith(text) ?? false;
+  const first = bisect(sorted.length, (index) => compareNames(sorted[index]!, text) < 0);
+  return sorted[first]?.startsWith(text) ?? false;
 }
 
 function writeOperation(past: string): OperationModel {

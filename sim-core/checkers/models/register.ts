@@ -53,17 +53,12 @@ export const register: Model = {
 
 /** `cas` fails with `mismatch` if it finds another value. Any other failure had no effect. */
 export const casRegister: Model = {
+  ...register,
   name: 'cas-register',
   noun: 'register',
   source: 'Herlihy, Wait-Free Synchronization (1991), section 3.4; Knossos, cas-register',
   operations: { write, read, cas },
-  initial: null,
   apply: (state, call) => (call.name === 'cas' ? swap(state, call) : readOrWrite(state, call)),
-  words: (value) => `holds ${formatValue(value)}`,
-  plain,
-  supply: (value) => createCellSupply(toCellCall, value),
-  mergeStates: (calls) => mergeCellStates(toCellCall, calls),
-  holds: (value): value is Json => hasKind('anything', value),
 };
 
 function readOrWrite(state: Json, call: ModelCall): NextState<Json> {

@@ -3,6 +3,7 @@
  * an element, and `read` returns all elements in any order.
  */
 import { canonical, type Json } from '../../base/json.ts';
+import { bisect } from '../../base/lists.ts';
 import { compareNames } from '../../base/names.ts';
 import { JsonMap } from '../json-map.ts';
 import { getArgument, becomes, isList, expectResult, isEqualJson } from './model.ts';
@@ -149,13 +150,7 @@ function settled(calls: readonly ModelCall[]): readonly (readonly number[] | nul
 /** Binary search for the element's index or insertion point. */
 function findIndex(elements: Elements, element: Json): number {
   const text = canonical(element);
-  let [low, high] = [0, elements.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (compareNames(canonical(elements[middle]), text) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return bisect(elements.length, (index) => compareNames(canonical(elements[index]), text) < 0);
 }
 
 function isDistinct(element: Json, index: number, elements: Elements): boolean {

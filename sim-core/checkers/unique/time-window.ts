@@ -1,4 +1,5 @@
 /** Binary search for the time window that contains a moment. */
+import { bisect } from '../../base/lists.ts';
 
 /** An open interval. */
 export interface TimeWindow {
@@ -8,12 +9,6 @@ export interface TimeWindow {
 
 /** @param windows disjoint windows in ascending order */
 export function findWindow<S extends TimeWindow>(windows: readonly S[], at: number): S | null {
-  let [low, high] = [0, windows.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((windows[middle]?.from ?? 0) < at) low = middle + 1;
-    else high = middle;
-  }
-  const candidate = windows[low - 1];
+  const candidate = windows[bisect(windows.length, (index) => windows[index]!.from < at) - 1];
   return candidate && at < candidate.until ? candidate : null;
 }

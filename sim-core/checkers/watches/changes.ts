@@ -1,5 +1,6 @@
 /** Store history: the changes of a store in version order, against which watches are checked. */
 import type { Json } from '../../base/json.ts';
+import { bisect } from '../../base/lists.ts';
 import { compareNames } from '../../base/names.ts';
 import type { FactFields } from '../stated.ts';
 
@@ -71,14 +72,7 @@ export function matchesFilter(
  * also skips the smaller keys of that version.
  */
 export function lowerBound(list: readonly StoreChange[], version: number, key = ''): number {
-  let [low, high] = [0, list.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const change = list[middle];
-    if (change && comparePositions(change, { version, key }) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return bisect(list.length, (index) => comparePositions(list[index]!, { version, key }) < 0);
 }
 
 type ChangePosition = Pick<StoreChange, 'version' | 'key'>;

@@ -4,6 +4,7 @@
  * left. This is only an extrapolation, and even an infinite search gets an estimate.
  */
 import { getItem } from '../../base/checked.ts';
+import { sum } from '../../base/lists.ts';
 
 /** Number of depths over which the growth factor is averaged, because single depths fluctuate. */
 const SPAN = 3;
@@ -33,8 +34,4 @@ export function estimateStates(widths: readonly number[]): number | null {
     states += width;
   }
   return null;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((all, one) => all + one, 0);
 }

@@ -6,6 +6,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
+import { hex } from '../../base/hash.ts';
 import { toFinding, type ClaimStatus } from './findings.ts';
 import type { Reach, SearchResult } from '../../reports/search.ts';
 import { HashSet } from './rows.ts';
@@ -109,8 +110,4 @@ function isBefore(moves: readonly number[], others: readonly number[]): boolean 
   if (moves.length !== others.length) return moves.length < others.length;
   const index = moves.findIndex((move, i) => move !== others[i]);
   return index >= 0 && getItem(moves, index) < getItem(others, index);
-}
-
-function hex(half: number): string {
-  return (half >>> 0).toString(16).padStart(8, '0');
 }

@@ -1,5 +1,5 @@
 /** Linearizability of every key of a history. Keys are independent, so each has its own verdict. */
-import { formatList, formatNumber } from '../../../base/format.ts';
+import { capitalise, formatList, formatNumber } from '../../../base/format.ts';
 import { nameObject } from '../../../checkers/explain.ts';
 import type { HistoryOperation } from '../../../checkers/history.ts';
 import { getInitialState } from '../../../checkers/linearizability.ts';
@@ -39,7 +39,7 @@ export function judgeKeys(
       });
     const initial = getInitialState(model, key, file);
     const { judgement, culprit } = judge(initial);
-    const title = `${capitalize(object)} ${PREDICATES[judgement.outcome]}`;
+    const title = `${capitalise(object)} ${PREDICATES[judgement.outcome]}`;
     if (
       judgement.outcome === 'holds' &&
       !reviewHistory({ ...file, operations }, 'holds').exercised
@@ -111,8 +111,4 @@ function mergeKeys(first: KeyVerdict, group: readonly KeyVerdict[], total: numbe
       ? `For each of the keys ${formatList(names)}, one order explains every response.`
       : `The keys ${formatList(names)} are undecided. ${first.sentence}`;
   return { outcome, title, sentence, premises, witness: outcome === 'holds' ? [] : first.witness };
-}
-
-function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

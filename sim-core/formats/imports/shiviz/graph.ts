@@ -3,6 +3,7 @@
  * has an edge from each entry that it newly knows, unless another of those already knew that entry.
  */
 import { count } from '../../../base/format.ts';
+import { bisect } from '../../../base/lists.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { MAX_NODES } from '../../exchange/recording/recording.ts';
 import type { Entry } from './entries.ts';
@@ -103,13 +104,7 @@ function findSenders(
 
 /** Returns the last entry whose counter is at most `counter`. */
 function findLatest(lane: readonly Vertex[], counter: number): Vertex | undefined {
-  let [low, high] = [0, lane.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (lane[middle]!.counter <= counter) low = middle + 1;
-    else high = middle;
-  }
-  return lane[low - 1];
+  return lane[bisect(lane.length, (index) => lane[index]!.counter <= counter) - 1];
 }
 
 /** Kahn's algorithm. It also sets each vertex's step. */
