@@ -4,7 +4,8 @@
  */
 import { CARDS } from '../../scenarios/cards.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
-import { startsWithQuestion, decodeLink } from '../../sim-core/spec/link.ts';
+import { decodeLink } from '../../sim-core/spec/decode-link.ts';
+import { startsWithQuestion } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { HiddenSection, Pack, Step } from '../../sim-core/teaching/pack.ts';
 import { writeChallengeLink, writeStepLink } from '../../sim-core/teaching/pack.ts';

@@ -34,7 +34,7 @@ export interface RunFile extends ParsedLink {
 export function readRunFile(text: string): Result<RunFile> {
   if (text.length > MAX_RUN_FILE_SIZE) return err(describeTooLarge(text.length));
   const read = readJson(text);
-  if (!read.ok) return err(`This file cannot be read as a run. ${read.error}`);
+  if (!read.ok) return err(`This file cannot be read as a run. ${read.error}`, read);
   const { value } = read.value;
   if (!isObject(value)) return err('This file is not a run: it does not contain a JSON object.');
   const file = normalise(value);

@@ -5,15 +5,16 @@
 import * as z from 'zod/mini';
 import { MAX_SEED } from '../base/rng.ts';
 import { quoted } from '../base/quoted.ts';
-import { ok, err, type Result } from '../base/result.ts';
+import type { Result } from '../base/result.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
-import { sequenceNumber, micros, text, integer, word } from './field-schemas.ts';
+import { parseWith, sequenceNumber, micros, text, integer, word } from './field-schemas.ts';
 import { interventions, scripted } from './intervention-schema.ts';
 import { DAMAGED_CODE, PACKED_CODE } from './protocol-code.ts';
 import { PARAMETER, type Settings, type PartialSpec } from './spec.ts';
 import { validateText } from './typed-text.ts';
-import { decodeLink, type LinkView, type ParsedLink } from './link.ts';
+import { decodeLink } from './decode-link.ts';
+import type { LinkView, ParsedLink } from './link.ts';
 
 export { quoted } from '../base/quoted.ts';
 export { PARAMETER, type PartialSpec } from './spec.ts';
@@ -179,10 +180,4 @@ function speed() {
   const inHundredths = (value: number) => Math.round(value * 100) / 100 === value;
   const rules = [z.minimum(0.01, { error }), z.maximum(100, { error })] as const;
   return z.number({ error }).check(...rules, z.refine(inHundredths, { error }));
-}
-
-function parseWith<Schema extends z.ZodMiniType>(schema: Schema, input: unknown) {
-  const outcome = schema.safeParse(input);
-  if (outcome.success) return ok(outcome.data);
-  return err(outcome.error.issues[0]?.message ?? 'The input is invalid.');
 }

@@ -4,7 +4,8 @@
  * other link, such as one with edits or a mistake, waits until the schemas have loaded.
  */
 import type { Result } from '../../../sim-core/base/result.ts';
-import { decodeLink, isReserved, type ParsedLink } from '../../../sim-core/spec/link.ts';
+import { decodeLink } from '../../../sim-core/spec/decode-link.ts';
+import { isReserved, type ParsedLink } from '../../../sim-core/spec/link.ts';
 import type { parseLink } from '../../../sim-core/spec/schema.ts';
 import { load } from '../../ui/page/loads.ts';
 import { onReset } from '../../ui/page/state.ts';
