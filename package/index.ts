@@ -9,6 +9,7 @@
  *     import { run } from 'lightcone';
  *     const { verdicts, link } = await run({ scenario: 'store/counter', seed: 7 });
  */
+import { toCatalogueEntry, type CatalogueEntry as Lesson } from '../sim-core/lesson/catalogue.ts';
 import type { CheckRow } from '../sim-core/lesson/check-row.ts';
 import type { Converted, ConvertOptions, FileContent, NamedFile } from './files.ts';
 import type { Followed, FollowOptions } from './follow.ts';
@@ -21,7 +22,7 @@ import {
   type Judgement,
   type MaelstromJudgement,
 } from './judging.ts';
-import { listLessons, type Lesson } from './lessons.ts';
+import { loadLessons } from './load.ts';
 import { readProtocolSource } from './protocol-input.ts';
 import type { ProtocolInput, ProtocolLocation, ProtocolSource } from './protocol-input.ts';
 import type { Counterexample, ExploreOptions, ExploreRow, ShrinkOptions } from './protocols.ts';
@@ -42,7 +43,7 @@ export type { Intervention, TraceEvent, Verdict } from './runs.ts';
 
 /** Lists all lessons in course order. */
 export async function catalogue(): Promise<readonly Lesson[]> {
-  return listLessons();
+  return (await loadLessons()).map(toCatalogueEntry);
 }
 
 /**

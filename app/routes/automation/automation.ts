@@ -1,5 +1,6 @@
 /** Automation API (`window.lightcone`). This is the page's only stable interface for scripts. */
 import { CARDS } from '../../../scenarios/cards.ts';
+import { toCatalogueEntry, type CatalogueEntry } from '../../../sim-core/lesson/catalogue.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
@@ -9,7 +10,6 @@ import { toFullUrl, buildHash } from '../../session/build-link.ts';
 import { load } from '../../ui/page/loads.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
 import type { CheckOptions, RunRequest, RunSummary } from './compute.ts';
-import { toCatalogueEntry, type CatalogueEntry } from './entry.ts';
 import { whenIdle } from './page-state.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
 

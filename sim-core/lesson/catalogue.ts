@@ -1,16 +1,16 @@
-/** Catalogue entries of the automation API. They expose only the stable fields of a lesson. */
-import type { ClaimInfo } from '../../../sim-core/checkers/claim.ts';
-import {
-  toLessonSubject,
-  toParameterCard,
-  type LessonSubject,
-} from '../../../sim-core/lesson/lesson.ts';
-import type { LessonCard, ParameterCard, Variant } from '../../../sim-core/lesson/lesson.ts';
+/** Catalogue entries, which the library and `window.lightcone` return. Their fields are stable. */
+import type { ClaimInfo } from '../checkers/claim.ts';
+import { toLessonSubject, toParameterCard, type LessonSubject } from './lesson.ts';
+import type { LessonCard, ParameterCard, Variant } from './lesson.ts';
 
 export interface CatalogueEntry
   extends LessonSubject, Pick<LessonCard, 'id' | 'title' | 'theme' | 'source' | 'seed'> {
   /** The first variant is the default. */
   readonly variants: readonly Pick<Variant, 'id' | 'title'>[];
+  /**
+   * Each is a number from `least` to `most`, whose values `choices` may name, or a text of up to
+   * `most` characters.
+   */
   readonly parameters: readonly ParameterCard[];
   readonly claims: readonly Pick<ClaimInfo, 'name' | 'kind' | 'sentence'>[];
 }
@@ -22,7 +22,7 @@ export function toCatalogueEntry(lesson: LessonCard): CatalogueEntry {
     title,
     ...toLessonSubject(lesson),
     theme,
-    source: { document: source.document, where: source.where },
+    source,
     seed,
     variants: lesson.variants.map((variant) => ({ id: variant.id, title: variant.title })),
     parameters: lesson.parameters.map(toParameterCard),
