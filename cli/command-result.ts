@@ -1,13 +1,12 @@
 /** The result of a command: standard output, error messages and exit code. */
-import { toProblem, type Problem, type Result } from '../sim-core/base/result.ts';
+import { toProblem, type Details, type Problem, type Result } from '../sim-core/base/result.ts';
 
-export interface CommandResult {
+/** The details are those of the last error. */
+export interface CommandResult extends Details {
   /** Text for standard output; '' for none. */
   readonly out: string;
   /** Messages for standard error. */
   readonly errors: readonly string[];
-  /** The source line that the last error is about. */
-  readonly line?: number | undefined;
   readonly exit: ExitCode;
 }
 
@@ -20,8 +19,8 @@ export function commandResult(out: string, exit: ExitCode = 0): CommandResult {
 
 /** Rejects invalid input with an error message and exit code 2. */
 export function inputError(problem: string | Problem): CommandResult {
-  const { error, line } = toProblem(problem);
-  return { out: '', errors: [error], line, exit: 2 };
+  const { error, ...details } = toProblem(problem);
+  return { out: '', errors: [error], ...details, exit: 2 };
 }
 
 /** Formats a job's result, or reports its error. */

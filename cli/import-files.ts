@@ -1,7 +1,7 @@
 /** The flags for files of other tools, and the import that `convert` and `open` share. */
 import { readJson } from '../sim-core/base/json-text.ts';
 import { printable, quoted } from '../sim-core/base/quoted.ts';
-import { ok, err, type Result } from '../sim-core/base/result.ts';
+import { ok, err, errIn, type Result } from '../sim-core/base/result.ts';
 import { findModel } from '../sim-core/formats/exchange/history-file.ts';
 import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
 import { openFiles, type Imported } from '../sim-core/formats/imports/open.ts';
@@ -38,7 +38,7 @@ export function readImportOptions(read: Arguments): Result<ImportOptions> {
   if (model && !model.ok) return model;
   const written = values.get('initial');
   const initial = written === undefined ? null : readJson(written === 'nil' ? 'null' : written);
-  if (initial && !initial.ok) return err(`In --initial: ${initial.error}`);
+  if (initial && !initial.ok) return err(`In --initial: ${initial.error}`, { code: initial.code });
   const budget = values.has('budget') ? readCount(read, 'budget', MAX_STEPS, 1) : ok(undefined);
   if (!budget.ok) return budget;
   const [from, until] = [readTime(read, 'from'), readTime(read, 'until')];
@@ -78,7 +78,7 @@ export async function importFiles(
   });
   terminal.progress('');
   const [name = '', more] = read.names;
-  return imported.ok || more ? imported : err(`In ${describeSource(name)}: ${imported.error}`);
+  return imported.ok || more ? imported : errIn(describeSource(name), imported);
 }
 
 /** Returns the summary, the notices and the verdicts, one per line. */

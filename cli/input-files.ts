@@ -3,7 +3,7 @@ import { closeSync, createReadStream, openSync, readdirSync, readSync } from 'no
 import { realpathSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { printable } from '../sim-core/base/quoted.ts';
-import { ok, err, type Result } from '../sim-core/base/result.ts';
+import { ok, err, errIn, type Result } from '../sim-core/base/result.ts';
 import { toInputFile } from '../sim-core/formats/imports/given.ts';
 import { INPUT_TOO_LARGE, MAX_FILES, MAX_INPUT_BYTES } from '../sim-core/formats/imports/limits.ts';
 import type { InputFile } from '../sim-core/formats/imports/source.ts';
@@ -45,7 +45,7 @@ export async function listAllFiles(
     if (paths.length === 0) return err(`No file matches ${printable(name)}.`);
     for (const path of paths) {
       const files = await listFiles(path, standard);
-      if (!files.ok) return err(`In ${describeSource(path)}: ${files.error}`);
+      if (!files.ok) return errIn(describeSource(path), files);
       lists.push(files.value);
     }
   }

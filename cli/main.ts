@@ -17,10 +17,14 @@ import { openTerminal, type Terminal } from './terminal.ts';
 const INTERNAL_ERROR = 70;
 
 try {
-  const { out, errors, exit } = await runGuarded(process.argv.slice(2));
+  const args = process.argv.slice(2);
+  const { out, errors, exit, code = 'invalid-input', line } = await runGuarded(args);
   process.exitCode = exit;
   if (out !== '') process.stdout.write(`${out}\n`);
   for (const message of errors) process.stderr.write(`${message}\n`);
+  // Standard output stays empty, because programs take any text there for a result.
+  if (out === '' && exit !== 0 && args.includes('--json'))
+    process.stderr.write(`${JSON.stringify({ code, line })}\n`);
 } catch (error) {
   process.exitCode = INTERNAL_ERROR;
   const reason = error instanceof Error ? error.message : String(error);
@@ -50,7 +54,7 @@ function hasFamilyFlag(args: readonly string[]): boolean {
 
 async function dispatch([command = '', ...typed]: readonly string[]): Promise<CommandResult> {
   const taken = await withoutFamily(typed);
-  if (!taken.ok) return inputError(taken.error);
+  if (!taken.ok) return inputError(taken);
   const args = taken.value;
   const terminal = openTerminal(process.stdout, process.stderr, process.env);
   switch (command) {
@@ -105,7 +109,7 @@ async function runOnLessonOrProtocol(
 ): Promise<CommandResult> {
   const { loadProtocolArguments, nameProtocol } = await import('./protocol/arguments.ts');
   const loaded = await loadProtocolArguments(command, typed);
-  if (!loaded.ok) return inputError(loaded.error);
+  if (!loaded.ok) return inputError(loaded);
   const { args, protocols } = loaded.value;
   const [protocol] = protocols;
   if (protocol) return nameProtocol(await runOnProtocols(command, args, protocols), protocol);

@@ -15,20 +15,20 @@ import {
 } from '../sim-core/formats/exports/export.ts';
 import type { Exported } from '../sim-core/formats/exports/exported.ts';
 import { formatSetting, type Lesson } from '../sim-core/lesson/lesson.ts';
-import { writeLink } from '../sim-core/spec/link.ts';
+import { writeRunLink } from '../sim-core/spec/link.ts';
 import { isObservation } from '../sim-core/lesson/observation.ts';
 import { getDisplayName } from '../sim-core/lesson/protocol-names.ts';
 import type { Replay } from '../sim-core/spec/replay.ts';
-import { getExceededBound, type RunResult } from '../sim-core/run/run.ts';
+import { runCluster, getExceededBound, type RunResult } from '../sim-core/run/run.ts';
 import type { LinkKind, RunSpec } from '../sim-core/spec/spec.ts';
-import { flagVerdict } from '../sim-core/lesson/verdict-flags.ts';
 import { describeNotApplied } from '../sim-core/lesson/describe-fault.ts';
-import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
+import { summarizeRun } from '../sim-core/run/example.ts';
+import { type PreparedRun } from '../sim-core/run/prepare.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
 import { openTrace, type Trace } from '../sim-core/trace/trace.ts';
 import { transcript } from '../sim-core/trace/transcript.ts';
 import { toJson, inputError, type CommandResult } from './command-result.ts';
-import { indent, formatTable, type Ink, type Terminal } from './terminal.ts';
+import { formatBlock, type Ink, type Terminal } from './terminal.ts';
 
 export type OutputFormat = 'text' | (typeof OUTPUT_FORMATS)[number];
 
@@ -40,16 +40,18 @@ export function chooseFormat(switches: ReadonlySet<string>): Result<OutputFormat
   return other === undefined ? ok(format) : err(`Choose one of --${format} and --${other}.`);
 }
 
-/** True if the format needs a recorded trace. */
-export function needsTrace(format: OutputFormat): boolean {
-  return format !== 'text' && format !== 'json';
-}
-
 /** A run's result, with its lesson and the kind of its network links. */
 export interface ReportedRun {
   readonly result: RunResult;
   readonly lesson: Lesson;
   readonly links: LinkKind;
+}
+
+/** Records a trace only if the format needs one. */
+export function runForReport(prepared: PreparedRun, format: OutputFormat): ReportedRun {
+  const { scenario, cluster, spec } = prepared;
+  const result = runCluster(cluster, spec, { record: format !== 'text' && format !== 'json' });
+  return { result, lesson: scenario.lesson, links: cluster.network.links };
 }
 
 /** @param replay the comparison with the link's fingerprint, if the run came from a link */
@@ -63,7 +65,7 @@ export function report(
   const output = isExport(format)
     ? exportRun(reported, format)
     : ok({ text: FORMATTERS[format](reported, terminal, replay), notes: [] });
-  if (!output.ok) return inputError(output.error);
+  if (!output.ok) return inputError(output);
   const warnings = listRunWarnings(result);
   const differs = replay?.same === false;
   return {
@@ -97,10 +99,12 @@ function listHistoryWarnings(result: RunResult): string[] {
 type Formatter = (reported: ReportedRun, terminal: Terminal, replay: Replay | null) => string;
 
 const FORMATTERS: Readonly<Record<Exclude<OutputFormat, ExportFormat>, Formatter>> = {
-  json: (reported, _, replay) =>
+  json: ({ result, lesson }, _, replay) =>
     toJson({
-      ...toJsonReport(reported),
-      ...(replay ? { same: replay.same, replay: replay.sentence } : {}),
+      ...summarizeRun(result, lesson),
+      ...(result.measured.length > 0 && { measured: result.measured }),
+      link: writeRunLink(result),
+      ...(replay && { same: replay.same, replay: replay.sentence }),
     }),
   transcript: ({ result }) => transcript(openRunTrace(result)),
   history: ({ result }) =>
@@ -118,23 +122,6 @@ function exportRun({ result, lesson, links }: ReportedRun, format: ExportFormat)
   const { data: trace } = openRunTrace(result);
   const recording = toRecording({ lesson, spec, links, trace, verdicts, measured });
   return exportRecording({ recording, choices: toChoices(result.historyModel) }, format);
-}
-
-function toJsonReport({ result, lesson }: ReportedRun) {
-  const { spec, events, fingerprint, verdicts, measured } = result;
-  return {
-    scenario: spec.scenario,
-    variant: spec.variant,
-    seed: spec.seed,
-    events,
-    fingerprint,
-    verdicts: verdicts.map((verdict) => {
-      const { claim, outcome, sentence, witness } = verdict;
-      return { claim, outcome, ...flagVerdict(verdict, lesson, spec.variant), sentence, witness };
-    }),
-    ...(measured.length > 0 ? { measured } : {}),
-    link: writeRunLink(result),
-  };
 }
 
 function formatText(
@@ -156,8 +143,8 @@ function formatText(
   ];
   return [
     `${getDisplayName(lesson)}, ${spec.variant}, seed ${spec.seed}`,
-    indent(formatTable(rows, width - 2), 2),
-    indent(formatTable(facts, width - 2), 2),
+    formatBlock(rows, width),
+    formatBlock(facts, width),
   ].join('\n\n');
 }
 
@@ -190,10 +177,6 @@ function listOperationEvents(trace: Trace): TraceEvent[] {
 function formatReplay({ same, sentence }: Replay, ink: Ink): string {
   if (same === null) return `? ${sentence}`;
   return same ? `${ink.good('✓')} ${sentence}` : `${ink.bad('✕')} ${sentence}`;
-}
-
-function writeRunLink({ spec, fingerprint }: RunResult): string {
-  return writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
 }
 
 /** A claim of kind `never` reads “never” or “happened”, to avoid a double negative. */

@@ -19,6 +19,8 @@ export interface Terminal {
   progress(line: string): void;
 }
 
+export type Fact = readonly [name: string, words: string | false | null | undefined];
+
 const PIPED_WIDTH = 100;
 const MIN_WIDTH = 60;
 
@@ -89,6 +91,19 @@ export function alignRows(rows: readonly (readonly string[])[], width: number): 
 
 export function formatTable(rows: readonly (readonly string[])[], width: number): string {
   return alignRows(rows, width).join('\n');
+}
+
+/** Formats a table that stands below a heading. */
+export function formatBlock(rows: readonly (readonly string[])[], width: number): string {
+  return indent(formatTable(rows, width - 2), 2);
+}
+
+/** Formats named values as a block, and omits the empty ones. */
+export function formatFacts(facts: readonly Fact[], { ink, width }: Terminal): string {
+  return formatBlock(
+    facts.flatMap(([name, words]) => (words ? [[ink.soft(name), words]] : [])),
+    width,
+  );
 }
 
 export function indent(text: string, by: number): string {

@@ -3,12 +3,12 @@
  * the engine's types stay out of the published declarations.
  */
 import type { Lesson } from '../sim-core/lesson/lesson.ts';
-import { writeLink, type ParsedLink } from '../sim-core/spec/link.ts';
+import type { ParsedLink } from '../sim-core/spec/link.ts';
 import { compareReplay } from '../sim-core/spec/replay.ts';
 import type { RunResult } from '../sim-core/run/run.ts';
 import { parseSpec, parseLink } from '../sim-core/spec/schema.ts';
-import { flagVerdict } from '../sim-core/lesson/verdict-flags.ts';
-import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
+import { summarizeRun } from '../sim-core/run/example.ts';
+import { writeRunLink } from '../sim-core/spec/link.ts';
 import { unwrap } from './input-error.ts';
 import type { Run, RunSpec } from './runs.ts';
 
@@ -26,21 +26,14 @@ export function omitUndefined(input: object): object {
 }
 
 export function toRun(request: ParsedLink, result: RunResult, lesson: Lesson): Run {
-  const { spec, events, ends, fingerprint, verdicts, measured, notApplied } = result;
+  const { ends, fingerprint, measured, notApplied } = result;
+  const { same } = compareReplay(request, fingerprint);
   return {
-    scenario: spec.scenario,
-    variant: spec.variant,
-    seed: spec.seed,
-    events,
+    ...summarizeRun(result, lesson),
     ends,
-    fingerprint,
-    verdicts: verdicts.map((verdict) => {
-      const { claim, outcome, sentence, witness } = verdict;
-      return { claim, outcome, ...flagVerdict(verdict, lesson, spec.variant), sentence, witness };
-    }),
     measured,
-    link: writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT }),
-    same: compareReplay(request, fingerprint).same,
+    link: writeRunLink(result),
+    same,
     notApplied,
   };
 }

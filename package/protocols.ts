@@ -8,10 +8,9 @@ import { findClaimId, findVariantId } from '../sim-core/lesson/protocol-names.ts
 import { resolveSpec } from '../sim-core/lesson/resolve.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { toClaimSearch } from '../sim-core/reports/search.ts';
-import { describeSteps, openGuidedTrace } from '../sim-core/run/describe-steps.ts';
-import { runExample } from '../sim-core/run/example.ts';
+import { replayExample, runExample } from '../sim-core/run/example.ts';
 import { findScenario, getConfiguration } from '../sim-core/run/prepare.ts';
-import { run } from '../sim-core/run/run.ts';
+import { writeRunLink } from '../sim-core/spec/link.ts';
 import { parseSpec, type PartialSpec } from '../sim-core/spec/schema.ts';
 import { omitUndefined } from './convert.ts';
 import { InputError, unwrap } from './input-error.ts';
@@ -123,20 +122,22 @@ export function findCounterexample(
     const found = !result.ok && result.code === 'no-violation' ? null : unwrap(result).report;
     if (found === null) return null;
     const { spec, claim, isProven } = found;
-    const trace = openGuidedTrace(scenario, run(scenario, spec, { record: true }));
-    const steps = describeSteps(trace, found.steps.length).map(({ sentence }) => sentence);
-    const { sentence, link, ...example } = runExample(scenario, spec, claim);
+    const {
+      result: replayed,
+      verdict,
+      sentences,
+    } = replayExample(scenario, found, found.steps.length);
     const { variant, interventions } = spec;
     return {
       variant,
       seed: spec.seed,
       interventions,
       claim,
-      steps,
-      sentence,
-      ...getDetails(example),
+      steps: sentences,
+      sentence: verdict.sentence,
+      ...getDetails(verdict),
       isProven,
-      link,
+      link: writeRunLink(replayed, { claim }),
     };
   });
 }

@@ -2,10 +2,9 @@
 import { assert } from '../../sim-core/base/assert.ts';
 import { generateTest } from '../../sim-core/jobs/generate-test.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { describeSteps } from '../../sim-core/run/describe-steps.ts';
+import { replayExample } from '../../sim-core/run/example.ts';
 import { findSteps } from '../../sim-core/run/steps.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { openTrace } from '../../sim-core/trace/trace.ts';
 import type { CounterexampleRun } from './job-messages.ts';
 import { buildRunPayload } from './run-payload.ts';
 
@@ -16,14 +15,13 @@ export function buildCounterexample(
 ): CounterexampleRun {
   const run = buildRunPayload([scenario], spec);
   assert(run.ok, 'the steps of a counterexample must be runnable');
-  const trace = openTrace(run.value.trace);
   const length = findSteps(spec)?.steps.length ?? 0;
-  const described = describeSteps(trace, length + 1);
+  const { trace, steps } = replayExample(scenario, { claim, spec }, length + 1);
   return {
     claim,
     run: run.value,
-    steps: described.slice(0, length),
-    until: described[length]?.event ?? trace.length,
+    steps: steps.slice(0, length),
+    until: steps[length]?.event ?? trace.length,
     test: generateTest(scenario, spec, claim),
   };
 }

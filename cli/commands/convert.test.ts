@@ -99,7 +99,7 @@ describe('judge', () => {
     [`${COUNTER}{:process 0, :type ]`, 'Line 5'],
   ])('refuses %j', async (text, message) => {
     const errors = [expect.stringContaining(message)];
-    expect(await runJudge(['-'], text)).toEqual({ out: '', errors, exit: 2 });
+    expect(await runJudge(['-'], text)).toMatchObject({ out: '', errors, exit: 2 });
   });
 });
 

@@ -19,16 +19,16 @@ export async function convert(
     switches: [...IMPORT_FLAGS.switches, 'list', 'view'],
     values: [...IMPORT_FLAGS.values, 'to', 'claim', 'lanes'],
   });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const { names, switches, values } = read.value;
   const format = findExportFormat(values.get('to'));
-  if (!format.ok) return inputError(format.error);
+  if (!format.ok) return inputError(format);
   const misplaced = ['claim', 'lanes', 'view'].find((one) => values.has(one) || switches.has(one));
   if (misplaced && format.value !== 'mermaid')
     return inputError(`--${misplaced} needs --to mermaid.`);
   if (names.length === 0) return inputError('Name the files to convert, or - for standard input.');
   const imported = await importFiles(read.value, standard, terminal);
-  if (!imported.ok) return inputError(imported.error);
+  if (!imported.ok) return inputError(imported);
   const { choices, options } = imported.value;
   if (switches.has('list')) return commandResult(listChoices(choices, terminal));
   const exported = exportRecording(imported.value, format.value, {
@@ -37,7 +37,7 @@ export async function convert(
     view: switches.has('view'),
     lanes: values.get('lanes')?.split(','),
   });
-  if (!exported.ok) return inputError(exported.error);
+  if (!exported.ok) return inputError(exported);
   const hints = choices.parts || choices.inputs ? ['--list shows what else the files hold.'] : [];
   const errors = [...describeImport(imported.value), ...hints, ...exported.value.notes];
   return { out: exported.value.text, errors, exit: 0 };

@@ -2,16 +2,15 @@
 import { assert } from '../../sim-core/base/assert.ts';
 import { isObject } from '../../sim-core/base/fields.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
-import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { ok, errIn, type Result } from '../../sim-core/base/result.ts';
 import { explainCorrection } from '../../sim-core/run/explain-correction.ts';
-import { writeLink } from '../../sim-core/spec/link.ts';
+import { writeRunLink } from '../../sim-core/spec/link.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { describeDifference } from '../../sim-core/trace/describe-event.ts';
 import { firstDifference, type Difference } from '../../sim-core/trace/difference.ts';
-import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { toJson, inputError, type CommandResult } from '../command-result.ts';
@@ -21,15 +20,15 @@ import { listRunWarnings } from '../report.ts';
 
 export function diffLinks(args: readonly string[], scenarios: readonly Scenario[]): CommandResult {
   const read = readArguments(args, { switches: ['json'], values: [] });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const [one, other, ...more] = read.value.names;
   if (one === undefined || other === undefined || more.length > 0) {
     return inputError('diff needs two links. Quote each, because the shell interprets # and &.');
   }
   const first = runLink(one, scenarios);
-  if (!first.ok) return inputError(`In the first link: ${first.error}`);
+  if (!first.ok) return inputError(errIn('the first link', first));
   const second = runLink(other, scenarios);
-  if (!second.ok) return inputError(`In the second link: ${second.error}`);
+  if (!second.ok) return inputError(errIn('the second link', second));
   return compare(first.value, second.value, read.value.switches.has('json'));
 }
 
@@ -48,7 +47,7 @@ function runLink(text: string, scenarios: readonly Scenario[]): Result<LinkedRun
   // Two links may have different code under the same id.
   const own = scenarios.filter(({ lesson }) => (lesson.code ?? link.spec.code) === link.spec.code);
   const prepared = prepareRun(own, link.spec);
-  if (!prepared.ok) return err(prepared.error);
+  if (!prepared.ok) return prepared;
   const result = runCluster(prepared.value.cluster, prepared.value.spec, { record: true });
   assert(result.trace !== null, 'a run that is to be compared was recorded');
   const replay = compareReplay(link, result.fingerprint, where);
@@ -123,9 +122,8 @@ function describeIdentical({ fingerprint, verdicts }: RunResult, second: RunResu
 
 function describeSides(first: LinkedRun, second: LinkedRun, difference: Difference | null) {
   const side = ({ result }: LinkedRun, event: TraceEvent | null) => {
-    const { spec, fingerprint, events } = result;
-    const link = writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
-    return { link, fingerprint, events, event };
+    const { fingerprint, events } = result;
+    return { link: writeRunLink(result), fingerprint, events, event };
   };
   return {
     first: side(first, difference?.a ?? null),

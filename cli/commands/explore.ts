@@ -34,7 +34,7 @@ import {
   type ShardSet,
 } from '../shard-file.ts';
 import { describeUnknownLesson, type ShardWork } from '../shard-file.ts';
-import { formatTable, indent, withProgress, type Terminal } from '../terminal.ts';
+import { formatBlock, formatTable, withProgress, type Terminal } from '../terminal.ts';
 import { mergeSwarm, type SwarmRequest } from './explore/swarm.ts';
 
 export function explore(
@@ -43,7 +43,7 @@ export function explore(
   terminal: Terminal,
 ): CommandResult {
   const read = readArguments(args, { ...OPTIONS, values: [...OPTIONS.values, ...SHARD_OPTIONS] });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const isJson = read.value.switches.has('json');
   if (read.value.names.join() === 'models') return listModels(isJson, terminal);
   const request = parseExploreRequest(read.value, scenarios);
@@ -68,7 +68,7 @@ export function explore(
     );
   }
   const sharding = parseSharding(read.value);
-  if (!sharding.ok) return inputError(sharding.error);
+  if (!sharding.ok) return inputError(sharding);
   const job = openSearch(context);
   if (!job.ok) return inputError(job);
   const part = runSearch(job.value, sharding.value?.shard, terminal);
@@ -144,7 +144,7 @@ function listModels(isJson: boolean, { ink, width }: Terminal): CommandResult {
         ? [[ink.soft('states'), `${formatNumber(published.states)}: ${published.by}`]]
         : []),
     ];
-    return `${formatTable([[id, about]], width)}\n${indent(formatTable(rows, width - 2), 2)}`;
+    return `${formatTable([[id, about]], width)}\n${formatBlock(rows, width)}`;
   });
   return commandResult(entries.join('\n\n'));
 }

@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import { COURSES } from '../../scenarios/courses/all.ts';
 import { suggest } from '../../sim-core/base/nearest.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
-import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { getDetails, ok, err, errIn, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import type { AttemptResult } from '../../sim-core/teaching/challenge.ts';
@@ -53,19 +53,19 @@ export async function grade(
   terminal: Terminal,
 ): Promise<CommandResult> {
   const read = readArguments(args, OPTIONS);
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const { names, switches, values } = read.value;
   if (names.length === 0) return inputError('Name the files or links to grade, such as *.json.');
   if (switches.has('json') && switches.has('csv'))
     return inputError('Choose either --json or --csv.');
   const gathered = selectSubmissions(collectSubmissions(names), values);
   const grader = await chooseGrader(read.value, gathered, library, terminal);
-  if (!grader.ok) return inputError(grader.error);
+  if (!grader.ok) return inputError(grader);
   const { unreadable, notices, handed } = gathered;
   const broken = unreadable.map(describeUnreadable).map(printable);
   if (handed.length === 0) {
     const none = broken.length > 0 ? broken : ['There are no answers in these files.'];
-    return { out: '', errors: none, exit: 2 };
+    return { ...getDetails(unreadable.at(-1)), out: '', errors: none, exit: 2 };
   }
   const warnings = new Set<string>();
   const whole = await grader.value(listStudents(handed), warnings);
@@ -171,7 +171,7 @@ function choosePack(
     return err(`In ${printable(named)}: ${text.error} No course has that name either. ${hint}`);
   }
   const read = text.ok ? readPack(text.value) : text;
-  return read.ok ? ok(read.value.pack) : err(`In ${printable(named)}: ${read.error}`);
+  return read.ok ? ok(read.value.pack) : errIn(printable(named), read);
 }
 
 async function loadAnsweredScenarios(

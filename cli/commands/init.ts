@@ -14,14 +14,14 @@ const ASSIGNMENT_STARTERS = new URL('scenarios/assignments/starters/', PACKAGE_R
 
 export function init(args: readonly string[]): CommandResult {
   const read = readArguments(args, { switches: ['list'], values: ['assignment'] });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   if (read.value.switches.has('list')) {
     if (args.length > 1) return inputError('--list takes no other arguments.');
     return commandResult(ASSIGNMENTS.map(({ id, title }) => `${id.padEnd(18)}${title}`).join('\n'));
   }
   const id = read.value.values.get('assignment');
   const card = id === undefined ? null : findAssignment(id);
-  if (card?.ok === false) return inputError(card.error);
+  if (card?.ok === false) return inputError(card);
   const [file = `./${id ?? 'mine'}.ts`, more] = read.value.names;
   if (more !== undefined) return inputError(`Unexpected argument ${quoted(more)}. Name one file.`);
   if (!/\.m?ts$/.test(file)) {

@@ -247,7 +247,7 @@ describe('an unreadable input is rejected before any history is checked:', () =>
     file('cut', GOOD.slice(0, 29));
     file('wrong', history([{ ...A, type: 'ok' }]));
     const files = ['good', ...names].map((name) => join(folder, name));
-    expect(await runJudge(...files)).toEqual({
+    expect(await runJudge(...files)).toMatchObject({
       out: '',
       errors: [expect.stringMatching(sentence)],
       exit: 2,

@@ -2,7 +2,7 @@
  * `lightcone judge files…`: checks histories against a consistency model. All files are
  * parsed first, so one invalid file means that no history is checked.
  */
-import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { ok, err, errIn, type Result } from '../../sim-core/base/result.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import {
   findConsistency,
@@ -66,22 +66,22 @@ export async function judge(
     switches: ['json', 'strict', 'nil-means-empty'],
     values: ['model', 'initial', 'budget', 'consistency'],
   });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const { names, switches } = read.value;
   const budget = readCount(read.value, 'budget', MAX_STEPS, DEFAULT_BUDGET);
-  if (!budget.ok) return inputError(budget.error);
+  if (!budget.ok) return inputError(budget);
   const checker = findConsistency(read.value.values.get('consistency'));
-  if (!checker.ok) return inputError(checker.error);
+  if (!checker.ok) return inputError(checker);
   const overrides = readImportOptions(read.value);
-  if (!overrides.ok) return inputError(overrides.error);
+  if (!overrides.ok) return inputError(overrides);
   const missing = validateNames(names);
   if (missing !== null) return inputError(missing);
   const files = expandWildcards(names);
-  if (!files.ok) return inputError(files.error);
+  if (!files.ok) return inputError(files);
   const report = toReporter(terminal);
   const settings = { budget: budget.value, clock, checker: checker.value, report };
   const histories = await readAll(files.value, standard, overrides.value, settings);
-  if (!histories.ok) return inputError(histories.error);
+  if (!histories.ok) return inputError(histories);
   const rows = histories.value.map(({ file, history }, done): HistoryReport => {
     terminal.progress(`${done} of ${files.value.length} histories`);
     if ('model' in history) return checkHistory(file, history, settings);
@@ -144,7 +144,7 @@ async function readAll(
     const read = listed.ok
       ? catchReadError(() => readOne(file, listed.value, options, report))
       : listed;
-    if (!read.ok) return err(`In ${describeSource(file)}: ${read.error}`);
+    if (!read.ok) return errIn(describeSource(file), read);
     const history = read.value;
     const unsupported = 'model' in history && checker.validate?.(history.model, history.operations);
     if (unsupported) return err(`In ${describeSource(file)}: ${unsupported}`);

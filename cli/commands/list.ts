@@ -4,28 +4,28 @@ import type { Lesson, Parameter } from '../../sim-core/lesson/lesson.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
 import { selectLessons } from '../../sim-core/lesson/select-lessons.ts';
-import { indent, formatTable, type Terminal } from '../terminal.ts';
+import { formatFacts, type Fact, type Terminal } from '../terminal.ts';
 
 export function list(
   args: readonly string[],
   lessons: readonly Lesson[],
-  { ink, width }: Terminal,
+  terminal: Terminal,
 ): CommandResult {
   const read = readArguments(args, { switches: ['json'], values: [] });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const { names, switches } = read.value;
   const named = selectLessons(names, lessons);
-  if (!named.ok) return inputError(named.error);
+  if (!named.ok) return inputError(named);
   if (switches.has('json')) return commandResult(toJson(named.value.map(toJsonEntry)));
   const entries = named.value.map((lesson) => {
-    const facts = [
-      ...(lesson.concept ? [[ink.soft('concept'), lesson.concept]] : []),
-      [ink.soft('variants'), lesson.variants.map(({ id }) => id).join(', ')],
-      [ink.soft('seed'), String(lesson.seed)],
-      ...lesson.parameters.map((one) => [ink.soft(`--${one.name}`), describeParameter(one)]),
-      [ink.soft('source'), formatSource(lesson)],
+    const facts: Fact[] = [
+      ['concept', lesson.concept],
+      ['variants', lesson.variants.map(({ id }) => id).join(', ')],
+      ['seed', String(lesson.seed)],
+      ...lesson.parameters.map((one): Fact => [`--${one.name}`, describeParameter(one)]),
+      ['source', formatSource(lesson)],
     ];
-    return `${lesson.id}  ${lesson.title}\n${indent(formatTable(facts, width - 2), 2)}`;
+    return `${lesson.id}  ${lesson.title}\n${formatFacts(facts, terminal)}`;
   });
   return commandResult(entries.join('\n\n'));
 }

@@ -41,14 +41,14 @@ export async function merge(
   terminal: Terminal,
 ): Promise<CommandResult> {
   const read = readArguments(args, { switches: ['json', 'trust'], values: [] });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const { names, switches } = read.value;
   if (names.length === 0) return inputError('Name the shard files to merge, such as *.json.');
   const { shards, leftOut } = readShards(names);
   const whole = combineShards(shards);
   const result = whole.ok
     ? await mergeResults(whole.value, switches, library, terminal)
-    : inputError(whole.error);
+    : inputError(whole);
   return { ...result, errors: [...leftOut, ...result.errors].map(printable) };
 }
 
@@ -128,7 +128,7 @@ async function mergeResults(
   const { code } = asked as { readonly code?: string };
   const origin = code === undefined ? null : { code, isTrusted: switches.has('trust'), file: null };
   const protocol = origin && (await loadProtocolScenario(origin));
-  if (protocol?.ok === false) return inputError(protocol.error);
+  if (protocol?.ok === false) return inputError(protocol);
   const shards = { asked, found };
   const load = async (id: string) => (protocol ? [protocol.value] : library.load(id));
   switch (command) {

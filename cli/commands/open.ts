@@ -28,16 +28,16 @@ export async function open(
   terminal: Terminal,
 ): Promise<CommandResult> {
   const read = readArguments(args, { ...IMPORT_FLAGS, values: [...IMPORT_FLAGS.values, 'port'] });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const { names, switches, values } = read.value;
   const [file, more] = names;
   if (file === undefined)
     return inputError('Name a protocol, such as ./mine.ts, or files to draw.');
   const port = readCount(read.value, 'port', HIGHEST_PORT, DEFAULT_PORT);
-  if (!port.ok) return inputError(port.error);
+  if (!port.ok) return inputError(port);
   const warn = (message: string): void => void process.stderr.write(`${message}\n`);
   const serve = (server: Result<PageServer>, query: string) => {
-    if (!server.ok) return inputError(server.error);
+    if (!server.ok) return inputError(server);
     const subject = more === undefined ? describeSource(file) : 'The diagram';
     const greeting = `${subject} is at ${server.value.address}${query} until you press Ctrl+C.`;
     return serveUntilStopped(server.value, port.value, greeting);
@@ -49,7 +49,7 @@ export async function open(
     return serve(await serveProtocol(file, port.value, warn), '?watch#/playground');
   }
   const imported = await importFiles(read.value, standard, terminal);
-  if (!imported.ok) return inputError(imported.error);
+  if (!imported.ok) return inputError(imported);
   describeImport(imported.value).forEach(warn);
   return serve(await serveFiles(imported.value, port.value), '?files');
 }

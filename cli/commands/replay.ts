@@ -1,22 +1,28 @@
 /** `lightcone replay <link>`: replays a link or a run file and compares its fingerprint. */
 import { fileURLToPath } from 'node:url';
 import { printable } from '../../sim-core/base/quoted.ts';
-import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { ok, err, errIn, type Result } from '../../sim-core/base/result.ts';
 import { explainCorrection, type CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { MAX_RUN_FILE_SIZE, readRunFile, type RunFile } from '../../sim-core/spec/run-file.ts';
-import { getExceededBound, runCluster } from '../../sim-core/run/run.ts';
+import { getExceededBound } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { SkippedEdit } from '../../sim-core/run/stale-edits.ts';
 import { toJson, inputError, type CommandResult } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
 import { isFile, readSmallFile, STANDARD_INPUT } from '../input.ts';
 import { getOrigin } from '../protocol/load.ts';
-import { OUTPUT_FORMATS, chooseFormat, needsTrace, report, type OutputFormat } from '../report.ts';
+import {
+  runForReport,
+  OUTPUT_FORMATS,
+  chooseFormat,
+  report,
+  type OutputFormat,
+} from '../report.ts';
 import { readStandardInput } from '../standard-input.ts';
-import { indent, formatTable, type Terminal } from '../terminal.ts';
+import { formatBlock, type Terminal } from '../terminal.ts';
 
 export function replayLink(
   args: readonly string[],
@@ -24,17 +30,17 @@ export function replayLink(
   terminal: Terminal,
 ): CommandResult {
   const read = readArguments(args, { switches: OUTPUT_FORMATS, values: [] });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const format = chooseFormat(read.value.switches);
-  if (!format.ok) return inputError(format.error);
+  if (!format.ok) return inputError(format);
   const named = readLinkArgument(read.value.names);
-  if (!named.ok) return inputError(named.error);
+  if (!named.ok) return inputError(named);
   const { link, where } = named.value;
   const prepared = prepareRun(scenarios, link.spec);
   if (!prepared.ok) return inputError(prepared);
-  const { scenario, cluster, spec, skipped } = prepared.value;
-  const result = runCluster(cluster, spec, { record: needsTrace(format.value) });
-  const reported = { result, lesson: scenario.lesson, links: cluster.network.links };
+  const { scenario, skipped } = prepared.value;
+  const reported = runForReport(prepared.value, format.value);
+  const { result } = reported;
   const replay = compareReplay(link, result.fingerprint, where);
   const answer = report(reported, format.value, terminal, replay);
   const correction = replay.same ? null : explainCorrection(link, prepared.value);
@@ -81,7 +87,7 @@ function addChanges(
     [ink.unsure('the bug'), advice],
     ...(offer ? [[ink.unsure('try'), offer.link]] : []),
   ];
-  return { ...answer, out: `${answer.out}\n\n${indent(formatTable(rows, width - 2), 2)}` };
+  return { ...answer, out: `${answer.out}\n\n${formatBlock(rows, width)}` };
 }
 
 interface LinkArgument {
@@ -102,7 +108,7 @@ export function readLinkArgument([text, ...more]: readonly string[]): Result<Lin
 function readPiped(): Result<LinkArgument> {
   const text = readStandardInput();
   const named = text.ok ? parsePiped(text.value.trim()) : text;
-  return named.ok ? named : err(`In standard input: ${named.error}`);
+  return named.ok ? named : errIn('standard input', named);
 }
 
 /** A run file begins with a bracket or a comment. */
@@ -133,7 +139,7 @@ function readRunArgument(text: string): Result<RunFile> {
   if (/^\s*\{/.test(text)) return readRunFile(text);
   const file = toFilePath(text);
   const content = readSmallFile(file, MAX_RUN_FILE_SIZE);
-  if (!content.ok) return err(`In ${printable(file)}: ${content.error}`);
+  if (!content.ok) return errIn(printable(file), content);
   const link = readRunFile(content.value);
-  return link.ok ? link : err(`In ${printable(file)}: ${link.error}`);
+  return link.ok ? link : errIn(printable(file), link);
 }

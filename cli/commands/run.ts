@@ -3,14 +3,13 @@ import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { isObservation } from '../../sim-core/lesson/observation.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { runCluster } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { PARAMETER, parseSpec, quoted, type PartialSpec } from '../../sim-core/spec/schema.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
 import { parseNumber, readArguments, type Arguments } from '../arguments.ts';
 import { getOrigin } from '../protocol/load.ts';
 import { readLinkArgument } from './replay.ts';
-import { OUTPUT_FORMATS, chooseFormat, needsTrace, report } from '../report.ts';
+import { runForReport, OUTPUT_FORMATS, chooseFormat, report } from '../report.ts';
 import type { Terminal } from '../terminal.ts';
 
 export function run(
@@ -24,16 +23,16 @@ export function run(
     values: ['variant', 'seed', ...parameters],
     lists: ['param'],
   });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const format = chooseFormat(read.value.switches);
-  if (!format.ok) return inputError(format.error);
+  if (!format.ok) return inputError(format);
   const spec = readSpec(read.value, parameters, scenarios);
-  if (!spec.ok) return inputError(spec.error);
+  if (!spec.ok) return inputError(spec);
   const prepared = prepareRun(scenarios, spec.value);
   if (!prepared.ok) return inputError(prepared);
-  const { scenario, cluster } = prepared.value;
-  const result = runCluster(cluster, prepared.value.spec, { record: needsTrace(format.value) });
-  const reported = { result, lesson: scenario.lesson, links: cluster.network.links };
+  const { scenario } = prepared.value;
+  const reported = runForReport(prepared.value, format.value);
+  const { result } = reported;
   const answer = report(reported, format.value, terminal);
   // A lesson's violation is its point. A user's run is a test.
   const isFailure = ({ claim, outcome }: Verdict): boolean =>

@@ -10,13 +10,13 @@ export const DEFAULT_PORT = 4173;
 
 export async function serve(args: readonly string[]): Promise<CommandResult> {
   const read = readArguments(args, { switches: [], values: ['port', 'host'] });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   if (read.value.names.length > 0)
     return inputError('“serve” takes only options, and no other arguments.');
   const port = readCount(read.value, 'port', HIGHEST_PORT, DEFAULT_PORT);
-  if (!port.ok) return inputError(port.error);
+  if (!port.ok) return inputError(port);
   const server = await servePage(port.value, undefined, read.value.values.get('host'));
-  if (!server.ok) return inputError(server.error);
+  if (!server.ok) return inputError(server);
   const greeting = `Lightcone is at ${server.value.address} until you press Ctrl+C.`;
   return serveUntilStopped(server.value, port.value, greeting);
 }

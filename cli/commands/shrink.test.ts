@@ -56,7 +56,7 @@ test.each([
   [[LINK, '--json', '--test'], 2, 'Choose one of'],
   [[], 2, 'Name a link'],
 ])('%j prints an error message', (args, exit, sentence) => {
-  expect(runShrink(...args)).toEqual({
+  expect(runShrink(...args)).toMatchObject({
     out: '',
     exit,
     errors: [expect.stringContaining(sentence)],

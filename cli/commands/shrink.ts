@@ -16,16 +16,14 @@ import {
   type MinimizeReport,
 } from '../../sim-core/reports/search.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { run } from '../../sim-core/run/run.ts';
 import { getDisplayName } from '../../sim-core/lesson/protocol-names.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { describeSteps, openGuidedTrace } from '../../sim-core/run/describe-steps.ts';
 import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
+import { replayExample } from '../../sim-core/run/example.ts';
 import { isPerturbed } from '../../sim-core/run/steps.ts';
-import { writeLink } from '../../sim-core/spec/link.ts';
+import { writeRunLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
-import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
 import { parseNumber, readArguments, readCount, readStateLimit } from '../arguments.ts';
 import type { Arguments } from '../arguments.ts';
@@ -33,7 +31,14 @@ import { formatCommand, toArgument } from '../protocol/format-command.ts';
 import { getOrigin, quoteLine } from '../protocol/load.ts';
 import { readLinkArgument } from './replay.ts';
 import { formatVerdictRow } from '../report.ts';
-import { formatTable, indent, withProgress, type Ink, type Terminal } from '../terminal.ts';
+import {
+  formatFacts,
+  type Fact,
+  formatBlock,
+  withProgress,
+  type Ink,
+  type Terminal,
+} from '../terminal.ts';
 
 const MAX_SEEDS = 1000;
 
@@ -58,9 +63,9 @@ export function shrink(
     switches: ['json', 'test'],
     values: ['claim', 'seeds', 'states', ...(fromFile ? ['variant', 'seed'] : [])],
   });
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const options = readOptions(read.value);
-  if (!options.ok) return inputError(options.error);
+  if (!options.ok) return inputError(options);
   const context = { read: read.value, options: options.value, terminal, family };
   return fromFile ? shrinkFile(fromFile, context) : shrinkLink(scenarios, context);
 }
@@ -68,7 +73,7 @@ export function shrink(
 function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): CommandResult {
   const { read, options, terminal } = context;
   const named = readLinkArgument(read.names);
-  if (!named.ok) return inputError(named.error);
+  if (!named.ok) return inputError(named);
   const { spec, view } = named.value.link;
   const prepared = prepareRun(scenarios, spec);
   if (!prepared.ok) return inputError(prepared);
@@ -95,7 +100,7 @@ function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
     ...(variant !== undefined && { variant }),
     ...(typedSeed !== undefined && { seed: typedSeed }),
   });
-  if (!spec.ok) return inputError(spec.error);
+  if (!spec.ok) return inputError(spec);
   const request = { job: 'shrink', from: 'any', spec: spec.value, ...options } as const;
   const found = withProgress(terminal, (show) => runJob(request, [scenario], show));
   if (!found.ok) return refuse(found, scenario, variant);
@@ -104,7 +109,7 @@ function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
   const tried = `${formatNumber(SEEDS_TO_TRY)} seeds${search}`;
   const advice = 'To look further, raise --states, or the budgets in sim.explore.';
   const error = `No violation was found by ${tried}, so there is nothing to shrink. ${advice}`;
-  return { out: '', errors: [error], exit: 1 };
+  return { out: '', errors: [error], code: 'no-violation', exit: 1 };
 }
 
 /** For a user's protocol, adds a command that looks for another failing run. */
@@ -129,7 +134,7 @@ function refuse(
     const command = formatCommand('explore', scenario.lesson.id, ...flags);
     errors.push(`To search all runs for a minimal counterexample, run: ${command}`);
   }
-  return { out: '', errors, line, exit: code === 'no-violation' ? 1 : 2 };
+  return { out: '', errors, code, line, exit: code === 'no-violation' ? 1 : 2 };
 }
 
 function format(scenario: Scenario, shortest: MinimizeReport, context: ShrinkContext): string {
@@ -161,10 +166,8 @@ function readOptions(read: Arguments): Result<ShrinkLimits> {
 /** Builds the report, in the form that `--json` prints. */
 function buildReport(scenario: Scenario, shortest: MinimizeReport) {
   const { spec, claim, steps, search, isProven, isGivenUp } = shortest;
-  const result = run(scenario, spec, { record: true });
-  const trace = openGuidedTrace(scenario, result);
-  const { events, fingerprint, verdicts } = result;
-  const verdict = verdicts.find((one) => one.claim === claim);
+  const { result, verdict, trace, ...described } = replayExample(scenario, shortest, steps.length);
+  const { events, fingerprint } = result;
   // On a linear time axis, a few quick steps after a long wait are hard to see.
   const view = { claim, axis: 'warped' };
   return {
@@ -175,10 +178,10 @@ function buildReport(scenario: Scenario, shortest: MinimizeReport) {
     before: shortest.before,
     seedsTried: shortest.seedsTried,
     events,
-    steps: describeSteps(trace, steps.length).map(({ sentence, event }, index) => {
+    steps: described.steps.map(({ sentence, event }, index) => {
       return { step: steps[index], sentence, event, at: trace.at(event) };
     }),
-    verdict: verdict && { ...verdict, ...flagVerdict(verdict, scenario.lesson, spec.variant) },
+    verdict: { ...verdict, ...flagVerdict(verdict, scenario.lesson, spec.variant) },
     shorter: {
       isProven,
       isGivenUp,
@@ -186,44 +189,44 @@ function buildReport(scenario: Scenario, shortest: MinimizeReport) {
       ...(search && { depth: search.depth, states: search.states, budgets: search.budgets }),
     },
     fingerprint,
-    link: writeLink({ spec, view, fingerprint, format: ENGINE_FORMAT }),
+    link: writeRunLink(result, view),
   };
 }
 
 type ShrinkReport = ReturnType<typeof buildReport>;
 
-function formatText(report: ShrinkReport, scenario: Scenario, { ink, width }: Terminal): string {
+function formatText(report: ShrinkReport, scenario: Scenario, terminal: Terminal): string {
   const { steps, before, verdict, shorter } = report;
-  const rows = formatSteps(report, ink);
+  const { ink, width } = terminal;
   const size = (steps: number, events: number) => `${count(steps, 'step')}, ${events} events`;
   const seeds = `the best of ${count(report.seedsTried, 'failing seed')}`;
   const advice = shorter.isGivenUp ? ` ${ADVICE}` : '';
   const isSearched = report.seedsTried === 0;
   const seed = isSearched ? '' : `, seed ${report.seed}`;
   const origin = getOrigin(scenario);
-  const [line] = origin && verdict ? quoteLine(verdict.line, origin) : [];
-  const sizes = [
-    [ink.soft('before'), size(before.steps, before.events)],
-    [ink.soft('after'), `${size(steps.length, report.events)} (${seeds}); * marks the witness`],
+  const [line] = origin ? quoteLine(verdict.line, origin) : [];
+  const sizes: Fact[] = [
+    ['before', size(before.steps, before.events)],
+    ['after', `${size(steps.length, report.events)} (${seeds}); * marks the witness`],
   ];
-  const found = `${count(steps.length, 'step')}, by model checking; * marks the witness`;
-  const facts = [
-    ...(line === undefined ? [] : [[ink.soft('source'), line.trim()]]),
-    ...(isSearched ? [[ink.soft('found'), found]] : sizes),
-    [ink.soft('shorter'), shorter.sentence + advice],
-    [ink.soft('link'), report.link],
+  const found: Fact = [
+    'found',
+    `${count(steps.length, 'step')}, by model checking; * marks the witness`,
   ];
-  const tables = [
-    rows,
-    verdict ? [formatVerdictRow(verdict, ink, verdict.observation)] : [],
-    facts,
+  const facts: Fact[] = [
+    ['source', line?.trim()],
+    ...(isSearched ? [found] : sizes),
+    ['shorter', shorter.sentence + advice],
+    ['link', report.link],
   ];
   return [
     `${getDisplayName(scenario.lesson)}, ${report.variant}${seed}`,
-    ...tables
-      .filter(({ length }) => length > 0)
-      .map((one) => indent(formatTable(one, width - 2), 2)),
-  ].join('\n\n');
+    formatBlock(formatSteps(report, ink), width),
+    formatBlock([formatVerdictRow(verdict, ink, verdict.observation)], width),
+    formatFacts(facts, terminal),
+  ]
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 /** With more steps than this, only faults and witness steps are listed. The rest are counted. */
@@ -232,8 +235,7 @@ const MAX_ROWS = 70;
 function formatSteps({ steps, verdict }: ShrinkReport, ink: Ink): string[][] {
   const marked = steps.map((one, index) => {
     const until = steps[index + 1]?.event ?? Infinity;
-    const isWitness =
-      verdict?.witness.some((event) => one.event <= event && event < until) ?? false;
+    const isWitness = verdict.witness.some((event) => one.event <= event && event < until);
     const isListed = steps.length <= MAX_ROWS || isWitness || (one.step && isPerturbed(one.step));
     return { ...one, shows: isWitness, isTold: isListed };
   });

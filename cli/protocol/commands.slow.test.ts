@@ -54,6 +54,22 @@ describe('files', () => {
       expect(await lightcone('check', name)).toEqual({ exit: 2, out: '', error });
     }
   });
+
+  test('with --json, the last line of an error has its code and its line', async () => {
+    const unclosed = save('unclosed.ts', STARTER.replace("client.on('done'", "client.on(('done'"));
+    const broken = save('broken.json', '{"format": "lightcone-history",\n"version" 1}');
+    for (const [args, details] of [
+      [['check', unclosed], { code: 'syntax-error', line: expect.any(Number) }],
+      [['judge', broken], { code: 'syntax-error', line: 2 }],
+      [['replay', broken], { code: 'syntax-error', line: 2 }],
+      [['grade', broken, '--pack', 'semester'], { code: 'syntax-error', line: 2 }],
+      [['check', '--seeds', 'many'], { code: 'invalid-input' }],
+    ]) {
+      const { exit, out, error } = await lightcone(...args, '--json');
+      expect({ exit, out }).toEqual({ exit: 2, out: '' });
+      expect(JSON.parse(error.trimEnd().split('\n').at(-1)), args[0]).toEqual(details);
+    }
+  });
 });
 
 describe('check', () => {

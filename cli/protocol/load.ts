@@ -29,7 +29,7 @@ export async function loadProtocolScenario(
   const source = unpackCode(origin.code);
   if (!source.ok) return source;
   const loaded = await loadProtocolSource(source.value, origin.code, origin.isTrusted);
-  return loaded.ok ? ok({ ...loaded.value, origin }) : err(locateError(loaded, origin));
+  return loaded.ok ? ok({ ...loaded.value, origin }) : err(locateError(loaded, origin), loaded);
 }
 
 export function readProtocolFile(file: string): Result<ProtocolOrigin> {

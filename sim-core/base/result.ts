@@ -48,6 +48,11 @@ export function err(error: string | Problem, details?: Details): { readonly ok: 
   return { ok: false, ...toProblem(error), ...getDetails(details) };
 }
 
+/** Names the place of an error, such as a file, and keeps its details. */
+export function errIn(place: string, problem: Problem): { readonly ok: false } & Problem {
+  return err(`In ${place}: ${problem.error}`, problem);
+}
+
 export function toProblem(from: string | Problem): Problem {
   return typeof from === 'string' ? { error: from } : { error: from.error, ...getDetails(from) };
 }

@@ -1,11 +1,14 @@
-/** Example runs, which show the outcome of a claim and have a link. */
+/** Runs as a result reports them: with their verdicts, their link and their steps. */
+import { assert } from '../base/assert.ts';
 import { getDetails } from '../base/result.ts';
 import type { ExampleRun } from '../lesson/check-row.ts';
+import type { Lesson } from '../lesson/lesson.ts';
 import type { Scenario } from '../lesson/scenario.ts';
-import { writeLink } from '../spec/link.ts';
+import { flagVerdict } from '../lesson/verdict-flags.ts';
+import { writeRunLink } from '../spec/link.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
-import { run } from './run.ts';
+import { describeSteps, openGuidedTrace } from './describe-steps.ts';
+import { run, type RunResult } from './run.ts';
 
 export function toSeedSpec({ lesson }: Scenario, variant: string, seed: number): RunSpec {
   const { id: scenario, code } = lesson;
@@ -14,12 +17,40 @@ export function toSeedSpec({ lesson }: Scenario, variant: string, seed: number):
 }
 
 export function runExample(scenario: Scenario, spec: RunSpec, claim: string): ExampleRun {
-  const { verdicts, fingerprint } = run(scenario, spec);
-  const verdict = verdicts.find((one) => one.claim === claim);
+  const result = run(scenario, spec);
+  const verdict = result.verdicts.find((one) => one.claim === claim);
   return {
     seed: spec.interventions.length === 0 ? spec.seed : null,
     sentence: verdict?.sentence ?? '',
     ...getDetails(verdict),
-    link: writeLink({ spec, view: { claim }, fingerprint, format: ENGINE_FORMAT }),
+    link: writeRunLink(result, { claim }),
   };
+}
+
+/**
+ * Runs a counterexample or a lasso as its link would, and describes each step.
+ * @param maxSteps a run may continue beyond the steps of its spec
+ */
+export function replayExample(
+  scenario: Scenario,
+  { claim, spec }: { readonly claim: string; readonly spec: RunSpec },
+  maxSteps?: number,
+) {
+  const result = run(scenario, spec, { record: true });
+  const verdict = result.verdicts.find((one) => one.claim === claim);
+  assert(verdict !== undefined, 'a counterexample has a verdict');
+  const trace = openGuidedTrace(scenario, result);
+  const steps = describeSteps(trace, maxSteps);
+  return { result, verdict, trace, steps, sentences: steps.map(({ sentence }) => sentence) };
+}
+
+/** The fields of a run that the library returns and the terminal prints as JSON. */
+export function summarizeRun(result: RunResult, lesson: Lesson) {
+  const { spec, events, fingerprint } = result;
+  const { scenario, variant, seed } = spec;
+  const verdicts = result.verdicts.map((verdict) => {
+    const { claim, outcome, sentence, witness } = verdict;
+    return { claim, outcome, ...flagVerdict(verdict, lesson, variant), sentence, witness };
+  });
+  return { scenario, variant, seed, events, fingerprint, verdicts };
 }

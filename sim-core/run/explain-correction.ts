@@ -8,7 +8,7 @@
 import { createMatcher } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
 import { findCorrections, RELEASES, type Correction } from '../lesson/corrections.ts';
-import { writeLink, type LinkView, type ParsedLink } from '../spec/link.ts';
+import { writeRunLink, type LinkView, type ParsedLink } from '../spec/link.ts';
 import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
 import { prepareRun, type PreparedRun } from './prepare.ts';
 import { run, runCluster, type RunResult } from './run.ts';
@@ -203,6 +203,5 @@ function* findOffer(
 function writeOfferLink(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
   const frame = Object.entries(old).filter(([name]) => /^(?:embed|theme|present)$/.test(name));
   const view = { claim, ...Object.fromEntries(frame) };
-  const { fingerprint } = run(scenario, spec);
-  return writeLink({ spec, view, fingerprint, format: ENGINE_FORMAT });
+  return writeRunLink(run(scenario, spec), view);
 }

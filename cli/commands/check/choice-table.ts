@@ -5,7 +5,7 @@
 import { formatRate } from '../../../sim-core/base/format.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
-import { indent, formatTable, type Terminal } from '../../terminal.ts';
+import { formatBlock, type Terminal } from '../../terminal.ts';
 
 /** Returns '' if the lesson has no outcome table. `rows` may include other lessons. */
 export function formatChoiceTable(
@@ -24,7 +24,7 @@ export function formatChoiceTable(
     choice,
   ]);
   const cells = [[...head.map(ink.soft), ''], ...lines];
-  return `${id}: ${outcomes.title}\n${indent(formatTable(cells, width - 2), 2)}`;
+  return `${id}: ${outcomes.title}\n${formatBlock(cells, width)}`;
 }
 
 function formatRowRate(row: Pick<CheckRow, 'violated' | 'runs'> | undefined): string {

@@ -6,7 +6,7 @@ import { describeBudgets } from '../../../sim-core/lesson/budgets.ts';
 import type { CheckRow, ClaimSearch } from '../../../sim-core/lesson/check-row.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { describeParameters, describeVarying } from '../../../sim-core/reports/search.ts';
-import { formatTable, indent, type Ink, type Terminal } from '../../terminal.ts';
+import { formatBlock, formatTable, indent, type Ink, type Terminal } from '../../terminal.ts';
 import { formatCommand, toArgument } from '../../protocol/format-command.ts';
 import { quoteLine, type ProtocolScenario } from '../../protocol/load.ts';
 
@@ -21,9 +21,7 @@ export function formatCheck(
     const claims = own.flatMap((row) => formatClaim(row, ink));
     const facts = describeSearch(own[0]?.search).map(([name, text]) => [ink.soft(name), text]);
     const warnings = (own[0]?.warnings ?? []).map((one) => [ink.unsure('warning'), printable(one)]);
-    const tables = [claims, [...facts, ...warnings]].map((one) =>
-      indent(formatTable(one, width - 2), 2),
-    );
+    const tables = [claims, [...facts, ...warnings]].map((one) => formatBlock(one, width));
     return [`${getDisplayName(protocol.lesson)}, ${variant}\n${tables.join('\n\n')}`];
   });
   return [...sections, conclude(rows, protocol, terminal)].join('\n\n');
@@ -84,7 +82,7 @@ function conclude(
   const heading = `${summary}\n\n${claim}, in ${variant}`;
   if (!example || (expect !== 'holds' && example.code !== 'claim-error')) {
     const wanted = observation ? 'It should be possible' : 'The variant should break it';
-    return `${heading}\n${indent(formatTable([[`${wanted}. ${first.sentence}`]], width - 2), 2)}`;
+    return `${heading}\n${formatBlock([[`${wanted}. ${first.sentence}`]], width)}`;
   }
   const isViolated = first.violated > 0 || example.seed === null;
   const shrink = ['shrink', toArgument(origin), '--variant', variant, '--claim', claim];

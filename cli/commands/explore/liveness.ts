@@ -5,18 +5,25 @@ import { printable } from '../../../sim-core/base/quoted.ts';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
 import { describeFinding, FAIRNESS } from '../../../sim-core/reports/liveness.ts';
 import type { LivenessFinding, LivenessReport } from '../../../sim-core/reports/liveness.ts';
-import { describeDisabledMessages, isMessage } from '../../../sim-core/lesson/budgets.ts';
-import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';
 import { isObservation } from '../../../sim-core/lesson/observation.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { getLivenessModel, type MinimalModel } from '../../../sim-core/lesson/scenario.ts';
-import { describeParameters } from '../../../sim-core/reports/search.ts';
+import { replayExample } from '../../../sim-core/run/example.ts';
+import { writeRunLink } from '../../../sim-core/spec/link.ts';
 import type { Arguments } from '../../arguments.ts';
 import { inputError, toJson, type CommandResult } from '../../command-result.ts';
-import { formatTable, indent, withProgress, type Terminal } from '../../terminal.ts';
+import {
+  formatFacts,
+  type Fact,
+  formatBlock,
+  formatTable,
+  indent,
+  withProgress,
+  type Terminal,
+} from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { toSpec } from './request.ts';
-import { replayExample, type ExploreContext } from './states.ts';
+import { describeModel, ONE_READING, type ExploreContext } from './states.ts';
 
 const ALLOWED = [
   ...['liveness', 'variant', 'claim', 'json', 'size', 'memory', 'states', 'no-symmetry'],
@@ -56,8 +63,8 @@ export function exploreLiveness(read: Arguments, context: ExploreContext): Comma
   for (const finding of report.findings) {
     const example = examples.find(({ claim }) => claim === finding.claim);
     if (!example) continue;
-    const { told, verdict, link } = replayExample(subject.scenario, example);
-    runs.set(finding, { told, sentence: verdict.sentence, link });
+    const { result, verdict, sentences: told } = replayExample(subject.scenario, example);
+    runs.set(finding, { told, sentence: verdict.sentence, link: writeRunLink(result) });
   }
   const out = (context.isJson ? formatJson : formatText)({ model, report, runs }, context);
   const results = report.findings.map((finding): ClaimResult => {
@@ -116,12 +123,11 @@ function formatText({ model, report, runs }: Search, context: ExploreContext): s
   const rows = report.findings.map((one) => {
     return [getMark(one), one.claim, printable(describeFinding(one, report))];
   });
-  const facts = describeSearch(model, report).map(([name, words]) => [ink.soft(name), words]);
   const nodes = formatList(model.nodes.map(({ name }) => name));
   return [
     `${getDisplayName(context.subject.scenario.lesson)}, ${asked.variant}: ${nodes}`,
-    indent(formatTable(rows, width - 2), 2),
-    indent(formatTable(facts, width - 2), 2),
+    formatBlock(rows, width),
+    formatFacts(describeSearch(model, report), terminal),
     ...[...runs].map(([finding, run]) => formatLasso(finding, run, getMark(finding), terminal)),
   ].join('\n\n');
 }
@@ -134,25 +140,13 @@ const ENDINGS: Readonly<Record<LivenessReport['reach'], string>> = {
   memory: '; the search reached the memory limit, which --memory raises',
 };
 
-function describeSearch(model: MinimalModel, report: LivenessReport): [string, string][] {
-  const { disabled, whenIdle = [], script, derived } = model;
-  const scripted = script.length > 0 ? '; plus the scripted faults' : '';
-  const facts: [string, string | false][] = [
+function describeSearch(model: MinimalModel, report: LivenessReport): Fact[] {
+  return [
     ['states', formatNumber(report.states) + ENDINGS[report.reach]],
-    ['parameters', describeParameters(derived?.parameters)],
-    ['budgets', describeModelBudgets(report.budgets, disabled) + scripted],
-    ['disabled', formatList(disabled.filter(isMessage).map(describeDisabledMessages))],
-    [
-      'when idle',
-      whenIdle.length > 0 && `${formatList(whenIdle)}: only when nothing else can happen`,
-    ],
-    [
-      'readings',
-      report.hasReadings && 'steps that read a clock or a random number were tried with one value',
-    ],
-    ...FAIRNESS.map((one, index): [string, string] => [index === 0 ? 'fairness' : '', one]),
+    ...describeModel(model, report.budgets),
+    ['readings', report.hasReadings && ONE_READING],
+    ...FAIRNESS.map((one, index): Fact => [index === 0 ? 'fairness' : '', one]),
   ];
-  return facts.flatMap(([name, words]) => (words ? [[name, words]] : []));
 }
 
 function formatLasso(

@@ -9,7 +9,7 @@ import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
 import { inputError, toJson, type CommandResult } from '../../command-result.ts';
 import { describeVerdict } from '../../describe-verdict.ts';
-import { formatTable, indent, withProgress, type Terminal } from '../../terminal.ts';
+import { formatBlock, formatTable, withProgress, type Terminal } from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { toSpec } from './request.ts';
 import type { ExploreContext } from './states.ts';
@@ -46,9 +46,9 @@ export function sampleSeeds(
   const rows = claims.map((one) => formatRow(one, seeds, terminal));
   const text = [
     `${getDisplayName(scenario.lesson)}, ${variant}`,
-    indent(formatTable(rows, terminal.width - 2), 2),
+    formatBlock(rows, terminal.width),
     formatTable([[describeVisited(seen, subject.isMinimalModel)]], terminal.width),
-    indent(formatTable(formatCurve(seen), terminal.width - 2), 2),
+    formatBlock(formatCurve(seen), terminal.width),
   ];
   return conclude(text.join('\n\n'));
 }

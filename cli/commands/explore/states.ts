@@ -7,7 +7,7 @@ import { getDetails } from '../../../sim-core/base/result.ts';
 import type { JobResult } from '../../../sim-core/jobs/schemas.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claim.ts';
-import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import {
   describeParameters,
   describeVacuity,
@@ -17,22 +17,27 @@ import {
 import { MEGABYTE, MAX_BYTES } from '../../../sim-core/reports/search.ts';
 import type { Finding, SearchReport } from '../../../sim-core/reports/search.ts';
 import {
+  type Budgets,
   describeDisabledMessages,
   describeModelBudgets,
   isMessage,
 } from '../../../sim-core/lesson/budgets.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import { getStoredDoubts } from '../../../sim-core/run/claim-coverage.ts';
-import { run } from '../../../sim-core/run/run.ts';
-import { writeLink } from '../../../sim-core/spec/link.ts';
+import { writeRunLink } from '../../../sim-core/spec/link.ts';
 import { describeObservation, isObservation } from '../../../sim-core/lesson/observation.ts';
-import { describeSteps, openGuidedTrace } from '../../../sim-core/run/describe-steps.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
-import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
+import { replayExample } from '../../../sim-core/run/example.ts';
 import { toJson, type CommandResult } from '../../command-result.ts';
 import { describeVerdict } from '../../describe-verdict.ts';
-import { indent, formatTable, type Terminal } from '../../terminal.ts';
+import {
+  formatFacts,
+  type Fact,
+  formatBlock,
+  indent,
+  formatTable,
+  type Terminal,
+} from '../../terminal.ts';
 import { describePublished, findPublishedCommand } from './published.ts';
 import { type ExploreRequest, type SearchTarget } from './request.ts';
 import { concludeExplore, concludeProtocol, type ClaimResult } from './exit-code.ts';
@@ -136,28 +141,11 @@ export function buildClaimReport(
   }
   const example = examples.find(({ claim }) => claim === finding.claim);
   assert(example !== undefined, 'every violation has a run');
-  const { told, verdict, link } = replayExample(scenario, example);
+  const { result, verdict, sentences: told } = replayExample(scenario, example);
+  const link = writeRunLink(result);
   const sentence = verdict.outcome === 'violated' ? verdict.sentence : ONLY_WITH_STOPPED_CLOCKS;
   const details = { told, sentence, ...getDetails(verdict), witness: verdict.witness, link };
   return { ...finding, kind, ...flags, run: details };
-}
-
-/** Runs a counterexample or a lasso as its link would. */
-export function replayExample(
-  scenario: Scenario,
-  { claim, spec }: { claim: string; spec: RunSpec },
-) {
-  const result = run(scenario, spec, { record: true });
-  const verdict = result.verdicts.find((one) => one.claim === claim);
-  assert(verdict !== undefined, 'a counterexample has a verdict');
-  const told = describeSteps(openGuidedTrace(scenario, result)).map(({ sentence }) => sentence);
-  const link = writeLink({
-    spec,
-    view: {},
-    fingerprint: result.fingerprint,
-    format: ENGINE_FORMAT,
-  });
-  return { told, verdict, link };
 }
 
 const ONLY_WITH_STOPPED_CLOCKS =
@@ -169,12 +157,10 @@ function formatText(
   context: ExploreContext,
 ): string {
   const { asked, subject, terminal } = context;
-  const { ink, width } = terminal;
   const nodes = formatList(subject.config.nodes.map(({ name }) => name));
   const name = getDisplayName(subject.scenario.lesson);
   const isMinimal = !isModelId(asked.id) && subject.isMinimalModel && !subject.config.derived;
   const modelName = isMinimal ? 'minimal model with ' : '';
-  const facts = describeSearch(found, context).map(([name, words]) => [ink.soft(name), words]);
   const rows = claims.map((one) => formatRow(one, found, context));
   const shown = claims.filter(({ observation }) => !observation || asked.options.claims);
   const runs = shown.flatMap((one) =>
@@ -182,8 +168,8 @@ function formatText(
   );
   return [
     `${name}, ${asked.variant}: ${modelName}${nodes}`,
-    indent(formatTable(rows, width - 2), 2),
-    indent(formatTable(facts, width - 2), 2),
+    formatBlock(rows, terminal.width),
+    formatFacts(describeSearch(found, context), terminal),
     ...runs,
   ].join('\n\n');
 }
@@ -229,36 +215,41 @@ function describeLimit(finding: Finding): string {
   return finding.outcome === 'holds' && finding.limit ? `. ${printable(finding.limit)}` : '';
 }
 
-function describeSearch(
-  found: SearchOutcome,
-  context: ExploreContext,
-): (readonly [string, string])[] {
-  const { budgets, isSymmetric, hasReadings, hasPrompt } = found;
-  const { disabled, whenIdle = [], script, derived } = context.subject.config;
-  const messages = disabled.filter(isMessage);
+/** The limits of a model, which every search of it has. */
+export function describeModel(model: MinimalModel, budgets: Budgets): Fact[] {
+  const { disabled, whenIdle = [], script, derived } = model;
   const scripted = script.length > 0 ? '; plus the scripted faults' : '';
-  const facts: (readonly [string, string | false])[] = [
-    ['states', describeStates(found, context)],
-    ...describePublished(isSymmetric, context),
-    ['parameters', describeParameters(derived?.parameters) || false],
+  return [
+    ['parameters', describeParameters(derived?.parameters)],
     ['budgets', describeModelBudgets(budgets, disabled) + scripted],
-    ['disabled', messages.length > 0 && formatList(messages.map(describeDisabledMessages))],
+    ['disabled', formatList(disabled.filter(isMessage).map(describeDisabledMessages))],
     [
       'when idle',
       whenIdle.length > 0 && `${formatList(whenIdle)}: only when nothing else can happen`,
     ],
+  ];
+}
+
+export const ONE_READING = 'steps that read a clock or a random number were tried with one value';
+
+function describeSearch(found: SearchOutcome, context: ExploreContext): Fact[] {
+  const { budgets, isSymmetric, hasReadings, hasPrompt } = found;
+  const { config } = context.subject;
+  return [
+    ['states', describeStates(found, context)],
+    ...describePublished(isSymmetric, context),
+    ...describeModel(config, budgets),
     ['eager', hasPrompt && 'some messages and timers are handled immediately, in a fixed order'],
     ['symmetric', isSymmetric && found.symmetric.map(formatList).join('; ')],
     ['liveness', hasOpenLivenessClaim(found, context) && 'add --liveness to search for livelocks'],
-    ['asymmetric', found.asymmetry ?? false],
-    ['script', script.length > 0 && 'scripted faults may occur at any time after their trigger'],
+    ['asymmetric', found.asymmetry],
     [
-      'readings',
-      hasReadings && 'steps that read a clock or a random number were tried with one value',
+      'script',
+      config.script.length > 0 && 'scripted faults may occur at any time after their trigger',
     ],
+    ['readings', hasReadings && ONE_READING],
     ['wider', describeWideModels(context.subject)],
   ];
-  return facts.flatMap(([name, words]) => (words === false ? [] : [[name, words] as const]));
 }
 
 function hasOpenLivenessClaim({ findings }: SearchOutcome, { subject }: ExploreContext): boolean {
@@ -271,10 +262,10 @@ function hasOpenLivenessClaim({ findings }: SearchOutcome, { subject }: ExploreC
 }
 
 /** A minimal model shows one race, so a lesson points to the models that test much more. */
-function describeWideModels({ scenario }: SearchTarget): string | false {
+function describeWideModels({ scenario }: SearchTarget): string {
   const models = findWideModels(scenario?.family?.id ?? '');
   const ids = models.map(({ id, isSampled }) => (isSampled ? `${id} (with check)` : id));
-  return ids.length > 0 && formatList(ids);
+  return formatList(ids);
 }
 
 function describeStates(

@@ -24,7 +24,7 @@ import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
 import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
 import { toJson, type CommandResult } from '../../command-result.ts';
-import { formatTable, indent } from '../../terminal.ts';
+import { formatFacts, type Fact, formatBlock } from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { buildClaimReport, formatCounterexample } from './states.ts';
 import type { Counterexample, ExploreContext } from './states.ts';
@@ -110,21 +110,21 @@ function formatText(
   context: ReportContext,
 ): string {
   const { asked, subject, terminal } = context;
-  const { ink, width } = terminal;
+  const { width } = terminal;
   const nodes = formatList(subject.config.nodes.map(({ name }) => name));
   const rows = claims.map((one) => [formatMark(one, context), one.claim, printable(one.summary)]);
-  const facts = describeSwarm(tally, context).map(([name, words]) => [ink.soft(name), words]);
   const noModel = findNoMinimalModel(tally, context);
   const caveats = noModel ? [[[printable(describeNoMinimalModel(noModel))]]] : [];
   const runs = claims.flatMap((one) => {
     if (one.outcome !== 'violated' || !one.run) return [];
     const origin = printable(describeOrigin(one, getModel(context)).join(' '));
-    const note = indent(formatTable([[origin]], width - 2), 2);
+    const note = formatBlock([[origin]], width);
     return [formatCounterexample(one, one.run, terminal), note];
   });
   return [
     `${getDisplayName(subject.scenario.lesson)}, ${asked.variant}: swarm search with ${nodes}`,
-    ...[rows, ...caveats, facts].map((table) => indent(formatTable(table, width - 2), 2)),
+    ...[rows, ...caveats].map((table) => formatBlock(table, width)),
+    formatFacts(describeSwarm(tally, context), terminal),
     ...runs,
   ].join('\n\n');
 }
@@ -135,7 +135,7 @@ function formatMark({ outcome, observation }: ClaimReport, { terminal }: ReportC
   return ink.unsure({ 'not found': '…', 'not exercised': '–', 'not judged': '?' }[outcome]);
 }
 
-function describeSwarm(tally: SwarmTally, context: ReportContext): (readonly [string, string])[] {
+function describeSwarm(tally: SwarmTally, context: ReportContext): Fact[] {
   const { config, isMinimalModel } = context.subject;
   const { options, searches } = context.asked;
   const { own, budgets } = context;
@@ -149,12 +149,11 @@ function describeSwarm(tally: SwarmTally, context: ReportContext): (readonly [st
     isStopped || tally.outOfMemory === 0
       ? ''
       : `; this limit ended ${formatSearches(tally.outOfMemory)} early`;
-  const parameters = describeParameters(config.derived?.parameters);
   return [
     ['searches', extent],
-    ...(parameters ? [['parameters', parameters] as const] : []),
+    ['parameters', describeParameters(config.derived?.parameters)],
     ['swarm', describeUpperLimits(budgets, config.disabled)],
-    ...(isMinimalModel ? [['model', describeModelBudgets(own, config.disabled)] as const] : []),
+    ['model', isMinimalModel && describeModelBudgets(own, config.disabled)],
     ['memory', `at most ${options.mostBytes / MEGABYTE} MB for states in each worker${ended}`],
   ];
 }

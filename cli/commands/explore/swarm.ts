@@ -60,15 +60,15 @@ export async function exploreSwarm(
   terminal: Terminal,
 ): Promise<CommandResult> {
   const read = readArguments(args, SWARM_OPTIONS);
-  if (!read.ok) return inputError(read.error);
+  if (!read.ok) return inputError(read);
   const parsed = parseSwarmRequest(read.value, scenarios);
   if (!parsed.ok) return inputError(parsed);
   const request = parsed.value;
   const available = Math.min(MAX_CORES, countAvailableCores(request.options.mostBytes));
   const cores = readCount(read.value, 'cores', MAX_CORES, available);
-  if (!cores.ok) return inputError(cores.error);
+  if (!cores.ok) return inputError(cores);
   const sharding = parseSharding(read.value);
-  if (!sharding.ok) return inputError(sharding.error);
+  if (!sharding.ok) return inputError(sharding);
   const subject = buildTarget(request, scenarios);
   const context = { asked: request, subject, isJson: read.value.switches.has('json'), terminal };
   const job = openSearches(context);

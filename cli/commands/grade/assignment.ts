@@ -66,7 +66,7 @@ function loadFile(file: string, named: readonly string[]): Result<CodeTask> {
   const source = readSource(file);
   if (!source.ok) return source;
   const loaded = loadAssignment(source.value, named);
-  if (!loaded.ok) return err(`${printable(file)}: ${printable(loaded.error)}`);
+  if (!loaded.ok) return err(`${printable(file)}: ${printable(loaded.error)}`, loaded);
   return ok({ ...loaded.value, seeds: DEFAULT_SEEDS, states: DEFAULT_STATES, showsSteps: false });
 }
 

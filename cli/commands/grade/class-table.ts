@@ -5,7 +5,7 @@ import type { MarkedAnswer } from '../../../sim-core/teaching/mark.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
 import type { GradedQuestion, GradedStudent, Misconception } from './class.ts';
 import { isSimilarName } from './owner.ts';
-import { indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
+import { formatBlock, indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
 
 export interface GradedClass {
   readonly title: string | null;
@@ -178,7 +178,7 @@ function listOtherEngines({ students }: GradedClass, { width }: Terminal): reado
     .map(({ called, otherEngines }) => [called, `engine ${otherEngines.join(', ')}`]);
   if (rows.length === 0) return [];
   const title = `Answered with another engine, and marked with engine ${ENGINE_FORMAT}:`;
-  return [`${title}\n${indent(formatTable(rows, width - 2), 2)}`];
+  return [`${title}\n${formatBlock(rows, width)}`];
 }
 
 /**

@@ -7,10 +7,9 @@ import type { Computation } from '../../base/computation.ts';
 import type { Result } from '../../base/result.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { MinimizeReport } from '../../reports/search.ts';
-import { describeSteps, openGuidedTrace } from '../../run/describe-steps.ts';
-import { run } from '../../run/run.ts';
 import { findFailure, type Effort, type Failure } from './find-failure.ts';
 import { shrinkProtocol } from '../../explore/shrink-protocol.ts';
+import { replayExample } from '../../run/example.ts';
 
 export interface CodeTask extends Effort {
   readonly program: Program;
@@ -68,11 +67,8 @@ function* shrinkFailure(
   const shrunk = yield* shrinkProtocol(scenario, { claim, states, seeds: 3 });
   if (!shrunk.ok || shrunk.value === null) return { failure };
   const report = shrunk.value;
-  const result = run(scenario, report.spec, { record: true });
-  const described = describeSteps(openGuidedTrace(scenario, result), report.steps.length);
-  const verdict = result.verdicts.find((one) => one.claim === claim);
-  const sentence = verdict?.outcome === 'violated' ? verdict.sentence : failure.sentence;
-  const steps = described.map((step) => step.sentence);
+  const { verdict, sentences: steps } = replayExample(scenario, report, report.steps.length);
+  const { sentence } = verdict.outcome === 'violated' ? verdict : failure;
   return {
     failure: { ...failure, sentence, steps, shorter: report.shorter },
     counterexample: { scenario, report },
