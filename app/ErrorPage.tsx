@@ -4,6 +4,7 @@ import { ErrorBoundary } from 'react-error-boundary';
 import { showsUserCode, USER_CODE_HINT } from './ui/failures/page-error.ts';
 import { FetchError, FETCH_ERROR_HINT } from './ui/page/loads.ts';
 import styles from './app.module.css';
+import { Button } from './ui/controls/Button.tsx';
 import controls from './ui/style/controls.module.css';
 
 /** Outermost error boundary. Catches errors that no section has caught. */
@@ -25,9 +26,7 @@ export function ErrorPage({ error }: { readonly error: unknown }) {
           <a className={controls['primary']} href={location.pathname + location.search}>
             See all lessons
           </a>
-          <button type="button" className={controls['button']} onClick={() => location.reload()}>
-            Reload this link
-          </button>
+          <Button onClick={() => location.reload()}>Reload this link</Button>
         </p>
       </div>
     </main>

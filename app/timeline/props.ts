@@ -3,19 +3,19 @@ import type { ReactNode } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
 import type { TimeView } from '../model/axis/view.ts';
-import type { LightCone } from '../../sim-core/trace/causality.ts';
-import type { DisplayVerdict, Tone } from '../model/text/tone.ts';
-import type { EvidenceOrder } from '../../sim-core/checkers/evidence.ts';
 import type { Axis, TimeScale } from '../model/axis/axis.ts';
 import type { Arrangement } from '../model/run/arrangement.ts';
-import type { DecidedEvent, PreviousRun, DiagramRace } from './plot/drawing.ts';
+import type { DiagramRace, DisplayState } from './plot/drawing.ts';
 import type { Plot } from './plot/plot.ts';
-import type { DiagramOptions } from '../../sim-core/lesson/lesson.ts';
 import type { Inset } from './insets/inset.ts';
 import type { Scene } from './scene.ts';
 import type { TargetKind } from './aim.ts';
 
-export interface TimelineProps {
+/** The fields that `useDisplayState` has defaults for. */
+type OptionalField = 'causes' | 'decided' | 'races' | 'options' | 'showsSteps' | 'showsAll';
+
+export interface TimelineProps
+  extends Omit<DisplayState, OptionalField>, Partial<Pick<DisplayState, OptionalField>> {
   readonly trace: Trace;
   readonly spans: Spans;
   /** Null shows the whole run. */
@@ -24,36 +24,16 @@ export interface TimelineProps {
   readonly playhead: number;
   /** The event that the playhead was stepped to, or null if it is positioned by time. */
   readonly stepped?: number | null;
-  /** Index of the selected event. */
-  readonly selection: number | null;
-  readonly cone: LightCone | null;
-  readonly verdicts: readonly DisplayVerdict[];
-  /** Events highlighted as evidence. */
-  readonly witness: readonly number[];
-  /** Tone of the witness's verdict. */
-  readonly tone: Tone | null;
-  /** The order of operations that supports the verdict. */
-  readonly order: EvidenceOrder | null;
   readonly axis: Axis;
   /** Scale for an axis shared with another run. Defaults to the run's own scale. */
   readonly timeScale?: TimeScale | null;
   /** Null shows every lane in the run's order. */
   readonly arrangement: Arrangement | null;
-  /** The run before the user's edit, drawn behind this one. */
-  readonly previousRun: PreviousRun | null;
-  /**
-   * Indexed by event: 1 if the compared run has no such event, 2 if its counterpart there differs.
-   */
-  readonly differs: Uint8Array | null;
   /**
    * Hides the run after the playhead: `asked` while a question is open, `played` while the rest of
    * the run plays.
    */
   readonly covered?: 'asked' | 'played' | null;
-  /** The event that decided a prediction. */
-  readonly decided?: DecidedEvent | null;
-  /** Pairs of deliveries whose order decides a verdict. */
-  readonly races?: readonly DiagramRace[];
   /**
    * True for a figure in a scrolling page. The wheel then scrolls the page, and there are no logs
    * and no playhead.
@@ -67,16 +47,8 @@ export interface TimelineProps {
   readonly above?: (plot: Plot) => ReactNode;
   /** Renders content over the diagram, in the scene's coordinates. */
   readonly overlay?: (scene: Scene) => ReactNode;
-  /** Events on which the user asked "Why?" to reach the selection, in that order. */
-  readonly causes?: readonly number[];
   /** Content shown beside the legend. */
   readonly children?: ReactNode;
-  /** The messages and values that the lesson focuses on. If omitted, all are drawn the same. */
-  readonly options?: DiagramOptions | null;
-  /** True to number the story's steps. */
-  readonly showsSteps?: boolean;
-  /** True to hide no message that there is time to draw. */
-  readonly showsAll?: boolean;
   readonly onSelect: (event: number | null) => void;
   readonly onView: (view: TimeView | null) => void;
   /** Microseconds. */

@@ -138,3 +138,13 @@ export function overlaps(a: Box, b: Box): boolean {
 export function boxAround({ x, y }: Point, width: number, height: number): Box {
   return { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
 }
+
+/** True if the path a, b, c turns right in screen coordinates, where y grows downwards. */
+export function turnsRight(a: Point, b: Point, c: Point): boolean {
+  return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 1e-6;
+}
+
+/** Formats a point for an SVG path. */
+export function formatPoint({ x, y }: Point): string {
+  return `${x.toFixed(1)} ${y.toFixed(1)}`;
+}

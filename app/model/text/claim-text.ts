@@ -117,10 +117,6 @@ export function formatClaimName({ claim, kind, happened, words }: ClaimNames): s
   return words ?? (happened && kind === 'never' ? uncapitalise(happened) : formatClaimId(claim));
 }
 
-export function capitalise(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
 /** Replaces the hyphens in a claim's id: "silent conflict". */
 export function formatClaimId(claim: string): string {
   return claim.replaceAll('-', ' ');

@@ -60,10 +60,11 @@ function durableView({ name, durable }: PartSnapshot): PartView {
 
 /**
  * Returns the range of events that handle the same input, or the event alone if there is no input.
+ * @param event is -1 before the first event
  */
 export function findInputRange(trace: Trace, event: number): InputRange {
   const alone = { first: event, last: event };
-  const lane = trace.lane(event);
+  const lane = event < 0 ? -1 : trace.lane(event);
   if (lane < 0 || isInTransit(trace.kind(event))) return alone;
   const isSameTime = (index: number) => trace.at(index) === trace.at(event);
   let first = event;

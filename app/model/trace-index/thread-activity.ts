@@ -6,7 +6,8 @@ import type { Json } from '../../../sim-core/base/json.ts';
 import type { StatusInterval } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { indexIntervals, type Intervals } from '../axis/intervals.ts';
+import type { Intervals } from '../axis/intervals.ts';
+import { indexByTime } from './resources.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { findWaits, type Wait } from './waits.ts';
 
@@ -76,19 +77,6 @@ function getTimes(
   { from, until }: StatusInterval,
 ): Omit<BlockedInterval, 'state' | 'isNamed'> {
   return { event: from, from: trace.at(from), until: until < 0 ? trace.ends : trace.at(until) };
-}
-
-interface TimeRange {
-  readonly from: number;
-  readonly until: number;
-}
-
-function indexByTime(ranges: readonly TimeRange[]): Intervals {
-  const start = Float64Array.from(ranges, ({ from }) => from);
-  return indexIntervals(
-    start,
-    Float64Array.from(ranges, ({ until }) => until),
-  );
 }
 
 /**

@@ -1,9 +1,9 @@
 /** The button that opens a classic lesson's run in the playground. Other lessons have none. */
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { useReportError } from '../../ui/failures/Section.tsx';
 import { load, trackPending } from '../../ui/page/loads.ts';
 import { isClassic } from './is-classic.ts';
-import controls from '../../ui/style/controls.module.css';
 
 const loadEditing = load(() => import('./edit-protocol.ts'));
 
@@ -16,9 +16,5 @@ export function EditProtocolButton({ spec }: { readonly spec: RunSpec }) {
       .finally(trackPending())
       .catch(fail);
   };
-  return (
-    <button type="button" className={controls['button']} onClick={edit}>
-      Edit this protocol
-    </button>
-  );
+  return <Button onClick={edit}>Edit this protocol</Button>;
 }

@@ -1,24 +1,19 @@
 /** The story's buttons that show and edit a classic lesson's protocol. */
 import { useState } from 'react';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { EditProtocolButton } from './EditProtocolButton.tsx';
 import { LazyProtocolSource } from './LazyProtocolSource.tsx';
 import styles from './code.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export function ProtocolActions({ spec }: { readonly spec: RunSpec }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <div>
       <div className={styles['actions']}>
-        <button
-          type="button"
-          className={controls['button']}
-          aria-expanded={isOpen}
-          onClick={() => setOpen(!isOpen)}
-        >
+        <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOpen ? 'Hide the code' : 'Read the code'}
-        </button>
+        </Button>
         <EditProtocolButton spec={spec} />
       </div>
       {isOpen && <LazyProtocolSource lessonId={spec.scenario} />}

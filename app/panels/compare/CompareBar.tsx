@@ -13,9 +13,9 @@ import {
   type RunPair,
   verdictRows,
 } from '../../session/pair.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { describeCounts, describeDivergence } from './compare-text.ts';
 import styles from './compare.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export function CompareBar({ pair }: { readonly pair: RunPair }) {
   const all = useStore(player, (state) => state.all);
@@ -27,15 +27,14 @@ export function CompareBar({ pair }: { readonly pair: RunPair }) {
       <BothVerdicts pair={pair} />
       <UnlinkScrolling />
       <span className={styles['space']} />
-      <button
-        type="button"
-        className={controls['icon']}
+      <Button
+        look="icon"
         aria-label="Stop comparing"
         title="Stop comparing"
         onClick={stopComparing}
       >
         <CloseIcon />
-      </button>
+      </Button>
       {/* It scrolls when it is long, so the keyboard must be able to reach it. */}
       <p className={styles['found']} role="status" tabIndex={0}>
         <strong>
@@ -72,25 +71,18 @@ function Steps({ pair, differences }: StepsProps) {
     return selected === null ? -1 : differences.findIndex((one) => one[looked] === selected);
   });
   const step = (name: string, keys: string, by: Direction) => (
-    <button
-      type="button"
-      className={controls['icon']}
+    <Button
+      look="icon"
       aria-label={name}
       title={`${name} (${keys})`}
       onClick={() => stepDifference(by)}
     >
       {by === 1 ? <ForwardIcon /> : <BackIcon />}
-    </button>
+    </Button>
   );
   return (
     <div role="group" aria-label="Differences" className={styles['steps']}>
-      <button
-        type="button"
-        className={controls['button']}
-        onClick={() => first && goToDifference(pair, first)}
-      >
-        First difference
-      </button>
+      <Button onClick={() => first && goToDifference(pair, first)}>First difference</Button>
       {step('Previous difference', 'Shift N', -1)}
       <span className={styles['here']}>
         {selectedIndex < 0

@@ -9,6 +9,7 @@ import { compareWith, stopComparing, type ComparedSpec } from '../../session/com
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { parseSeed, seedAfter } from '../../session/seeds.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { parseComparedLink } from './pasted.ts';
 import styles from './menu.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -59,14 +60,13 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
   return (
     <Group title="Another variant, same seed">
       {others.map(({ id, title }) => (
-        <button
+        <Button
           key={id}
-          type="button"
-          className={controls['button']}
+
           onClick={() => onChoose({ variant: id })}
         >
           {title}
-        </button>
+        </Button>
       ))}
     </Group>
   );
@@ -77,14 +77,13 @@ function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
   const { interventions, variant } = spec;
   if (interventions.length === 0) return null;
   const renderChoice = (words: string, remaining: typeof interventions, key: string) => (
-    <button
+    <Button
       key={key}
-      type="button"
-      className={controls['button']}
+
       onClick={() => onChoose({ variant, interventions: remaining })}
     >
       {words}
-    </button>
+    </Button>
   );
   return (
     <Group title="The same run, without">
@@ -168,15 +167,13 @@ function TextChoice({ title, what, field, read, onChoose }: TextChoiceProps) {
 
 function Stop({ onStop }: { readonly onStop: () => void }) {
   return (
-    <button
-      type="button"
-      className={controls['button']}
+    <Button
       onClick={() => {
         onStop();
         stopComparing();
       }}
     >
       Stop comparing
-    </button>
+    </Button>
   );
 }

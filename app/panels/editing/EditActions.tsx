@@ -1,12 +1,12 @@
 /** Edit buttons for the inspected event. Shows the most common edits and a menu of the rest. */
 import type { OpenRun } from '../../model/run/open-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { Edit } from './offers/edit.ts';
 import { getShortcut } from './edit-keys.ts';
 import { pointBelow, applyEdit } from './apply-edit.ts';
 import { editorStore, openMenu } from './editor-state.ts';
 import { getLocalEditGroups } from './offers/offers.ts';
 import styles from './edit-actions.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export interface EditActionsProps {
   readonly run: OpenRun;
@@ -24,9 +24,7 @@ export function EditActions({ run, event }: EditActionsProps) {
       {commonEdits.map((edit) => (
         <EditButton key={edit.id} edit={edit} of={aboutMessage ? '' : node} />
       ))}
-      <button
-        type="button"
-        className={controls['button']}
+      <Button
         aria-haspopup="menu"
         title="All actions (Shift F10)"
         onClick={(click) => {
@@ -34,7 +32,7 @@ export function EditActions({ run, event }: EditActionsProps) {
         }}
       >
         More …
-      </button>
+      </Button>
       {aboutMessage && run.links === 'ordered' && <p className={styles['fine']}>{RESET_NOTE}</p>}
     </div>
   );
@@ -48,13 +46,8 @@ function EditButton({ edit, of }: { readonly edit: Edit; readonly of: string }) 
   const key = getShortcut(edit);
   const short = edit.id === 'drop' ? 'Drop this message' : edit.short;
   return (
-    <button
-      type="button"
-      className={controls['button']}
-      title={key ? `${edit.title} (${key})` : edit.title}
-      onClick={() => applyEdit(edit)}
-    >
+    <Button title={key ? `${edit.title} (${key})` : edit.title} onClick={() => applyEdit(edit)}>
       {of === '' ? short : `${short} ${of}`}
-    </button>
+    </Button>
   );
 }

@@ -6,8 +6,8 @@ import { pointBelow, networkTarget } from './apply-edit.ts';
 import { ToolIcon } from './tool-icons.tsx';
 import { TOOLS } from './tools.ts';
 import styles from './edit-toolbar.module.css';
-import controls from '../../ui/style/controls.module.css';
 import type { OpenRun } from '../../model/run/open-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 
 export interface EditToolbarProps {
   readonly run: OpenRun;
@@ -38,14 +38,12 @@ export function EditToolbar({ run, named = false }: EditToolbarProps) {
           <ToolIcon tool={id} /> {named && name}
         </button>
       ))}
-      <button
-        type="button"
-        className={controls['button']}
+      <Button
         aria-haspopup="menu"
         onClick={(event) => editorStore.setState(openMenu(run, networkTarget(), pointBelow(event)))}
       >
         More
-      </button>
+      </Button>
     </div>
   );
 }

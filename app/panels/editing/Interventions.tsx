@@ -7,6 +7,7 @@ import { current } from '../../session/current.ts';
 import type { Intervention } from '../../session/undo/history.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { intervene, redoLast, undo } from '../../session/change-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { CloseIcon, SlidersIcon } from '../../ui/controls/icons.tsx';
 import { findEffectEvent } from './find-effect.ts';
 import { withoutIntervention } from './offers/interventions.ts';
@@ -60,15 +61,9 @@ interface HistoryButtonProps {
 
 function HistoryButton({ name, keys, isEnabled, action }: HistoryButtonProps) {
   return (
-    <button
-      type="button"
-      className={controls['button']}
-      title={keys && `${name} (${keys})`}
-      disabled={!isEnabled}
-      onClick={() => void action()}
-    >
+    <Button title={keys && `${name} (${keys})`} disabled={!isEnabled} onClick={() => void action()}>
       {name}
-    </button>
+    </Button>
   );
 }
 

@@ -1,9 +1,9 @@
 /** Input fields for the numeric parameters of one intervention. */
 import { useState, type FormEvent } from 'react';
 import { intervene } from '../../session/change-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { parseNumber, formatNumberField } from './numbers.ts';
 import styles from './edit-actions.module.css';
-import controls from '../../ui/style/controls.module.css';
 import type { NumberField } from './offers/number-field.ts';
 
 export interface NumberFieldsProps {
@@ -50,11 +50,7 @@ function Field({ number, index }: FieldProps) {
         />
         {unit}
       </label>{' '}
-      {value !== null && value !== number.value && (
-        <button type="submit" className={controls['button']}>
-          Set
-        </button>
-      )}
+      {value !== null && value !== number.value && <Button type="submit">Set</Button>}
     </form>
   );
 }

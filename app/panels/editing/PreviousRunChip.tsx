@@ -3,9 +3,9 @@ import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
 import { current, dismissPreviousRun } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { describeDifferences } from './previous-run.ts';
 import styles from './chip.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export function PreviousRunChip({ run }: { readonly run: OpenRun }) {
   const previous = useStore(current, (state) => state.previousRun);
@@ -15,14 +15,13 @@ export function PreviousRunChip({ run }: { readonly run: OpenRun }) {
     <div className={styles['chip']} role="note" aria-label="Before your change">
       {describeDifferences(previous, run, showAll)}
       <span aria-hidden="true"> · </span>
-      <button
-        type="button"
-        className={controls['link']}
+      <Button
+        look="link"
         title="Hide the previous run (H)"
         onClick={() => current.setState(dismissPreviousRun)}
       >
         Hide
-      </button>
+      </Button>
     </div>
   );
 }

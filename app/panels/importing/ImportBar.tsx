@@ -7,6 +7,7 @@ import { SafeText } from '../../ui/controls/SafeText.tsx';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { imports } from '../../session/recording/import-state.ts';
 import { changeImport } from '../../session/show-recording.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { ModelSettings } from './ModelSettings.tsx';
 import { PartList } from './PartList.tsx';
 import { StretchSettings } from './StretchSettings.tsx';
@@ -26,14 +27,9 @@ export function ImportBar({ run }: { readonly run: OpenRecording }) {
         <p>
           <SafeText text={summary} />
         </p>
-        <button
-          type="button"
-          className={controls['link']}
-          aria-expanded={isWhole}
-          onClick={() => setWhole(!isWhole)}
-        >
+        <Button look="link" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
           {isWhole ? 'Less' : 'More'}
-        </button>
+        </Button>
       </div>
       <div className={styles['choices']}>
         {inputs && <InputSelect {...inputs} />}

@@ -4,6 +4,7 @@ import type { Json } from '../../../sim-core/base/json.ts';
 import { NO_MODEL, type ModelChoice } from '../../../sim-core/formats/imports/source.ts';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { changeImport } from '../../session/show-recording.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './importing.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -72,7 +73,7 @@ function InitialField({ initial }: { readonly initial: Json }) {
           }}
         />
       </label>
-      <button className={controls['button']}>Apply</button>
+      <Button type="submit">Apply</Button>
     </form>
   );
 }

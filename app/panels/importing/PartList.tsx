@@ -10,6 +10,7 @@ import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { changeImport } from '../../session/show-recording.ts';
 import { formatDuration } from '../../model/text/labels.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './importing.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -45,9 +46,7 @@ export function PartList({ choice }: { readonly choice: PartChoice }) {
             value={query}
             onChange={({ target }) => setQuery(target.value)}
           />
-          <button type="button" className={controls['button']} onClick={() => choose(ALL_PARTS)}>
-            Show all together
-          </button>
+          <Button onClick={() => choose(ALL_PARTS)}>Show all together</Button>
         </div>
       )}
       <table>
@@ -85,9 +84,9 @@ function Row({ row: { id, title, duration, size, errors }, isChosen, onChoose }:
   return (
     <tr aria-current={isChosen || undefined}>
       <td>
-        <button type="button" className={controls['link']} title={id} onClick={() => onChoose(id)}>
+        <Button look="link" title={id} onClick={() => onChoose(id)}>
           <SafeText text={title} />
-        </button>
+        </Button>
       </td>
       {duration !== undefined && <td>{formatDuration(duration)}</td>}
       <td>{formatNumber(size)}</td>

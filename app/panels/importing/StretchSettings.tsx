@@ -4,6 +4,7 @@ import { hasLogicalTime, STEP } from '../../../sim-core/trace/annotations.ts';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { changeImport } from '../../session/show-recording.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './importing.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -45,7 +46,7 @@ export function StretchSettings({ run, choice }: StretchSettingsProps) {
           </label>
         ))}
         <p>{`The file ends at ${unit} ${choice.total / micros}.`}</p>
-        <button className={controls['button']}>Show</button>
+        <Button type="submit">Show</Button>
       </form>
     </PopupButton>
   );

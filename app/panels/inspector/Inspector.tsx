@@ -24,6 +24,7 @@ import { Why } from './Why.tsx';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import { hasNodeStates } from '../../session/tabs.ts';
 import { formatTraceTime } from '../../model/text/trace-time.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './inspector.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -103,15 +104,14 @@ function Head({ run, event: index }: HeadProps) {
       <div className={styles['head']}>
         <h2 className={controls['heading']}>{hasSelection ? 'Selected event' : 'Last event'}</h2>
         {clearable && (
-          <button
-            type="button"
-            className={controls['link']}
+          <Button
+            look="link"
             aria-label="Clear selection"
             title="Clear selection (Esc)"
             onClick={() => player.setState(clearSelection())}
           >
             clear
-          </button>
+          </Button>
         )}
       </div>
       <p className={styles['sentence']} data-network={event.node === '' || undefined}>

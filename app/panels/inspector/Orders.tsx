@@ -10,6 +10,7 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../../ui/controls/icons.tsx';
 import { getFirstListed, formatOrderHeading } from '../../model/text/order-text.ts';
 import type { DisplayVerdict } from '../../model/text/tone.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './orders.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -42,27 +43,25 @@ function Stepper({ index, of }: { readonly index: number; readonly of: number })
   const go = (to: number) => () => player.setState(showOrder(to));
   return (
     <p className={styles['stepper']}>
-      <button
-        type="button"
-        className={controls['icon']}
+      <Button
+        look="icon"
         aria-label="Previous order"
         aria-disabled={index === 0}
         onClick={go(Math.max(0, index - 1))}
       >
         <BackIcon />
-      </button>
+      </Button>
       <span aria-live="polite">
         order {index + 1} of {of}
       </span>
-      <button
-        type="button"
-        className={controls['icon']}
+      <Button
+        look="icon"
         aria-label="Next order"
         aria-disabled={index === of - 1}
         onClick={go(Math.min(of - 1, index + 1))}
       >
         <ForwardIcon />
-      </button>
+      </Button>
     </p>
   );
 }
@@ -79,13 +78,9 @@ function Steps({ run, order: { steps, stuck } }: StepsProps) {
   return (
     <>
       {first > 0 && (
-        <button
-          type="button"
-          className={controls['link']}
-          onClick={() => setExpansions(expansions + 1)}
-        >
+        <Button look="link" onClick={() => setExpansions(expansions + 1)}>
           … {first} earlier
-        </button>
+        </Button>
       )}
       <ol className={styles['steps']}>
         {steps.slice(first).map(({ begun, words, leaves }, index) => (

@@ -18,6 +18,7 @@ import { showVerdict } from '../../session/navigate.ts';
 import { formatStep } from '../../model/text/trace-time.ts';
 import { LongList, LongText } from './about/Expandable.tsx';
 import type { DisplayVerdict } from '../../model/text/tone.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './inspector.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -111,9 +112,9 @@ function Evidence({
     evidence?.orders.some(({ steps, stuck }) => isSelected(stuck) || steps.some(isSelected));
   if (run.recorded && witness.length > 0 && !isOwn) {
     return (
-      <button type="button" className={controls['link']} onClick={() => showVerdict(verdict)}>
+      <Button look="link" onClick={() => showVerdict(verdict)}>
         Show the witness
-      </button>
+      </Button>
     );
   }
   return (

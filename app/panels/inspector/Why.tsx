@@ -17,8 +17,8 @@ import { getContent, type Content } from '../../../sim-core/trace/annotations.ts
 import { hasLightCone } from '../../../sim-core/trace/causality.ts';
 import { findOwningSpan } from '../../../sim-core/trace/relatives.ts';
 import { formatStep } from '../../model/text/trace-time.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './inspector.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export interface WhyProps {
   readonly run: OpenRecording;
@@ -96,13 +96,9 @@ function BackLink({ run: { trace } }: Pick<WhyProps, 'run'>) {
   return (
     <p className={styles['asked']}>
       {counted(causes.length, 'step')} back from{' '}
-      <button
-        type="button"
-        className={controls['link']}
-        onClick={() => player.setState(goTo(first, trace))}
-      >
+      <Button look="link" onClick={() => player.setState(goTo(first, trace))}>
         {describeEvent(trace.event(first))}
-      </button>
+      </Button>
     </p>
   );
 }

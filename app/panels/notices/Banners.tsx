@@ -21,6 +21,7 @@ import {
   USER_CODE_HINT,
 } from '../../ui/failures/page-error.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 
 export function Banners() {
   const problem = useStore(current, (state) => state.problem);
@@ -146,9 +147,7 @@ function Failure() {
             ? `Something could not be shown. ${USER_CODE_HINT} ${error.message}`
             : `Part of Lightcone failed, but the rest still works: ${error.message}`}
       </p>
-      <button type="button" className={controls['button']} onClick={() => location.reload()}>
-        Reload the page
-      </button>
+      <Button onClick={() => location.reload()}>Reload the page</Button>
       <Dismiss onClick={() => dismissPageError()} />
     </div>
   );
@@ -200,8 +199,8 @@ function renderText(sentences: readonly string[]) {
 
 function Dismiss({ onClick }: { readonly onClick: () => void }) {
   return (
-    <button type="button" className={controls['icon']} aria-label="Dismiss" onClick={onClick}>
+    <Button look="icon" aria-label="Dismiss" onClick={onClick}>
       <CloseIcon />
-    </button>
+    </Button>
   );
 }

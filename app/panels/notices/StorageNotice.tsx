@@ -1,9 +1,9 @@
 /** Storage warning, shown if a value cannot be saved or read. It offers a download instead. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { Button } from '../../ui/controls/Button.tsx';
 import { save } from '../../ui/page/save.ts';
 import type { StoredValue } from '../../ui/page/storage.ts';
-import controls from '../../ui/style/controls.module.css';
 import styles from './storage-notice.module.css';
 
 export interface StorageNoticeProps {
@@ -48,9 +48,5 @@ interface SaveButtonProps {
 }
 
 export function SaveButton({ children, onClick }: SaveButtonProps) {
-  return (
-    <button type="button" className={controls['button']} onClick={onClick}>
-      {children}
-    </button>
-  );
+  return <Button onClick={onClick}>{children}</Button>;
 }

@@ -1,5 +1,6 @@
 /** Read-only text field with a copy button. Focusing the field selects its text. */
 import { useId, useRef, useState } from 'react';
+import { Button } from '../../ui/controls/Button.tsx';
 import { copyText } from '../../ui/page/clipboard.ts';
 import styles from './share.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -35,14 +36,9 @@ export function CopyField({ name, text, hint, rows = 1 }: CopyFieldProps) {
         value={text}
         onFocus={({ target }) => target.select()}
       />
-      <button
-        type="button"
-        className={controls['button']}
-        aria-label={`Copy ${name.toLowerCase()}`}
-        onClick={() => void copy()}
-      >
+      <Button aria-label={`Copy ${name.toLowerCase()}`} onClick={() => void copy()}>
         Copy
-      </button>
+      </Button>
       <span role="status" className={styles['hint']}>
         {status}
       </span>

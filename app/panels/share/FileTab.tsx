@@ -4,11 +4,11 @@ import { player } from '../../session/player.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { CopyField } from './CopyField.tsx';
 import { buildLink } from '../../session/build-link.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { RecordingFile } from './RecordingFile.tsx';
 import { OpenFile } from './OpenFile.tsx';
 import { save } from '../../ui/page/save.ts';
 import styles from './share.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export function FileTab({ run }: { readonly run: OpenRun }) {
   const text = writeRunFile(buildLink(run, player.getState()), run.title);
@@ -22,9 +22,7 @@ export function FileTab({ run }: { readonly run: OpenRun }) {
         rows={10}
       />
       <div className={styles['choices']}>
-        <button type="button" className={controls['button']} onClick={download}>
-          Download lightcone-run.json
-        </button>
+        <Button onClick={download}>Download lightcone-run.json</Button>
         <OpenFile />
       </div>
       <RecordingFile run={run} />

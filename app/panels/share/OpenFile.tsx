@@ -1,5 +1,6 @@
 /** Buttons that open a picker for files or for a folder. */
 import { useRef, type ChangeEvent } from 'react';
+import { Button } from '../../ui/controls/Button.tsx';
 import { openFiles, prepareToOpen } from './open-file.ts';
 import styles from './share.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -9,14 +10,12 @@ export function OpenFile() {
   const folder = useRef<HTMLInputElement>(null);
   return (
     <>
-      <button
-        type="button"
-        className={controls['button']}
+      <Button
         title="A run, a Jepsen history, OpenTelemetry spans or a ShiViz log"
         onClick={() => pick(files.current)}
       >
         Open a file
-      </button>
+      </Button>
       <button
         type="button"
         className={`${controls['button']} ${styles['folder']}`}

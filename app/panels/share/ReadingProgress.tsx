@@ -2,8 +2,8 @@
 import { useStore } from 'zustand';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { imports } from '../../session/recording/import-state.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './share.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export function ReadingProgress() {
   const reading = useStore(imports, (state) => state.reading);
@@ -15,9 +15,7 @@ export function ReadingProgress() {
         <SafeText text={`${stage}…`} />
       </span>
       <progress aria-label="Progress" {...(fraction === undefined ? {} : { value: fraction })} />
-      <button type="button" className={controls['button']} onClick={cancel}>
-        Cancel
-      </button>
+      <Button onClick={cancel}>Cancel</Button>
     </section>
   );
 }

@@ -4,9 +4,9 @@
 import { useState } from 'react';
 import { recordingText } from './recording-text.ts';
 import { getFileNameParts, type OpenRecording } from '../../model/run/open-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { fileName, save } from '../../ui/page/save.ts';
 import styles from './share.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export function RecordingFile({ run }: { readonly run: OpenRecording }) {
   const [status, setStatus] = useState('');
@@ -24,9 +24,7 @@ export function RecordingFile({ run }: { readonly run: OpenRecording }) {
         re-running it, and other programs can read it.
       </p>
       <div className={styles['choices']}>
-        <button type="button" className={controls['button']} onClick={download}>
-          Save the recording
-        </button>
+        <Button onClick={download}>Save the recording</Button>
         <span role="status" className={styles['hint']}>
           {status}
         </span>

@@ -1,8 +1,8 @@
 /** A text to copy or download. */
 import { fileName, save } from '../../ui/page/save.ts';
 import { getFileNameParts, type OpenRecording } from '../../model/run/open-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { CopyField, type CopyFieldProps } from './CopyField.tsx';
-import controls from '../../ui/style/controls.module.css';
 
 interface TextExportProps extends CopyFieldProps {
   readonly run: OpenRecording;
@@ -22,13 +22,9 @@ export function TextExport({ run, name, text, hint, extension }: TextExportProps
         hint={isLong ? 'Only the beginning. The download has the whole text.' : hint}
         rows={12}
       />
-      <button
-        type="button"
-        className={controls['button']}
-        onClick={() => save(fileName(getFileNameParts(run), extension), `${text}\n`)}
-      >
+      <Button onClick={() => save(fileName(getFileNameParts(run), extension), `${text}\n`)}>
         Download the {name.toLowerCase()}
-      </button>
+      </Button>
     </>
   );
 }

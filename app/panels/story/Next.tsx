@@ -9,6 +9,7 @@ import { describeNextStop } from './next-stop.ts';
 import { Prose } from './Prose.tsx';
 import { scrollToStart } from './scroll-to-step.ts';
 import { hasRaceOccurred, findFix, findSafeVariant } from '../../model/run/race.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './story.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -38,9 +39,7 @@ export function Next({ run }: { readonly run: OpenRun }) {
         </p>
       )}
       {safeVariant && (
-        <button
-          type="button"
-          className={controls['button']}
+        <Button
           data-leaves-story
           onClick={({ currentTarget }) => {
             void openVariant(safeVariant.id, { seed });
@@ -48,7 +47,7 @@ export function Next({ run }: { readonly run: OpenRun }) {
           }}
         >
           {`See “${safeVariant.title}”${seed === run.spec.seed ? ' with the same seed' : ''}`}
-        </button>
+        </Button>
       )}
       {lesson.challenge !== '' && (
         <>
@@ -85,9 +84,7 @@ export function AnotherSeed({ label }: { readonly label: string }) {
   };
   return (
     <p className={styles['another']}>
-      <button type="button" className={controls['button']} onClick={() => void search()}>
-        {label}
-      </button>
+      <Button onClick={() => void search()}>{label}</Button>
       <span role="status">{status}</span>
     </p>
   );

@@ -9,6 +9,7 @@ import type { OpenRun } from '../../model/run/open-run.ts';
 import { openVariant } from '../../session/change-run.ts';
 import controls from '../../ui/style/controls.module.css';
 import { describeVerdict } from '../../model/text/claim-text.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { countAll, counts, getRows, SEEDS, stopCounting, type Cell } from './outcome-counts.ts';
 import styles from './outcome-table.module.css';
 import { Prose } from './Prose.tsx';
@@ -77,13 +78,9 @@ function Counting({ run, table, cells }: CountingProps) {
   const [done, of] = [cells.reduce((sum, { runs }) => sum + runs, 0), cells.length * SEEDS];
   return (
     <div className={styles['counting']}>
-      <button
-        type="button"
-        className={controls['button']}
-        onClick={() => (isRunning ? stopCounting() : countAll(run, table))}
-      >
+      <Button onClick={() => (isRunning ? stopCounting() : countAll(run, table))}>
         {isRunning ? 'Stop' : `Run all ${cells.length}`}
-      </button>
+      </Button>
       {isRunning && <progress value={done} max={of} aria-label="Runs completed" />}
       <span role="status">
         {trouble ?? (!isRunning && done > 0 ? `${done} runs. Click a number to open one.` : '')}

@@ -9,6 +9,7 @@ import { hasLogs } from '../../model/trace-index/logs/log-parts.ts';
 import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Segments } from '../../ui/controls/Segments.tsx';
 import { useMaxHeight, useSize, type Size } from '../../ui/page/use-size.ts';
 import { layOutNodes, chooseShape, type Layout, type LayoutShape } from './layout.ts';
@@ -25,7 +26,6 @@ import type { Stage as World } from './scene.ts';
 import { Stage } from './Stage.tsx';
 import { getCommunication } from './communication.ts';
 import styles from './topology.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export default function Topology({ run }: { readonly run: OpenRecording }) {
   const room = useRef<HTMLDivElement>(null);
@@ -85,7 +85,7 @@ function useLayout(run: OpenRecording, size: Size | null): Layout | null {
 function useWorld(run: OpenRecording, layout: Layout | null, event: number): World | null {
   const { trace, spans, momentAt } = run;
   const moment = useMemo(
-    () => momentAt(event < 0 ? event : findInputRange(trace, event).last),
+    () => momentAt(findInputRange(trace, event).last),
     [momentAt, trace, event],
   );
   return useMemo(
@@ -111,9 +111,7 @@ function ShapeChoice({ run }: { readonly run: OpenRecording }) {
         onMouseDown={leaveFocus}
       />
       {Object.keys(moved).length > 0 && (
-        <button type="button" className={controls['button']} onClick={() => setShape(key, shape)}>
-          Reset positions
-        </button>
+        <Button onClick={() => setShape(key, shape)}>Reset positions</Button>
       )}
     </div>
   );

@@ -10,7 +10,7 @@ import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
-import { between, distance, type Point } from '../../model/canvas/geometry.ts';
+import { turnsRight, between, distance, type Point } from '../../model/canvas/geometry.ts';
 import type { Layout } from './layout.ts';
 import type { LanePair } from './communication.ts';
 
@@ -78,10 +78,6 @@ export function crosses({ from, to }: Cut, a: Point, b: Point): boolean {
     turnsRight(from, to, a) !== turnsRight(from, to, b) &&
     turnsRight(a, b, from) !== turnsRight(a, b, to)
   );
-}
-
-function turnsRight(a: Point, b: Point, c: Point): boolean {
-  return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 0;
 }
 
 /** Returns the fraction of the distance between two points at which a cut lies. */
@@ -208,6 +204,6 @@ function dot(point: Point | undefined, { x, y }: Point): number {
 }
 
 /** The cast is safe because the network recorded the partition. */
-function asPartition(partition: Json): Partition {
+export function asPartition(partition: Json): Partition {
   return partition as unknown as Partition;
 }

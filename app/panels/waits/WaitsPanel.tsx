@@ -30,7 +30,7 @@ import styles from './waits.module.css';
 
 export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, trace));
-  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const until = findInputRange(trace, event).last;
   const waits = useMemo(() => computeWaits(trace, until), [trace, until]);
   return (
     <section className={`${beside['panel']} ${styles['panel']}`} aria-label="Who waits for whom">

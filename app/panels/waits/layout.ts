@@ -4,6 +4,7 @@
  * is 342 wide.
  */
 import { findEdge } from '../../model/canvas/box-edge.ts';
+import { formatPoint } from '../../model/canvas/geometry.ts';
 import type { Arrow, WaitVertex } from '../../model/trace-index/waits/waits-at.ts';
 
 export const WIDTH = 342;
@@ -62,8 +63,4 @@ export function arrowPath(
   const box = getBoxSize(spots.size);
   const [start, end] = [findEdge(a, middle, box, 1), findEdge(b, middle, box, 5)];
   return `M${formatPoint(start)} Q${formatPoint(middle)} ${formatPoint(end)}`;
-}
-
-function formatPoint({ x, y }: Spot): string {
-  return `${x.toFixed(1)} ${y.toFixed(1)}`;
 }

@@ -1,11 +1,7 @@
 /** Button that leaves presentation mode. */
 import { present } from '../../session/presenting.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 
 export function EndPresenting() {
-  return (
-    <button type="button" className={controls['button']} onClick={() => present(false)}>
-      End
-    </button>
-  );
+  return <Button onClick={() => present(false)}>End</Button>;
 }

@@ -6,7 +6,7 @@ import { CloseIcon, HoldsIcon } from '../../ui/controls/icons.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { stripMarkup } from '../../model/text/strip-markup.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
 import { showOutcome } from './examples.ts';
 
@@ -66,15 +66,14 @@ function Evidence({ asking, choice }: { readonly asking: QuestionState; readonly
   return (
     <>
       Can happen.{' '}
-      <button
-        type="button"
-        className={controls['link']}
+      <Button
+        look="link"
         aria-label={`${label}: ${stripMarkup(text)}`}
         aria-pressed={isShown}
         onClick={() => showOutcome(asking, possibility.seed)}
       >
         {label}
-      </button>
+      </Button>
     </>
   );
 }

@@ -5,6 +5,7 @@ import { describeNextStop } from '../../panels/story/next-stop.ts';
 import { findFix } from '../../model/run/race.ts';
 import { openInLab } from '../../session/asking.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './ask.module.css';
 import { openStory } from './choosing.ts';
@@ -20,16 +21,14 @@ export interface NextStepsProps extends Pick<PredictionViewProps, 'asking' | 'mo
 export function NextSteps({ asking, mode, onShowRate }: NextStepsProps) {
   const showsFix = asking.example?.shows === 'variant';
   const rate = asking.question.often && onShowRate && !showsFix && (
-    <button type="button" className={controls['button']} onClick={onShowRate}>
-      How often?
-    </button>
+    <Button onClick={onShowRate}>How often?</Button>
   );
   if (mode === 'large') {
     return (
       <div className={styles['turns']}>
-        <button type="button" className={controls['primary']} onClick={openStory}>
+        <Button look="primary" onClick={openStory}>
           Step by step
-        </button>
+        </Button>
         {rate}
         <EndPresenting />
       </div>
@@ -47,9 +46,7 @@ export function NextSteps({ asking, mode, onShowRate }: NextStepsProps) {
         </a>
       )}
       {rate}
-      <button type="button" className={controls['button']} onClick={openInLab}>
-        Open your run
-      </button>
+      <Button onClick={openInLab}>Open your run</Button>
       <EditProtocolButton spec={(asking.example ?? asking).whole.spec} />
     </div>
   );
@@ -57,9 +54,9 @@ export function NextSteps({ asking, mode, onShowRate }: NextStepsProps) {
 
 export function FixButton({ asking }: Pick<NextStepsProps, 'asking'>) {
   return (
-    <button type="button" className={controls['primary']} onClick={() => showFix(asking)}>
+    <Button look="primary" onClick={() => showFix(asking)}>
       {findFix(asking.whole)?.variant ? 'See the fix' : 'Is there a fix?'}
-    </button>
+    </Button>
   );
 }
 

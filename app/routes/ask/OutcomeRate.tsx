@@ -8,6 +8,7 @@ import { Prose } from '../../panels/story/Prose.tsx';
 import { CoverageIcon } from '../../panels/verdicts/CoverageIcon.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
 import type { QuestionState } from '../../model/run/question-state.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import controls from '../../ui/style/controls.module.css';
 import { countOutcomes } from './count.ts';
 import { layOutDots } from './dot-layout.ts';
@@ -76,17 +77,11 @@ function CountedRuns({ asking, guess, onClose }: Omit<OutcomeRateProps, 'asksGue
       />
       <p className={styles['ways']}>
         {over === null && (
-          <button
-            type="button"
-            className={controls['button']}
-            onClick={() => setSeeds(seeds === 100 ? 1000 : 100)}
-          >
+          <Button onClick={() => setSeeds(seeds === 100 ? 1000 : 100)}>
             {`Run ${seeds === 100 ? 1000 : 100}`}
-          </button>
+          </Button>
         )}
-        <button type="button" className={controls['button']} onClick={onClose}>
-          Back to your run
-        </button>
+        <Button onClick={onClose}>Back to your run</Button>
       </p>
     </section>
   );
@@ -123,9 +118,7 @@ function RateResult({ asking, often, guess: initialGuess, wanted, isOwnRun }: Ra
       {isRunning ? (
         <p className={styles['running']}>
           <progress value={done} max={of} aria-label="Runs completed" />
-          <button type="button" className={controls['button']} onClick={stop}>
-            Stop
-          </button>
+          <Button onClick={stop}>Stop</Button>
         </p>
       ) : (
         guess !== null && (

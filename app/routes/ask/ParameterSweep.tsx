@@ -4,7 +4,7 @@ import type { RateQuestion } from '../../../sim-core/lesson/question.ts';
 import { formatSetting, type NumberParameter } from '../../../sim-core/lesson/lesson.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import { countOutcomes } from './count.ts';
 import styles from './often.module.css';
 import { useOutcomes } from './use-outcomes.ts';
@@ -37,9 +37,7 @@ export function ParameterSweep({ spec, often, parameter, onChoose }: ParameterSw
       {isRunning && (
         <p className={styles['running']}>
           <progress value={done} max={of} aria-label="Runs completed" />
-          <button type="button" className={controls['button']} onClick={stop}>
-            Stop
-          </button>
+          <Button onClick={stop}>Stop</Button>
         </p>
       )}
       {trouble !== null && <p role="alert">{trouble}</p>}

@@ -4,9 +4,9 @@ import { Breadcrumb } from '../../ui/controls/Breadcrumb.tsx';
 import { ScreenIcon } from '../../ui/controls/icons.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import { present } from '../../session/presenting.ts';
-import controls from '../../ui/style/controls.module.css';
 import styles from './ask.module.css';
 import { findLessonPosition } from '../../session/next-lesson.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 
 export function PredictionHeader({ lesson }: { readonly lesson: Lesson }) {
   const { list, label } = findLessonPosition(lesson.id);
@@ -19,15 +19,14 @@ export function PredictionHeader({ lesson }: { readonly lesson: Lesson }) {
       {lesson.concept && <p className={styles['concept']}>{lesson.concept}</p>}
       <span className={styles['space']} />
       <p className={styles['step']}>{label}</p>
-      <button
-        type="button"
-        className={controls['icon']}
+      <Button
+        look="icon"
         aria-label="Present"
         title="Present on a projector"
         onClick={() => present(true)}
       >
         <ScreenIcon />
-      </button>
+      </Button>
       <ThemeSwitch />
     </header>
   );

@@ -8,7 +8,7 @@ import type { QuestionState } from '../../model/run/question-state.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { hasPredicted, notebook } from '../../session/notebook.ts';
 import { skipQuestion } from '../../session/asking.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './question.module.css';
 import { EndPresenting } from './EndPresenting.tsx';
 import type { PredictionViewProps } from './PredictionView.tsx';
@@ -113,9 +113,9 @@ function Confidence({ asking: { whole } }: { readonly asking: QuestionState }) {
           </button>
         ))}
       </div>
-      <button type="button" className={controls['link']} onClick={skipQuestion}>
+      <Button look="link" onClick={skipQuestion}>
         Show me
-      </button>
+      </Button>
     </>
   );
 }
@@ -127,13 +127,9 @@ function ShowOfHands() {
       <p>
         <strong>Show of hands.</strong>
       </p>
-      <button
-        type="button"
-        className={controls['primary']}
-        onClick={() => submitAnswer('think so')}
-      >
+      <Button look="primary" onClick={() => submitAnswer('think so')}>
         Continue
-      </button>
+      </Button>
       <EndPresenting />
     </>
   );

@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { guessRate } from '../../session/asking.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './often.module.css';
 
 export interface RateGuessProps {
@@ -41,12 +41,10 @@ export function RateGuess({ ask, onRun, onClose }: RateGuessProps) {
         <span aria-hidden="true">100</span>
         <output htmlFor={id}>{guess ?? '?'}</output>
       </span>
-      <button type="submit" className={controls['primary']}>
+      <Button type="submit" look="primary">
         Run 100
-      </button>
-      <button type="button" className={controls['button']} onClick={onClose}>
-        Back to your run
-      </button>
+      </Button>
+      <Button onClick={onClose}>Back to your run</Button>
     </form>
   );
 }

@@ -8,7 +8,7 @@ import type { OpenRun } from '../../model/run/open-run.ts';
 import { findFix } from '../../model/run/race.ts';
 import { openInLab } from '../../session/asking.ts';
 import { intervene } from '../../session/change-run.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './figure.module.css';
 import { FixButton } from './NextSteps.tsx';
 import type { PredictionViewProps } from './PredictionView.tsx';
@@ -30,9 +30,9 @@ export function SideNotes({ run, asking, mode }: Omit<PredictionViewProps, 'tran
       {mode === 'whole' && example?.shows === 'variant' && lesson.challenge !== '' && (
         <p>
           <strong>Your turn.</strong> <Prose text={lesson.challenge} />{' '}
-          <button type="button" className={controls['link']} onClick={openInLab}>
+          <Button look="link" onClick={openInLab}>
             Try it
-          </button>
+          </Button>
         </p>
       )}
     </div>
@@ -58,19 +58,15 @@ function FollowUp({ next }: { readonly next: NextQuestion }) {
         <span role="status">
           <Prose text={answer} />{' '}
           {change && (
-            <button
-              type="button"
-              className={controls['link']}
-              onClick={() => void intervene((before) => [...before, change])}
-            >
+            <Button look="link" onClick={() => void intervene((before) => [...before, change])}>
               Move it
-            </button>
+            </Button>
           )}
         </span>
       ) : (
-        <button type="button" className={controls['link']} onClick={() => setShown(true)}>
+        <Button look="link" onClick={() => setShown(true)}>
           Show the answer
-        </button>
+        </Button>
       )}
     </p>
   );

@@ -4,7 +4,7 @@ import { KindBadge } from '../../panels/story/KindBadge.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findFix } from '../../model/run/race.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
 import { showAnswer, showVariant } from './examples.ts';
 import { takeFocus } from '../../ui/page/take-focus.ts';
@@ -23,9 +23,9 @@ export function Variants({ asking, variant }: VariantsProps) {
         <h2 ref={revealHeading} tabIndex={-1}>
           {title}
         </h2>
-        <button type="button" className={controls['link']} onClick={showAnswer}>
+        <Button look="link" onClick={showAnswer}>
           Back to the question
-        </button>
+        </Button>
       </div>
       <p className={styles['change']}>
         <Prose text={text} />

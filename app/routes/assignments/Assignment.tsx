@@ -4,12 +4,12 @@ import { useStore } from 'zustand';
 import type { AssignmentCard } from '../../../scenarios/assignments/all.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import { packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { ShortRunView } from '../explore/counterexample/ShortRunView.tsx';
 import { copyText } from '../../ui/page/clipboard.ts';
 import { save } from '../../ui/page/save.ts';
 import { CodeEditor } from '../playground/editor/code-editor.ts';
 import { startLanguageService } from '../playground/language/client.ts';
-import controls from '../../ui/style/controls.module.css';
 import type { Grading, GradingRequest } from '../../worker/assignment-messages.ts';
 import styles from './assignments.module.css';
 import { DRAFTS, getStarter } from './drafts.ts';
@@ -56,16 +56,10 @@ export function Assignment({ card }: { readonly card: AssignmentCard }) {
         <p role="alert">This browser cannot store your code. Save the file before you leave.</p>
       )}
       <div className={styles['actions']}>
-        <button
-          type="button"
-          className={controls['primary']}
-          onClick={() => setRequest(isWorking ? null : { card, source })}
-        >
+        <Button look="primary" onClick={() => setRequest(isWorking ? null : { card, source })}>
           {isWorking ? 'Stop' : 'Grade'}
-        </button>
-        <button type="button" className={controls['button']} onClick={reset}>
-          Start again
-        </button>
+        </Button>
+        <Button onClick={reset}>Start again</Button>
         {isWorking && <span>{grading.text}</span>}
       </div>
       <Result grading={grading} isOutdated={request !== null && request.source !== source} />
@@ -114,16 +108,8 @@ function HandIn({ id, source }: { readonly id: string; readonly source: string }
         both.
       </p>
       <div className={styles['actions']}>
-        <button
-          type="button"
-          className={controls['button']}
-          onClick={() => save(`${id}.ts`, source)}
-        >
-          Save the file
-        </button>
-        <button type="button" className={controls['button']} onClick={() => void copyLink()}>
-          Copy the link
-        </button>
+        <Button onClick={() => save(`${id}.ts`, source)}>Save the file</Button>
+        <Button onClick={() => void copyLink()}>Copy the link</Button>
         <span aria-live="polite">
           {copy?.source === source &&
             (copy.isCopied ? 'Copied.' : 'The link could not be copied. Save the file.')}

@@ -1,10 +1,9 @@
 /** Assignments page. Shows the list of coding assignments, or the selected one. */
 import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts';
-import { Logo } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
-import controls from '../../ui/style/controls.module.css';
+import { Brand } from '../../ui/controls/Brand.tsx';
 import styles from './assignments.module.css';
 
 const Assignment = lazyComponent(async () => (await import('./Assignment.tsx')).Assignment);
@@ -15,9 +14,7 @@ export function Assignments({ query }: { readonly query: string }) {
   return (
     <div className={styles['page']}>
       <header className={styles['top']}>
-        <a href="#/" className={controls['brand']}>
-          <Logo /> <span>Lightcone</span>
-        </a>
+        <Brand />
         <a href="#/assignments">Assignments</a>
         <ThemeSwitch />
       </header>

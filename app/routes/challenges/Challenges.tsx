@@ -1,11 +1,10 @@
 /** Challenges page. Shows the list of challenges by level, or the selected challenge. */
 import { useStore } from 'zustand';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
-import { Logo } from '../../ui/controls/icons.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { notebook } from '../../session/notebook.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Brand } from '../../ui/controls/Brand.tsx';
 import styles from './challenges.module.css';
 import { List } from './List.tsx';
 import { Play } from './Play.tsx';
@@ -23,9 +22,7 @@ export function Challenges({ query }: ChallengesProps) {
   return (
     <div className={styles['page']}>
       <header className={styles['top']}>
-        <a href="#/" className={controls['brand']}>
-          <Logo /> <span>Lightcone</span>
-        </a>
+        <Brand />
         <a href="#/challenges">Challenges</a>
         <span className={styles['points']}>{`${points} points`}</span>
         <ThemeSwitch />

@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import type { Guess, Option, PlayMode } from '../../../sim-core/teaching/challenge.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './challenges.module.css';
 
 type Value = number | string | readonly string[];
@@ -30,9 +30,9 @@ export function Guesses({ play: { guesses }, onTry }: GuessesProps) {
           onGuess={(value) => setValues({ ...values, [guess.id]: value })}
         />
       ))}
-      <button type="submit" className={controls['primary']} disabled={!isComplete}>
+      <Button type="submit" look="primary" disabled={!isComplete}>
         See what happens
-      </button>
+      </Button>
     </form>
   );
 }

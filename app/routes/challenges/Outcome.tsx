@@ -10,6 +10,7 @@ import { HoldsIcon, ViolatedIcon } from '../../ui/controls/icons.tsx';
 import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { notebook } from '../../session/notebook.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './challenges.module.css';
 import { Exhibit } from './Exhibit.tsx';
@@ -69,16 +70,14 @@ function Hint({ text, onShow }: HintProps) {
     );
   }
   return (
-    <button
-      type="button"
-      className={controls['button']}
+    <Button
       onClick={() => {
         setShown(true);
         onShow();
       }}
     >
       Show a hint
-    </button>
+    </Button>
   );
 }
 

@@ -10,7 +10,7 @@ import type { OpenRun } from '../../model/run/open-run.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { current, dismissPreviousRun } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './challenges.module.css';
 import { Outcome } from './Outcome.tsx';
 import { showSolution } from './show-solution.ts';
@@ -52,15 +52,14 @@ function Banner({ run, card }: BannerProps) {
       </p>
       {play.by === 'hand' && !isSolved && <Instructions tools={play.tools} isNeeded={!isChanged} />}
       {isChanged && <Outcome card={card} grading={grading} />}
-      <button
-        type="button"
-        className={controls['icon']}
+      <Button
+        look="icon"
         aria-label="Leave the challenge"
         title="Leave the challenge"
         onClick={() => current.setState({ challenge: null })}
       >
         <span aria-hidden="true">✕</span>
-      </button>
+      </Button>
     </section>
   );
 }

@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import type { PlayMode } from '../../../sim-core/teaching/challenge.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './challenges.module.css';
 
 export interface SwitchesProps {
@@ -41,9 +41,9 @@ export function Switches({ play: { switches }, onTry }: SwitchesProps) {
           ))}
         </fieldset>
       ))}
-      <button type="submit" className={controls['primary']} disabled={!isComplete}>
+      <Button type="submit" look="primary" disabled={!isComplete}>
         Run it
-      </button>
+      </Button>
     </form>
   );
 }

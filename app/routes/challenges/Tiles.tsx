@@ -2,8 +2,8 @@
 import { useLayoutEffect, useRef, useState, type DragEvent, type RefObject } from 'react';
 import type { Option, PlayMode } from '../../../sim-core/teaching/challenge.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
-import controls from '../../ui/style/controls.module.css';
 import { stripMarkup } from '../../model/text/strip-markup.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './tiles.module.css';
 
 export interface TilesProps {
@@ -56,14 +56,9 @@ export function Tiles({ play: { tiles }, onTry }: TilesProps) {
           {unused.length === 0 && <li className={styles['none']}>All steps are used.</li>}
         </ul>
       </section>
-      <button
-        type="button"
-        className={controls['primary']}
-        disabled={ordered.length === 0}
-        onClick={() => onTry(ordered)}
-      >
+      <Button look="primary" disabled={ordered.length === 0} onClick={() => onTry(ordered)}>
         Run it
-      </button>
+      </Button>
     </div>
   );
 }

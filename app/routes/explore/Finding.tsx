@@ -1,6 +1,6 @@
 /** Building blocks of an Explore section: a heading with the result, and a progress bar. */
 import { useId, type ReactNode } from 'react';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './explore.module.css';
 
 export interface FindingProps {
@@ -38,11 +38,7 @@ export function Progress({ label, fraction, onStop }: ProgressProps) {
     <div className={styles['progress']}>
       <progress aria-labelledby={id} value={fraction ?? undefined} />
       <span id={id}>{label}</span>
-      {onStop && (
-        <button type="button" className={controls['button']} onClick={onStop}>
-          Stop
-        </button>
-      )}
+      {onStop && <Button onClick={onStop}>Stop</Button>}
     </div>
   );
 }

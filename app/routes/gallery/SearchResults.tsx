@@ -6,6 +6,7 @@ import { CARDS } from '../../../scenarios/cards.ts';
 import { reportPageError } from '../../ui/failures/page-error.ts';
 import { load } from '../../ui/page/loads.ts';
 import { NO_FILTER, galleryFilter, type GalleryFilter } from '../../session/gallery-filter.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Card } from './Card.tsx';
 import type { SearchMatch, SearchResult } from './search.ts';
 import cardStyles from './card.module.css';
@@ -108,24 +109,17 @@ export function NoResults({ children, suggestions }: NoResultsProps) {
         <p className={styles['tries']}>
           Try{' '}
           {suggestions.map((words) => (
-            <button
+            <Button
               key={words}
-              type="button"
-              className={controls['button']}
+
               onClick={() => galleryFilter.setState({ ...NO_FILTER, words })}
             >
               {words}
-            </button>
+            </Button>
           ))}
         </p>
       )}
-      <button
-        type="button"
-        className={controls['button']}
-        onClick={() => galleryFilter.setState(NO_FILTER)}
-      >
-        Show all lessons
-      </button>
+      <Button onClick={() => galleryFilter.setState(NO_FILTER)}>Show all lessons</Button>
     </div>
   );
 }

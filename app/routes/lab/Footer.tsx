@@ -12,10 +12,10 @@ import { LessonButtons } from './LessonButtons.tsx';
 import { openPanel, useIsPanelOpen } from './keys/panels.ts';
 import { Splitter } from './Splitter.tsx';
 import { AfterDiagram } from '../../ui/controls/AfterDiagram.tsx';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Transport } from './Transport.tsx';
 import { PHONE, ROOMY, useMedia } from '../../ui/page/use-media.ts';
 import styles from './foot.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 const Tables = lazyComponent(async () => (await import('../../panels/tables/Tables.tsx')).Tables);
 
@@ -67,15 +67,13 @@ function TablesToggle({ run: { trace }, open }: TablesToggleProps) {
   const [phone, roomy] = [useMedia(PHONE), useMedia(ROOMY)];
   const tab = getActiveTab({ tab: null, find: '' }, trace);
   return (
-    <button
-      type="button"
-      className={controls['button']}
+    <Button
       aria-expanded={open}
       title={`${open ? 'Hide' : 'Show'} the tables`}
       onClick={() => openPanel('tables', !open)}
     >
       {roomy && tab !== 'events' ? `${tabTitle(tab, trace)} and Tables` : 'Tables'}
       {!phone && <ChevronIcon down={open} />}
-    </button>
+    </Button>
   );
 }

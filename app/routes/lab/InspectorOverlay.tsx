@@ -7,9 +7,9 @@ import { useStore } from 'zustand';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { current } from '../../session/current.ts';
 import { player, stopInspecting, type Player } from '../../session/player.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { useIsPanelOpen } from './keys/panels.ts';
 import styles from './inspector-overlay.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export interface InspectorOverlayProps {
   readonly hasStory: boolean;
@@ -59,15 +59,14 @@ function Overlay({ placement, children }: OverlayProps) {
     >
       <div className={styles['title']}>
         <span aria-hidden="true">Inspector</span>
-        <button
-          type="button"
-          className={controls['icon']}
+        <Button
+          look="icon"
           aria-label="Close the inspector"
           title={placement === 'story' ? 'Back to the story' : 'Close the inspector'}
           onClick={() => player.setState(stopInspecting)}
         >
           <CloseIcon />
-        </button>
+        </Button>
       </div>
       {children}
     </aside>

@@ -14,8 +14,8 @@ import {
   listLaneEdits,
   type LaneEdit,
 } from '../../timeline/arranging.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './lanes-list.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export default function LanesList({ run: { trace } }: { readonly run: OpenRecording }) {
   const lanes = useStore(player, (state) => state.lanes) ?? defaultArrangement(trace);
@@ -40,31 +40,23 @@ export default function LanesList({ run: { trace } }: { readonly run: OpenRecord
       </ul>
       <div className={styles['foot']}>
         {listGroupEdits(lanes, trace).map(({ group, label, next }) => (
-          <button
+          <Button
             key={group}
-            type="button"
-            className={controls['button']}
+
             onClick={() => set(next, trace)}
           >
             {label}
-          </button>
+          </Button>
         ))}
-        <button
-          type="button"
-          className={controls['button']}
-          disabled={!hidden}
-          onClick={() => set(showAllLanes(lanes), trace)}
-        >
+        <Button disabled={!hidden} onClick={() => set(showAllLanes(lanes), trace)}>
           Show all
-        </button>
-        <button
-          type="button"
-          className={controls['button']}
+        </Button>
+        <Button
           disabled={isDefaultArrangement(lanes, trace)}
           onClick={() => player.setState(arrange(null))}
         >
           Reset
-        </button>
+        </Button>
       </div>
     </>
   );

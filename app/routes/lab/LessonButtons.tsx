@@ -6,7 +6,7 @@ import { beginStory, stepInStory, getStorySteps } from '../../session/story-step
 import { NextStepIcon, ScreenIcon } from '../../ui/controls/icons.tsx';
 import { CRAMPED, useMedia } from '../../ui/page/use-media.ts';
 import { ExploreButton } from '../../panels/verdicts/ExploreButton.tsx';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 
 export function LessonButtons({ run }: { readonly run: OpenRecording }) {
   const cramped = useMedia(CRAMPED);
@@ -15,19 +15,17 @@ export function LessonButtons({ run }: { readonly run: OpenRecording }) {
     <>
       {!cramped && <ExploreButton />}
       {getStorySteps(run).length > 0 && (
-        <button
-          type="button"
-          className={controls['icon']}
+        <Button
+          look="icon"
           aria-label="Next step of the story"
           title="Next step of the story (N)"
           onClick={() => stepInStory(1)}
         >
           <NextStepIcon />
-        </button>
+        </Button>
       )}
-      <button
-        type="button"
-        className={controls['icon']}
+      <Button
+        look="icon"
         aria-label="Present"
         title="Present on a projector"
         onClick={() => {
@@ -36,7 +34,7 @@ export function LessonButtons({ run }: { readonly run: OpenRecording }) {
         }}
       >
         <ScreenIcon />
-      </button>
+      </Button>
     </>
   );
 }

@@ -13,7 +13,7 @@ import { player } from '../../session/player.ts';
 import { present } from '../../session/presenting.ts';
 import { stepAt, getStorySteps } from '../../session/story-steps.ts';
 import { hasChangingMembers } from '../../model/trace-index/logs/members.ts';
-import controls from '../../ui/style/controls.module.css';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './presented.module.css';
 import { findNextMove, getTextSlide, goBack, goForward, slides } from './slides.ts';
 
@@ -77,21 +77,14 @@ function SlideButtons({ run }: { readonly run: OpenRun }) {
   const isAtSteps = state.at === 'steps';
   return (
     <div role="group" aria-label="Steps of the story" className={styles['steps']}>
-      <button
-        type="button"
-        className={controls['button']}
-        disabled={isAtSteps && number === 0 && !state.fixes}
-        onClick={() => goBack(run)}
-      >
+      <Button disabled={isAtSteps && number === 0 && !state.fixes} onClick={() => goBack(run)}>
         Back
-      </button>
+      </Button>
       {isAtSteps && <span>{`${number} / ${getStorySteps(run).length}`}</span>}
-      <button type="button" className={controls['primary']} onClick={() => goForward(run)}>
+      <Button look="primary" onClick={() => goForward(run)}>
         {label}
-      </button>
-      <button type="button" className={controls['button']} onClick={() => present(false)}>
-        End
-      </button>
+      </Button>
+      <Button onClick={() => present(false)}>End</Button>
     </div>
   );
 }

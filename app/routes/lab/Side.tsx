@@ -9,6 +9,7 @@ import { WindowButton } from '../../ui/controls/OverlayButton.tsx';
 import styles from './lab.module.css';
 import controls from '../../ui/style/controls.module.css';
 import { AfterDiagram } from '../../ui/controls/AfterDiagram.tsx';
+import { Button } from '../../ui/controls/Button.tsx';
 
 type SideName = 'story' | 'inspector' | 'editor';
 
@@ -59,16 +60,15 @@ export function SideButton({ side, children }: SideProps) {
 export function PanelButton({ side }: Pick<SideProps, 'side'>) {
   const open = useIsPanelOpen(side);
   return (
-    <button
-      type="button"
-      className={controls['icon']}
+    <Button
+      look="icon"
       aria-label={TITLES[side]}
       aria-expanded={open}
       title={`${open ? 'Hide' : 'Show'} the ${side}`}
       onClick={() => openPanel(side, !open)}
     >
       <SideIcon side={SIDES[side]} open={open} />
-    </button>
+    </Button>
   );
 }
 

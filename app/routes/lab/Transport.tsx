@@ -15,8 +15,8 @@ import { step, toEnd, togglePlay, toStart } from '../../session/navigate.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { formatPosition } from './position.ts';
 import { hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import styles from './transport.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 /** Loaded lazily, so that it does not delay the diagram. */
 const Scrubber = lazyComponent(
@@ -28,11 +28,16 @@ export function Transport({ run }: { readonly run: OpenRecording }) {
   return (
     <div role="group" aria-label="Playback" className={styles['transport']}>
       <div className={styles['buttons']}>
-        <Button name="To start" keys="Home" onClick={toStart} icon={<ToStartIcon />} />
-        <Button name="Step back" keys="←" onClick={() => step(-1)} icon={<BackIcon />} />
+        <TransportButton name="To start" keys="Home" onClick={toStart} icon={<ToStartIcon />} />
+        <TransportButton name="Step back" keys="←" onClick={() => step(-1)} icon={<BackIcon />} />
         <Play run={run} />
-        <Button name="Step forward" keys="→" onClick={() => step(1)} icon={<ForwardIcon />} />
-        <Button name="To end" keys="End" onClick={toEnd} icon={<ToEndIcon />} />
+        <TransportButton
+          name="Step forward"
+          keys="→"
+          onClick={() => step(1)}
+          icon={<ForwardIcon />}
+        />
+        <TransportButton name="To end" keys="End" onClick={toEnd} icon={<ToEndIcon />} />
       </div>
       <Position run={run} />
       <Scrubber run={run} />
@@ -41,24 +46,18 @@ export function Transport({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-interface ButtonProps {
+interface TransportButtonProps {
   readonly name: string;
   readonly keys: string;
   readonly icon: React.ReactNode;
   readonly onClick: () => void;
 }
 
-function Button({ name, keys, icon, onClick }: ButtonProps) {
+function TransportButton({ name, keys, icon, onClick }: TransportButtonProps) {
   return (
-    <button
-      type="button"
-      className={controls['icon']}
-      aria-label={name}
-      title={`${name} (${keys})`}
-      onClick={onClick}
-    >
+    <Button look="icon" aria-label={name} title={`${name} (${keys})`} onClick={onClick}>
       {icon}
-    </button>
+    </Button>
   );
 }
 

@@ -9,6 +9,7 @@ import { player } from '../../session/player.ts';
 import { stop } from '../../session/protocol/run-source.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { drafts } from './drafts.ts';
 import { editor, typeProblems } from './editor-instance.ts';
 import type { LineError } from './editor/code-editor.ts';
@@ -19,7 +20,6 @@ import { Toolbar } from './Toolbar.tsx';
 import { watchedFile } from './watch.ts';
 import { workspace } from './workspace.ts';
 import styles from './playground.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 const GUIDE = new URL('../../../docs/writing-protocols.md', import.meta.url).href;
 
@@ -102,9 +102,9 @@ function StatusLine({ line }: { readonly line: number }) {
       <span aria-live="polite">{line > 0 && `The selected event comes from line ${line}.`}</span>
       <span>{line === 0 && usual}</span>
       {status === 'loading' && (
-        <button type="button" className={controls['link']} onClick={stop}>
+        <Button look="link" onClick={stop}>
           Stop the run
-        </button>
+        </Button>
       )}
       <a href={GUIDE} download="writing-protocols.md">
         Tutorial and reference

@@ -8,11 +8,11 @@ import { panels } from '../lab/keys/panels.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { protocolStore, type ProtocolState } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { EditorPanel } from './EditorPanel.tsx';
 import { runWatchedFile } from './watch.ts';
 import { openLatest, runText } from './workspace.ts';
 import styles from './playground.module.css';
-import controls from '../../ui/style/controls.module.css';
 
 export function Playground() {
   const status = useStore(protocolStore, (state) => state.status);
@@ -62,9 +62,9 @@ function Message({ status }: Pick<ProtocolState, 'status'>) {
       <p>
         The code can still slow down this tab, and it decides what the run and its verdicts say.
       </p>
-      <button type="button" className={controls['primary']} onClick={runText}>
+      <Button look="primary" onClick={runText}>
         <PlayIcon /> Run this code
-      </button>
+      </Button>
     </>
   );
 }

@@ -6,6 +6,7 @@ import { count } from '../../../sim-core/base/format.ts';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { useReportError } from '../../ui/failures/Section.tsx';
 import { CLASSIC_IDS, loadClassicSource } from '../../panels/code/classic-source.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { drafts, type Draft } from './drafts.ts';
 import { EXAMPLES, findTitle, STARTER } from './examples.ts';
 import { downloadText, openSourceFile } from './files.ts';
@@ -17,9 +18,7 @@ export function Toolbar() {
   const picker = useRef<HTMLInputElement>(null);
   return (
     <div className={styles['bar']} role="group" aria-label="Files">
-      <button type="button" className={controls['button']} onClick={() => openText(STARTER)}>
-        New
-      </button>
+      <Button onClick={() => openText(STARTER)}>New</Button>
       <Menu name="Examples">
         {(choose) => (
           <ul>
@@ -36,22 +35,12 @@ export function Toolbar() {
       </Menu>
       <Menu name="Drafts">{(choose) => <DraftList onChoose={choose} />}</Menu>
       <span className={styles['space']} />
-      <button
-        type="button"
-        className={controls['button']}
-        title="Open a .ts file"
-        onClick={() => picker.current?.click()}
-      >
+      <Button title="Open a .ts file" onClick={() => picker.current?.click()}>
         Open
-      </button>
-      <button
-        type="button"
-        className={controls['button']}
-        title="Download as a .ts file"
-        onClick={downloadText}
-      >
+      </Button>
+      <Button title="Download as a .ts file" onClick={downloadText}>
         Download
-      </button>
+      </Button>
       <input
         ref={picker}
         type="file"
@@ -144,15 +133,13 @@ function DraftRow({ draft, onChoose }: { readonly draft: Draft; readonly onChoos
       >
         {title} <small>{`${countLines(source)}, ${TIME_FORMAT.format(savedAt)}`}</small>
       </button>
-      <button
-        type="button"
-        className={controls['button']}
+      <Button
         aria-label={`${action} ${title}`}
         onClick={() => (isConfirming ? discardDraft(id) : setConfirming(true))}
         onBlur={() => setConfirming(false)}
       >
         {action}
-      </button>
+      </Button>
     </li>
   );
 }

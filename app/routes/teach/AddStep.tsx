@@ -11,6 +11,7 @@ import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
 import type { LessonStep, Step } from '../../../sim-core/teaching/pack.ts';
 import { search } from '../gallery/search.ts';
 import { groupByTheme } from '../../session/themes.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { addRow, updateDraft, type Draft } from './draft.ts';
 import { newQuestion } from './merge-drafts.ts';
 import { OutdatedRun } from './OutdatedRun.tsx';
@@ -32,23 +33,13 @@ export function AddStep() {
       <LinkForm />
       <Picker name="Challenge" groups={LEVELS} onAdd={(challenge) => add({ challenge })} />
       <p className={styles['ways']}>
-        <button type="button" className={controls['button']} onClick={() => add({ heading: '' })}>
-          Add a heading
-        </button>
-        <button
-          type="button"
-          className={controls['button']}
-          onClick={() => addNew((question) => ({ question, ask: '', choices: ['', ''] }))}
-        >
+        <Button onClick={() => add({ heading: '' })}>Add a heading</Button>
+        <Button onClick={() => addNew((question) => ({ question, ask: '', choices: ['', ''] }))}>
           Add a multiple-choice question
-        </button>
-        <button
-          type="button"
-          className={controls['button']}
-          onClick={() => addNew((question) => ({ question, ask: '' }))}
-        >
+        </Button>
+        <Button onClick={() => addNew((question) => ({ question, ask: '' }))}>
           Add a free-text question
-        </button>
+        </Button>
       </p>
     </section>
   );
@@ -127,14 +118,9 @@ function Picker({ name, groups, onAdd }: PickerProps) {
           </optgroup>
         ))}
       </select>
-      <button
-        type="button"
-        className={controls['button']}
-        disabled={picked === ''}
-        onClick={() => onAdd(picked)}
-      >
+      <Button disabled={picked === ''} onClick={() => onAdd(picked)}>
         Add {name.toLowerCase()}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -169,9 +155,9 @@ function LinkForm() {
           placeholder="#/store/counter?seed=7"
           onChange={({ target }) => setLink(target.value)}
         />
-        <button type="submit" className={controls['button']} disabled={link.trim() === ''}>
+        <Button type="submit" disabled={link.trim() === ''}>
           Add run
-        </button>
+        </Button>
       </div>
       {error !== null && <ErrorNotice sentence={error} />}
       {lastAdded !== null && <OutdatedRun key={lastAdded} link={lastAdded} />}

@@ -8,6 +8,7 @@ import type { LessonChoices, StudentAnswer } from '../../../sim-core/teaching/an
 import { readAnswersInLink } from '../../../sim-core/teaching/read-answers.ts';
 import { SafeText as Quoting } from '../../ui/controls/SafeText.tsx';
 import { findAnswer, note, notebook } from '../../session/notebook.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Courses } from './Courses.tsx';
 import { getStepTarget } from './progress.ts';
 import { hasConflict } from './restore-answers.ts';
@@ -60,9 +61,7 @@ function Conflict({ answer }: { readonly answer: StudentAnswer }) {
       {isText && (
         <>
           <p className={styles['own']}>{findAnswer(answers, answer)?.text}</p>
-          <button type="button" className={controls['button']} onClick={() => note(answer)}>
-            Replace it with the file’s text
-          </button>
+          <Button onClick={() => note(answer)}>Replace it with the file’s text</Button>
         </>
       )}
     </>

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { count } from '../../../sim-core/base/format.ts';
 import { MAX_LENGTHS } from '../../../sim-core/teaching/pack.ts';
 import { SaveButton, StorageNotice } from '../../panels/notices/StorageNotice.tsx';
+import { Button } from '../../ui/controls/Button.tsx';
 import { AddStep } from './AddStep.tsx';
 import {
   canUndo,
@@ -33,22 +34,12 @@ export function CourseEditor() {
     <>
       <h1>Make a course</h1>
       <p className={styles['ways']}>
-        <button
-          type="button"
-          className={controls['button']}
-          disabled={!canUndo(edits, draft)}
-          onClick={undoChange}
-        >
+        <Button disabled={!canUndo(edits, draft)} onClick={undoChange}>
           Undo
-        </button>
-        <button
-          type="button"
-          className={controls['button']}
-          disabled={isEmpty}
-          onClick={() => updateDraft(emptyDraft)}
-        >
+        </Button>
+        <Button disabled={isEmpty} onClick={() => updateDraft(emptyDraft)}>
           Start over
-        </button>
+        </Button>
         {!isEmpty && problem === null && (
           <span className={styles['soft']}>Your draft is stored on this device.</span>
         )}
@@ -86,16 +77,12 @@ function EarlierDrafts({ earlier }: { readonly earlier: readonly Draft[] }) {
         return (
           <li key={index} className={styles['ways']}>
             <span>{`Earlier draft: “${title}”, ${count(draft.rows.length, 'step')}`}</span>
-            <button type="button" className={controls['link']} onClick={() => switchDraft(draft)}>
+            <Button look="link" onClick={() => switchDraft(draft)}>
               Open<span className={controls['hidden']}> {title}</span>
-            </button>
-            <button
-              type="button"
-              className={controls['link']}
-              onClick={() => deleteEarlierDraft(draft)}
-            >
+            </Button>
+            <Button look="link" onClick={() => deleteEarlierDraft(draft)}>
               Delete<span className={controls['hidden']}> {title}</span>
-            </button>
+            </Button>
           </li>
         );
       })}

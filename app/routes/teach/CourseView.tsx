@@ -7,6 +7,7 @@ import type { Pack, Step } from '../../../sim-core/teaching/pack.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { course, enterCourse, leaveCourse } from '../../session/course.ts';
 import { notebook } from '../../session/notebook.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { packToDraft, switchDraft } from './draft.ts';
 import { goTo } from './scrolling.ts';
 import { SubmitAnswers } from './SubmitAnswers.tsx';
@@ -86,9 +87,7 @@ function SolvedCopy({ pack }: { readonly pack: Pack }) {
   return (
     <p role="status" className={styles['notice']}>
       This copy of the course lacks solutions. Your earlier copy has them and is still stored.{' '}
-      <button type="button" className={controls['button']} onClick={() => storePack(solved)}>
-        Use the copy with solutions
-      </button>
+      <Button onClick={() => storePack(solved)}>Use the copy with solutions</Button>
     </p>
   );
 }
@@ -112,9 +111,9 @@ function ContinueButton({ step, index, hasStarted }: ContinueButtonProps) {
   }
   const show = () => document.getElementById(`step-${index + 1}`)?.scrollIntoView();
   return (
-    <button type="button" className={controls['primary']} onClick={show}>
+    <Button look="primary" onClick={show}>
       {label}
-    </button>
+    </Button>
   );
 }
 
@@ -216,25 +215,21 @@ function CourseActions({ pack }: { readonly pack: Pack }) {
   };
   return (
     <p className={styles['ways']}>
-      <button type="button" className={controls['button']} onClick={copy}>
-        {isMine ? 'Edit this course' : 'Copy and edit'}
-      </button>
+      <Button onClick={copy}>{isMine ? 'Edit this course' : 'Copy and edit'}</Button>
       {pack === SEMESTER && (
         <a href={MODEL_ANSWERS} download="semester.md" className={controls['button']}>
           For lecturers: model answers
         </a>
       )}
       {isOpen && (
-        <button
-          type="button"
-          className={controls['button']}
+        <Button
           onClick={() => {
             leaveCourse();
             goTo('#/teach');
           }}
         >
           Leave the course
-        </button>
+        </Button>
       )}
     </p>
   );

@@ -5,6 +5,7 @@ import { count } from '../../../sim-core/base/format.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { course, leaveCourse } from '../../session/course.ts';
 import { notebook } from '../../session/notebook.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { SubmitAnswers } from './SubmitAnswers.tsx';
 import { findPack, packs, removePack, undoRemoval } from './packs.ts';
 import { PacksNotice } from './PacksNotice.tsx';
@@ -72,9 +73,7 @@ function MissingCourse() {
   return (
     <p role="status" className={styles['notice']}>
       {`You are in the course “${open.title}”, but this browser does not have its file.`}{' '}
-      <button type="button" className={controls['button']} onClick={() => leaveCourse()}>
-        Leave the course
-      </button>
+      <Button onClick={() => leaveCourse()}>Leave the course</Button>
     </p>
   );
 }
@@ -96,9 +95,9 @@ function CourseCard({ pack }: { readonly pack: Pack }) {
         {minutes > 0 && <span>{minutes} minutes</span>}
         {done > 0 && <span>{done} answered</span>}
         {isOpened && (
-          <button type="button" className={controls['link']} onClick={() => removePack(pack)}>
+          <Button look="link" onClick={() => removePack(pack)}>
             Remove<span className={controls['hidden']}> {pack.title}</span>
-          </button>
+          </Button>
         )}
       </p>
     </li>
@@ -114,9 +113,7 @@ function RemovalNotice() {
           {removal.hasSolvedCopy
             ? 'The copy without solutions was removed. Your copy with solutions is still stored.'
             : 'The course was removed. Your answers are still stored.'}{' '}
-          <button type="button" className={controls['button']} onClick={undoRemoval}>
-            Undo
-          </button>
+          <Button onClick={undoRemoval}>Undo</Button>
         </>
       )}
     </p>

@@ -12,6 +12,7 @@ import {
   type CustomQuestion,
   type Step,
 } from '../../../sim-core/teaching/pack.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { updateDraft, replaceRow, type Row } from './draft.ts';
 import { getStepTarget } from './progress.ts';
 import controls from '../../ui/style/controls.module.css';
@@ -215,25 +216,22 @@ function ChoiceFields({ row, step, set, choices }: ChoiceFieldsProps) {
               set({ ...step, choices: choices.with(index, target.value) }, `choice ${index}`);
             }}
           />
-          <button
-            type="button"
-            className={controls['icon']}
+          <Button
+            look="icon"
             aria-label={`Remove choice ${index + 1}`}
             disabled={choices.length <= 2}
             onClick={() => remove(index)}
           >
             ✕
-          </button>
+          </Button>
         </div>
       ))}
-      <button
-        type="button"
-        className={controls['button']}
+      <Button
         disabled={choices.length >= MAX_CHOICES}
         onClick={() => set({ ...step, choices: [...choices, ''] }, `more ${choices.length}`)}
       >
         Add a choice
-      </button>
+      </Button>
     </fieldset>
   );
 }

@@ -3,9 +3,9 @@
  * arrow key.
  */
 import { useLayoutEffect, useRef, useState, type DragEvent, type KeyboardEvent } from 'react';
+import { Button } from '../../ui/controls/Button.tsx';
 import { updateDraft, moveRow, removeRow, type Row } from './draft.ts';
 import { RowFields, getStepTitle } from './RowFields.tsx';
-import controls from '../../ui/style/controls.module.css';
 import styles from './rows.module.css';
 
 export interface RowsProps {
@@ -129,34 +129,31 @@ function RowButtons({ row, index, isLast, move }: RowButtonsProps) {
   const title = getStepTitle(row.step);
   return (
     <>
-      <button
-        type="button"
-        className={controls['icon']}
+      <Button
+        look="icon"
         data-by="up"
         aria-label={`Move ${title} up`}
         disabled={index === 0}
         onClick={() => move(row, index - 1, 'up')}
       >
         ↑
-      </button>
-      <button
-        type="button"
-        className={controls['icon']}
+      </Button>
+      <Button
+        look="icon"
         data-by="down"
         aria-label={`Move ${title} down`}
         disabled={isLast}
         onClick={() => move(row, index + 1, 'down')}
       >
         ↓
-      </button>
-      <button
-        type="button"
-        className={controls['icon']}
+      </Button>
+      <Button
+        look="icon"
         aria-label={`Remove ${title}`}
         onClick={() => updateDraft((draft) => removeRow(draft, row.key))}
       >
         ✕
-      </button>
+      </Button>
     </>
   );
 }

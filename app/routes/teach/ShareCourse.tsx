@@ -6,10 +6,10 @@ import { writePack, writePackForLink, type Pack } from '../../../sim-core/teachi
 import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
 import { fileName, saveJson } from '../../ui/page/save.ts';
 import { CopyField } from '../../panels/share/CopyField.tsx';
+import { Button } from '../../ui/controls/Button.tsx';
 import { draftToPack, type Draft } from './draft.ts';
 import { storePack } from './packs.ts';
 import { goTo } from './scrolling.ts';
-import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
 
 export function ShareCourse({ draft }: { readonly draft: Draft }) {
@@ -49,27 +49,19 @@ function Files({ pack }: { readonly pack: Pack }) {
   return (
     <>
       <p className={styles['ways']}>
-        <button
-          type="button"
-          className={controls['primary']}
-          onClick={() => saveJson(name, writePack(pack, 'without'))}
-        >
+        <Button look="primary" onClick={() => saveJson(name, writePack(pack, 'without'))}>
           Save for students
-        </button>
+        </Button>
         {hasQuestions && (
-          <button
-            type="button"
-            className={controls['button']}
+          <Button
             onClick={() => {
               saveJson(name.replace('.json', '-answers.json'), writePack(pack, 'with solutions'));
             }}
           >
             Save with solutions
-          </button>
+          </Button>
         )}
-        <button type="button" className={controls['button']} onClick={show}>
-          Preview the course
-        </button>
+        <Button onClick={show}>Preview the course</Button>
       </p>
       {hasQuestions && (
         <p className={styles['soft']}>

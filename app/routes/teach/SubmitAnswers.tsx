@@ -17,6 +17,7 @@ import { currentTime, saveAnswers, createSubmission } from '../../panels/notices
 import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { mergeAnswers, notebook, studentName, updateAnswers } from '../../session/notebook.ts';
 import { CopyField } from '../../panels/share/CopyField.tsx';
+import { Button } from '../../ui/controls/Button.tsx';
 import { getCourseAnswers } from './progress.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
@@ -81,9 +82,9 @@ function SubmitOptions({ handed }: { readonly handed: StudentAnswers }) {
   const link = writeAnswersLink({ ...handed, saved });
   return (
     <>
-      <button type="button" className={controls['primary']} onClick={() => saveAnswers(handed)}>
+      <Button look="primary" onClick={() => saveAnswers(handed)}>
         Save as a file
-      </button>
+      </Button>
       {link.length <= MAX_PACKED_LENGTH ? (
         <CopyField
           name="Link"
@@ -117,16 +118,13 @@ function DeleteAnswers({ answers }: { readonly answers: readonly StudentAnswer[]
   return (
     <p role="status" className={styles['undo']}>
       {answers.length > 0 && (
-        <button type="button" className={controls['link']} onClick={deleteAll}>
+        <Button look="link" onClick={deleteAll}>
           Delete all my answers
-        </button>
+        </Button>
       )}
       {answers.length === 0 && deleted.answers.length > 0 && (
         <>
-          {count(deleted.answers.length, 'answer')} deleted.{' '}
-          <button type="button" className={controls['button']} onClick={undo}>
-            Undo
-          </button>
+          {count(deleted.answers.length, 'answer')} deleted. <Button onClick={undo}>Undo</Button>
         </>
       )}
     </p>

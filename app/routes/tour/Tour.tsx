@@ -4,13 +4,14 @@
  */
 import { useState } from 'react';
 import type { MessageName } from '../../../sim-core/spec/spec.ts';
-import { Logo } from '../../ui/controls/icons.tsx';
 import { ToolIcon } from '../../panels/editing/tool-icons.tsx';
 import { findTool } from '../../panels/editing/tools.ts';
 import { Section } from '../../ui/failures/Section.tsx';
 import { takeFocus } from '../../ui/page/take-focus.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { followStarters } from '../../session/next-lesson.ts';
+import { Brand } from '../../ui/controls/Brand.tsx';
+import { Button } from '../../ui/controls/Button.tsx';
 import controls from '../../ui/style/controls.module.css';
 import { describeDrop } from './narration.ts';
 import { parseStep, STEPS, toStepHash } from './steps.ts';
@@ -36,9 +37,7 @@ export function Tour({ query }: TourProps) {
   return (
     <div className={styles['page']}>
       <header className={styles['top']}>
-        <a href="#/" className={controls['brand']}>
-          <Logo /> <span>Lightcone</span>
-        </a>
+        <Brand />
         <a href="#/" className={controls['button']}>
           Exit the tour
         </a>
@@ -80,22 +79,12 @@ interface DropButtonsProps {
 function DropButtons({ interaction: { hasTool, toggleTool }, dropped, onDrop }: DropButtonsProps) {
   return (
     <>
-      <button
-        type="button"
-        className={controls['button']}
-        aria-pressed={hasTool}
-        data-state={hasTool ? 'on' : undefined}
-        onClick={toggleTool}
-      >
+      <Button aria-pressed={hasTool} data-state={hasTool ? 'on' : undefined} onClick={toggleTool}>
         <ToolIcon tool="drop" /> {findTool('drop')?.name}
-      </button>
-      <button
-        type="button"
-        className={controls['button']}
-        onClick={() => onDrop(dropped ? null : FIRST_READ)}
-      >
+      </Button>
+      <Button onClick={() => onDrop(dropped ? null : FIRST_READ)}>
         {dropped ? 'Undo' : 'Do it for me'}
-      </button>
+      </Button>
     </>
   );
 }
@@ -104,19 +93,14 @@ function StepButtons({ index }: { readonly index: number }) {
   return (
     <nav className={styles['steps']} aria-label="Tour">
       {/* A disabled button would lose the focus. */}
-      <button
-        type="button"
-        className={controls['button']}
-        aria-disabled={index === 0}
-        onClick={() => index > 0 && goToStep(index - 1)}
-      >
+      <Button aria-disabled={index === 0} onClick={() => index > 0 && goToStep(index - 1)}>
         Back
-      </button>
+      </Button>
       <span>{`${index + 1} of ${STEPS.length}`}</span>
       {index < STEPS.length - 1 ? (
-        <button type="button" className={controls['primary']} onClick={() => goToStep(index + 1)}>
+        <Button look="primary" onClick={() => goToStep(index + 1)}>
           Next
-        </button>
+        </Button>
       ) : (
         <a
           ref={takeFocus}

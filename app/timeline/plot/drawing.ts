@@ -37,8 +37,9 @@ export interface DisplayState {
   readonly order: EvidenceOrder | null;
   /** Events on which the user asked "Why?" to reach the selection, in that order. */
   readonly causes: readonly number[];
+  /** The run before the user's edit, drawn behind this one. */
   readonly previousRun: PreviousRun | null;
-  /** Indexed by event: 1 if the compared run has no such event. */
+  /** Indexed by event: 1 if the compared run has no such event, 2 if its counterpart differs. */
   readonly differs: Uint8Array | null;
   /** The event that decided a prediction, with a short label. */
   readonly decided: DecidedEvent | null;
@@ -52,7 +53,7 @@ export interface DisplayState {
   readonly showsAll: boolean;
 }
 
-export interface DecidedEvent {
+interface DecidedEvent {
   readonly event: number;
   readonly words: string;
 }

@@ -101,7 +101,7 @@ function logSteps({ states }: TraceData): Uint32Array {
 
 /** Returns the table after the node has fully handled the event. */
 export function logTableAt(trace: Trace, event: number): LogTable {
-  const { first, last } = event < 0 ? { first: -1, last: -1 } : findInputRange(trace, event);
+  const { first, last } = findInputRange(trace, event);
   const replicas = trace.nodes.flatMap(({ name }, lane): Replica[] => {
     const part = findLogPart(trace.stateAt(lane, last));
     if (!part) return [];

@@ -2,7 +2,7 @@
 import { useState, type ReactNode } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import { shorten } from '../../../model/text/recorded-sentences.ts';
-import controls from '../../../ui/style/controls.module.css';
+import { Button } from '../../../ui/controls/Button.tsx';
 
 const MAX_TEXT_LENGTH = 300;
 const PAGE_SIZE = 50;
@@ -14,14 +14,13 @@ export function LongText({ text }: { readonly text: string }) {
   return (
     <>
       {isWhole ? text : shorten(text, MAX_TEXT_LENGTH / 2)}{' '}
-      <button
-        type="button"
-        className={controls['link']}
+      <Button
+        look="link"
         aria-expanded={isWhole}
         onClick={() => setExpanded(isWhole ? null : text)}
       >
         {isWhole ? 'Show less' : `Show all ${formatNumber(text.length)} characters`}
-      </button>
+      </Button>
     </>
   );
 }
@@ -37,9 +36,9 @@ export function LongList<Item>({ items, children }: LongListProps<Item>) {
     <>
       {children(items.slice(0, length))}
       {items.length > length && (
-        <button type="button" className={controls['link']} onClick={() => setLength(4 * length)}>
+        <Button look="link" onClick={() => setLength(4 * length)}>
           … {formatNumber(items.length - length)} more
-        </button>
+        </Button>
       )}
     </>
   );

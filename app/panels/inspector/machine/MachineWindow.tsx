@@ -1,6 +1,7 @@
 /** State machine viewport. Supports pan and zoom by pointer, buttons and keys. */
 import { useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { capturePointer } from '../../../ui/page/capture-pointer.ts';
 import { useSize } from '../../../ui/page/use-size.ts';
 import { MachinePlaceholder } from './MachinePlaceholder.tsx';
@@ -19,7 +20,6 @@ import {
   type Viewport,
 } from './viewport.ts';
 import styles from './machine.module.css';
-import controls from '../../../ui/style/controls.module.css';
 
 export interface MachineWindowProps {
   readonly diagram: StateDiagram;
@@ -87,15 +87,9 @@ interface ToolProps {
 
 function Tool({ label, words, onUse }: ToolProps) {
   return (
-    <button
-      type="button"
-      className={controls['icon']}
-      aria-label={label}
-      title={label}
-      onClick={onUse}
-    >
+    <Button look="icon" aria-label={label} title={label} onClick={onUse}>
       {words}
-    </button>
+    </Button>
   );
 }
 

@@ -25,7 +25,7 @@ export interface StatesPanelProps {
 
 export function StatesPanel({ run, event, table }: StatesPanelProps) {
   const { trace } = run;
-  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const until = findInputRange(trace, event).last;
   const now = useMemo(() => computeStates(run, until, table), [run, until, table]);
   return (
     <section className={beside['panel']} aria-label={table.title}>

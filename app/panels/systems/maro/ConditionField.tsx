@@ -7,6 +7,7 @@ import { dryRun } from '../../../../sim-core/conditions/dry-run.ts';
 import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
 import { setText } from '../../../session/change-run.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import type { PushedMessage, TableView } from './conditions-at.ts';
 import { listSenders, describeNoFiring } from './conditions-text.ts';
 import controls from '../../../ui/style/controls.module.css';
@@ -85,14 +86,10 @@ interface ButtonsProps {
 function Buttons({ isReady, isSet, onReset }: ButtonsProps) {
   return (
     <p className={styles['ways']}>
-      <button type="submit" className={controls['button']} disabled={!isReady}>
+      <Button type="submit" disabled={!isReady}>
         Run this condition
-      </button>
-      {isSet && (
-        <button type="button" className={controls['button']} onClick={onReset}>
-          Reset
-        </button>
-      )}
+      </Button>
+      {isSet && <Button onClick={onReset}>Reset</Button>}
     </p>
   );
 }

@@ -26,7 +26,7 @@ export interface ConditionsPanelProps {
 export function ConditionsPanel({ run, event, table }: ConditionsPanelProps) {
   const { trace } = run;
   const { part, title, nouns } = table;
-  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const until = findInputRange(trace, event).last;
   const [now] = useMemo(() => computeTables(run, until, part), [run, until, part]);
   if (!now) return <p className={styles['none']}>There is no table yet.</p>;
   const senders: Senders = { trace, names: Object.values(now.table.peers).flat() };

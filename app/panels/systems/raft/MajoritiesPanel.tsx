@@ -9,6 +9,7 @@ import { leaveFocus } from '../../../ui/page/leave-focus.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { currentEvent, goTo, player } from '../../../session/player.ts';
 import { findInputRange } from '../../../model/trace-index/changes.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { findFirstDisjoint } from './disjoint.ts';
 import { RADIUS, SMALL_RADIUS, HEIGHT, WIDTH } from './layout.ts';
 import { computeMajorities, type Contender, type Majorities } from './majorities-at.ts';
@@ -26,7 +27,6 @@ import {
   type PlacedServer,
 } from './scene.ts';
 import beside from '../../../ui/style/beside.module.css';
-import controls from '../../../ui/style/controls.module.css';
 import styles from './majorities.module.css';
 
 export default function MajoritiesPanel({ run }: { readonly run: OpenRecording }) {
@@ -63,7 +63,7 @@ export function ProjectedMajorities({ run }: { readonly run: OpenRecording }) {
 
 function useMajorities({ trace, spans, momentAt }: OpenRecording) {
   const event = useStore(player, (state) => currentEvent(state, trace));
-  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const until = findInputRange(trace, event).last;
   return useMemo(() => {
     const majorities = computeMajorities(trace, until);
     const partitions =
@@ -78,9 +78,7 @@ function JumpToDisjoint({ run: { trace } }: { readonly run: OpenRecording }) {
   if (event === null) return null;
   return (
     <p className={styles['elsewhere']}>
-      <button
-        type="button"
-        className={controls['button']}
+      <Button
         onMouseDown={leaveFocus}
         onClick={({ currentTarget }) => {
           // On a phone, the diagram has scrolled out of view.
@@ -89,7 +87,7 @@ function JumpToDisjoint({ run: { trace } }: { readonly run: OpenRecording }) {
         }}
       >
         {`At ${formatTime(trace.at(event))}, two majorities share no server`}
-      </button>
+      </Button>
     </p>
   );
 }

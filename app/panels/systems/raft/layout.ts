@@ -7,7 +7,13 @@
  *             ╎            a partition splits the ring in two, if the order allows it
  *      (S4)   ╎   (S3)
  */
-import { between, distance, type Point } from '../../../model/canvas/geometry.ts';
+import {
+  formatPoint,
+  turnsRight,
+  between,
+  distance,
+  type Point,
+} from '../../../model/canvas/geometry.ts';
 
 export const WIDTH = 342;
 export const HEIGHT = 236;
@@ -134,11 +140,6 @@ function convexHull(points: readonly Point[]): readonly Point[] {
   return [...half(sorted), ...half(sorted.toReversed())];
 }
 
-/** True if the path a, b, c turns right in screen coordinates, where y grows downwards. */
-function turnsRight(a: Point, b: Point, c: Point): boolean {
-  return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 1e-6;
-}
-
 /** Distance between a label and a server. */
 const CLEARANCE = RADIUS + 14;
 
@@ -167,8 +168,4 @@ export function placeLabel(points: readonly Point[], taken: readonly Point[]): P
 
 function translate({ x, y }: Point, by: Point): Point {
   return { x: x + by.x, y: y + by.y };
-}
-
-function formatPoint({ x, y }: Point): string {
-  return `${x.toFixed(1)} ${y.toFixed(1)}`;
 }

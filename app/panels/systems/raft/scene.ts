@@ -4,7 +4,7 @@ import { separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import type { Spans } from '../../../../sim-core/trace/spans.ts';
 import type { Point } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { computeCuts, type Cut } from '../../topology/cuts.ts';
+import { asPartition, computeCuts, type Cut } from '../../topology/cuts.ts';
 import {
   outlinePath,
   chooseOrder,
@@ -126,9 +126,4 @@ function placeTitle({ x, y }: Point = { x: WIDTH / 2, y: 0 }): Point {
   const [half, away] = [52, 48];
   const across = Math.max(half, Math.min(WIDTH - half, x));
   return { x: across, y: y < HEIGHT / 2 ? y - away : y + away };
-}
-
-/** The cast is safe because the network recorded the partition. */
-function asPartition(partition: Json): Partition {
-  return partition as unknown as Partition;
 }

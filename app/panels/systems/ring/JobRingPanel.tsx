@@ -29,7 +29,7 @@ export interface JobRingPanelProps {
 }
 
 export function JobRingPanel({ run: { trace, momentAt }, event, table }: JobRingPanelProps) {
-  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const until = findInputRange(trace, event).last;
   const ring = useMemo(
     () => computeJobRing(trace, momentAt(until), table),
     [trace, momentAt, until, table],

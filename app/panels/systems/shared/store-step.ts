@@ -31,7 +31,7 @@ export function computeStoreStep(
   event: number,
   part: string,
 ): StoreStep {
-  const { first, last } = event < 0 ? { first: event, last: event } : findInputRange(trace, event);
+  const { first, last } = findInputRange(trace, event);
   const now = momentAt(last).nodes;
   const before = first > 0 ? momentAt(first - 1).nodes : [];
   const stores = findStorageLanes(trace, part).flatMap((lane): StoreNode[] => {

@@ -28,7 +28,7 @@ export interface SocketsPanelProps {
 }
 
 export function SocketsPanel({ run: { trace, momentAt }, event }: SocketsPanelProps) {
-  const until = event < 0 ? event : findInputRange(trace, event).last;
+  const until = findInputRange(trace, event).last;
   const now = useMemo(() => socketsAt(trace, momentAt(until)), [trace, momentAt, until]);
   const at: SocketsContext = { trace, until, now };
   return (

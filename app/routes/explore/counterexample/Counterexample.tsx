@@ -8,6 +8,7 @@ import controls from '../../../ui/style/controls.module.css';
 import { MAX_STATES } from '../../../../sim-core/jobs/schemas.ts';
 import type { MinimizeReport as Report } from '../../../../sim-core/reports/search.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { DEFAULT_SEARCH_BYTES } from '../../../worker/job-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
@@ -90,13 +91,9 @@ function Counterexample({ run, verdict }: ExploreTarget) {
       <div ref={controlsBox} className={styles['further']} tabIndex={-1}>
         {isRunning && <Progress {...getProgress(report)} onStop={keepingFocus(stop)} />}
         {hasMore && (
-          <button
-            type="button"
-            className={controls['button']}
-            onClick={keepingFocus(() => restart(is !== 'stopped'))}
-          >
+          <Button onClick={keepingFocus(() => restart(is !== 'stopped'))}>
             {is === 'stopped' ? 'Start over' : 'Search further for a shorter run'}
-          </button>
+          </Button>
         )}
       </div>
       <p role="status" className={controls['hidden']}>

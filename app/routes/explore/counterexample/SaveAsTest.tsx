@@ -4,6 +4,7 @@ import { Window } from '../../../ui/controls/Window.tsx';
 import { fileName, save } from '../../../ui/page/save.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { CopyField } from '../../../panels/share/CopyField.tsx';
+import { Button } from '../../../ui/controls/Button.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import styles from './counterexample.module.css';
 
@@ -21,9 +22,7 @@ export function SaveAsTest({ run, text }: { readonly run: OpenRun; readonly text
             text={text}
             rows={rows}
           />
-          <button type="button" className={controls['button']} onClick={() => save(name, text)}>
-            Save as a file
-          </button>
+          <Button onClick={() => save(name, text)}>Save as a file</Button>
         </div>
       </Window>
     </Dialog.Root>

@@ -2,8 +2,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { count } from '../../../../sim-core/base/format.ts';
-import { writeLink } from '../../../../sim-core/spec/link.ts';
-import { ENGINE_FORMAT } from '../../../../sim-core/trace/fingerprint.ts';
+import { writeRunLink } from '../../../../sim-core/spec/link.ts';
 import { NoticedIcon, ViolatedIcon } from '../../../ui/controls/icons.tsx';
 import { openRun, type OpenRun } from '../../../model/run/open-run.ts';
 import controls from '../../../ui/style/controls.module.css';
@@ -116,7 +115,6 @@ function Verdict({ verdict, hasWitness }: VerdictProps) {
 }
 
 /** Links to the run in logical time, because its physical times are meaningless. */
-function linkTo({ spec, fingerprint, trace }: OpenRun, claim: string): string {
-  const view = { claim, axis: 'logical', at: trace.length - 1 } as const;
-  return writeLink({ spec, fingerprint, format: ENGINE_FORMAT, view });
+function linkTo(run: OpenRun, claim: string): string {
+  return writeRunLink(run, { claim, axis: 'logical', at: run.trace.length - 1 });
 }

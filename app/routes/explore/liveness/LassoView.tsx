@@ -1,7 +1,6 @@
 /** A lasso: its diagram, its verdict, and a link to its run. */
 import { useMemo, useState } from 'react';
-import { writeLink } from '../../../../sim-core/spec/link.ts';
-import { ENGINE_FORMAT } from '../../../../sim-core/trace/fingerprint.ts';
+import { writeRunLink } from '../../../../sim-core/spec/link.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { openRun } from '../../../model/run/open-run.ts';
 import controls from '../../../ui/style/controls.module.css';
@@ -14,7 +13,6 @@ const EXTRA_HEIGHT = 280;
 
 export function LassoView({ claim, run: payload }: CounterexampleRun) {
   const run = useMemo(() => openRun(payload), [payload]);
-  const { spec, fingerprint } = run;
   const verdicts = useMemo(() => run.verdicts.filter((one) => one.claim === claim), [run, claim]);
   const [view, setView] = useState<TimeView | null>(null);
   const [selected, select] = useState<number | null>(null);
@@ -34,10 +32,7 @@ export function LassoView({ claim, run: payload }: CounterexampleRun) {
         onVerdict={() => select(verdicts[0]?.lasso?.from ?? null)}
       />
       <p>{verdicts[0]?.sentence}</p>
-      <a
-        className={controls['primary']}
-        href={writeLink({ spec, fingerprint, format: ENGINE_FORMAT, view: {} })}
-      >
+      <a className={controls['primary']} href={writeRunLink(run)}>
         Open the lasso as a run
       </a>
     </div>

@@ -6,9 +6,9 @@ import type { LivenessFinding, LivenessReport } from '../../../../sim-core/repor
 import { describeBudgets } from '../../../../sim-core/lesson/budgets.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import { ToneIcon } from '../../../panels/verdicts/VerdictChip.tsx';
-import controls from '../../../ui/style/controls.module.css';
 import { formatClaimId } from '../../../model/text/claim-text.ts';
 import type { Tone } from '../../../model/text/tone.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { DEFAULT_SEARCH_BYTES } from '../../../worker/job-messages.ts';
 import { useSearch } from '../counterexample/use-search.ts';
 import { Finding, Progress } from '../Finding.tsx';
@@ -62,9 +62,9 @@ export function Liveness({ run, models }: LivenessProps) {
           <VariantSelect variants={run.lesson.variants} chosen={variant} onChoose={choose} />
         </label>
         {canSearch && (
-          <button ref={start} type="button" className={controls['button']} onClick={onStart}>
+          <Button ref={start} onClick={onStart}>
             Search for a livelock
-          </button>
+          </Button>
         )}
       </div>
       {is === 'running' && (

@@ -4,7 +4,6 @@
 import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
-import { Logo } from '../../../ui/controls/icons.tsx';
 import { ThemeSwitch } from '../../../ui/controls/ThemeSwitch.tsx';
 import { Section } from '../../../ui/failures/Section.tsx';
 import { Banners } from '../../../panels/notices/Banners.tsx';
@@ -15,6 +14,7 @@ import { vary } from '../../../session/change-run.ts';
 import { stopExploring } from '../../../session/visit.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { labelVerdict, splitVerdict, describeVerdict } from '../../../model/text/claim-text.ts';
+import { Brand } from '../../../ui/controls/Brand.tsx';
 import styles from '../explore.module.css';
 import { labLink, selectVerdict, getLessonVerdicts, type ExploreTarget } from '../target.ts';
 import { Orders } from '../races/Orders.tsx';
@@ -112,9 +112,7 @@ function Navigation({ run, verdict }: ExploreTarget) {
   };
   return (
     <header className={styles['top']}>
-      <a href="#/" className={controls['brand']} aria-label="Lightcone: all lessons">
-        <Logo /> <span>Lightcone</span>
-      </a>
+      <Brand label="Lightcone: all lessons" />
       <a href={labLink(run.spec, { claim: verdict.claim })} onClick={back}>
         Back to the run
       </a>

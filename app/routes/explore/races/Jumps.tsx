@@ -3,6 +3,7 @@ import { formatNumber } from '../../../../sim-core/base/format.ts';
 import controls from '../../../ui/style/controls.module.css';
 import type { ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import { formatDuration } from '../../../model/text/labels.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import page from '../explore.module.css';
 import type { ExploreTarget } from '../target.ts';
 import { Progress } from '../Finding.tsx';
@@ -99,9 +100,7 @@ function SamplingProgress({ chances }: { readonly chances: ReportState<Probabili
   const more = (): void => chances.begin(4 * Math.max(report?.events ?? 0, FIRST_EVENTS / 4));
   return (
     <p>
-      <button type="button" className={controls['button']} onClick={more}>
-        {report?.runs ? 'Refine the curve' : 'Draw the curve'}
-      </button>
+      <Button onClick={more}>{report?.runs ? 'Refine the curve' : 'Draw the curve'}</Button>
     </p>
   );
 }

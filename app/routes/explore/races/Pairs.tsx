@@ -5,6 +5,7 @@ import { player } from '../../../session/player.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { formatClaimName } from '../../../model/text/claim-text.ts';
 import { formatDuration } from '../../../model/text/labels.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import page from '../explore.module.css';
 import { getLessonVerdicts, type ExploreTarget } from '../target.ts';
 import { Progress } from '../Finding.tsx';
@@ -101,9 +102,9 @@ function RaceProgress({ races }: Pick<PairsProps, 'races'>) {
   if (trouble || (report && report.tried === report.races)) return null;
   return (
     <p>
-      <button type="button" className={controls['button']} onClick={() => races.begin(Infinity)}>
+      <Button onClick={() => races.begin(Infinity)}>
         {report ? `Test all ${formatNumber(report.races)} pairs` : 'Test the pairs'}
-      </button>
+      </Button>
     </p>
   );
 }
@@ -119,13 +120,9 @@ function OtherClaims({ run, verdict, report }: ExploreTarget & { readonly report
     <p key={one.claim} className={page['note']}>
       {`${count(length, 'pair')} ${length === 1 ? 'changes' : 'change'} the verdict of another ` +
         'claim: '}
-      <button
-        type="button"
-        className={controls['link']}
-        onClick={() => player.setState({ claim: one.claim, order: 0 })}
-      >
+      <Button look="link" onClick={() => player.setState({ claim: one.claim, order: 0 })}>
         {formatClaimName(one)}
-      </button>
+      </Button>
     </p>
   ));
 }

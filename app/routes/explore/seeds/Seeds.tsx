@@ -5,8 +5,8 @@ import type { SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { CoverageIcon } from '../../../panels/verdicts/CoverageIcon.tsx';
-import controls from '../../../ui/style/controls.module.css';
 import { stripMarkup } from '../../../model/text/strip-markup.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import page from '../explore.module.css';
 import { labLink, type ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
@@ -88,9 +88,9 @@ function SeedProgress({ seeded }: { readonly seeded: SeedResults }) {
   if (trouble || length >= ALL_SEEDS) return null;
   return (
     <p>
-      <button type="button" className={controls['primary']} onClick={seeded.runAll}>
+      <Button look="primary" onClick={seeded.runAll}>
         {`Run ${formatNumber(ALL_SEEDS)} seeds`}
-      </button>
+      </Button>
     </p>
   );
 }

@@ -1,7 +1,7 @@
 /** Text for the results of sampling a claim over many seeds. */
-import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { capitalise, formatNumber } from '../../../../sim-core/base/format.ts';
 import type { ClaimOutcome, SeedSample } from '../../../../sim-core/reports/sample.ts';
-import { capitalise, formatClaimName } from '../../../model/text/claim-text.ts';
+import { formatClaimName } from '../../../model/text/claim-text.ts';
 import { describeSample, describeCheckedClaim } from '../../../model/text/coverage-text.ts';
 import { formatOutcome, type DisplayVerdict } from '../../../model/text/tone.ts';
 

@@ -2,6 +2,7 @@
 import { useMemo, useRef } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import type { CoverageReport } from '../../../../sim-core/reports/search.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
@@ -33,14 +34,9 @@ export function Coverage({ run }: ExploreTarget) {
     >
       <LinkErrors errors={link.errors} />
       <p className={styles['ways']}>
-        <button
-          ref={startButton}
-          type="button"
-          className={controls['button']}
-          onClick={() => link.update({ seeds: SEEDS })}
-        >
+        <Button ref={startButton} onClick={() => link.update({ seeds: SEEDS })}>
           {`Count distinct states in ${formatNumber(SEEDS)} runs`}
-        </button>
+        </Button>
       </p>
       {is === 'running' && (
         <Progress

@@ -6,6 +6,7 @@ import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
 import { unpackCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import type { FieldChanges } from '../link/fields.ts';
 import type { CheckValues } from './check-link.ts';
@@ -70,15 +71,11 @@ export function Limits(props: LimitsProps) {
         )}
       </fieldset>
       <p className={styles['ways']}>
-        <button ref={ref} type="submit" className={controls['primary']}>
+        <Button ref={ref} type="submit" look="primary">
           {configuration.isMinimalModel ? 'Run the model checker' : 'Search to this depth'}
-        </button>
-        <button type="button" className={controls['button']} onClick={startSwarm}>
-          Search harder
-        </button>
-        <button type="button" className={controls['button']} onClick={onSeeds}>
-          {`Run ${formatNumber(SEEDS)} seeds instead`}
-        </button>
+        </Button>
+        <Button onClick={startSwarm}>Search harder</Button>
+        <Button onClick={onSeeds}>{`Run ${formatNumber(SEEDS)} seeds instead`}</Button>
       </p>
     </form>
   );

@@ -6,6 +6,7 @@ import {
   type SearchReport,
 } from '../../../../sim-core/reports/search.ts';
 import { describeModelBudgets } from '../../../../sim-core/lesson/budgets.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import type { CounterexampleRun } from '../../../worker/job-messages.ts';
 import { Progress } from '../Finding.tsx';
@@ -77,14 +78,13 @@ export function SearchResults(props: SearchResultsProps) {
           shape={<Shape report={report} answer={first} isGrowing={isRunning} />}
           caption={describeLimits(report, configuration)}
           renderLink={(answer) => (
-            <button
-              type="button"
-              className={controls['link']}
+            <Button
+              look="link"
               aria-pressed={answer.claim === claim}
               onClick={() => onChoose(answer.claim)}
             >
               {answer.is === 'possible' ? 'Minimal example' : 'Minimal counterexample'}
-            </button>
+            </Button>
           )}
         />
       )}
@@ -116,9 +116,9 @@ function End({ report, onSeeds }: { readonly report: SearchReport; readonly onSe
   return (
     <p className={styles['end']}>
       {`${words} Sampling ${isCut ? 'goes deeper' : 'checks every claim'} but proves less. `}
-      <button type="button" className={controls['link']} onClick={onSeeds}>
+      <Button look="link" onClick={onSeeds}>
         Sample seeds
-      </button>
+      </Button>
     </p>
   );
 }

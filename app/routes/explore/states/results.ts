@@ -3,7 +3,7 @@
  * exhaustive only if the search finished by itself.
  */
 import { min, sum } from 'd3-array';
-import { formatList, count, formatNumber } from '../../../../sim-core/base/format.ts';
+import { capitalise, formatList, count, formatNumber } from '../../../../sim-core/base/format.ts';
 import type { ClaimKind } from '../../../../sim-core/checkers/claim.ts';
 import type { ClaimTally } from '../../../../sim-core/reports/sample.ts';
 import {
@@ -19,7 +19,6 @@ import {
 } from '../../../../sim-core/lesson/budgets.ts';
 import { describeCoverageLimits, type Coverage } from '../../../../sim-core/lesson/coverage.ts';
 import { describeObservation } from '../../../../sim-core/lesson/observation.ts';
-import { capitalise } from '../../../model/text/claim-text.ts';
 import { describeCheckedClaim } from '../../../model/text/coverage-text.ts';
 import { describeConfidence } from '../seeds/seed-text.ts';
 

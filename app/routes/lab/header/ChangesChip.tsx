@@ -5,10 +5,10 @@ import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { current } from '../../../session/current.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { intervene, undo } from '../../../session/change-run.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { NARROW, useMedia } from '../../../ui/page/use-media.ts';
 import { openPanel } from '../keys/panels.ts';
 import styles from './changes-chip.module.css';
-import controls from '../../../ui/style/controls.module.css';
 
 export function ChangesChip({ run }: { readonly run: OpenRun }) {
   const { length } = run.spec.interventions;
@@ -24,23 +24,18 @@ export function ChangesChip({ run }: { readonly run: OpenRun }) {
       {narrow ? (
         summary
       ) : (
-        <button
-          type="button"
-          className={controls['link']}
+        <Button
+          look="link"
           title="List the edits in the inspector"
           onClick={() => openPanel('inspector')}
         >
           {summary}
-        </button>
+        </Button>
       )}
       <span aria-hidden="true"> · </span>
-      <button
-        type="button"
-        className={controls['link']}
-        onClick={() => void (canUndo ? undo() : intervene(() => []))}
-      >
+      <Button look="link" onClick={() => void (canUndo ? undo() : intervene(() => []))}>
         {canUndo ? 'Undo' : 'Clear'}
-      </button>
+      </Button>
     </span>
   );
 }

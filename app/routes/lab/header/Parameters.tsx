@@ -3,6 +3,7 @@ import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
 import { vary } from '../../../session/change-run.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { SlidersIcon } from '../../../ui/controls/icons.tsx';
 import { PopupButton } from '../../../ui/controls/OverlayButton.tsx';
 import headers from './header.module.css';
@@ -39,14 +40,9 @@ export function Parameters({ lesson, spec }: ParametersProps) {
       onEscapeKeyDown={keepOpenWhileTyping}
     >
       <ParameterControls lesson={lesson} spec={spec} />
-      <button
-        type="button"
-        className={controls['button']}
-        disabled={changed === 0}
-        onClick={() => void vary(() => ({ parameters: {} }))}
-      >
+      <Button disabled={changed === 0} onClick={() => void vary(() => ({ parameters: {} }))}>
         Reset
-      </button>
+      </Button>
     </PopupButton>
   );
 }

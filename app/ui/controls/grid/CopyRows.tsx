@@ -10,7 +10,7 @@ import { CopyIcon } from '../icons.tsx';
 import type { GridProps } from './grid-props.ts';
 import type { RowRange } from './rows.ts';
 import styles from './grid.module.css';
-import controls from '../../style/controls.module.css';
+import { Button } from '../Button.tsx';
 
 export interface CopyState {
   /** Status message about the last copy, or '' before the first. */
@@ -49,16 +49,15 @@ export function CopyRows({ status, copy, count, range }: CopyRowsProps) {
   return (
     <div className={styles['copy']}>
       <span role="status">{status}</span>
-      <button
-        type="button"
-        className={controls['icon']}
+      <Button
+        look="icon"
         aria-label={name}
         title={`${name} as text`}
         disabled={count === 0}
         onClick={() => void copy(rows)}
       >
         <CopyIcon />
-      </button>
+      </Button>
     </div>
   );
 }
