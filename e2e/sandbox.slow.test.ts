@@ -194,7 +194,8 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
         'seconds without a result',
       ],
       [
-        intercept('if (data) for (let n = 0; n < 1e5; n++) post.call(this, n)'),
+        // Five times the limit. Firefox may need longer than the sandbox's timeout for many more.
+        intercept('if (data) for (let n = 0; n < 5000; n++) post.call(this, n)'),
         'too many messages',
       ],
       [intercept('if (data?.run) data.run.trace.cause[1] = 5'), 'causes before their effects'],
