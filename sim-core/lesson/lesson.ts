@@ -295,7 +295,13 @@ export interface Beat {
   readonly where?: FieldComparison;
   /** The sentence is skipped if this pattern matched earlier, because it would then be false. */
   readonly unless?: Pattern;
+  /** `{node}`, `{peer}` and `{field}`, for a field of the event's data, are filled in. */
   readonly text: string;
+  /**
+   * True if the text or the label tells more than the event and its causal past: later events,
+   * concurrent ones, or that something never happens. An edited run does not show such a sentence.
+   */
+  readonly looksBeyond?: true;
   /** True for a step that also occurs in runs without the race, and so is no sign of it. */
   readonly isContext?: true;
   /** Caption of a few words beside the step's number in the diagram: `A’s lease expires`. */

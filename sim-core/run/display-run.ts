@@ -29,11 +29,12 @@ import { describeWitnessSteps } from './witness-steps.ts';
 import { isModelId } from '../lesson/model-id.ts';
 import { isObservation } from '../lesson/observation.ts';
 import { findSteps } from './steps.ts';
+import { fillSentence } from '../lesson/fill-sentence.ts';
 import { watchStory, type StoryWatcher } from '../lesson/story.ts';
 import { describeNotApplied } from '../lesson/describe-fault.ts';
 import type { TraceData } from '../trace/columns.ts';
 import type { Guide } from '../trace/guide.ts';
-import { openTrace } from '../trace/trace.ts';
+import { openTrace, type Trace } from '../trace/trace.ts';
 
 /** A run with everything that the page needs to display it. */
 export interface RunPayload {
@@ -129,7 +130,7 @@ export function runForDisplay(
     beats:
       stepsAsBeats(trace, spec, verdicts) ??
       witnessAsBeats(trace, scenario, result) ??
-      locateBeats(story, watch, verdicts),
+      locateBeats(openTrace(trace), story, watch, verdicts),
     ...(scenario.findSourceLines && { lines: scenario.findSourceLines(spec) }),
     protocols: scenario.family?.protocols ?? [],
     links: cluster.network.links,
@@ -154,16 +155,19 @@ function buildGuide({ family, lesson }: Scenario): Guide {
 }
 
 function locateBeats(
+  trace: Trace,
   story: readonly Beat[],
   watch: StoryWatcher,
   verdicts: readonly Verdict[],
 ): LocatedBeat[] {
   const events = watch.found(verdicts);
+  const fill = (text: string, event = -1): string =>
+    (event < 0 ? null : fillSentence(text, trace.event(event))) ?? text;
   return story.map(({ when, text, label, messages }, beat) => ({
-    text,
+    text: fill(text, events[beat]),
     event: events[beat] ?? -1,
     ...('violated' in when ? { isAboutClaim: true } : {}),
-    ...(label === undefined ? {} : { label }),
+    ...(label === undefined ? {} : { label: fill(label, events[beat]) }),
     ...(messages ? { messages: watch.foundMessages(beat) } : {}),
   }));
 }

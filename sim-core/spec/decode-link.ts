@@ -5,7 +5,7 @@
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import type { Intervention } from '../kernel/interventions.ts';
-import { EXPLORE_SECTIONS, getMaxLinkLength, isReserved } from './link.ts';
+import { EXPLORE_SECTIONS, getMaxLinkLength, isReserved, STORY_FIELDS } from './link.ts';
 import type { Link, LinkView, ParsedLink } from './link.ts';
 import { unpackInterventions } from './pack-interventions.ts';
 import { PROTOCOL_ID } from './protocol-code.ts';
@@ -51,7 +51,7 @@ function parseQuery(query: string): Result<Fields> {
     const equals = written.indexOf('=');
     const name = decodeText(equals < 0 ? written : written.slice(0, equals));
     if (TRACKING.test(name)) continue;
-    if (!PARAMETER.test(name) && !isExploreField(name)) {
+    if (!PARAMETER.test(name) && !isReserved(name) && !isExploreField(name)) {
       return err(`This link has an invalid field name ${quoted(name)}.`);
     }
     if (fields.has(name)) return err(`This link sets ${quoted(name)} twice.`);
@@ -139,6 +139,8 @@ function parseViewFields(fields: Fields, schemas: Schemas): Result<LinkView> {
       ...flags,
       showField,
       ask,
+      optionalField('stage', fields.get(STORY_FIELDS.stage)),
+      optionalField('step', asNumber(fields.get(STORY_FIELDS.step))),
       optionalField('against', against.value),
     ),
   );

@@ -77,7 +77,14 @@ export interface LinkView {
   readonly present?: boolean;
   /** Id of the challenge being attempted: `make/lost-booking`. */
   readonly challenge?: string;
+  /** The stage of a lesson with a question: `answer`. */
+  readonly stage?: string;
+  /** Number of the story step whose frame is shown. Without it, the figure is the overview. */
+  readonly step?: number;
 }
+
+/** The names have a dot, because a released link may have a parameter named `step` or `stage`. */
+export const STORY_FIELDS = { stage: 'story.stage', step: 'story.step' } as const;
 
 /** A second run of the same scenario, given by its differences from the link's main run. */
 export interface ComparedRun {
@@ -182,6 +189,8 @@ export const RESERVED = [
   'ask',
   'present',
   'challenge',
+  STORY_FIELDS.stage,
+  STORY_FIELDS.step,
 ] as const;
 
 /** Returns the URL fragment, including the `#`. */
@@ -245,6 +254,8 @@ function writeView(view: LinkView): string[] {
     writeField('ask', view.ask),
     writeField('present', view.present),
     writeField('challenge', view.challenge),
+    writeField(STORY_FIELDS.stage, view.stage),
+    writeField(STORY_FIELDS.step, view.step),
     ...writeComparison(view.against),
   ];
 }

@@ -112,13 +112,15 @@ export const viewSchema = z.strictObject(
     ask: z.exactOptional(flag('ask')),
     present: z.exactOptional(flag('present')),
     challenge: z.exactOptional(text('The challenge', SCENARIO, 'an id like make/lost-booking')),
+    stage: z.exactOptional(text('The stage', PARAMETER, 'a word like answer')),
+    step: z.exactOptional(sequenceNumber('The step')),
     against: z.exactOptional(against),
   },
   {
     error:
       'A view should be an object with only the fields at, time, selected, from, until, tab, ' +
       'cone, all, claim, speed, embed, theme, axis, lanes, show, find, order, ask, present, ' +
-      'challenge and against.',
+      'challenge, stage, step and against.',
   },
 );
 
