@@ -1,9 +1,13 @@
 /** Initial view state for a newly loaded run, taken from the link or from the previous run. */
+import { count } from '../../sim-core/base/format.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { LinkView, ComparedRun } from '../../sim-core/spec/link.ts';
 import { isInTransit } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { VIEW_KINDS, START, isAtEnd, type Player } from './player.ts';
+import { showStep } from './story-steps.ts';
+import { findFrame } from '../model/figure/frames/frames.ts';
+import { getStorySteps } from '../model/figure/steps.ts';
 import { listTabs } from './tabs.ts';
 import { readArrangement } from '../model/run/arrangement.ts';
 import { getTimeScale } from '../model/axis/time-scale.ts';
@@ -66,7 +70,7 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
     speed: view.speed ?? 1,
     ...comparisonView(view.against, trace, axis),
   };
-  return { player, notices };
+  return { player: atStep(run, player, view.step, notices), notices };
 
   /** Validates a link field. The first option is the default. */
   function oneOf<T extends string>(
@@ -94,6 +98,17 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
     }
     return { stepped: null, at: view.against ? time : Math.min(time, ends), playing: false };
   }
+}
+
+/** Opens the frame of a link's step, and keeps the link's selection. */
+function atStep(run: OpenRecording, state: Player, step: number | undefined, notices: string[]) {
+  if (step === undefined) return state;
+  if (!findFrame(run, step)) {
+    const steps = count(getStorySteps(run).length, 'step');
+    notices.push(`The link points at step ${step}, but this run has ${steps}.`);
+    return state;
+  }
+  return { ...state, ...showStep(run, step)(state), selected: state.selected };
 }
 
 /**
@@ -181,6 +196,7 @@ export function arriveAfterChange(
 
 /** True if the playhead is at the end of the run or of the visible range. */
 function hasSeenAll(state: Player, trace: Trace): boolean {
+  if (state.step !== null) return true;
   return isAtEnd(state, trace) || (state.view !== null && state.at >= Math.floor(state.view.until));
 }
 
@@ -193,6 +209,8 @@ export function arriveAfterIntervention(
   before: Player,
   previous: OpenRecording,
 ): Player {
+  // The edited run has other steps, so a frame gives way to the overview.
+  if (before.step !== null) return { ...before, ...showStep(run, null)(before) };
   const { trace } = run;
   const stepped =
     before.stepped === null ? null : findMatchingEvent(previous.trace, trace, before.stepped);

@@ -16,7 +16,7 @@ import { isDefaultArrangement, writeArrangement } from '../model/run/arrangement
 
 export function buildLink(run: OpenRun, state: Player, embed = false): Link {
   const { spec, fingerprint, trace } = run;
-  const { selected, view, cone, all, claim, speed, axis, lanes, show, find, order } = state;
+  const { selected, cone, all, claim, speed, axis, lanes, show, find, order } = state;
   const display = displayFields(embed);
   const base = { spec, fingerprint, format: ENGINE_FORMAT };
   // The URL must not reveal the answer to an open question.
@@ -24,9 +24,8 @@ export function buildLink(run: OpenRun, state: Player, embed = false): Link {
   return {
     ...base,
     view: {
-      ...playheadFields(state, trace),
+      ...positionFields(state, trace),
       ...(selected === null ? {} : { selected }),
-      ...(view === null ? {} : wholeMicros(view)),
       ...tabField(state, trace),
       ...(cone ? {} : { cone }),
       ...(all ? { all } : {}),
@@ -138,6 +137,13 @@ function comparisonFields({ apart, viewThere, under }: Player): Pick<LinkView, '
       ...(under ? { under } : {}),
     },
   };
+}
+
+/** A step determines its own playhead and window. */
+function positionFields(state: Player, trace: Trace): LinkView {
+  const { step, view } = state;
+  if (step !== null) return { step };
+  return { ...playheadFields(state, trace), ...(view && wholeMicros(view)) };
 }
 
 /** Identifies the playhead by its event, or by its time if it is between events. */

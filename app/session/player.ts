@@ -37,6 +37,8 @@ export interface Player {
    * The event that was stepped to. If null, the current event is the last one up to the playhead.
    */
   readonly stepped: number | null;
+  /** Number of the story step whose frame the diagram shows, or null for the whole run. */
+  readonly step: number | null;
   readonly playing: boolean;
   /** The time at which automatic playback pauses, or null for the end of the run. */
   readonly pauseAt: number | null;
@@ -82,6 +84,7 @@ export interface Player {
 export const START: Player = {
   at: 0,
   stepped: null,
+  step: null,
   playing: false,
   pauseAt: null,
   speed: 1,
@@ -108,7 +111,7 @@ export const START: Player = {
 const NO_CAUSES: readonly number[] = [];
 const NONE_SELECTED = { selected: null, causes: NO_CAUSES } as const;
 const NOTHING_OPEN = { ...NONE_SELECTED, claim: null, order: 0 } as const;
-const STOPPED = { stepped: null, playing: false } as const;
+const STOPPED = { stepped: null, step: null, playing: false } as const;
 
 export const player = createStore<Player>(() => START);
 
@@ -130,7 +133,7 @@ export function goTo(target: number, trace: Trace): PlayerChange {
     const chosen = { stepped: event, selected: event, isInspecting: true, causes: NO_CAUSES };
     const unfiltered = before.excerpt?.has(event) === false && { excerpt: null, lanes: null };
     const view = followPlayhead({ ...before, ...unfiltered }, at, trace);
-    return { at, ...chosen, ...unfiltered, playing: false, view };
+    return { at, ...chosen, ...unfiltered, step: null, playing: false, view };
   };
 }
 
@@ -164,7 +167,7 @@ export function toggleAll({ all }: Player): Partial<Player> {
 }
 
 export function setAxis(axis: Axis): PlayerChange {
-  return () => ({ axis });
+  return () => ({ axis, step: null });
 }
 
 export function arrange(lanes: Arrangement | null): PlayerChange {
@@ -180,7 +183,7 @@ export function findEvents(find: string): PlayerChange {
 }
 
 export function setView(view: TimeView | null): PlayerChange {
-  return () => ({ view });
+  return () => ({ view, step: null });
 }
 
 export function setOtherView(viewThere: TimeView | null): PlayerChange {
@@ -208,7 +211,7 @@ export function playOrPause(trace: TimedRun): PlayerChange {
   return (state) => {
     if (state.playing) return pause(state);
     const at = isAtEnd(state, trace) ? 0 : state.at;
-    return { ...NOTHING_OPEN, playing: true, pauseAt: null, stepped: null, at };
+    return { ...NOTHING_OPEN, ...STOPPED, playing: true, pauseAt: null, at };
   };
 }
 
@@ -261,7 +264,7 @@ export function showWitness(claim: string, witness: readonly number[], trace: Tr
   return (before) => {
     const last = witness.at(-1);
     const moved = last === undefined ? NONE_SELECTED : goToAll(last, witness, trace)(before);
-    return { claim, order: 0, isInspecting: true, ...moved };
+    return { claim, order: 0, isInspecting: true, step: null, ...moved };
   };
 }
 

@@ -31,7 +31,7 @@ export function getFigure(trace: Trace): Figure | null {
 export function attachFigure(run: FigureSource, options: DiagramOptions | null): void {
   const { trace, spans } = run;
   setFigure(trace, () => {
-    const events = [...findWitness(run), ...findEdits(run)];
+    const events = listEvidence(run);
     return planFigure(getTraceIndex(trace, spans), { steps: listSteps(run), events, options });
   });
 }
@@ -66,11 +66,16 @@ export function shareFigure(
   });
 }
 
-function setFigure(trace: Trace, plan: () => Figure | null): void {
+export function setFigure(trace: Trace, plan: () => Figure | null): void {
   let figure: Figure | null | undefined;
   const get = (): Figure | null => (figure === undefined ? (figure = plan()) : figure);
   figures.set(trace, get);
   setStoryPlan(trace, get);
+}
+
+/** Returns the events that a figure must show besides its steps: the witness and the edits. */
+export function listEvidence(run: FigureSource): readonly number[] {
+  return [...findWitness(run), ...findEdits(run)];
 }
 
 /** Maximum number of witness events, and of edits, that a figure must show. The last are kept. */

@@ -29,6 +29,18 @@ export interface Figure extends StoryPlan {
   readonly isCrowded: boolean;
   /** The pairs of tracks that the figure's arrows join. */
   readonly links: readonly TimedArrow['tracks'][];
+  /** Set if the figure is one frame of a stepped figure. */
+  readonly frame?: FrameFocus;
+}
+
+/** What a frame draws. It hides every other message, and `near` lists those in front. */
+export interface FrameFocus {
+  /** Send events of the messages that are drawn faintly: the past, and distant causes. */
+  readonly faint: ReadonlySet<number>;
+  /** The last event of the previous frame. Marks up to it are dimmed. */
+  readonly past: number;
+  /** The witness events and edits that this frame is the first to show. */
+  readonly evidence: readonly number[];
 }
 
 /** What a figure must show. */
@@ -40,7 +52,7 @@ export interface FigureSubject {
 }
 
 /** The plot width in pixels that a figure is planned for. Logs beside the lanes take some of it. */
-const WIDTH = { plain: 980, withLogs: 780 } as const;
+export const WIDTH = { plain: 980, withLogs: 780 } as const;
 /** A figure is crowded if its demands are met by less than this factor. */
 const CROWDED_EASE = 0.43;
 /** Context is added only while the demands are met by this factor. */

@@ -1,6 +1,7 @@
 /** Numbered steps. The story, the diagram and Present all number a run's beats in this way. */
 import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import type { DisplayVerdict } from '../text/tone.ts';
 
 export interface Step extends LocatedBeat {
@@ -10,12 +11,21 @@ export interface Step extends LocatedBeat {
   readonly isViolation: boolean;
 }
 
-/** Returns the beats that occur in the run. Beats at one event keep the lesson's order. */
-export function listSteps(run: {
+interface StepSource {
   readonly trace: Trace;
   readonly beats: readonly LocatedBeat[];
   readonly verdicts: readonly DisplayVerdict[];
-}): readonly Step[] {
+}
+
+const cache = new WeakMap<StepSource, readonly Step[]>();
+
+/** Returns this run's numbered steps. Several may be at one event. */
+export function getStorySteps(run: StepSource): readonly Step[] {
+  return memoize(cache, run, () => listSteps(run));
+}
+
+/** Returns the beats that occur in the run. Beats at one event keep the lesson's order. */
+export function listSteps(run: StepSource): readonly Step[] {
   const violations = run.verdicts
     .filter(({ tone }) => tone === 'violated')
     .flatMap(({ witness }) => witness.slice(-1))

@@ -12,7 +12,11 @@ import { getSelectedToolEdit, handlePointer } from '../editing/apply-edit.ts';
 import { editorStore } from '../editing/editor-state.ts';
 import type { EditTarget } from '../editing/offers/edit-context.ts';
 import { findTool } from '../editing/tools.ts';
-import { arrange, clearSelection, goTo, setView, player, seek } from '../../session/player.ts';
+import { arrange, clearSelection, setView, player, seek } from '../../session/player.ts';
+import { selectInFrame } from '../../session/story-steps.ts';
+import { findFrame } from '../../model/figure/frames/frames.ts';
+import { openFrame, type OpenFrame } from '../../model/figure/frames/open-frame.ts';
+import { getFrameProps } from './frame-props.ts';
 import { current } from '../../session/current.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
@@ -44,6 +48,8 @@ export interface ComparedDiagram {
   readonly view: TimeView | null;
   readonly onView: (view: TimeView | null) => void;
   readonly differs: Uint8Array | null;
+  /** This run's part of the current frame, or null for the overview. */
+  readonly frame?: OpenFrame | null;
   /** This run's scale on the shared axis. */
   readonly pace: TimeScale;
   /** The combined time span of both runs. */
@@ -56,7 +62,9 @@ export interface ComparedDiagram {
 }
 
 export function Diagram({ run, half = null }: DiagramProps) {
-  const { trace, spans, verdicts } = useStore(player, (state) => state.excerpt) ?? run;
+  const frame = useFrame(run, half);
+  const excerpt = useStore(player, (state) => state.excerpt);
+  const { trace, spans, verdicts } = frame ?? excerpt ?? run;
   const at = useStore(player, (state) => state.at);
   const stepped = useStore(player, (state) => state.stepped);
   const view = useStore(player, (state) => (half ? half.view : state.view));
@@ -71,8 +79,8 @@ export function Diagram({ run, half = null }: DiagramProps) {
   const showAll = useStore(player, (state) => state.all);
   const lanes = useStore(player, (state) => state.lanes);
   const highlights = useMemo(
-    () => computeHighlights(run, { selected, claim, order, cone }),
-    [run, selected, claim, order, cone],
+    () => computeHighlights(frame ?? run, { selected, claim, order, cone }),
+    [frame, run, selected, claim, order, cone],
   );
   const handlers = useHandlers(run, half);
   const before = usePreviousRun(half || !hasSpec(run) ? null : run);
@@ -104,10 +112,18 @@ export function Diagram({ run, half = null }: DiagramProps) {
       aim={aim}
       {...(half && { above: half.above })}
       {...handlers}
+      {...(frame && getFrameProps(frame, half?.pace))}
     >
       <ShowAllToggle />
     </Timeline>
   );
+}
+
+function useFrame(run: OpenRecording, half: ComparedDiagram | null): OpenFrame | null {
+  const step = useStore(player, (state) => state.step);
+  if (half) return half.frame ?? null;
+  const frame = step === null ? undefined : findFrame(run, step);
+  return frame ? openFrame(run, frame) : null;
 }
 
 function useHandlers(run: OpenRecording, half: ComparedDiagram | null) {
@@ -128,7 +144,7 @@ function createHandlers(run: OpenRecording, half: ComparedDiagram | null) {
   return {
     onSelect: (event: number | null) => {
       half?.activate();
-      player.setState(event === null ? clearSelection() : goTo(event, trace));
+      player.setState(event === null ? clearSelection() : selectInFrame(event, trace));
     },
     onView: half?.onView ?? ((view: TimeView | null) => player.setState(setView(view))),
     onSeek: (at: number) => player.setState(seek(at, half?.span ?? trace)),

@@ -2,13 +2,14 @@
 import { useStore } from 'zustand';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { player } from '../../session/player.ts';
-import { getStorySteps, goToStep } from '../../session/story-steps.ts';
+import { getStorySteps } from '../../model/figure/steps.ts';
+import { showStep } from '../../session/story-steps.ts';
 import { Prose } from './Prose.tsx';
 import { StepNumber } from './StepNumber.tsx';
 import styles from './step-list.module.css';
 
 export function StepList({ run }: { readonly run: OpenRecording }) {
-  const stepped = useStore(player, (state) => state.stepped);
+  const shown = useStore(player, (state) => state.step);
   const steps = getStorySteps(run);
   if (steps.length === 0) return null;
   return (
@@ -17,8 +18,10 @@ export function StepList({ run }: { readonly run: OpenRecording }) {
         <li key={step.number}>
           <button
             type="button"
-            aria-current={step.event === stepped ? 'step' : undefined}
-            onClick={() => player.setState(goToStep(run, step))}
+            aria-current={step.number === shown ? 'step' : undefined}
+            onClick={() =>
+              player.setState(showStep(run, step.number === shown ? null : step.number))
+            }
           >
             <StepNumber step={step} />
             <span>

@@ -5,14 +5,13 @@
 import { useStore } from 'zustand';
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
-import { Timestamp } from '../../ui/controls/Timestamp.tsx';
 import { showVerdict } from '../../session/navigate.ts';
 import { CRAMPED, useMedia } from '../../ui/page/use-media.ts';
 import { ExploreButton, CounterexampleButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import { currentEvent, player } from '../../session/player.ts';
-import { getStorySteps, goToStep } from '../../session/story-steps.ts';
-import type { Step } from '../../model/figure/steps.ts';
+import { showStep } from '../../session/story-steps.ts';
+import { getStorySteps, type Step } from '../../model/figure/steps.ts';
 import {
   describeCorrectStore,
   LINEARIZABLE,
@@ -128,7 +127,8 @@ function Beats({ run }: { readonly run: OpenRun }) {
   const { variant, trace } = run;
   const reached = useStore(player, (state) => currentEvent(state, trace));
   const occurred = getStorySteps(run);
-  const now = occurred.findLast(({ event }) => event <= reached);
+  const step = useStore(player, (state) => state.step);
+  const now = occurred.findLast(({ event, number }) => (step ? number === step : event <= reached));
   const otherwise = explainNoRace(run);
   const steps = useScrollToStep(run, now);
   return (
@@ -167,15 +167,10 @@ function Beat({ beat, run, now }: BeatProps) {
         className={styles['beat']}
         data-passed={passed || undefined}
         aria-current={now ? 'step' : undefined}
-        onClick={() => player.setState(goToStep(run, beat))}
+        onClick={() => player.setState(showStep(run, beat.number))}
       >
         <StepNumber step={beat} />
-        <span>
-          {hasStory(run.lesson) ? <Prose text={text} /> : text}{' '}
-          <small>
-            <Timestamp at={trace.at(event)} />
-          </small>
-        </span>
+        <span>{hasStory(run.lesson) ? <Prose text={text} /> : text}</span>
       </button>
     </li>
   );

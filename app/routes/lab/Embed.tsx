@@ -11,7 +11,7 @@ import { toFullUrl, buildHash } from '../../session/build-link.ts';
 import { Announcer } from '../../panels/notices/Announcer.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { StepList } from '../../panels/story/StepList.tsx';
-import { getStorySteps } from '../../session/story-steps.ts';
+import { getStorySteps } from '../../model/figure/steps.ts';
 import { useMedia } from '../../ui/page/use-media.ts';
 import { startKeys } from './keys/keys.ts';
 import { Diagram } from '../../panels/diagram/Diagram.tsx';

@@ -4,7 +4,8 @@ import { useStore } from 'zustand';
 import { Section } from '../../ui/failures/Section.tsx';
 import { player } from '../../session/player.ts';
 import { findStoredData, getActiveTab, tabTitle } from '../../session/tabs.ts';
-import type { OpenRecording } from '../../model/run/open-run.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { Stepper } from '../../panels/stepper/Stepper.tsx';
 import { ChevronIcon } from '../../ui/controls/icons.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
@@ -37,6 +38,11 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
   return (
     <footer className={styles['foot']}>
       {open && <Splitter panel="tables" label="Height of the tables" box={box} size={size} />}
+      {hasSpec(run) && (
+        <Section name="The stepper" about={run}>
+          <Stepper run={run} />
+        </Section>
+      )}
       <div className={styles['row']}>
         <Section name="The playback controls" about={run}>
           <Transport run={run} />

@@ -5,13 +5,12 @@ import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
 import { keyName } from '../../ui/page/key-name.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
-import { StepNumber } from '../../panels/story/StepNumber.tsx';
+import { Stepper } from '../../panels/stepper/Stepper.tsx';
+import { StepperBar } from '../../panels/stepper/StepperBar.tsx';
 import { Diagram } from '../../panels/diagram/Diagram.tsx';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { togglePlay } from '../../session/navigate.ts';
-import { player } from '../../session/player.ts';
 import { present } from '../../session/presenting.ts';
-import { stepAt, getStorySteps } from '../../session/story-steps.ts';
 import { hasChangingMembers } from '../../model/trace-index/logs/members.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './presented.module.css';
@@ -38,54 +37,29 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
         )}
       </main>
       <footer>
-        <div role="status" className={styles['caption']}>
-          <Caption run={run} />
-        </div>
-        <SlideButtons run={run} />
+        <SlideStepper run={run} />
       </footer>
     </div>
   );
 }
 
-function Caption({ run }: { readonly run: OpenRun }) {
-  const slide = getTextSlide(run, useStore(slides));
-  const currentStep = useStore(player, (state) => stepAt(run, state));
-  if (slide) {
-    const text = slide.isPlain ? slide.text : <Prose text={slide.text} />;
-    return (
+function SlideStepper({ run }: { readonly run: OpenRun }) {
+  const state = useStore(slides);
+  const slide = getTextSlide(run, state);
+  const next = { label: findNextMove(run, state).label, go: () => goForward(run) };
+  const onBack = (): void => goBack(run);
+  const end = <Button onClick={() => present(false)}>End</Button>;
+  if (!slide) {
+    const onBefore = state.fixes ? onBack : undefined;
+    return <Stepper run={run} after={next} onBefore={onBefore} isPrimary end={end} />;
+  }
+  const text = slide.isPlain ? slide.text : <Prose text={slide.text} />;
+  return (
+    <StepperBar position="" onBack={onBack} next={next} isPrimary end={end}>
       <p data-text>
         <strong>{slide.title}</strong> {text} {slide.href && <a href={slide.href}>Open it</a>}
       </p>
-    );
-  }
-  if (!currentStep) return <p>{run.variant.title}</p>;
-  const shown = getStorySteps(run).filter(({ event }) => event === currentStep.event);
-  return shown.map((step) => (
-    <p key={step.number}>
-      <StepNumber step={step} />
-      <span>
-        <Prose text={step.text} />
-      </span>
-    </p>
-  ));
-}
-
-function SlideButtons({ run }: { readonly run: OpenRun }) {
-  const state = useStore(slides);
-  const number = useStore(player, (now) => stepAt(run, now)?.number ?? 0);
-  const label = useStore(player, () => findNextMove(run, state).label);
-  const isAtSteps = state.at === 'steps';
-  return (
-    <div role="group" aria-label="Steps of the story" className={styles['steps']}>
-      <Button disabled={isAtSteps && number === 0 && !state.fixes} onClick={() => goBack(run)}>
-        Back
-      </Button>
-      {isAtSteps && <span>{`${number} / ${getStorySteps(run).length}`}</span>}
-      <Button look="primary" onClick={() => goForward(run)}>
-        {label}
-      </Button>
-      <Button onClick={() => present(false)}>End</Button>
-    </div>
+    </StepperBar>
   );
 }
 

@@ -1,11 +1,12 @@
 /**
  * Slide order of a presented run, which one clicker button can follow to the end of a course:
  *
- *     steps → concept → the fix and its steps → the course's questions → next lesson
+ *     steps → overview → concept → the fix and its steps → the course's questions → next lesson
  */
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { describeNextStop } from '../../panels/story/next-stop.ts';
 import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
+import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
 import { listStopsAfter } from '../../session/course.ts';
@@ -14,7 +15,7 @@ import { findLessonPosition } from '../../session/next-lesson.ts';
 import { player, START, type Player } from '../../session/player.ts';
 import { present, presenting } from '../../session/presenting.ts';
 import { parsePageRoute } from '../../session/routes.ts';
-import { beginStory, hasNextStep, stepAt, stepInStory } from '../../session/story-steps.ts';
+import { beginStory, stepInStory } from '../../session/story-steps.ts';
 import { findStoryView, getOpeningAxis } from '../../model/run/story-view.ts';
 import { vary } from '../../session/change-run.ts';
 import { createStore } from '../../ui/page/state.ts';
@@ -59,11 +60,10 @@ export interface Move {
   readonly go: () => void;
 }
 
-/** Returns what the clicker's forward button does now. There always is a move. */
+/** Returns the move from the overview or from a text slide. There always is one. */
 export function findNextMove(run: OpenRun, state: SlideState): Move {
   const { at } = state;
-  if (at === 'intro') return { label: 'Next step', go: beginSteps };
-  if (at === 'steps' && hasNextStep(run)) return { label: 'Next step', go: () => stepInStory(1) };
+  if (at === 'intro') return { label: 'Next', go: beginSteps };
   const index = at === 'steps' ? 0 : at + 1;
   if (index < listClosingSlides(run, state).length)
     return { label: 'Continue', go: () => slides.setState({ at: index }) };
@@ -82,7 +82,10 @@ export function findNextMove(run: OpenRun, state: SlideState): Move {
 
 /** Goes forward, unless the previous move is still loading its run. */
 export function goForward(run: OpenRun): void {
-  if (!current.getState().pending) findNextMove(run, slides.getState()).go();
+  if (current.getState().pending) return;
+  const state = slides.getState();
+  if (state.at === 'steps' && player.getState().step !== null) stepInStory(1);
+  else findNextMove(run, state).go();
 }
 
 export function goBack(run: OpenRun): void {
@@ -90,7 +93,7 @@ export function goBack(run: OpenRun): void {
   const { at, fixes } = slides.getState();
   if (typeof at === 'number') slides.setState({ at: at === 0 ? 'steps' : at - 1 });
   else if (at === 'intro' && fixes) void openSlide(fixes, AT_STEPS);
-  else if (fixes && (stepAt(run, player.getState())?.number ?? 0) <= 1)
+  else if (fixes && (player.getState().step === 1 || getStorySteps(run).length === 0))
     slides.setState({ at: 'intro' });
   else stepInStory(-1);
 }

@@ -6,6 +6,7 @@ import { filterIntervals, type Intervals } from '../../model/axis/intervals.ts';
 import { hasOwnStoryScale } from '../../model/axis/story.ts';
 import type { Emphasis } from '../../model/canvas/emphasis.ts';
 import type { Label } from '../../model/canvas/geometry.ts';
+import { getFigure } from '../../model/figure/figure.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getBackground, isBackgroundCall } from '../../model/trace-index/background.ts';
 import { getCalls, isReturn } from '../../model/trace-index/calls.ts';
@@ -69,7 +70,7 @@ const cache = new WeakMap<Drawing, ArrowLayout>();
 export function getArrowLayout(drawing: Drawing): ArrowLayout {
   return memoize(cache, drawing, () => {
     const { arrows: messages, total } = layOutMessages(drawing);
-    const arrows = [...messages, ...layOutCalls(drawing)];
+    const arrows = styleForFrame(drawing, [...messages, ...layOutCalls(drawing)]);
     const front = arrows.filter(isInFront);
     const isFew = front.length <= MAX_LABELLED && total <= MAX_ARROWS;
     const hasLabels = isFew && drawing.furniture === 'whole';
@@ -77,6 +78,17 @@ export function getArrowLayout(drawing: Drawing): ArrowLayout {
     const isRecording = drawing.traceIndex.trace.data.annotations !== undefined;
     const omitsMessages = total > MAX_ARROWS || (isRecording && getFocus(drawing).hidesBackground);
     return { arrows, front, hasLabels, omitsMessages };
+  });
+}
+
+/** A frame chooses its own foreground, whatever the lesson counts as background traffic. */
+function styleForFrame({ traceIndex }: Drawing, arrows: ArrowMark[]): ArrowMark[] {
+  const figure = getFigure(traceIndex.trace);
+  if (!figure?.frame) return arrows;
+  return arrows.map((arrow) => {
+    const isNear = figure.near.has(arrow.sent);
+    const weight = arrow.weight === 'lit' && !isNear ? 'plain' : arrow.weight;
+    return { ...arrow, weight, quiet: false, idle: false, isBackground: !isNear };
   });
 }
 
@@ -112,7 +124,9 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
   // The longest calls between spans would look like the only calls.
   const limit = total > most && getContent(traceIndex.trace.data) === 'spans' ? 0 : most;
   const { starts, ends } = traceIndex.messages;
-  const required = [...marked, ...request, ...key]
+  const figure = getFigure(traceIndex.trace);
+  const framed = figure?.frame ? [...figure.near, ...figure.frame.faint] : [];
+  const required = [...marked, ...request, ...key, ...framed]
     .map((event) => traceIndex.spanByEvent[event] ?? -1)
     .filter((number) => number >= 0 && starts[number]! <= until && ends[number]! >= from);
   const longest = candidates.longest(plot.visible, limit);

@@ -151,7 +151,9 @@ function countArrows(traceIndex: TraceIndex, plot: Plot, { options }: DisplaySta
   const calls = hasCalls ? getCalls(traceIndex).intervals.count(from, until) : 0;
   const { trace } = traceIndex;
   const isVisible = (sent: number): boolean => from <= trace.at(sent) && trace.at(sent) <= until;
-  const key = [...(getFigure(trace)?.key ?? [])].filter(isVisible).length;
+  const figure = getFigure(trace);
+  if (figure?.frame) return figure.near.size;
+  const key = [...(figure?.key ?? [])].filter(isVisible).length;
   return Math.max(messages.count(from, until) + calls, key);
 }
 

@@ -43,6 +43,11 @@ function computeFocus(drawing: Drawing): Focus {
   const { from, until } = plot.visible;
   const figure = getFigure(trace);
   const key = figure?.key ?? NONE;
+  if (figure?.frame && !showsAll) {
+    const { near, frame } = figure;
+    const isHidden = ({ sent }: MessageSpan): boolean => !near.has(sent) && !frame.faint.has(sent);
+    return { key, hidesBackground: false, isHidden };
+  }
   const total = traceIndex.messages.count(from, until);
   const significant = getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
   const isStory = plot.timeScale.axis === 'story' && !showsAll;

@@ -134,15 +134,6 @@ export const ChevronIcon = ({ down }: { readonly down: boolean }) => (
   </Icon>
 );
 
-/** A list with an arrow. */
-export function NextStepIcon() {
-  return (
-    <Icon>
-      <path d="M2 3.5h8M2 8h5M2 12.5h5M10 8h4M12 5.6 14.4 8 12 10.4" />
-    </Icon>
-  );
-}
-
 /** A projection screen. */
 export function ScreenIcon() {
   return (

@@ -1,0 +1,118 @@
+/**
+ * Frames of a stepped figure. Each frame tells one step, and ends where that step's effects end.
+ * The overview follows the last frame. In a long story, neighbouring steps share a frame.
+ */
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts';
+import { listEvidence, type FigureSource } from '../figure.ts';
+import { findStepMessages, listEnds } from '../plan.ts';
+import { getStorySteps, type Step } from '../steps.ts';
+
+export interface Frame {
+  readonly steps: readonly Step[];
+  /** The last event of the previous frame, or -1. */
+  readonly past: number;
+  /** The last event that the frame shows. */
+  readonly last: number;
+}
+
+/** With the overview, a figure has at most twelve frames. */
+export const MAX_FRAMES = 11;
+
+const cache = new WeakMap<FigureSource, readonly Frame[]>();
+
+export function getFrames(run: FigureSource): readonly Frame[] {
+  return memoize(cache, run, () => {
+    const traceIndex = getTraceIndex(run.trace, run.spans);
+    const groups = groupEvenly(getStorySteps(run), MAX_FRAMES);
+    let past = -1;
+    return groups.map((steps, index) => {
+      const next = groups[index + 1]?.[0];
+      const own = findLastEvent(traceIndex, steps, next);
+      // A witness may end after the last step.
+      const last = Math.max(past, own, ...(next ? [] : listEvidence(run)));
+      const frame = { steps, past, last };
+      past = last;
+      return frame;
+    });
+  });
+}
+
+/** Returns the frame that tells the step with this number. */
+export function findFrame(run: FigureSource, step: number): Frame | undefined {
+  return getFrames(run).find(({ steps }) => steps.some(({ number }) => number === step));
+}
+
+/**
+ * Returns the first step of the next or the previous frame. Null is the overview, which follows the
+ * last frame. Nothing precedes the first frame.
+ */
+export function findNeighbourStep(
+  run: FigureSource,
+  step: number | null,
+  by: -1 | 1,
+): number | null {
+  const frames = getFrames(run);
+  const own = step === null ? undefined : findFrame(run, step);
+  const next = own ? frames[Math.max(0, frames.indexOf(own) + by)] : frames.at(by > 0 ? 0 : -1);
+  return next?.steps[0]?.number ?? null;
+}
+
+/** Splits a list into at most `most` groups. The last items matter most, so they share least. */
+export function groupEvenly<Item>(items: readonly Item[], most: number): Item[][] {
+  const groups: Item[][] = [];
+  for (let start = 0; start < items.length;) {
+    const size = Math.ceil((items.length - start) / (most - groups.length));
+    groups.push(items.slice(start, (start += size)));
+  }
+  return groups;
+}
+
+/** A frame follows its steps' messages to their ends, but never as far as the next step. */
+function findLastEvent(traceIndex: TraceIndex, steps: readonly Step[], next?: Step): number {
+  const { trace, spans, spanByEvent } = traceIndex;
+  const { event } = steps.at(-1)!;
+  const own = findHandlerEnd(trace, event);
+  const limit = next ? findHandlerStart(trace, next.event) : trace.length;
+  const sent = listHandlerSends(trace, event).flatMap(
+    (send) => spans.messages[spanByEvent[send] ?? -1] ?? [],
+  );
+  const named = steps.flatMap((step) => findStepMessages(traceIndex, step));
+  const ends = listEnds([...named, ...sent]).filter((end) => end < limit);
+  return Math.max(own, Math.min(limit - 1, findHandlerEnd(trace, Math.max(event, ...ends))));
+}
+
+/** Returns the messages that are sent in the same handler as this event. */
+export function listHandlerSends(trace: Trace, event: number): number[] {
+  const sends: number[] = [];
+  const end = findHandlerEnd(trace, event);
+  for (let one = findHandlerStart(trace, event); one <= end; one++) {
+    if (trace.kind(one) === 'send') sends.push(one);
+  }
+  return sends;
+}
+
+/** Returns the first event of a handler: a delivery, a timeout or a fault, and its effects. */
+function findHandlerStart(trace: Trace, event: number): number {
+  let start = event;
+  while (start > 0 && continuesHandler(trace, start)) start--;
+  return start;
+}
+
+function findHandlerEnd(trace: Trace, event: number): number {
+  let end = event;
+  while (end + 1 < trace.length && continuesHandler(trace, end + 1)) end++;
+  return end;
+}
+
+const TRIGGERS = new Set(['deliver', 'timerFired', 'lose', 'restart', 'resume', 'start']);
+
+function continuesHandler(trace: Trace, event: number): boolean {
+  return (
+    trace.at(event) === trace.at(event - 1) &&
+    trace.lane(event) === trace.lane(event - 1) &&
+    !TRIGGERS.has(trace.kind(event)) &&
+    (trace.kind(event) !== 'crash' || trace.cause(event) >= 0)
+  );
+}

@@ -1,0 +1,99 @@
+/**
+ * A frame as the diagram draws it: the run cut off after the frame's last event, with a figure and
+ * a Story axis of its own. No mark can show the future, because the trace does not have it.
+ */
+import { cutTrace } from '../../../../sim-core/trace/cut.ts';
+import type { Instant } from '../../../../sim-core/base/time.ts';
+import type { DiagramOptions } from '../../../../sim-core/lesson/lesson.ts';
+import { computeSpans } from '../../../../sim-core/trace/spans.ts';
+import { openTrace } from '../../../../sim-core/trace/trace.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import type { Demand } from '../../axis/elastic.ts';
+import type { TimeView } from '../../axis/view.ts';
+import { hasCommands } from '../../trace-index/logs/log-parts.ts';
+import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts';
+import { spreadInstants, timeArrows } from '../arrows.ts';
+import { demandForArrows, demandForDrawings } from '../demands.ts';
+import { demandForLaneText, demandForSteps } from '../demands.ts';
+import { listEvidence, setFigure, type FigureSource } from '../figure.ts';
+import { WIDTH, type Figure } from '../plan.ts';
+import { getStorySteps, type Step } from '../steps.ts';
+import type { Frame } from './frames.ts';
+import { selectMessages, type FrameSubject } from './select-messages.ts';
+
+export interface OpenFrame extends Omit<FigureSource, 'beats'> {
+  readonly view: TimeView;
+}
+
+interface FramedRun extends FigureSource {
+  readonly lesson?: { readonly picture?: DiagramOptions };
+}
+
+/** Pixels before the first event, and after the last one, where the lanes show the final values. */
+const MARGIN_WIDTH = { before: 24, after: 70 } as const;
+/** The margins take almost no time, so that they hold no other event. In microseconds. */
+const MARGIN = { before: 0.75, after: 1 } as const;
+const FAINT_WIDTH = 10;
+
+const cache = new WeakMap<Frame, OpenFrame>();
+
+/** @param from the time at which the window must start, for a frame that shares its axis */
+export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFrame {
+  const open = (): OpenFrame => {
+    const { past, last } = frame;
+    const ends = (run.trace.at(last) + MARGIN.after) as Instant; // A sum of whole microseconds.
+    const trace = openTrace({ ...cutTrace(run.trace.data, last + 1), ends });
+    const spans = computeSpans(trace);
+    const evidence = listEvidence(run).filter((event) => past < event && event <= last);
+    const subject = { ...frame, evidence, from, options: run.lesson?.picture ?? null };
+    const figure = planFrame(getTraceIndex(trace, spans), subject, getStorySteps(run));
+    setFigure(trace, () => figure);
+    const verdicts = run.verdicts.filter(({ witness }) => {
+      return witness.length > 0 && witness.every((event) => event <= last);
+    });
+    return { trace, spans, verdicts, view: figure.window };
+  };
+  return from === undefined ? memoize(cache, frame, open) : open();
+}
+
+function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly Step[]): Figure {
+  const { trace } = traceIndex;
+  const { past, last, evidence, options } = subject;
+  const { from, key, front, faint } = selectMessages(traceIndex, subject);
+  const spreadTimes = spreadInstants(trace, [...front, ...faint]);
+  const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
+  const start = Math.min(from, getTime(trace.lastBefore(from - 1) + 1));
+  const story = { from: start, until: getTime(last) };
+  const window = { from: Math.max(0, from - MARGIN.before), until: trace.ends };
+  const earlier = all
+    .filter(({ event, number }) => event <= past && number < (subject.steps[0]?.number ?? Infinity))
+    .map(({ label: _, ...step }) => step);
+  const steps = [...earlier, ...subject.steps];
+  const toSends = (messages: typeof front): Set<number> =>
+    new Set(messages.map(({ sent }) => sent));
+  const arrows = timeArrows(traceIndex, front, getTime);
+  const marked = [...steps.map(({ event }) => event), ...evidence].map(getTime);
+  const demands: Demand[] = [
+    ...demandForArrows(trace, arrows, toSends(key), story),
+    ...demandForSteps(traceIndex, marked, story),
+    ...demandForLaneText(traceIndex, options, story),
+    ...demandForDrawings(trace, story),
+    ...timeArrows(traceIndex, faint, getTime).map((arrow): Demand => {
+      return { from: arrow.from, until: arrow.until, width: FAINT_WIDTH, rank: 'message' };
+    }),
+    { from: window.from, until: story.from, width: MARGIN_WIDTH.before, rank: 'key' },
+    { from: story.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'key' },
+  ];
+  return {
+    steps,
+    key: toSends(key),
+    near: toSends(front),
+    isCrowded: false,
+    links: [...new Map(arrows.map(({ tracks }) => [tracks.join(), tracks])).values()],
+    frame: { faint: toSends(faint), past, evidence },
+    demands,
+    window,
+    width: hasCommands(trace) ? WIDTH.withLogs : WIDTH.plain,
+    spreadTimes,
+  };
+}

@@ -1,0 +1,164 @@
+/**
+ * The messages of one frame. They are added in groups, the most important first, for as long as the
+ * frame stays readable. Every message that caused a drawn one is drawn too, if only faintly.
+ */
+import type { DiagramOptions } from '../../../../sim-core/lesson/lesson.ts';
+import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
+import { getBackground, isBackgroundCall } from '../../trace-index/background.ts';
+import { getCalls } from '../../trace-index/calls.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { findKeyMessages, findMessageBehind, hasThreadLanes } from '../key-messages.ts';
+import { findStepMessages } from '../plan.ts';
+import { countCrossings } from './crossings.ts';
+import { listHandlerSends, type Frame } from './frames.ts';
+
+export interface FrameSubject extends Frame {
+  /** The witness events and edits that the frame must show. */
+  readonly evidence: readonly number[];
+  readonly options: DiagramOptions | null;
+  /** The time at which the window must start. By default the frame chooses it. */
+  readonly from?: number | undefined;
+}
+
+export interface MessageSelection {
+  /** The time at which the window starts. */
+  readonly from: number;
+  /** The messages on which the steps and the evidence depend. They are among those in front. */
+  readonly key: readonly MessageSpan[];
+  readonly front: readonly MessageSpan[];
+  readonly faint: readonly MessageSpan[];
+}
+
+/** What a reader takes in at a glance. The messages that a frame must show may exceed it. */
+const BUDGET = { arrows: 18, crossings: 5 } as const;
+const KEY_BUDGET = { arrows: 28, crossings: 7 } as const;
+/** Maximum number of messages in the window to consider. */
+const MAX_CANDIDATES = 600;
+
+export function selectMessages(traceIndex: TraceIndex, subject: FrameSubject): MessageSelection {
+  const { trace } = traceIndex;
+  const required = listRequired(traceIndex, subject);
+  const anchors = [
+    ...subject.steps.map(({ event }) => event),
+    ...subject.evidence,
+    ...required.map(({ sent }) => sent),
+  ];
+  const near = trace.at(Math.min(subject.last, ...anchors));
+  if (subject.from !== undefined) return select(traceIndex, subject, required, subject.from);
+  const since = Math.min(near, subject.past < 0 ? 0 : trace.at(subject.past));
+  const wide = select(traceIndex, subject, required, since);
+  return wide.isComplete || near === since ? wide : select(traceIndex, subject, required, near);
+}
+
+/** Returns the messages of the steps and of the evidence, the most direct first. */
+function listRequired(traceIndex: TraceIndex, { steps, evidence }: FrameSubject): MessageSpan[] {
+  const { trace, spans, spanByEvent } = traceIndex;
+  const events = [...steps.map(({ event }) => event).reverse(), ...evidence];
+  const direct = events.flatMap((event) => findKeyMessages(traceIndex, event).slice(0, 1));
+  const named = steps.flatMap((step) => findStepMessages(traceIndex, step));
+  const sent = steps
+    .flatMap(({ event }) => listHandlerSends(trace, event))
+    .flatMap((send) => spans.messages[spanByEvent[send] ?? -1] ?? []);
+  return [...new Set([...direct, ...named, ...sent])];
+}
+
+function select(
+  traceIndex: TraceIndex,
+  subject: FrameSubject,
+  required: readonly MessageSpan[],
+  from: number,
+): MessageSelection & { readonly isComplete: boolean } {
+  const { trace } = traceIndex;
+  const isInWindow = ({ until }: MessageSpan): boolean => until < 0 || trace.at(until) >= from;
+  const isPast = ({ until }: MessageSpan): boolean => until >= 0 && until <= subject.past;
+  const front = new Set<MessageSpan>();
+  const add = (group: readonly MessageSpan[], budget: Budget = BUDGET): boolean => {
+    const all = [...new Set([...front, ...group])];
+    const fits = all.length <= budget.arrows && countCrossings(traceIndex, all) <= budget.crossings;
+    if (fits) for (const message of group) front.add(message);
+    return fits;
+  };
+  const listCauses = (messages: Iterable<MessageSpan>): MessageSpan[] =>
+    listCausesIn(traceIndex, messages, isInWindow);
+  const wanted = required.filter(isInWindow);
+  const key = wanted.filter((message) => add([message], KEY_BUDGET));
+  for (const cause of listCauses(key)) if (!isPast(cause) && !add([cause])) break;
+  const others = listCandidates(traceIndex, subject, from);
+  const recent = others.filter((message) => !isPast(message));
+  const withCauses = (group: readonly MessageSpan[]): MessageSpan[] => [
+    ...group,
+    ...listCauses(group).filter((cause) => !isPast(cause)),
+  ];
+  const isComplete = add(withCauses(recent));
+  if (!isComplete) {
+    for (const group of listRelated(traceIndex, [...front], recent)) add(withCauses(group));
+  }
+  const earlier = others.filter(isPast);
+  const behind = [...wanted, ...(earlier.length <= BUDGET.arrows ? earlier : [])];
+  const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));
+  return { from, key, front: [...front], faint, isComplete };
+}
+
+interface Budget {
+  readonly arrows: number;
+  readonly crossings: number;
+}
+
+/** Returns the messages that led to these, the nearest first, as far back as the window goes. */
+function listCausesIn(
+  traceIndex: TraceIndex,
+  messages: Iterable<MessageSpan>,
+  isInWindow: (message: MessageSpan) => boolean,
+): MessageSpan[] {
+  const { trace, spans } = traceIndex;
+  const found = new Set(messages);
+  const given = found.size;
+  for (const { sent } of found) {
+    const cause = spans.messages[findMessageBehind(traceIndex, trace.cause(sent))];
+    if (cause && isInWindow(cause)) found.add(cause);
+  }
+  return [...found].slice(given);
+}
+
+/** Returns the lesson's messages and calls that end in the window. */
+function listCandidates(
+  traceIndex: TraceIndex,
+  { options }: FrameSubject,
+  from: number,
+): MessageSpan[] {
+  const { trace, spans } = traceIndex;
+  const window = { from, until: trace.ends };
+  const significant = getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
+  const { transport = [], unfolds } = trace.data.guide ?? {};
+  const messages = significant
+    .longest(window, MAX_CANDIDATES)
+    .flatMap((number) => spans.messages[number] ?? [])
+    .filter(({ sent, until }) => until >= 0 && !transport.includes(trace.type(sent)));
+  if (!unfolds) return messages;
+  const calls = getCalls(traceIndex);
+  const visible = calls.intervals
+    .longest(window, MAX_CANDIDATES)
+    .flatMap((number) => calls.spans[number] ?? [])
+    .filter(({ sent }) => hasThreadLanes(traceIndex, sent))
+    .filter(({ sent }) => !isBackgroundCall(trace, options, sent));
+  return [...messages, ...visible];
+}
+
+/** Returns what completes the drawn exchanges: their replies, their broadcasts, and losses. */
+function listRelated(
+  traceIndex: TraceIndex,
+  drawn: readonly MessageSpan[],
+  candidates: readonly MessageSpan[],
+): MessageSpan[][] {
+  const { trace, spans } = traceIndex;
+  const findCause = ({ sent }: MessageSpan): MessageSpan | undefined =>
+    spans.messages[findMessageBehind(traceIndex, trace.cause(sent))];
+  const withEffects = (message: MessageSpan): MessageSpan[] => [
+    message,
+    ...candidates.filter((other) => findCause(other) === message),
+  ];
+  const senders = new Set(drawn.map(({ sent }) => trace.cause(sent)));
+  const siblings = candidates.filter(({ sent }) => senders.has(trace.cause(sent)));
+  const lost = candidates.filter(({ fate }) => fate === 'lost').sort((a, b) => b.sent - a.sent);
+  return [...[...drawn, ...siblings].map(withEffects), ...lost.slice(0, 3).map((one) => [one])];
+}

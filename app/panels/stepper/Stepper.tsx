@@ -1,0 +1,70 @@
+/** The stepper of a run: its frames one by one, and then the overview. */
+import { useStore } from 'zustand';
+import { count } from '../../../sim-core/base/format.ts';
+import { findFrame, findNeighbourStep, getFrames } from '../../model/figure/frames/frames.ts';
+import { getStorySteps, type Step } from '../../model/figure/steps.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { hasStory } from '../../model/run/race.ts';
+import { describeVerdict } from '../../model/text/claim-text.ts';
+import { player } from '../../session/player.ts';
+import { showStep } from '../../session/story-steps.ts';
+import { Prose } from '../story/Prose.tsx';
+import { StepNumber } from '../story/StepNumber.tsx';
+import { StepperBar, type StepperBarProps, type StepperMove } from './StepperBar.tsx';
+
+export interface StepperProps extends Pick<StepperBarProps, 'isPrimary' | 'end'> {
+  readonly run: OpenRecording;
+  /** The move from the overview. By default it returns to the first step. */
+  readonly after?: StepperMove | undefined;
+  /** The move back from the first step. By default there is none. */
+  readonly onBefore?: (() => void) | undefined;
+}
+
+/** The stepper of the open run. */
+export function Stepper(props: StepperProps) {
+  const step = useStore(player, (state) => state.step);
+  const onStep = (next: number | null): void => player.setState(showStep(props.run, next));
+  return <ControlledStepper {...props} step={step} onStep={onStep} />;
+}
+
+export interface ControlledStepperProps extends StepperProps {
+  /** Null is the overview. */
+  readonly step: number | null;
+  readonly onStep: (step: number | null) => void;
+}
+
+export function ControlledStepper(props: ControlledStepperProps) {
+  const { run, step, onStep, after, onBefore = null, ...bar } = props;
+  const frames = getFrames(run);
+  if (frames.length === 0 && !after) return null;
+  const frame = step === null ? undefined : findFrame(run, step);
+  const move = (by: -1 | 1) => () => onStep(findNeighbourStep(run, step, by));
+  const next = { label: frame ? 'Next' : 'Step through', go: move(1) };
+  const total = getStorySteps(run).length;
+  return (
+    <StepperBar
+      {...bar}
+      position={frame ? `${frame.steps.at(-1)?.number} / ${total}` : 'Overview'}
+      onBack={frame === frames[0] ? onBefore : move(-1)}
+      next={frame ? next : (after ?? next)}
+    >
+      {frame ? <Sentences run={run} steps={frame.steps} /> : <p>{summarise(run, total)}</p>}
+    </StepperBar>
+  );
+}
+
+function Sentences({ run, steps }: Pick<StepperProps, 'run'> & { steps: readonly Step[] }) {
+  // A user's protocol chooses the names in its sentences, so they have no markup.
+  const hasMarkup = hasSpec(run) && hasStory(run.lesson);
+  return steps.map((step) => (
+    <p key={step.number}>
+      <StepNumber step={step} />
+      <span>{hasMarkup ? <Prose text={step.text} /> : step.text}</span>
+    </p>
+  ));
+}
+
+function summarise({ verdicts: [worst] }: OpenRecording, steps: number): string {
+  const length = `This run has ${count(steps, 'step')}.`;
+  return worst && worst.tone !== 'holds' ? `${length} ${describeVerdict(worst)}` : length;
+}
