@@ -9,7 +9,7 @@ interface FitButtonProps extends Pick<TimelineProps, 'trace' | 'view' | 'onView'
   readonly timeScale: TimeScale;
 }
 
-/** It sits below the lane names, beside the minimap. */
+/** It sits below the lane names, beside the axis. */
 export function FitButton({ trace, view, onView, showsSteps, timeScale }: FitButtonProps) {
   const figure = view === null && showsSteps ? getFigure(trace) : null;
   const next = figure && fitWindow(figure.window, timeScale);

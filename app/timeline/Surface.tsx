@@ -1,7 +1,6 @@
 /**
- * The diagram's drawing surface: canvas layers, gestures and the tooltip. The playhead and the
- * minimap's background have their own canvases. Playback then repaints only the playhead, and
- * panning does not repaint the minimap's background.
+ * The diagram's drawing surface: canvas layers, gestures and the tooltip. The playhead has its own
+ * canvas, so that playback repaints nothing else.
  */
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useSyncExternalStore, type RefObject } from 'react';
@@ -12,16 +11,13 @@ import type { Point } from '../model/canvas/geometry.ts';
 import type { Gestures } from './gestures.ts';
 import { hitTest } from './hit.ts';
 import { Hint } from './Hint.tsx';
-import { AfterDiagram } from '../ui/controls/AfterDiagram.tsx';
 import { Layer } from '../model/canvas/Layer.tsx';
 import { layOutCover, paintCover } from './marks/cover.ts';
-import { paintMinimapBackground } from './marks/overview/paint-minimap.ts';
 import { useReportError } from '../ui/failures/Section.tsx';
 import { load } from '../ui/page/loads.ts';
-import { paintForeground } from './paint.ts';
-import { onPalette, palette, type Palette } from '../model/canvas/palette.ts';
+import { paint } from './paint.ts';
+import { onPalette, palette } from '../model/canvas/palette.ts';
 import { paintPlayhead, layOutPlayhead } from './marks/playhead.ts';
-import type { MinimapBackground } from './plot/footer.ts';
 import type { Scene } from './scene.ts';
 import { ScrollHint } from './ScrollHint.tsx';
 import { isWhole, type TimeView } from '../model/axis/view.ts';
@@ -59,10 +55,7 @@ export function Surface(props: SurfaceProps) {
   const element = useRef<HTMLDivElement>(null);
   const [pointer, setPointer] = useState<Point | null>(null);
   const colors = useSyncExternalStore(onPalette, palette);
-  const drawScene = useCallback(
-    (brush: Brush) => paintForeground(brush, scene, colors),
-    [scene, colors],
-  );
+  const drawScene = useCallback((brush: Brush) => paint(brush, scene, colors), [scene, colors]);
   const drawPlayhead = useMemo(() => {
     if (covered) {
       const cover = layOutCover(scene, playhead, covered === 'asked');
@@ -90,9 +83,6 @@ export function Surface(props: SurfaceProps) {
       aria-label={title}
       tabIndex={0}
     >
-      <AfterDiagram>
-        {scene.minimap && <MinimapLayer ground={scene.minimap.background} colors={colors} />}
-      </AfterDiagram>
       <Layer width={width} height={height} draw={drawScene} />
       {!props.isInset && <Layer width={width} height={height} draw={drawPlayhead} />}
       {props.aim && (
@@ -102,27 +92,6 @@ export function Surface(props: SurfaceProps) {
       {scrollHint === 'now' && !props.isFixed && <ScrollHint onSeen={markSeen} />}
     </div>
   );
-}
-
-/** Extra canvas size for the minimap's border. */
-const BORDER = 2;
-
-/** The minimap's background. It has thousands of strokes and does not change on pan or zoom. */
-function MinimapLayer({
-  ground,
-  colors,
-}: {
-  readonly ground: MinimapBackground;
-  readonly colors: Palette;
-}) {
-  const draw = useCallback(
-    (brush: Brush) => paintMinimapBackground(brush, ground, colors),
-    [ground, colors],
-  );
-  const [left, top] = [Math.floor(ground.left) - BORDER, Math.floor(ground.top) - BORDER];
-  const width = Math.ceil(ground.right) + BORDER - left;
-  const height = Math.ceil(ground.bottom) + BORDER - top;
-  return <Layer left={left} top={top} width={width} height={height} draw={draw} />;
 }
 
 interface SurfaceCallbacks {

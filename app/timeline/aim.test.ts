@@ -9,7 +9,7 @@ import { buildIndex } from './testing/build-trace.ts';
 import { fit } from '../model/axis/view.ts';
 
 const traceIndex = buildIndex(calls());
-const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
+const options = { width: 1140, height: 394, furniture: 'whole', gutter: 100 } as const;
 const scene = computeLayout(traceIndex, { ...options, view: fit(getTimeScale(traceIndex.trace)) });
 const [top, next] = lanesFromTop(scene);
 const NOW = 4321;

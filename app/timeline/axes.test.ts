@@ -17,7 +17,7 @@ import { AXES, type Axis } from '../model/axis/axis.ts';
 /** A run too long to draw in full. */
 const LONG = buildIndex(openTrace(repeatTrace(syntheticTrace({ events: 3000, nodes: 8 }), 5)));
 
-const PLOT = { width: 1000, height: 420, furniture: 'whole', gutter: 100 } as const;
+const PLOT = { width: 1000, height: 398, furniture: 'whole', gutter: 100 } as const;
 
 it('lays out the same calls on each axis', async () => {
   for (const axis of AXES) {

@@ -50,16 +50,6 @@ it('seeks when the axis is pressed or dragged', () => {
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('moves the view from the minimap, unless it shows the whole run', () => {
-  const near = setUp({ from: 20_000, until: 40_000 });
-  near.surface.mouse('down', { x: 612, y: 385 });
-  const { from, until } = near.hand.lastView();
-  expect((from + until) / 2).toBeCloseTo(50_000, -3);
-  const whole = setUp();
-  whole.surface.mouse('down', { x: 612, y: 385 });
-  expect(whole.hand.look).not.toHaveBeenCalled();
-});
-
 it('zooms about the start of a Safari pinch, whose scale is cumulative', () => {
   const { surface, hand } = setUp({ from: 20_000, until: 70_000 });
   surface.safari('start', { x: 612, y: 200 }, 1);
@@ -202,7 +192,7 @@ it('opens no menu for a moving finger, a short tap or a held mouse button', () =
 function setUp(view?: TimeView, framed = false) {
   const traceIndex = buildIndex(calls());
   const timeScale = getTimeScale(traceIndex.trace);
-  const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
+  const options = { width: 1140, height: 394, furniture: 'whole', gutter: 100 } as const;
   const sceneOf = (nextView: TimeView) => computeLayout(traceIndex, { ...options, view: nextView });
   const look = vi.fn<(view: TimeView) => void>();
   const handlers = {

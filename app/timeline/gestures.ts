@@ -1,7 +1,7 @@
 /**
  * Diagram gestures. D3's zoom behaviour moves the view on drag, wheel, pinch and double click, and
  * enforces the view's limits. This file adds the rest:
- * - A click selects, a press on the axis seeks, and a press on the minimap moves the view.
+ * - A click selects, and a press on the axis seeks.
  * - One finger opens a menu with a long press, or scrolls the page.
  * - A wheel pans horizontally, or scrolls the host page when the diagram is embedded.
  * - Safari has its own pinch events.
@@ -79,7 +79,7 @@ export class Gestures {
 
   /**
    * Syncs D3 with the scene, because keys, buttons and the playhead also move the view. D3's
-   * untransformed plane is the plot fitted to the whole run, which matches the minimap.
+   * untransformed plane is the plot fitted to the whole run.
    */
   show(scene: Scene): void {
     this.scene = scene;
@@ -175,8 +175,7 @@ export class Gestures {
     const { on } = hitTest(this.scene, start);
     const isTouch = event.pointerType === 'touch';
     const isPinch = isTouch && !event.isPrimary;
-    const isScrub = on === 'axis' || on === 'minimap';
-    const gesture = isPinch ? 'pinch' : isScrub ? 'drag' : 'click';
+    const gesture = isPinch ? 'pinch' : on === 'axis' ? 'drag' : 'click';
     this.press = { on, start, gesture };
     capturePointer(event.currentTarget as Element, event.pointerId);
     this.hand.hover(null);
@@ -204,9 +203,7 @@ export class Gestures {
   }
 
   private scrub({ on, gesture }: Press, { x }: Point): void {
-    if (gesture !== 'drag') return;
-    if (on === 'axis') this.hand.seek(this.scene.plot.at(x));
-    if (on === 'minimap') this.zoom.translateTo(this.surface, x, 0);
+    if (gesture === 'drag' && on === 'axis') this.hand.seek(this.scene.plot.at(x));
   }
 
   /** Called when the browser takes over the finger to scroll the page. */

@@ -35,10 +35,9 @@ it('finds an operation by the nearer end of its bar', () => {
   expect(hitTest(scene(), { x: 420, y: 75 })).toEqual({ on: 'event', event: 9 });
 });
 
-it('finds a partition, the axis, the minimap and the empty plot', () => {
+it('finds a partition, the axis and the empty plot', () => {
   expect(hitTest(scene(), { x: 540, y: 190 })).toEqual({ on: 'event', event: 10 });
   expect(hitTest(scene(), { x: 540, y: 371 })).toEqual({ on: 'axis' });
-  expect(hitTest(scene(), { x: 540, y: 401 })).toEqual({ on: 'minimap' });
   expect(hitTest(scene(), { x: 900, y: 220 })).toEqual({ on: 'plot' });
 });
 
@@ -50,7 +49,7 @@ it('finds a verdict before anything else', () => {
 function scene(): Scene {
   const traceIndex = buildIndex(calls());
   const view = fit(getTimeScale(traceIndex.trace));
-  const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100, view } as const;
+  const options = { width: 1140, height: 394, furniture: 'whole', gutter: 100, view } as const;
   const verdict = { claim: 'nothing-lost', kind: 'never', sentence: 'Lost.', premises: 1 } as const;
   const verdicts = [{ ...verdict, outcome: 'violated', tone: 'violated', witness: [13] } as const];
   return computeLayout(traceIndex, options, { ...DEFAULT_DISPLAY, verdicts });

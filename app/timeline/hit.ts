@@ -8,7 +8,6 @@ export type Hit =
   | { readonly on: 'verdict'; readonly claim: string; readonly sentence: string }
   | { readonly on: 'race'; readonly race: DiagramRace }
   | { readonly on: 'axis' }
-  | { readonly on: 'minimap' }
   | { readonly on: 'plot' };
 
 type EventHitTest = (scene: Scene, point: Point, selection: number | null) => number | null;
@@ -36,12 +35,11 @@ const HIT_TESTS: ReadonlySet<EventHitTest> = new Set([
 const HIT_RADIUS = 9;
 
 export function hitTest(scene: Scene, point: Point, selection: number | null = null): Hit {
-  const { minimap, plot } = scene;
+  const { plot } = scene;
   const verdict = MARKS.verdicts.markAt(scene, point);
   if (verdict) return { on: 'verdict', claim: verdict.claim, sentence: verdict.sentence };
   const race = MARKS.races.raceAt(scene, point);
   if (race) return { on: 'race', race };
-  if (minimap && point.y >= minimap.background.top - 3) return { on: 'minimap' };
   if (plot.axis !== null && point.y > plot.area.bottom + 4) return { on: 'axis' };
   if (point.x < plot.area.left - HIT_RADIUS) return { on: 'plot' };
   for (const eventAt of HIT_TESTS) {

@@ -20,7 +20,7 @@ import { fit, type TimeView } from '../model/axis/view.ts';
 
 const NO_BOX = { left: Infinity, right: -Infinity } as const;
 
-const PLOT = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
+const PLOT = { width: 1140, height: 394, furniture: 'whole', gutter: 100 } as const;
 
 it('lays out calls, a reply, a duplicate, a partition loss and an unknown outcome', async () => {
   await expect(formatScene(scene())).toMatchFileSnapshot('testdata/calls.txt');
@@ -230,14 +230,13 @@ it('places no verdict label over another verdict’s mark', () => {
   }
 });
 
-it('shows all lanes and the axis, but no minimap, in a short plot', () => {
+it('shows all lanes and the axis in a short plot', () => {
   const traceIndex = buildIndex(calls());
   const height = computeMinHeight(traceIndex);
-  const { plot, minimap, ticks } = computeLayout(traceIndex, {
+  const { plot, ticks } = computeLayout(traceIndex, {
     ...plotOptions(traceIndex),
     height,
   });
-  expect(minimap).toBeNull();
   expect(ticks.length).toBeGreaterThan(2);
   expect((plot.axis ?? 0) + 20).toBeLessThan(height);
   const [first, second] = plot.rows;

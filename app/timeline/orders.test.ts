@@ -223,7 +223,7 @@ function draw(
 
 function plotOptions({ trace }: TraceIndex): PlotOptions {
   const view = fit(getTimeScale(trace));
-  return { width: 1140, height: 416, furniture: 'whole', gutter: 70, view };
+  return { width: 1140, height: 394, furniture: 'whole', gutter: 70, view };
 }
 
 function getOrderMark({ order }: Scene): OrderMark {

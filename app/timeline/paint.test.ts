@@ -30,7 +30,7 @@ it('paints a scene', async () => {
 it('paints faults as glyphs, lane gaps and a strip above the lanes', async () => {
   const traceIndex = buildIndex(allFaults());
   const view = fit(getTimeScale(traceIndex.trace));
-  const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100, view } as const;
+  const options = { width: 1140, height: 394, furniture: 'whole', gutter: 100, view } as const;
   await expect(paintToText(computeLayout(traceIndex, options))).toMatchFileSnapshot(
     'testdata/paint-troubles.txt',
   );
@@ -128,7 +128,7 @@ it('leaves gaps in the playhead for verdict names and a stuck call’s reason', 
 function scene(shown?: Parameters<typeof computeLayout>[2]): Scene {
   const traceIndex = buildIndex(calls());
   const view = fit(getTimeScale(traceIndex.trace));
-  const options = { width: 1140, height: 416, furniture: 'whole', gutter: 100, view } as const;
+  const options = { width: 1140, height: 394, furniture: 'whole', gutter: 100, view } as const;
   return computeLayout(traceIndex, options, shown);
 }
 

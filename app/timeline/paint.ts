@@ -1,7 +1,6 @@
 /** Scene painter. It makes no decisions and paints exactly what the scene contains. */
 import type { Brush } from '../model/canvas/brush.ts';
 import { paintAxis } from './marks/axis/paint-axis.ts';
-import { paintMinimapBackground, paintMinimapOverlay } from './marks/overview/paint-minimap.ts';
 import type { Palette } from '../model/canvas/palette.ts';
 import { MARKS, type Scene } from './scene.ts';
 
@@ -74,12 +73,6 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
 ];
 
 export function paint(brush: Brush, scene: Scene, palette: Palette): void {
-  if (scene.minimap) paintMinimapBackground(brush, scene.minimap.background, palette);
-  paintForeground(brush, scene, palette);
-}
-
-/** Paints everything except the minimap's background, which is on a canvas below. */
-export function paintForeground(brush: Brush, scene: Scene, palette: Palette): void {
   const { area, overflow } = scene.plot;
   // Lanes that scroll disappear behind the axis.
   const height = overflow > 0 ? area.bottom : scene.plot.height;
@@ -90,5 +83,4 @@ export function paintForeground(brush: Brush, scene: Scene, palette: Palette): v
   for (const paintLayer of LAYERS) paintLayer(brush, scene, palette);
   brush.restore();
   paintAxis(brush, scene, palette);
-  if (scene.minimap) paintMinimapOverlay(brush, scene.minimap, palette);
 }

@@ -28,7 +28,6 @@ import { inbox } from './marks/inbox.ts';
 import { lanes } from './marks/lanes.ts';
 import { lasso } from './marks/axis/lasso.ts';
 import { leases } from './marks/strips/leases.ts';
-import { layOutMinimap } from './marks/overview/minimap.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
 import { notes } from './marks/protocol/notes.ts';
@@ -91,7 +90,6 @@ export const MARKS = {
   ticks,
   rings,
   verdicts,
-  minimap: { layOut: layOutMinimap },
 };
 
 export interface Scene extends MarkLayouts {

@@ -6,6 +6,7 @@ import { computeHighlights } from '../../model/run/highlights.ts';
 import { openRecording } from '../../model/run/open-recording.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { computeLayout } from '../../timeline/layout.ts';
+import { layOutMinimap } from '../../timeline/marks/overview/minimap.ts';
 import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
 import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
 import type { Scene } from '../../timeline/scene.ts';
@@ -107,21 +108,22 @@ describe('a history with two failing keys', () => {
 
   it('zoomed out, keeps the witness and marks every busy column and trouble', () => {
     const whole: Player = { ...opened, excerpt: null, lanes: null, view: null, axis: 'physical' };
-    const { bars, overview, minimap, plot } = draw(run, whole, 1600);
+    const { bars, overview, plot } = draw(run, whole, 1600);
+    const minimap = layOutMinimap(getTraceIndex(run.trace, run.spans), plot.area, plot.timeScale);
     expect(bars.length).toBeLessThan(200);
     expect(bars.map(({ begun }) => begun / 2)).toEqual(expect.arrayContaining([839, 841]));
     const toColumn = (event: number) => Math.floor((plot.xOf(event) - plot.area.left) / 2);
     const rows = overview?.densities.map(({ heights }) => heights.filter(Boolean).length);
     expect(rows).toHaveLength(50);
     expect(Math.min(...rows!)).toBeGreaterThanOrEqual(1600 / 50);
-    for (const troubles of [overview?.troubles, minimap?.background.troubles]) {
+    for (const troubles of [overview?.troubles, minimap.troubles]) {
       expect(troubles?.map(({ kind, columns }) => [kind, columns.length])).toEqual([
         ['fail', 1],
         ['info', 1],
       ]);
       expect(Math.abs(troubles![0]!.columns[0]! - toColumn(201))).toBeLessThanOrEqual(1);
     }
-    expect(minimap?.background.rows.every((row) => row.some(Boolean))).toBe(true);
+    expect(minimap.rows.every((row) => row.some(Boolean))).toBe(true);
   });
 });
 

@@ -11,9 +11,7 @@ import { contains, line, type Box, type Label, type Point } from '../../model/ca
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { findFirst, textWidth, type LabelAnchor } from '../../model/canvas/label-placer.ts';
-import type { MinimapFault } from '../plot/footer.ts';
 import { FAULT_ROW } from '../plot/row-layout.ts';
-import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 
 export interface FaultMark extends Box {
   readonly event: number;
@@ -94,14 +92,4 @@ function placeLabel({ placer }: Drawing, box: Box, words: readonly string[]): La
   return findFirst(words, (labelText) =>
     findFirst(spots, (spot) => placer.place(labelText, 'words', spot)),
   );
-}
-
-/** Lays out outages in their node's minimap row. `x` maps a time to the minimap. */
-export function layOutMinimapFaults(
-  { outages }: TraceIndex,
-  x: (at: number) => number,
-): readonly MinimapFault[] {
-  return outages.map(({ kind, lane, from, until }) => {
-    return { kind, row: lane, left: x(from), right: Math.max(x(from) + 2, x(until)) };
-  });
 }

@@ -1,4 +1,4 @@
-/** Footer types: the axis with its ticks, breaks and verdicts, and the minimap. */
+/** Footer types: the axis with its ticks, breaks and verdicts. */
 import type { Box, Label, Point } from '../../model/canvas/geometry.ts';
 import type { Tone } from '../../model/text/tone.ts';
 import type { Trouble } from './activity.ts';
@@ -42,32 +42,4 @@ export const COLUMN_WIDTH = 2;
 export interface TroubleMark extends Pick<Box, 'top' | 'bottom'> {
   readonly kind: Trouble;
   readonly columns: readonly number[];
-}
-
-export interface MinimapFault {
-  readonly kind: 'down' | 'paused';
-  /** Row in the minimap. */
-  readonly row: number;
-  readonly left: number;
-  readonly right: number;
-}
-
-export interface MinimapMark {
-  /** The same object until the plot is resized, so that it is painted only once. */
-  readonly background: MinimapBackground;
-  readonly verdicts: readonly { readonly x: number; readonly tone: Tone }[];
-  /** The visible range, or null if the whole run is visible. */
-  readonly window: { readonly left: number; readonly right: number } | null;
-}
-
-/** The minimap's background, which shows the whole run regardless of the view. */
-export interface MinimapBackground extends Box {
-  /** Event density by lane and column, from 0 to 1. */
-  readonly rows: readonly (readonly number[])[];
-  readonly partitions: readonly { readonly left: number; readonly right: number }[];
-  readonly troubles: readonly TroubleMark[];
-  /** Crashes and pauses. */
-  readonly faults: readonly MinimapFault[];
-  /** Positions of skipped idle periods. */
-  readonly breaks: readonly number[];
 }

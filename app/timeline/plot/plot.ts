@@ -57,7 +57,6 @@ export interface Plot extends RowLayout {
   /** The x at which the run stops for a question, or null if it does not. */
   readonly stop: number | null;
   readonly axis: number | null;
-  readonly minimap: Box | null;
   x(at: number): number;
   at(x: number): number;
   /** Returns an event's x. Simultaneous events may have distinct positions. */
@@ -72,9 +71,7 @@ export interface Plot extends RowLayout {
   rowsOf(lane: number): readonly Row[];
 }
 
-/**
- * Level of detail. `whole` includes labels, the axis and the minimap. `bare` draws only the marks.
- */
+/** Level of detail. `whole` includes labels and the axis. `bare` draws only the marks. */
 export type PlotDetail = 'whole' | 'bare';
 
 export interface PlotOptions {
@@ -94,15 +91,12 @@ export interface PlotOptions {
   readonly scrolled?: number;
   /** True if the run stops for a question. */
   readonly hasQuestion?: boolean;
-  /** True if the view cannot be changed, so that it needs no minimap. */
-  readonly isFixed?: boolean;
 }
 
-/** Footer heights: verdict labels in two rows or one, tick labels, and the minimap. */
+/** Footer heights: verdict labels in two rows or one, and tick labels. */
 const VERDICT_ROWS = 38;
 const VERDICT_ROW = 22;
 const TICK_LABELS = 24;
-const MINIMAP = 22;
 const EDGE = 8;
 
 /** Room for a step's number above the first lane of a figure. */
@@ -110,9 +104,6 @@ const STEP_HEADROOM = 10;
 
 /** Scale factor for bars in a figure that is short of height. They still hold a label. */
 const SLIM_BARS = 0.72;
-
-/** A recording's plot has a minimap if it is this high, even if its lanes scroll. */
-const MINIMAP_PLOT = 280;
 
 export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const { width, height, view, furniture, gutter, arrangement = null, scrolled = 0 } = options;
@@ -122,7 +113,8 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
   const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');
   const isRecording = whole && traceIndex.trace.data.annotations !== undefined;
-  const footer = isRecording ? layOutFixedFooter(options) : layOutFooter(options, wanted);
+  // A recording's lanes scroll, so its footer does not depend on them.
+  const footer = layOutFooter(options, isRecording ? Infinity : wanted);
   const side = whole ? 16 : 0;
   const area = {
     left: gutter,
@@ -130,7 +122,6 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     top: whole ? EDGE + stripHeight(traceIndex) : 0,
     bottom: Math.max(1, height - footer.height),
   };
-  const minimap = { ...area, top: height - EDGE - MINIMAP, bottom: height - EDGE };
   const isShort = links !== undefined && area.bottom < wanted;
   const maxScale = whole ? (isShort ? SLIM_BARS : 1) : 0.5;
   const lanesArea = links && whole ? { ...area, top: area.top + STEP_HEADROOM } : area;
@@ -157,7 +148,6 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     strip: EDGE - shift,
     stop: options.hasQuestion ? scale.x(traceIndex.trace.ends) : null,
     axis: whole ? Math.floor(area.bottom + footer.verdicts) + 0.5 : null,
-    minimap: footer.minimap > 0 ? minimap : null,
   };
 }
 
@@ -213,28 +203,20 @@ export function computeMinHeight(
 ): number {
   const { specs } = getRowAssignment(traceIndex, arrangement);
   const lanes = traceIndex.trace.data.annotations
-    ? measureCompactStack(traceIndex, specs) + stripHeight(traceIndex) + MINIMAP
+    ? measureCompactStack(traceIndex, specs) + stripHeight(traceIndex)
     : lanesHeight(traceIndex, specs, 'least');
   return lanes + VERDICT_ROW + TICK_LABELS + 2 * EDGE;
 }
 
 interface Footer {
   readonly verdicts: number;
-  readonly minimap: number;
   readonly height: number;
 }
 
-/** A short plot omits the minimap first, and then the second row of verdict labels. */
-function layOutFooter({ height, furniture, isFixed }: PlotOptions, lanes: number): Footer {
-  if (furniture === 'bare') return { verdicts: 0, minimap: 0, height: 0 };
+/** A short plot omits the second row of verdict labels. */
+function layOutFooter({ height, furniture }: PlotOptions, lanes: number): Footer {
+  if (furniture === 'bare') return { verdicts: 0, height: 0 };
   const fair = lanes + VERDICT_ROWS + TICK_LABELS + 2 * EDGE;
-  const minimap = !isFixed && height >= fair + MINIMAP ? MINIMAP : 0;
   const verdicts = height >= fair - LANE.fair ? VERDICT_ROWS : VERDICT_ROW;
-  return { verdicts, minimap, height: verdicts + TICK_LABELS + minimap + EDGE };
-}
-
-/** A recording's lanes scroll, so its footer does not depend on them. */
-function layOutFixedFooter({ height, isFixed }: PlotOptions): Footer {
-  const minimap = !isFixed && height >= MINIMAP_PLOT ? MINIMAP : 0;
-  return { verdicts: VERDICT_ROW, minimap, height: VERDICT_ROW + TICK_LABELS + minimap + EDGE };
+  return { verdicts, height: verdicts + TICK_LABELS + EDGE };
 }

@@ -10,7 +10,7 @@ import { getTimeScale } from '../../model/axis/time-scale.ts';
 
 const traceIndex = buildIndex(talk());
 const PLOT = {
-  ...({ width: 1000, height: 420, furniture: 'whole', gutter: 100 } as const),
+  ...({ width: 1000, height: 398, furniture: 'whole', gutter: 100 } as const),
   view: fit(getTimeScale(traceIndex.trace)),
 };
 

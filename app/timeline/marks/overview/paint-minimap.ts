@@ -1,36 +1,18 @@
-/**
- * Minimap painter. The background does not change on pan or zoom, so the page keeps it on a
- * separate canvas. The visible range and the verdicts are painted over it.
- */
-import {
-  fillBox,
-  fillPath,
-  hatch,
-  strokeBox,
-  strokePath,
-  type Brush,
-} from '../../../model/canvas/brush.ts';
+/** Minimap painter. The scrubber puts the visible range, the verdicts and the playhead on top. */
+import { fillBox, hatch, strokePath, type Brush } from '../../../model/canvas/brush.ts';
 import { line } from '../../../model/canvas/geometry.ts';
-import { toneColor, type Palette } from '../../../model/canvas/palette.ts';
-import {
-  COLUMN_WIDTH,
-  type MinimapFault,
-  type MinimapBackground,
-  type MinimapMark,
-} from '../../plot/footer.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { COLUMN_WIDTH } from '../../plot/footer.ts';
+import type { Minimap, MinimapFault } from './minimap.ts';
 import { paintTroubles } from './overview.ts';
 
-export function paintMinimapBackground(
-  brush: Brush,
-  background: MinimapBackground,
-  palette: Palette,
-): void {
-  const { left, top, bottom, rows, partitions, faults, breaks } = background;
-  fillBox(brush, background, palette.lane, 4);
+export function paintMinimap(brush: Brush, minimap: Minimap, palette: Palette): void {
+  const { left, top, bottom, rows, partitions, faults, breaks } = minimap;
+  fillBox(brush, minimap, palette.lane, 4);
   const pen = { color: palette.wall, width: 1 };
-  for (const partition of partitions) hatch(brush, { ...background, ...partition }, pen, 5);
+  for (const partition of partitions) hatch(brush, { ...minimap, ...partition }, pen, 5);
   brush.fillStyle = palette.message;
-  const pitch = rowHeight(background);
+  const pitch = rowHeight(minimap);
   rows.forEach((row, lane) => {
     brush.beginPath();
     row.forEach((height, column) => {
@@ -45,25 +27,25 @@ export function paintMinimapBackground(
     });
     brush.fill();
   });
-  for (const fault of faults) paintFault(brush, background, fault, palette);
-  paintTroubles(brush, background, palette);
+  for (const fault of faults) paintFault(brush, minimap, fault, palette);
+  paintTroubles(brush, minimap, palette);
   for (const x of breaks) fillBox(brush, { left: x - 2, right: x + 2, top, bottom }, palette.paper);
 }
 
 /** Returns the height of one lane's row. */
-function rowHeight({ top, bottom, rows }: MinimapBackground): number {
+function rowHeight({ top, bottom, rows }: Minimap): number {
   return (bottom - top - 4) / Math.max(1, rows.length);
 }
 
 /** Paints a crash as a tick followed by a blank, and a pause as a dotted line. */
 function paintFault(
   brush: Brush,
-  background: MinimapBackground,
+  minimap: Minimap,
   { row, left, right, kind }: MinimapFault,
   palette: Palette,
 ): void {
-  const pitch = rowHeight(background);
-  const y = background.top + 2 + (row + 0.5) * pitch;
+  const pitch = rowHeight(minimap);
+  const y = minimap.top + 2 + (row + 0.5) * pitch;
   const half = Math.max(1, pitch / 2 - 0.5);
   const box = { left, right, top: y - half, bottom: y + half };
   if (kind === 'down') {
@@ -73,31 +55,4 @@ function paintFault(
   }
   const pen = { color: palette.ink, width: Math.min(2, half), dash: [2, 2] };
   strokePath(brush, line(left, y, right, y), pen);
-}
-
-/** Paints the verdicts and the visible range over the background. */
-export function paintMinimapOverlay(
-  brush: Brush,
-  { background, verdicts, window }: MinimapMark,
-  palette: Palette,
-): void {
-  const { top, bottom } = background;
-  for (const { x, tone } of verdicts) {
-    fillBox(brush, { left: x - 1, right: x + 1, top, bottom }, toneColor(tone, palette));
-    const head = [
-      { x: x - 4, y: top - 1 },
-      { x: x + 4, y: top - 1 },
-      { x, y: top + 5 },
-    ];
-    fillPath(brush, head, toneColor(tone, palette));
-  }
-  if (!window) return;
-  const beyond = [
-    { ...background, right: window.left },
-    { ...background, left: window.right },
-  ];
-  brush.globalAlpha = 0.6;
-  for (const box of beyond) fillBox(brush, box, palette.paper);
-  brush.globalAlpha = 1;
-  strokeBox(brush, { ...window, top, bottom }, { color: palette.accent, width: 1.6 }, 4);
 }
