@@ -2,16 +2,12 @@
  * Story panel: the question, the lesson's text, the key events (beats) of this run, and what to try
  * next.
  */
-import { useStore } from 'zustand';
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { showVerdict } from '../../session/navigate.ts';
 import { CRAMPED, useMedia } from '../../ui/page/use-media.ts';
 import { ExploreButton, CounterexampleButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
-import { currentEvent, player } from '../../session/player.ts';
-import { showStep } from '../../session/story-steps.ts';
-import { getStorySteps, type Step } from '../../model/figure/steps.ts';
 import {
   describeCorrectStore,
   LINEARIZABLE,
@@ -22,19 +18,12 @@ import type { OpenRun } from '../../model/run/open-run.ts';
 import { findNewTerms } from '../../model/text/terms.ts';
 import { HoldsIcon } from '../../ui/controls/icons.tsx';
 import { isClassic } from '../code/is-classic.ts';
+import { Beats } from './Beats.tsx';
 import { Concept } from './Concept.tsx';
-import { KindBadge } from './KindBadge.tsx';
 import { selectKeyVerdicts } from './key-verdicts.ts';
 import { Prose } from './Prose.tsx';
-import { StepNumber } from './StepNumber.tsx';
 import { Measures } from './Measures.tsx';
-import { useScrollToStep } from './scroll-to-step.ts';
-import {
-  findUnexpectedViolations,
-  findFailedClaim,
-  explainNoRace,
-  hasStory,
-} from '../../model/run/race.ts';
+import { findUnexpectedViolations, findFailedClaim, hasStory } from '../../model/run/race.ts';
 import styles from './story.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -120,59 +109,6 @@ function LessonStory({ run }: { readonly run: OpenRun }) {
       )}
       <p className={styles['source']}>{`Source: ${source.document}, ${source.where}`}</p>
     </div>
-  );
-}
-
-function Beats({ run }: { readonly run: OpenRun }) {
-  const { variant, trace } = run;
-  const reached = useStore(player, (state) => currentEvent(state, trace));
-  const occurred = getStorySteps(run);
-  const step = useStore(player, (state) => state.step);
-  const now = occurred.findLast(({ event, number }) => (step ? number === step : event <= reached));
-  const otherwise = explainNoRace(run);
-  const steps = useScrollToStep(run, now);
-  return (
-    <>
-      <h3 className={controls['heading']}>
-        In this run: {variant.title} <KindBadge kind={variant.kind} />
-      </h3>
-      <ol className={styles['beats']} ref={steps}>
-        {occurred.map((beat) => (
-          <Beat key={beat.number} beat={beat} run={run} now={beat === now} />
-        ))}
-      </ol>
-      {otherwise && (
-        <p className={styles['otherwise']}>
-          <Prose text={otherwise} />
-        </p>
-      )}
-    </>
-  );
-}
-
-interface BeatProps {
-  readonly beat: Step;
-  readonly run: OpenRun;
-  readonly now: boolean;
-}
-
-function Beat({ beat, run, now }: BeatProps) {
-  const { text, event } = beat;
-  const { trace } = run;
-  const passed = useStore(player, (state) => currentEvent(state, trace) >= event);
-  return (
-    <li>
-      <button
-        type="button"
-        className={styles['beat']}
-        data-passed={passed || undefined}
-        aria-current={now ? 'step' : undefined}
-        onClick={() => player.setState(showStep(run, beat.number))}
-      >
-        <StepNumber step={beat} />
-        <span>{hasStory(run.lesson) ? <Prose text={text} /> : text}</span>
-      </button>
-    </li>
   );
 }
 
