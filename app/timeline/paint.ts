@@ -28,6 +28,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.bars.paint,
   MARKS.spanBars.paint,
   MARKS.annotations.paint,
+  MARKS.past.paint,
   MARKS.requestPath.paint,
   MARKS.arrows.paint,
   MARKS.causes.paint,

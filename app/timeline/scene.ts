@@ -30,6 +30,7 @@ import { lasso } from './marks/axis/lasso.ts';
 import { leases } from './marks/strips/leases.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
+import { past } from './marks/past.ts';
 import { notes } from './marks/protocol/notes.ts';
 import { profiles } from './marks/overview/profiles.ts';
 import { races } from './marks/races.ts';
@@ -86,6 +87,7 @@ export const MARKS = {
   previousRun,
   causes,
   lanes,
+  past,
   compressions,
   ticks,
   rings,

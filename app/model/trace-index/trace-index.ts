@@ -87,6 +87,13 @@ export function indexExcerpt(trace: Trace, spans: Spans): TraceIndex {
   return memoize(cache, spans, () => ({ ...index, tracks }));
 }
 
+/** Indexes the start of a run. Its lanes keep room for the whole run's bars, and so stay put. */
+export function indexPrefix(trace: Trace, spans: Spans, whole: TraceIndex): TraceIndex {
+  const index = buildTraceIndex(trace, spans);
+  const tracks = whole.tracks.map((track, n) => ({ ...track, events: index.tracks[n]!.events }));
+  return memoize(cache, spans, () => ({ ...index, tracks }));
+}
+
 /** Returns the span of the message or copy that an event sent, delayed, lost or delivered. */
 export function findSpanByEvent(trace: Trace, spans: Spans, event: number): MessageSpan | null {
   return spans.messages[getTraceIndex(trace, spans).spanByEvent[event] ?? -1] ?? null;

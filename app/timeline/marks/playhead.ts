@@ -18,6 +18,7 @@ import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches
 import type { LassoMark } from './axis/lasso.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
+import type { PastLayer } from './past.ts';
 import type { CulpritMark } from './culprit.ts';
 import type { Plot } from '../plot/plot.ts';
 import { captions as captionMarks, type CaptionLayer } from './step-captions.ts';
@@ -25,7 +26,8 @@ import { STEP_RADIUS, steps as stepMarks, type StepLayer } from './steps.ts';
 import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */
-interface Scene extends Arrows, Batches, Cones, OrderMarks, StepLayer, CaptionLayer, Verdicts {
+interface Scene
+  extends Arrows, PastLayer, Batches, Cones, OrderMarks, StepLayer, CaptionLayer, Verdicts {
   readonly plot: Plot;
   readonly ends: number;
   readonly isImported: boolean;
@@ -52,7 +54,7 @@ export interface PlayheadMark {
 }
 
 /**
- * Lays out the playhead. Returns null if it is beyond the right edge and veils nothing.
+ * Lays out the playhead. Returns null beyond the right edge, and in a frame, which has no future.
  * @param stepped the event that it was stepped to, which fixes its x among simultaneous events
  */
 export function layOutPlayhead(
@@ -63,7 +65,7 @@ export function layOutPlayhead(
   const { plot, arrows, cones, order } = scene;
   const { area } = plot;
   const x = stepped === null ? plot.x(at) : plot.xOf(stepped);
-  if (x > area.right + 1) return null;
+  if (x > area.right + 1 || scene.past) return null;
   const bottom = plot.axis ?? area.bottom;
   const left = Math.max(area.left, x);
   // A lasso's arrow and label extend above the area, and the veil's edge must not cut them.

@@ -46,7 +46,7 @@ function computeFocus(drawing: Drawing): Focus {
   if (figure?.frame && !showsAll) {
     const { near, frame } = figure;
     const isHidden = ({ sent }: MessageSpan): boolean => !near.has(sent) && !frame.faint.has(sent);
-    return { key, hidesBackground: false, isHidden };
+    return { key, hidesBackground: true, isHidden };
   }
   const total = traceIndex.messages.count(from, until);
   const significant = getBackground(traceIndex, options)?.significant ?? traceIndex.significant;

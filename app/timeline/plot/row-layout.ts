@@ -1,4 +1,5 @@
 /** The vertical layout of a plot: where its rows and their bars are, in CSS pixels. */
+import { sum } from 'd3-array';
 import type { Box } from '../../model/canvas/geometry.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import { rowWeight } from './gaps.ts';
@@ -89,8 +90,8 @@ export function lanesHeight(
   specs: readonly RowSpec[],
   space: keyof typeof LANE,
 ): number {
-  const bars = specs.reduce((sum, spec) => sum + headroom(spec.bars), 0);
-  const lanes = specs.reduce((sum, spec) => sum + rowWeight(spec), 0);
+  const bars = specs.reduce((total, spec) => total + headroom(spec.bars), 0);
+  const lanes = specs.reduce((total, spec) => total + rowWeight(spec), 0);
   return stripHeight(traceIndex) + Math.max(1, lanes) * LANE[space] + bars * BARS[space];
 }
 
@@ -141,22 +142,55 @@ export function positionRows(
   maxScale: number,
 ): RowLayout {
   const barHeights = specs.map(({ bars }) => headroom(bars) * maxScale);
-  const needed = barHeights.reduce((sum, one) => sum + one, 0);
+  const needed = sum(barHeights);
   const space = area.bottom - area.top;
   const scale = Math.min(1, (MAX_BAR_FRACTION * space) / Math.max(needed, 1));
-  const gaps = weights.slice(1).reduce((sum, weight) => sum + weight, 0) + 2 * EDGE_FRACTION;
+  const gaps = sum(weights.slice(1)) + 2 * EDGE_FRACTION;
   const evenGap = (space - needed * scale) / Math.max(gaps, 1);
   const gap = Math.min(evenGap, MAX_GAP);
   const half = Math.max(2, Math.min(8, gap * 0.14));
+  const getAbove = (row: number): number =>
+    hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
+  const distances = widenNarrowGaps(
+    specs.slice(1).map((spec, index) => {
+      const [row, isThin] = [index + 1, spec.folded || specs[index]!.folded];
+      const bars = getAbove(row);
+      return { bars, distance: (weights[row] ?? 1) * gap + bars, least: isThin ? 0 : LANE.fair };
+    }),
+  );
   let y = area.top + EDGE_FRACTION * gap + ((evenGap - gap) * gaps) / 2;
   const rows = specs.map((spec, row): Row => {
-    const above = hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
-    y += (row === 0 ? 0 : (weights[row] ?? 1) * gap) + above;
+    const above = getAbove(row);
+    y += distances[row - 1] ?? above;
     const place = { row, y, ceiling: y - above, floor: y, isOffscreen: false };
     return { ...spec, ...place, half: spec.folded ? FOLDED : half };
   });
   const barScale = maxScale * scale;
   return { half, rows, barScale, barsRest: false, overflow: 0, partitionCaption: null };
+}
+
+interface RowDistance {
+  readonly distance: number;
+  readonly least: number;
+  /** The part of the distance that bars take. */
+  readonly bars: number;
+}
+
+/** Room between a bar and the lane above it. */
+const BAR_CLEARANCE = 10;
+
+/** Gives each gap its least distance, as far as the wider gaps can spare the height. */
+function widenNarrowGaps(gaps: readonly RowDistance[]): number[] {
+  const lacks = gaps.map(({ distance, least }) => Math.max(0, least - distance));
+  const spares = gaps.map(({ distance, least, bars }) => {
+    return least === 0 ? 0 : Math.max(0, distance - Math.max(least, bars + BAR_CLEARANCE));
+  });
+  const [lack, spare] = [sum(lacks), sum(spares)];
+  const moved = Math.min(lack, spare);
+  return gaps.map(({ distance }, index) => {
+    if (moved === 0) return distance;
+    return distance + (lacks[index]! * moved) / lack - (spares[index]! * moved) / spare;
+  });
 }
 
 /** No messages pass below the last row, so its bars go there. */

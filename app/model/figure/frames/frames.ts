@@ -94,7 +94,7 @@ export function listHandlerSends(trace: Trace, event: number): number[] {
 }
 
 /** Returns the first event of a handler: a delivery, a timeout or a fault, and its effects. */
-function findHandlerStart(trace: Trace, event: number): number {
+export function findHandlerStart(trace: Trace, event: number): number {
   let start = event;
   while (start > 0 && continuesHandler(trace, start)) start--;
   return start;

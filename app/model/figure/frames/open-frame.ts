@@ -11,7 +11,7 @@ import { memoize } from '../../../ui/page/memoize.ts';
 import type { Demand } from '../../axis/elastic.ts';
 import type { TimeView } from '../../axis/view.ts';
 import { hasCommands } from '../../trace-index/logs/log-parts.ts';
-import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts';
+import { getTraceIndex, indexPrefix, type TraceIndex } from '../../trace-index/trace-index.ts';
 import { spreadInstants, timeArrows } from '../arrows.ts';
 import { demandForArrows, demandForDrawings } from '../demands.ts';
 import { demandForLaneText, demandForSteps } from '../demands.ts';
@@ -46,7 +46,8 @@ export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFram
     const spans = computeSpans(trace);
     const evidence = listEvidence(run).filter((event) => past < event && event <= last);
     const subject = { ...frame, evidence, from, options: run.lesson?.picture ?? null };
-    const figure = planFrame(getTraceIndex(trace, spans), subject, getStorySteps(run));
+    const traceIndex = indexPrefix(trace, spans, getTraceIndex(run.trace, run.spans));
+    const figure = planFrame(traceIndex, subject, getStorySteps(run));
     setFigure(trace, () => figure);
     const verdicts = run.verdicts.filter(({ witness }) => {
       return witness.length > 0 && witness.every((event) => event <= last);
@@ -89,7 +90,8 @@ function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly 
     key: toSends(key),
     near: toSends(front),
     isCrowded: false,
-    links: [...new Map(arrows.map(({ tracks }) => [tracks.join(), tracks])).values()],
+    // Even gaps keep the lanes in place from frame to frame.
+    links: [],
     frame: { faint: toSends(faint), past, evidence },
     demands,
     window,

@@ -10,7 +10,7 @@ import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { findKeyMessages, findMessageBehind, hasThreadLanes } from '../key-messages.ts';
 import { findStepMessages } from '../plan.ts';
 import { countCrossings } from './crossings.ts';
-import { listHandlerSends, type Frame } from './frames.ts';
+import { findHandlerStart, listHandlerSends, type Frame } from './frames.ts';
 
 export interface FrameSubject extends Frame {
   /** The witness events and edits that the frame must show. */
@@ -59,7 +59,10 @@ function listRequired(traceIndex: TraceIndex, { steps, evidence }: FrameSubject)
   const sent = steps
     .flatMap(({ event }) => listHandlerSends(trace, event))
     .flatMap((send) => spans.messages[spanByEvent[send] ?? -1] ?? []);
-  return [...new Set([...direct, ...named, ...sent])];
+  const received = steps.flatMap(({ event }) => {
+    return spans.messages[spanByEvent[findHandlerStart(trace, event)] ?? -1] ?? [];
+  });
+  return [...new Set([...direct, ...received, ...named, ...sent])];
 }
 
 function select(

@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { SCENARIOS } from '../../../../scenarios/all.ts';
+import { buildRunPayload } from '../../../worker/run-payload.ts';
+import { openRun } from '../../run/open-run.ts';
+import { getTraceIndex } from '../../trace-index/trace-index.ts';
+import { getFigure, listEvidence } from '../figure.ts';
+import { findMessageBehind } from '../key-messages.ts';
+import { getStorySteps } from '../steps.ts';
+import { findNeighbourStep, getFrames, groupEvenly } from './frames.ts';
+import { openFrame } from './open-frame.ts';
+
+function open(scenario, variant, seed) {
+  const spec = { scenario, variant, seed, parameters: {}, interventions: [] };
+  return openRun(buildRunPayload(SCENARIOS, spec).value);
+}
+
+const RUNS = {
+  'a busy election': open('raft/election', 'equal', 3),
+  'a lost update': open('store/put-versus-update', 'both-put', 7),
+};
+
+describe.each(Object.entries(RUNS))('the frames of %s', (_name, run) => {
+  const frames = getFrames(run);
+
+  it('tell every step once, in order, and show no event of a later step', () => {
+    expect(frames.length).toBeGreaterThan(1);
+    expect(frames.flatMap(({ steps }) => steps)).toEqual(getStorySteps(run));
+    frames.forEach((frame, index) => {
+      const { trace } = openFrame(run, frame);
+      expect(trace.length).toBeGreaterThan(frame.steps.at(-1).event);
+      const next = frames[index + 1]?.steps[0].event ?? Infinity;
+      if (next < Infinity && run.trace.at(next) > run.trace.at(frame.steps.at(-1).event))
+        expect(trace.length).toBeLessThanOrEqual(next);
+    });
+  });
+
+  it('have each event of the witness in one of their windows', () => {
+    const opened = frames.map((frame) => openFrame(run, frame));
+    const isShown = (event) =>
+      opened.some(({ trace, view }) => event < trace.length && view.from <= trace.at(event));
+    expect(listEvidence(run).length).toBeGreaterThan(0);
+    expect(listEvidence(run).filter((event) => !isShown(event))).toEqual([]);
+  });
+
+  it('draw the cause of every message that they draw', () => {
+    for (const frame of frames) {
+      const { trace, spans, view } = openFrame(run, frame);
+      const { near, frame: focus } = getFigure(trace);
+      const drawn = new Set([...near, ...focus.faint]);
+      const hidden = [...drawn]
+        .map((sent) => findMessageBehind(getTraceIndex(trace, spans), trace.cause(sent)))
+        .flatMap((number) => spans.messages[number] ?? [])
+        .filter(({ sent, until }) => !drawn.has(sent) && trace.at(until) >= view.from);
+      expect(hidden).toEqual([]);
+    }
+  });
+
+  it('lead to the overview, and from there to the first and the last frame', () => {
+    const last = frames.at(-1).steps[0].number;
+    expect(findNeighbourStep(run, 1, 1)).toBe(frames[1].steps[0].number);
+    expect(findNeighbourStep(run, 1, -1)).toBe(1);
+    expect(findNeighbourStep(run, last, 1)).toBeNull();
+    expect(findNeighbourStep(run, null, -1)).toBe(last);
+    expect(findNeighbourStep(run, null, 1)).toBe(1);
+  });
+});
+
+it('lets the first steps of a long story share frames', () => {
+  expect(groupEvenly([1, 2, 3, 4, 5, 6], 4)).toEqual([[1, 2], [3, 4], [5], [6]]);
+  expect(groupEvenly([1, 2], 4)).toEqual([[1], [2]]);
+});
