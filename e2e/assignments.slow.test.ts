@@ -17,7 +17,7 @@ test('a student sees a counterexample, fixes the code and hands it in', async ({
   const status = page.getByRole('main').getByRole('status');
   await grade.press('Enter');
   await expect(status).toContainText(/Your code fails.*advisory/, GRADED);
-  await expect(page.getByRole('img', { name: /Diagram of \d+ steps/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('crash');
   expect(await findAxeViolations(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);

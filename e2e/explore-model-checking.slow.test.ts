@@ -17,7 +17,7 @@ test('a failing run is shrunk, and its fix model-checked', async ({ page }) => {
   );
   const steps = await shortest.getByRole('list', { name: 'Steps' }).getByRole('listitem').count();
   expect(steps).toBeLessThan(30);
-  await expect(shortest.getByRole('img', { name: `Diagram of ${steps} steps` })).toBeVisible();
+  await expect(shortest.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
 
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(

@@ -9,14 +9,15 @@ import type { TimelineProps } from '../../timeline/props.ts';
 import { Timeline } from '../../timeline/Timeline.tsx';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 
+type GivenField = 'verdicts' | 'axis' | 'view' | 'selection' | 'onView' | 'onSelect' | 'onVerdict';
+
+/** Any other prop of the timeline replaces the figure's default. */
 export interface RunFigureProps
-  extends
-    Pick<TimelineProps, 'verdicts' | 'axis' | 'view' | 'selection' | 'showsSteps' | 'races'>,
-    Pick<TimelineProps, 'above' | 'onView' | 'onSelect' | 'onVerdict' | 'onRace'> {
+  extends Pick<TimelineProps, GivenField>, Partial<Omit<TimelineProps, GivenField>> {
   readonly run: OpenRun;
   readonly className: string | undefined;
-  /** Height in CSS pixels beyond the minimum that the lanes need. */
-  readonly extraHeight: number;
+  /** Height in CSS pixels beyond the minimum that the lanes need. By default the class sets it. */
+  readonly extraHeight?: number;
 }
 
 const NO_EVENTS: readonly number[] = [];
@@ -24,11 +25,10 @@ const NO_EVENTS: readonly number[] = [];
 export function RunFigure({ run, className, extraHeight, ...props }: RunFigureProps) {
   const { trace, spans } = run;
   const [arrangement, arrange] = useState<Arrangement>(() => defaultArrangement(trace));
-  const height = computeMinHeight(getTraceIndex(trace, spans), arrangement) + extraHeight;
+  const least = computeMinHeight(getTraceIndex(trace, spans), arrangement);
   return (
-    <div className={className} style={{ height }}>
+    <div className={className} style={extraHeight ? { height: least + extraHeight } : {}}>
       <Timeline
-        {...props}
         trace={trace}
         spans={spans}
         arrangement={arrangement}
@@ -48,6 +48,7 @@ export function RunFigure({ run, className, extraHeight, ...props }: RunFigurePr
         onTools={() => undefined}
         describeEdit={() => ''}
         describe={(event) => describeTimedEvent(trace.event(event))}
+        {...props}
       />
     </div>
   );

@@ -12,7 +12,7 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { DEFAULT_SEARCH_BYTES } from '../../../worker/job-messages.ts';
 import type { ExploreTarget } from '../target.ts';
 import { Finding, Progress } from '../Finding.tsx';
-import { oneOf, useLinkFields } from '../link/fields.ts';
+import { oneOf, STEP_FIELD, useLinkFields } from '../link/fields.ts';
 import { LinkErrors } from '../link/LinkErrors.tsx';
 import { enqueueTask } from '../task-queue.ts';
 import { NoFailure } from './NoFailure.tsx';
@@ -28,7 +28,7 @@ import { Strips } from './Strips.tsx';
 import { useSearch, type SearchRequest } from './use-search.ts';
 
 const NAME = 'The shortest run';
-const FIELDS = { search: oneOf('further') };
+const FIELDS = { search: oneOf('further'), step: STEP_FIELD };
 
 export function Shortest({ run, verdict }: ExploreTarget) {
   if (verdict.isObservation && verdict.kind === 'eventually') {
@@ -56,7 +56,7 @@ function Counterexample({ run, verdict }: ExploreTarget) {
   const [search, setSearch] = useState(() => toRequest(run.spec, claim, 'search' in link.values));
   const restart = (isThorough: boolean): void => {
     setSearch(toRequest(run.spec, claim, isThorough));
-    link.update({ search: isThorough ? 'further' : null });
+    link.update({ search: isThorough ? 'further' : null, step: null });
   };
   const { found, is, trouble, stop } = useSearch<'shrink'>(search);
   const [report, short] = [found.report ?? undefined, found.counterexamples?.[0]];
@@ -83,6 +83,7 @@ function Counterexample({ run, verdict }: ExploreTarget) {
       {report && short && (
         <ShortRunView
           short={short}
+          control={{ step: link.values.step ?? null, onStep: (step) => link.update({ step }) }}
           caption={<Minimality verdict={verdict} report={report} isRunning={isRunning} />}
         >
           <OriginalRun run={run} verdict={verdict} report={report} />
@@ -135,7 +136,7 @@ function OriginalRun({ run, verdict, report }: ExploreTarget & { readonly report
   const label =
     `${nameRun(verdict)}: ${formatNumber(trace.length)} ` + 'events, as ticks on their lanes.';
   return (
-    <figure className={styles['whole']}>
+    <figure>
       <Strips trace={trace} marked={marked} label={label} />
       <figcaption>
         <strong>{`${nameRun(verdict)},`}</strong>

@@ -1,60 +1,60 @@
 /** Counterexample view: its diagram, steps, verdict and actions. */
-import { useMemo, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { assert } from '../../../../sim-core/base/assert.ts';
-import { count } from '../../../../sim-core/base/format.ts';
 import { writeRunLink } from '../../../../sim-core/spec/link.ts';
 import { NoticedIcon, ViolatedIcon } from '../../../ui/controls/icons.tsx';
-import { openRun, type OpenRun } from '../../../model/run/open-run.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { splitVerdict, describeVerdict } from '../../../model/text/claim-text.ts';
 import type { DisplayVerdict } from '../../../model/text/tone.ts';
 import type { CounterexampleRun } from '../../../worker/job-messages.ts';
 import { SaveAsTest } from './SaveAsTest.tsx';
 import styles from './counterexample.module.css';
-import { findWitnessSteps } from './step-layout.ts';
-import { StepDiagram } from './StepDiagram.tsx';
+import { SteppedFigure, useCounterexample, type StepControl } from './SteppedFigure.tsx';
 
 export interface ShortRunViewProps {
   readonly short: CounterexampleRun;
   /** States whether the run is known to be minimal. */
   readonly caption: ReactNode;
-  /** An optional figure shown first. */
+  /** Keeps the step in the link. By default the view keeps it. */
+  readonly control?: StepControl;
+  /** An optional figure shown last. */
   readonly children?: ReactNode;
 }
 
-/** With more steps than this, the diagram does not fit beside the list of steps. */
-const FEW_STEPS = 14;
-
-export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
-  const { claim, steps, until, test } = short;
-  const run = useMemo(() => openRun(short.run), [short]);
-  const verdict = run.verdicts.find((one) => one.claim === claim);
+export function ShortRunView({ short, caption, control, children }: ShortRunViewProps) {
+  const { claim, steps, test } = short;
+  const run = useCounterexample(short.run, claim);
+  const [verdict] = run.verdicts;
   assert(verdict !== undefined, 'a short run must have a verdict for its claim');
-  const drawn = useMemo(
-    () => ({ events: steps.map(({ event }) => event), until, witness: verdict.witness }),
-    [steps, until, verdict],
-  );
-  const witnessSteps = findWitnessSteps(drawn);
-  const label = `Diagram of ${count(steps.length, 'step')}, numbered as in the list that follows.`;
+  const [step, onStep] = useState<number | null>(null);
+  const witnessSteps = findWitnessSteps(short, verdict.witness);
   return (
-    <div className={styles['run']} data-long={steps.length > FEW_STEPS || undefined}>
-      {children}
-      <figure className={styles['short']}>
-        <StepDiagram run={run} steps={drawn} label={label} />
+    <div className={styles['run']}>
+      <figure>
+        <SteppedFigure run={run} {...(control ?? { step, onStep })} />
         <figcaption>{caption}</figcaption>
       </figure>
       <div className={styles['told']}>
         <Sentences steps={steps} witness={witnessSteps} />
         <Verdict verdict={verdict} hasWitness={witnessSteps.size > 0} />
         <p className={styles['ways']}>
-          <a className={controls['primary']} href={linkTo(run, claim)}>
+          <a className={controls['primary']} href={writeRunLink(run, { claim, axis: 'story' })}>
             Open as a run
           </a>
           <SaveAsTest run={run} text={test} />
         </p>
       </div>
+      {children}
     </div>
   );
+}
+
+/** Returns the zero-based indices of the steps that contain a witness event. */
+function findWitnessSteps({ steps, until }: CounterexampleRun, witness: readonly number[]) {
+  const found = witness
+    .filter((event) => event < until)
+    .map((event) => steps.findLastIndex((step) => step.event <= event));
+  return new Set(found.filter((step) => step >= 0));
 }
 
 /** Longer lists are collapsed, so that they do not push the rest of the page out of view. */
@@ -108,13 +108,8 @@ function Verdict({ verdict, hasWitness }: VerdictProps) {
       <span>
         <strong>{words}</strong>
         {rest}
-        {hasWitness && <small> Squares mark the steps that show this (the witness).</small>}
+        {hasWitness && <small> In the list, squares mark the steps of the witness.</small>}
       </span>
     </p>
   );
-}
-
-/** Links to the run in logical time, because its physical times are meaningless. */
-function linkTo(run: OpenRun, claim: string): string {
-  return writeRunLink(run, { claim, axis: 'logical', at: run.trace.length - 1 });
 }

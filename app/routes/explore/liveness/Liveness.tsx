@@ -9,10 +9,10 @@ import { ToneIcon } from '../../../panels/verdicts/VerdictChip.tsx';
 import { formatClaimId } from '../../../model/text/claim-text.ts';
 import type { Tone } from '../../../model/text/tone.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { DEFAULT_SEARCH_BYTES } from '../../../worker/job-messages.ts';
+import { DEFAULT_SEARCH_BYTES, type CounterexampleRun } from '../../../worker/job-messages.ts';
 import { useSearch } from '../counterexample/use-search.ts';
 import { Finding, Progress } from '../Finding.tsx';
-import { oneOf, useLinkFields } from '../link/fields.ts';
+import { oneOf, STEP_FIELD, useLinkFields } from '../link/fields.ts';
 import { LinkErrors } from '../link/LinkErrors.tsx';
 import type { ExploreTarget } from '../target.ts';
 import { VariantSelect } from '../VariantSelect.tsx';
@@ -29,11 +29,7 @@ export interface LivenessProps extends Pick<ExploreTarget, 'run'> {
 }
 
 export function Liveness({ run, models }: LivenessProps) {
-  const variants = run.lesson.variants.map(({ id }) => id);
-  const { values, errors, update } = useLinkFields('liveness', {
-    variant: oneOf(...variants),
-    run: oneOf('search'),
-  });
+  const { values, errors, update } = useLivenessLink(run);
   const { variant = run.spec.variant } = values;
   const model = models.find((one) => one.variant === variant);
   const canSearch = model !== undefined && model.whyNoLiveness === undefined;
@@ -43,14 +39,14 @@ export function Liveness({ run, models }: LivenessProps) {
   const problem = model?.whyNoLiveness ?? trouble;
   const start = useRef<HTMLButtonElement>(null);
   const choose = (chosen: string): void =>
-    update({ variant: chosen === run.spec.variant ? null : chosen, run: null });
+    update({ variant: chosen === run.spec.variant ? null : chosen, ...NO_SEARCH });
   const onStart = (): void => {
     restart();
     update({ run: 'search' });
   };
   // A stopped search has no result, so the link no longer names it.
   const onStop = (): void => {
-    update({ run: null });
+    update(NO_SEARCH);
     start.current?.focus({ preventScroll: true });
   };
   return (
@@ -78,12 +74,39 @@ export function Liveness({ run, models }: LivenessProps) {
         {problem !== null && <p>{problem}</p>}
         {report && is === 'over' && <Results report={report} />}
       </div>
-      {lassos.map((lasso) => (
-        <LassoView key={lasso.claim} {...lasso} />
-      ))}
+      <Lassos run={run} lassos={lassos} />
       {report && is === 'over' && <Assumptions report={report} />}
     </Finding>
   );
+}
+
+const NO_SEARCH = { run: null, show: null, step: null } as const;
+
+function useLivenessLink({ lesson }: ExploreTarget['run']) {
+  return useLinkFields('liveness', {
+    variant: oneOf(...lesson.variants.map(({ id }) => id)),
+    run: oneOf('search'),
+    /** The claim of the lasso that `step` refers to. By default it is the first lasso. */
+    show: oneOf(...lesson.claims.map(({ name }) => name)),
+    step: STEP_FIELD,
+  });
+}
+
+interface LassosProps extends Pick<ExploreTarget, 'run'> {
+  readonly lassos: readonly CounterexampleRun[];
+}
+
+function Lassos({ run, lassos }: LassosProps) {
+  const { values, update } = useLivenessLink(run);
+  const { show = lassos[0]?.claim, step = null } = values;
+  return lassos.map((lasso, index) => (
+    <LassoView
+      key={lasso.claim}
+      lasso={lasso}
+      step={lasso.claim === show ? step : null}
+      onStep={(next) => update({ show: index > 0 && next ? lasso.claim : null, step: next })}
+    />
+  ));
 }
 
 function useLivenessSearch(run: ExploreTarget['run'], variant: string, isAsked: boolean) {

@@ -3,8 +3,9 @@ import { useEffect } from 'react';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { current } from '../../../session/current.ts';
 
-/** The fields that start a search, each with the accessible name of its section. */
+/** The fields that start a search or name a step, each with the accessible name of its section. */
 const SECTIONS = new Map([
+  ['shortest.step', 'The shortest run'],
   ['check.run', 'All states'],
   ['liveness.run', 'Livelocks'],
 ]);

@@ -88,6 +88,7 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
   const subject = getSubject({ run, verdict }, configuration);
   // A link with an invalid field does not say which search it means.
   const kind = errors.length > 0 ? undefined : values.run;
+  const control = { step: values.step ?? null, onStep: (step: number | null) => update({ step }) };
   const shared = { subject, configuration, until: values.stop, onStop, onStopped };
   return (
     <>
@@ -111,13 +112,19 @@ function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
           key={presses}
           {...shared}
           search={search}
+          control={control}
           chosen={values.show ?? null}
-          onChoose={(show) => update({ show })}
+          onChoose={(show) => update({ show, step: null })}
           onSeeds={onSeeds}
         />
       )}
       {kind === 'swarm' && (
-        <SwarmResults key={JSON.stringify([presses, swarm])} {...shared} request={swarm} />
+        <SwarmResults
+          key={JSON.stringify([presses, swarm])}
+          {...shared}
+          request={swarm}
+          control={control}
+        />
       )}
       {kind === 'seeds' && (
         <SamplingResults key={presses} {...shared} spec={spec} seeds={values.stop ?? SEEDS} />

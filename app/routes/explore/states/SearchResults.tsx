@@ -11,6 +11,7 @@ import controls from '../../../ui/style/controls.module.css';
 import type { CounterexampleRun } from '../../../worker/job-messages.ts';
 import { Progress } from '../Finding.tsx';
 import { ShortRunView } from '../counterexample/ShortRunView.tsx';
+import type { StepControl } from '../counterexample/SteppedFigure.tsx';
 import {
   useSearch,
   useStopPoint,
@@ -29,6 +30,7 @@ export interface SearchResultsProps {
   readonly subject: CheckSubject;
   /** The claim whose counterexample the user has asked for. */
   readonly chosen: string | null;
+  readonly control: StepControl;
   readonly onChoose: (claim: string) => void;
   readonly onStop: () => void;
   /** Called with the number of expanded states, once the search has stopped. */
@@ -89,7 +91,7 @@ export function SearchResults(props: SearchResultsProps) {
         />
       )}
       {report && !isRunning && <End report={report} onSeeds={onSeeds} />}
-      {report && shown && <Violation short={shown} report={report} configuration={configuration} />}
+      {report && shown && <Violation {...props} short={shown} report={report} />}
     </>
   );
 }
@@ -123,7 +125,7 @@ function End({ report, onSeeds }: { readonly report: SearchReport; readonly onSe
   );
 }
 
-interface ViolationProps extends Pick<SearchResultsProps, 'configuration'> {
+interface ViolationProps extends Pick<SearchResultsProps, 'configuration' | 'control'> {
   readonly short: CounterexampleRun;
   readonly report: SearchReport;
 }
@@ -132,10 +134,10 @@ interface ViolationProps extends Pick<SearchResultsProps, 'configuration'> {
  * Shows a counterexample and the conditions under which it is minimal. The full lesson may have a
  * shorter one, because the lesson has other nodes and its runs need not terminate.
  */
-function Violation({ short, report, configuration }: ViolationProps) {
+function Violation({ short, report, configuration, control }: ViolationProps) {
   const finding = report.findings.find(({ claim }) => claim === short.claim);
   if (finding?.outcome === 'violated' && finding.missedBySearch) {
-    return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
+    return <ShortRunView short={short} caption={MISSED_BY_SEARCH} control={control} />;
   }
   const isExample = configuration.parameters && configuration.observations.includes(short.claim);
   const noun = isExample ? 'example' : 'counterexample';
@@ -150,5 +152,5 @@ function Violation({ short, report, configuration }: ViolationProps) {
       {` No shorter run exists within these budgets: ${budgets}.`}
     </>
   );
-  return <ShortRunView short={short} caption={caption} />;
+  return <ShortRunView short={short} caption={caption} control={control} />;
 }

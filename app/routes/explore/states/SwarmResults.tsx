@@ -15,6 +15,7 @@ import { NoticedIcon, UntestedIcon, ViolatedIcon } from '../../../ui/controls/ic
 import controls from '../../../ui/style/controls.module.css';
 import { formatClaimName } from '../../../model/text/claim-text.ts';
 import { ShortRunView } from '../counterexample/ShortRunView.tsx';
+import type { StepControl } from '../counterexample/SteppedFigure.tsx';
 import { Progress } from '../Finding.tsx';
 import type { SearchRequest } from '../counterexample/use-search.ts';
 import { toMegabytes } from './results.ts';
@@ -29,6 +30,7 @@ export interface SwarmResultsProps {
   readonly until: number | undefined;
   readonly configuration: ModelSummary;
   readonly subject: CheckSubject;
+  readonly control: StepControl;
   readonly onStop: () => void;
   readonly onStopped: (searches: number) => void;
 }
@@ -64,7 +66,11 @@ export function SwarmResults(props: SwarmResultsProps) {
         </div>
       )}
       {violation && shown && (
-        <ShortRunView short={shown} caption={describeOrigin(violation, configuration).join(' ')} />
+        <ShortRunView
+          short={shown}
+          control={props.control}
+          caption={describeOrigin(violation, configuration).join(' ')}
+        />
       )}
     </>
   );

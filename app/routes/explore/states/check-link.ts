@@ -1,6 +1,7 @@
 /** The model checker's fields in a link: the variant, the limits, and the search that was run. */
 import type { ModelSummary, SearchOptions } from '../../../../sim-core/reports/search.ts';
-import { MAX_WORK, oneOf, wholeNumber, type Field, type FieldValues } from '../link/fields.ts';
+import { MAX_WORK, oneOf, STEP_FIELD, wholeNumber } from '../link/fields.ts';
+import type { Field, FieldValues } from '../link/fields.ts';
 import { getLimits, toSearchOptions } from './limits.ts';
 import { SEEDS } from './use-tallies.ts';
 
@@ -12,13 +13,15 @@ export type CheckFields = {
   readonly stop: Field<number>;
   /** The claim whose counterexample is shown. */
   readonly show: Field<string>;
+  /** The step of that counterexample whose frame is shown. */
+  readonly step: Field<number>;
   readonly [limit: string]: Field<number | string>;
 };
 
 export type CheckValues = FieldValues<CheckFields>;
 
 /** The changes that remove a search from the link, and keep its limits. */
-export const NO_SEARCH = { run: null, stop: null, show: null } as const;
+export const NO_SEARCH = { run: null, stop: null, show: null, step: null } as const;
 
 export function listCheckFields(
   configuration: ModelSummary,
@@ -35,6 +38,7 @@ export function listCheckFields(
     run: oneOf('states', 'swarm', 'seeds'),
     stop: wholeNumber(1, isSampling ? SEEDS : MAX_WORK),
     show: oneOf(...configuration.claims.map(({ name }) => name)),
+    step: STEP_FIELD,
   };
 }
 
