@@ -8,7 +8,7 @@ import { runNpmScript } from './testing/npm-script.ts';
 
 const USAGE =
   'Usage: npm run bench -- [kernel|checkers|explore|page|imports|legibility]... [--json] ' +
-  '[--against commit] [--speed-ups] [--tiny]';
+  '[--against commit] [--seed n] [--speed-ups] [--tiny]';
 
 const MEASURED: unknown = expect.any(Number);
 
@@ -45,7 +45,7 @@ const EXPECTED: Record<string, object> = {
     'imports.4000.events': 13_200,
     'imports.page.traces.allTogetherMilliseconds': MEASURED,
   },
-  legibility: { lessons: 1, lessons_legible: 1, texts_overlapping: 0 },
+  legibility: { random_screens: 7, random_screens_legible: MEASURED, failing_opening: 0 },
 };
 
 test.each(Object.keys(SECTIONS))('the %s section measures its figures', async (section) => {
@@ -66,6 +66,7 @@ test('without the earlier commit, only the current code is measured', async () =
 
 test.each([
   ['kernal', 'Unknown section "kernal".'],
+  ['--seed=one', '--seed should be a whole number from 0 to 4294967295, not "one".'],
   ['--jsno', 'Unknown option --jsno. Did you mean --json, --tiny or --against?'],
 ])('%s is an error', async (typo, problem) => {
   expect(await runNpmScript('bench', 'checkers', typo)).toMatchObject({

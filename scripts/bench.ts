@@ -2,18 +2,20 @@
  * Benchmark. `npm run bench -- [section]... [--json] [--against commit]` prints each figure as it
  * is measured. With `--json` those lines go to stderr, and stdout gets one object with all figures.
  * `--speed-ups` runs only the comparisons with the earlier commit. `--tiny` uses small workloads,
- * whose times mean nothing.
+ * whose times mean nothing. `--seed` chooses the random screens of the legibility section.
  */
-import { readArguments } from '../cli/arguments.ts';
+import { parseNumber, readArguments } from '../cli/arguments.ts';
+import { MAX_SEED } from '../sim-core/base/rng.ts';
 import { BASELINE_COMMIT } from './bench/baseline.ts';
 import { roundFigure } from './bench/figure.ts';
+import type { BenchOptions } from './bench/sections.ts';
 import { enableTinyWorkloads } from './bench/workload.ts';
 
 const NAME_WIDTH = 64;
 
 const args = readArguments(process.argv.slice(2), {
   switches: ['json', 'speed-ups', 'tiny'],
-  values: ['against'],
+  values: ['against', 'seed'],
 });
 if (args.ok && args.value.switches.has('tiny')) enableTinyWorkloads();
 // The benchmarks choose their sizes when they are loaded.
@@ -21,15 +23,23 @@ const { SECTIONS, SPEED_UPS } = await import('./bench/sections.ts');
 const sections = args.ok && args.value.switches.has('speed-ups') ? SPEED_UPS : SECTIONS;
 const sectionNames = Object.keys(sections);
 const unknown = args.ok ? args.value.names.find((name) => !sectionNames.includes(name)) : undefined;
-if (args.ok && unknown === undefined) {
+const seed = (args.ok ? parseNumber(args.value.values.get('seed')) : undefined) ?? 1;
+const isSeed = typeof seed === 'number' && seed >= 0 && seed <= MAX_SEED;
+if (args.ok && unknown === undefined && isSeed) {
   const { names, switches, values } = args.value;
   const against = values.get('against') ?? BASELINE_COMMIT;
-  await runSections(names.length > 0 ? names : sectionNames, switches.has('json'), against);
+  await runSections(names.length > 0 ? names : sectionNames, switches.has('json'), {
+    against,
+    seed,
+  });
 } else {
-  const problem = args.ok ? `Unknown section "${unknown}".` : args.error;
+  const mistake = isSeed
+    ? `Unknown section "${unknown}".`
+    : `--seed should be a whole number from 0 to ${MAX_SEED}, not "${seed}".`;
+  const problem = args.ok ? mistake : args.error;
   process.stderr.write(
     `${problem} Usage: npm run bench -- [${sectionNames.join('|')}]... ` +
-      '[--json] [--against commit] [--speed-ups] [--tiny]\n',
+      '[--json] [--against commit] [--seed n] [--speed-ups] [--tiny]\n',
   );
   process.exitCode = 2;
 }
@@ -37,14 +47,14 @@ if (args.ok && unknown === undefined) {
 async function runSections(
   names: readonly string[],
   asJson: boolean,
-  against: string,
+  options: BenchOptions,
 ): Promise<void> {
   const allFigures: Record<string, number> = {};
   const progress = asJson ? process.stderr : process.stdout;
   for (const [section, measure] of Object.entries(sections)) {
     if (!names.includes(section)) continue;
     const started = performance.now();
-    for await (const figures of measure(against)) {
+    for await (const figures of measure(options)) {
       for (const [name, value] of Object.entries(figures)) {
         allFigures[name] = roundFigure(value);
         progress.write(`${name.padEnd(NAME_WIDTH)}  ${allFigures[name].toLocaleString('en-GB')}\n`);

@@ -7,7 +7,6 @@ import { benchPageLoad } from './page-load.ts';
 import { withBuilds } from './compare.ts';
 import type { Figures } from './figure.ts';
 import { benchLauncher } from './launcher.ts';
-import { measureDiagramSizes } from './legibility/diagram-sizes.ts';
 import { runProgram } from './run-program.ts';
 import { compareRuns, compareSearches } from './speed-ups.ts';
 import { benchTimeline } from './timeline.ts';
@@ -15,18 +14,24 @@ import { benchWorker } from './worker.ts';
 import { benchImports } from './imports.ts';
 import { pickCases } from './workload.ts';
 
-/** @param against the commit with which to compare the current code */
-type Section = (against: string) => AsyncIterable<Figures>;
+export interface BenchOptions {
+  /** The commit with which to compare the current code. */
+  readonly against: string;
+  /** The seed from which the legibility section draws its screens. */
+  readonly seed: number;
+}
+
+type Section = (options: BenchOptions) => AsyncIterable<Figures>;
 
 /** The parts of sections that compare the current code with an earlier commit. */
 export const SPEED_UPS: Readonly<Record<'kernel' | 'explore', Section>> = {
-  kernel: (against) => withBuilds(against, compareRuns),
-  explore: (against) => withBuilds(against, compareSearches),
+  kernel: ({ against }) => withBuilds(against, compareRuns),
+  explore: ({ against }) => withBuilds(against, compareSearches),
 };
 
 export const SECTIONS: Readonly<Record<string, Section>> = {
-  async *kernel(against) {
-    yield* SPEED_UPS.kernel(against);
+  async *kernel(options) {
+    yield* SPEED_UPS.kernel(options);
     yield* runProgram('kernel');
     yield* benchLauncher();
   },
@@ -35,8 +40,8 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
     yield* runProgram('challenges');
     yield* runProgram('recording');
   },
-  async *explore(against) {
-    yield* SPEED_UPS.explore(against);
+  async *explore(options) {
+    yield* SPEED_UPS.explore(options);
     yield* runProgram('states');
     yield* runProgram('swarm');
     yield* runProgram('protocol', join(ROOT, 'scripts/bench/paxos-protocol.ts'));
@@ -55,9 +60,11 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
     for (const spans of pickCases(['4000', '40000', '400000'])) yield* runProgram('imports', spans);
     yield* benchInBrowser(benchImports);
   },
-  async *legibility() {
+  async *legibility({ seed }) {
+    // Only this section needs every lesson in this process.
+    const { benchLegibility } = await import('./legibility/browser.ts');
     yield* benchInBrowser(async function* (browser) {
-      yield* runProgram('legibility', JSON.stringify(await measureDiagramSizes(browser)));
+      yield await benchLegibility(browser, seed);
     });
   },
 };

@@ -1,36 +1,41 @@
 /** Every lesson opens as a legible figure, and every variant has a sound one with any seed. */
 import { describe, expect, test } from 'vitest';
+import { overlaps } from '../../../app/model/canvas/geometry.ts';
 import { getFigure } from '../../../app/model/figure/figure.ts';
 import { getLabelsOfMessage } from '../../../app/model/figure/message-labels.ts';
 import { sampleRun } from '../../../app/testing/sample-run.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { hasAllStepsInside, measureLegibility } from './measure.ts';
-import { openLesson } from './open-lesson.ts';
-import { layOutOpeningScene } from './opening-scene.ts';
-import { findOverlappingPairs, listPaintedTexts } from './painted-texts.ts';
-import { isLegible } from './summary.ts';
+import { isInWindow } from './causes.ts';
+import { recordPainting, type PaintedText } from './painting.ts';
+import { listWitness } from './required-events.ts';
+import { scoreFigure } from './score.ts';
+import { layOutDiagram, layOutFrames } from './testing/lay-out.ts';
 
-/** The diagram's size in a window of 1440 × 900, and on a phone. */
-const DESKTOP = { width: 1150, height: 720, visibleHeight: 720 };
-const PHONE = { width: 360, height: 480, visibleHeight: 480 };
-
-/** Its story spans hundreds of messages, so its figure shows only the key ones. */
-const CROWDED = 'raft/figure-8';
+/** The diagram's size in windows of 1280 × 720 and 1440 × 900, and on a phone. */
+const LAPTOP = { width: 1024, height: 530 };
+const DESKTOP = { width: 1150, height: 720 };
+const PHONE = { width: 360, height: 480 };
 
 const MAX_CAPTION_LENGTH = 28;
 
 describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
-  test('opens legibly, with at least three captioned steps', () => {
-    const run = openLesson(lesson);
-    const scene = layOutOpeningScene(run, DESKTOP);
-    const row = measureLegibility(run, DESKTOP, scene);
-    // Lessons about the threads of one process have calls and no messages.
-    if (row.important.count > 0 && lesson.id !== CROWDED) expect(isLegible(row)).toBe(true);
-    expect(row.key.legible).not.toBeLessThan(0.8);
+  const openLesson = () =>
+    sampleRun({ scenario: lesson.id, variant: lesson.variants[0]!.id, seed: lesson.seed });
+
+  test('opens with legible frames', () => {
+    const run = openLesson();
+    const [frames, overview] = [layOutFrames(run, LAPTOP), layOutDiagram(run, LAPTOP)];
+    const required = listWitness(run.trace, run.verdicts);
+    expect(frames.length).toBeGreaterThanOrEqual(3);
+    expect(scoreFigure({ frames, overview, required })).toEqual([]);
+  });
+
+  test('opens with a labelled arrow, and at least three captioned steps', () => {
+    const { scene, trace } = layOutDiagram(openLesson(), DESKTOP);
     expect(scene.arrows.some(({ label }) => label !== null)).toBe(true);
     expect(scene.steps.length).toBeGreaterThanOrEqual(3);
     expect(scene.captions.map(({ number }) => number)).toEqual(
-      getFigure(run.trace)!.steps.map(({ number }) => number),
+      getFigure(trace)!.steps.map(({ number }) => number),
     );
   });
 
@@ -44,11 +49,11 @@ describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
     for (const seed of [lesson.seed, lesson.seed + 1]) {
       const run = sampleRun({ scenario: lesson.id, variant: id, seed });
       for (const size of [DESKTOP, PHONE]) {
-        const scene = layOutOpeningScene(run, size);
-        const overlaps = findOverlappingPairs(listPaintedTexts(scene));
-        expect(overlaps.map((pair) => pair.map(({ text }) => text))).toEqual([]);
-        expect(hasAllStepsInside(run, scene, size)).toBe(true);
-        const texts = scene.arrows
+        const painting = recordPainting(layOutDiagram(run, size));
+        expect(listOverlaps(painting.texts)).toEqual([]);
+        const steps = run.beats.filter(({ event }) => event >= 0);
+        expect(steps.filter(({ event }) => !isInWindow(painting, event))).toEqual([]);
+        const texts = painting.scene.arrows
           .filter(({ label }) => label !== null)
           .flatMap(({ sent }) => getLabelsOfMessage(run.trace, sent).texts);
         expect(texts.filter((text) => /^[\d\s.]*$/.test(text))).toEqual([]);
@@ -56,3 +61,11 @@ describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
     }
   });
 });
+
+function listOverlaps(texts: readonly PaintedText[]): string[][] {
+  return texts.flatMap((one, index) =>
+    texts
+      .slice(0, index)
+      .flatMap((other) => (overlaps(one, other) ? [[one.text, other.text]] : [])),
+  );
+}
