@@ -6,6 +6,7 @@ import type { Scenario } from '../lesson/scenario.ts';
 import { prepareRun } from '../run/prepare.ts';
 import { parseWith } from '../spec/field-schemas.ts';
 import { parseSpec } from '../spec/schema.ts';
+import { openBug } from './bug.ts';
 import { openCheck } from './check.ts';
 import { openExplore, openModels } from './explore.ts';
 import { runTask, TaskQueue, type Job, type JobFactory, type Shard } from './job.ts';
@@ -29,6 +30,7 @@ const FACTORIES: { readonly [Name in JobName]: JobFactory<Name> } = {
   swarm: openSwarm,
   shrink: openShrink,
   failure: openFailure,
+  bug: openBug,
   races: openRaces,
   probability: openProbability,
   sample: openSample,

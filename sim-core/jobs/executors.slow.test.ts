@@ -33,6 +33,7 @@ describe.each([
     { job: 'swarm', searches: 7, options: { ...swarm, claims: [claim] } },
     { job: 'shrink', from: 'any' },
     { job: 'failure', claim, seeds: 100 },
+    { job: 'bug', seeds: 100, states: 1000 },
     { job: 'races', most: 2000 },
     { job: 'probability', claim, most: 2000 },
     { job: 'sample', seeds },

@@ -111,6 +111,11 @@ export const JOB_SCHEMAS = {
     request: z.object({ claim: text, seeds }),
     result: z.object({ tried: whole, seed: z.exactOptional(whole) }),
   },
+  /** A run that shows the variant's bug. The report is null if these limits find none. */
+  bug: {
+    request: z.object({ seeds, states: integer('states', 0, MAX_STATES) }),
+    result: z.object({ report: z.nullable(z.object({ spec: runSpecSchema })) }),
+  },
   /** The pairs of deliveries that decide a verdict. */
   races: { request: z.object({ most }), result: raceReportSchema },
   /** The probability of a violation along the run. */

@@ -3,8 +3,9 @@
  * Clicking it shows the witness.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
+import { isBugHidden } from '../../../sim-core/lesson/bug.ts';
 import { describeSolution, splitVerdict, describeVerdict } from '../../model/text/claim-text.ts';
-import type { OpenRecording } from '../../model/run/open-run.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import type { Tone } from '../../model/text/tone.ts';
 import {
   AbsentIcon,
@@ -21,7 +22,9 @@ import styles from './verdict-chip.module.css';
 export function VerdictChip({ run }: { readonly run: OpenRecording }) {
   const worst = run.verdicts[0];
   if (!worst) return null;
-  const words = summariseVerdicts(run);
+  const summary = summariseVerdicts(run);
+  const isLucky = hasSpec(run) && isBugHidden(run.lesson, run.variant, run.verdicts);
+  const words = isLucky && worst.tone === 'holds' ? `${summary} in this run` : summary;
   const solved = describeSolution(run);
   const alarms = run.verdicts.filter(
     ({ tone }) => tone === 'violated' || tone === 'unknown',

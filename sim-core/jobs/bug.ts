@@ -1,0 +1,70 @@
+/**
+ * The `bug` job, which finds a run that shows a variant's bug. It prefers the run that is most like
+ * the given one: another seed, then the default parameters, then a model checker's counterexample.
+ */
+import { assert } from '../base/assert.ts';
+import { mapInterim, type Computation } from '../base/computation.ts';
+import { ok } from '../base/result.ts';
+import { searchProtocol, toModelSpec } from '../explore/search-protocol.ts';
+import { findFailingSeed } from '../explore/shrink-protocol.ts';
+import { isBugHidden, listBugClaims } from '../lesson/bug.ts';
+import type { Variant } from '../lesson/lesson.ts';
+import type { Scenario } from '../lesson/scenario.ts';
+import { run } from '../run/run.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { createSingleTaskJob, type JobFactory } from './job.ts';
+import type { JobOptions, JobResult } from './schemas.ts';
+
+export const openBug: JobFactory<'bug'> = ({ scenario, spec }, limits) =>
+  createSingleTaskJob<JobResult<'bug'>>(function* () {
+    const found = yield* findBug(scenario, { ...spec, interventions: [] }, limits);
+    return ok({ report: found && { spec: found } });
+  });
+
+/** The number of seeds to try where they may never show the bug. */
+const FEW_SEEDS = 50;
+
+function* findBug(
+  scenario: Scenario,
+  spec: RunSpec,
+  { seeds, states }: JobOptions<'bug'>,
+): Computation<RunSpec | null, never> {
+  const variant = scenario.lesson.variants.find(({ id }) => id === spec.variant);
+  assert(variant !== undefined, 'a prepared spec names a variant');
+  const claims = listBugClaims(scenario.lesson, variant);
+  const isRare = claims.every((claim) => {
+    const expected = variant.expect[claim];
+    return expected?.is === 'sometimes' && expected.isOptional;
+  });
+  const few = Math.min(seeds, FEW_SEEDS);
+  const hasParameters = Object.keys(spec.parameters).length > 0;
+  const seeded =
+    (hasParameters ? yield* trySeeds(scenario, variant, spec, few) : null) ??
+    (yield* trySeeds(scenario, variant, { ...spec, parameters: {} }, isRare ? few : seeds));
+  if (seeded || states === 0) return seeded;
+  const modelled = scenario.smallest?.(variant.id)?.claims.map(({ name }) => name) ?? [];
+  const searched = claims.filter((claim) => modelled.includes(claim));
+  if (searched.length === 0) return null;
+  const options = { claims: searched, states, endsAtFirst: true };
+  const { findings } = yield* searchProtocol(scenario, variant.id, options);
+  const violation = findings.find((one) => one.outcome === 'violated');
+  return violation ? toModelSpec(scenario, variant.id, violation.steps) : null;
+}
+
+/** Tries the spec's own seed, the lesson's seed, and then the seeds from 1. */
+function* trySeeds(
+  scenario: Scenario,
+  variant: Variant,
+  spec: RunSpec,
+  seeds: number,
+): Computation<RunSpec | null, never> {
+  const { lesson } = scenario;
+  for (const seed of new Set([spec.seed, lesson.seed])) {
+    const { verdicts } = run(scenario, { ...spec, seed }, { skipFingerprint: true });
+    if (!isBugHidden(lesson, variant, verdicts)) return { ...spec, seed };
+    yield {};
+  }
+  const claims = listBugClaims(lesson, variant);
+  const seed = yield* mapInterim(findFailingSeed(scenario, spec, claims, seeds));
+  return seed === null ? null : { ...spec, seed };
+}

@@ -1,0 +1,42 @@
+/** A variant's bug: the claims that it is expected to violate, and whether a run shows that. */
+import type { Verdict } from '../checkers/claim.ts';
+import type { Lesson, Variant } from './lesson.ts';
+import { isObservationIn } from './observation.ts';
+
+type Claims = Pick<Lesson, 'claims'>;
+
+/** A user's variant has no kind. It is buggy if it names a claim that it breaks. */
+export function isBuggy(lesson: Claims, variant: Variant): boolean {
+  if (variant.kind === undefined) return listExpectedFailures(lesson, variant).length > 0;
+  return variant.kind === 'buggy' || variant.kind === 'tempting';
+}
+
+/**
+ * Returns the claims whose violation shows the variant's bug. If the variant is expected to violate
+ * none, its bug needs an edit, and any claim counts. An observation never counts.
+ */
+export function listBugClaims(lesson: Claims, variant: Variant): readonly string[] {
+  const expected = listExpectedFailures(lesson, variant);
+  return expected.length > 0 ? expected : listGuarantees(lesson, variant);
+}
+
+/** True if the variant is buggy, but these verdicts do not show its bug. */
+export function isBugHidden(
+  lesson: Claims,
+  variant: Variant,
+  verdicts: readonly Pick<Verdict, 'claim' | 'outcome'>[],
+): boolean {
+  const claims = listBugClaims(lesson, variant);
+  const isShown = verdicts.some((one) => one.outcome === 'violated' && claims.includes(one.claim));
+  return isBuggy(lesson, variant) && !isShown;
+}
+
+function listExpectedFailures(lesson: Claims, variant: Variant): readonly string[] {
+  const fails = (claim: string) => (variant.expect[claim]?.is ?? 'holds') !== 'holds';
+  return listGuarantees(lesson, variant).filter(fails);
+}
+
+function listGuarantees(lesson: Claims, variant: Variant): readonly string[] {
+  const names = lesson.claims.map(({ name }) => name);
+  return names.filter((claim) => !isObservationIn(lesson, variant, claim));
+}
