@@ -1,58 +1,67 @@
-/** Lab header: lesson, variant, seed, parameters and verdict. */
-import { useMemo } from 'react';
+/** Lab header: lesson, variant, settings and verdict. It is one row, except on a narrow screen. */
+import { useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
-import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { isBuggy } from '../../../../sim-core/lesson/bug.ts';
+import type { Lesson, Variant } from '../../../../sim-core/lesson/lesson.ts';
 import { Breadcrumb } from '../../../ui/controls/Breadcrumb.tsx';
 import { themeTitle } from '../../../session/themes.ts';
 import { current } from '../../../session/current.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { Share } from '../../../panels/share/Share.tsx';
-import { ThemeSwitch } from '../../../ui/controls/ThemeSwitch.tsx';
 import { AfterDiagram } from '../../../ui/controls/AfterDiagram.tsx';
 import { ChangesChip } from './ChangesChip.tsx';
+import { listFeaturedVariants } from './featured-variants.ts';
 import { Help } from '../keys/Help.tsx';
-import { Parameters } from './Parameters.tsx';
-import { SeedField } from './SeedField.tsx';
-import { useMedia } from '../../../ui/page/use-media.ts';
+import { Settings } from './Settings.tsx';
+import { NARROW, PHONE, useMedia } from '../../../ui/page/use-media.ts';
 import { VariantSwitch } from './VariantSwitch.tsx';
+import { ShowBugButton } from '../../../panels/verdicts/ShowBugButton.tsx';
 import { VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
 import styles from './header.module.css';
 
 export function Header({ run }: { readonly run: OpenRun }) {
   const { lesson, spec } = run;
   const replayed = useStore(current, (state) => state.replay?.same === true);
-  const chipsWidth =
-    (spec.interventions.length > 0 ? CHANGES : 0) +
-    (replayed ? REPLAYED : 0) +
-    (run.solved === null ? 0 : SOLVED) +
-    Math.max(0, CHARACTER * longestVerdict(run) - VERDICT);
-  // A minimal model has no parameters.
-  const hasParameters = lesson.parameters.length > 0 && !findSteps(spec)?.smallest;
-  const breakpoints = useMemo(() => computeBreakpoints(lesson, chipsWidth), [lesson, chipsWidth]);
-  const [tight, folded] = [useMedia(breakpoints.inOneRow), useMedia(breakpoints.sideBySide)];
+  const isChallenge = useStore(current, (state) => state.challenge !== null);
+  const chipsWidth = (spec.interventions.length > 0 ? CHANGES : 0) + (replayed ? REPLAYED : 0);
+  const statusWidth = Math.max(measureVerdict(run), SHORT_VERDICT + chipsWidth);
+  const fits = useMemo(() => computeBreakpoints(lesson, statusWidth), [lesson, statusWidth]);
+  const [narrow, phone] = [useMedia(NARROW), useMedia(PHONE)];
+  const [fitsAll, fitsPair] = [useMedia(fits.all), useMedia(fits.pair)];
+  const [fitsShortened, fitsTopic] = [useMedia(fits.shortenedPair), useMedia(fits.topic)];
+  const tight = narrow && !fitsPair;
+  const hasButtons = tight ? !phone : fitsShortened;
+  const buttons = lesson.variants.length <= 3 && fitsAll ? 'all' : 'pair';
   return (
-    <header className={styles['header']} data-tight={tight || undefined}>
+    <header
+      className={styles['header']}
+      data-tight={tight || undefined}
+      data-brief={!fitsTopic || undefined}
+      style={{ '--status': `${statusWidth}px` } as CSSProperties}
+    >
       <Breadcrumb>
-        <a href="#/">{themeTitle(lesson.theme)}</a>
+        <span className={styles['topic']}>{themeTitle(lesson.theme)}</span>
       </Breadcrumb>
       <h1>{lesson.title}</h1>
       <div className={styles['turns']}>
         <AfterDiagram>
-          <VariantSwitch lesson={lesson} variant={spec.variant} folded={folded} />
-          <SeedField seed={spec.seed} />
-          {hasParameters && <Parameters lesson={lesson} spec={spec} />}
+          <VariantSwitch
+            key={lesson.id}
+            lesson={lesson}
+            variant={spec.variant}
+            form={hasButtons ? buttons : 'select'}
+          />
+          <Settings run={run} />
         </AfterDiagram>
       </div>
-      <span className={styles['space']} />
       <div className={styles['came']}>
         <ChangesChip run={run} />
         <Replayed />
         <VerdictChip run={run} />
+        {!isChallenge && <ShowBugButton run={run} />}
       </div>
       <AfterDiagram>
         <Help />
-        <ThemeSwitch />
         <Share run={run} />
       </AfterDiagram>
     </header>
@@ -60,52 +69,52 @@ export function Header({ run }: { readonly run: OpenRun }) {
 }
 
 /**
- * Returns the length of the lesson's longest verdict. The header reserves that much space, so that
- * the controls stay in the same row for every outcome.
+ * Returns the width of the lesson's longest verdict. The header reserves that much space, so that
+ * the controls stay in place for every outcome.
  */
-function longestVerdict({ lesson, trace }: OpenRun): number {
+function measureVerdict({ lesson, trace }: OpenRun): number {
   const { happened = {} } = trace.data.guide ?? {};
-  return Math.max(0, ...lesson.claims.map(({ name }) => happened[name]?.length ?? 0));
+  const longest = Math.max(0, ...lesson.claims.map(({ name }) => happened[name]?.length ?? 0));
+  const hasBug = lesson.variants.some((variant) => isBuggy(lesson, variant));
+  return hasBug ? LONG_VERDICT : Math.min(LONG_VERDICT, VERDICT_PADDING + CHARACTER * longest);
 }
 
-interface Breakpoints {
-  /** Matches if the controls do not fit between the title and the verdict and need a second row. */
-  readonly inOneRow: MediaQueryList;
-  /** Matches if the variant buttons do not fit even in the second row. */
-  readonly sideBySide: MediaQueryList;
-}
-
-/** @param chipsWidth width of the status chips beside the verdict */
-function computeBreakpoints(
-  { title, variants, parameters }: Lesson,
-  chipsWidth: number,
-): Breakpoints {
-  const titles = variants.map((variant) => variant.title).join('');
-  const variantsWidth = BUTTON * variants.length + CHARACTER * titles.length;
-  const otherControlsWidth = parameters.length > 0 ? SEED + PARAMETERS : SEED;
-  const firstRowWidth = FIXED_WIDTH + CHARACTER * title.length + chipsWidth;
-  const secondRowWidth = variantsWidth + otherControlsWidth;
-  const labelledWidth = secondRowWidth + (parameters.length > 0 ? PARAMETERS_LABEL : 0);
+/** Each query matches if one row has room for its subject. */
+function computeBreakpoints(lesson: Lesson, statusWidth: number) {
+  const { title, variants } = lesson;
+  const rest = FIXED_WIDTH + TITLE_CHARACTER * title.length + statusWidth;
+  const menu = variants.length > 2 ? MENU : 0;
+  const pair = measureButtons(listFeaturedVariants(lesson, ''));
+  const all = variants.length <= 3 ? measureButtons(variants) : pair + menu;
+  const topic = BRAND + CHARACTER * themeTitle(lesson.theme).length;
+  const from = (width: number) => matchMedia(`(width >= ${rest + width}px)`);
   return {
-    inOneRow: matchMedia(`(width < ${firstRowWidth + secondRowWidth}px)`),
-    sideBySide: matchMedia(`(width < ${secondRowWidth}px), (1080px <= width < ${labelledWidth}px)`),
+    shortenedPair: from(Math.min(pair, SHORTEST_PAIR) + menu),
+    pair: from(pair + menu),
+    all: from(all),
+    topic: from(all + topic),
   };
 }
 
-/** Approximate widths in pixels: the first row's fixed content, a button's padding, a character. */
-const FIXED_WIDTH = 690;
-/** The part of the fixed width that is reserved for the verdict's text. */
-const VERDICT = 150;
+function measureButtons(variants: readonly Variant[]): number {
+  return variants.reduce((sum, { title }) => sum + BUTTON + CHARACTER * title.length, 0);
+}
+
+/** Approximate widths in pixels, with margins. The fixed width has the logo and three buttons. */
+const FIXED_WIDTH = 310;
+const CHARACTER = 6.5;
+const TITLE_CHARACTER = 7.2;
 const BUTTON = 22;
-const CHARACTER = 6.8;
-/** These widths include margins. */
-const SEED = 160;
-const PARAMETERS = 52;
-/** The Parameters button has a label from 1080 px. */
-const PARAMETERS_LABEL = 80;
+const MENU = 78;
+const BRAND = 120;
+/** Below this width, the titles of two variants are cut off too early to tell them apart. */
+const SHORTEST_PAIR = 280;
+const VERDICT_PADDING = 60;
+const SHORT_VERDICT = 170;
+/** This is also enough for a short verdict beside “Show the bug”. */
+const LONG_VERDICT = 340;
 const CHANGES = 180;
 const REPLAYED = 110;
-const SOLVED = 56;
 
 /** Shows a note if the run's fingerprint matches the one in the link. */
 function Replayed() {

@@ -1,18 +1,18 @@
 /**
  * Parameter controls: a slider, select or text field for each parameter. The run updates when a
- * slider is released, and when a text field loses the focus or gets Enter. Loaded on first use.
+ * slider is released, and when a text field loses the focus or gets Enter.
  */
 import { Slider } from 'radix-ui';
 import { useState } from 'react';
 import { formatSetting, type NumberParameter } from '../../../../sim-core/lesson/lesson.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import type { OpenRun } from '../../../model/run/open-run.ts';
 import { ignoreSyntheticPress } from '../../../ui/page/capture-pointer.ts';
 import { vary } from '../../../session/change-run.ts';
-import type { ParametersProps } from './Parameters.tsx';
 import { TextField } from './TextField.tsx';
-import styles from './parameters.module.css';
+import styles from './settings.module.css';
 
-export function ParameterControls({ lesson, spec }: ParametersProps) {
+export function ParameterControls({ lesson, spec }: Pick<OpenRun, 'lesson' | 'spec'>) {
   return lesson.parameters.map((parameter) => {
     if (parameter.unit === 'text') {
       return <TextField key={parameter.name} parameter={parameter} spec={spec} />;

@@ -15,7 +15,6 @@ export function RecordingHeader({ recording }: { readonly recording: OpenRecordi
         <span>Recording</span>
       </Breadcrumb>
       <h1>{recording.title}</h1>
-      <span className={styles['space']} />
       <div className={styles['came']}>
         <VerdictChip run={recording} />
       </div>

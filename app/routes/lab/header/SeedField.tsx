@@ -1,37 +1,41 @@
 /** Seed field, with a button for the next seed. */
-import type { FormEvent } from 'react';
-import { current, showProblem } from '../../../session/current.ts';
+import { useState, type FormEvent } from 'react';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { RenewIcon } from '../../../ui/controls/icons.tsx';
 import { newSeed } from '../../../session/navigate.ts';
 import { parseSeed } from '../../../session/seeds.ts';
 import { vary } from '../../../session/change-run.ts';
-import styles from './header.module.css';
+import styles from './settings.module.css';
 
 export function SeedField({ seed }: { readonly seed: number }) {
+  const [typed, setTyped] = useState<string | null>(null);
+  const [error, setError] = useState('');
+  const change = (text: string | null): void => {
+    setTyped(text);
+    setError('');
+  };
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const parsed = parseSeed(typed ?? String(seed));
+    if (parsed.ok) void vary(() => ({ seed: parsed.value })).then(() => change(null));
+    else setError(parsed.error);
+  };
   return (
     <form className={styles['seed']} onSubmit={submit} noValidate>
-      <label>
-        seed
-        {/* The key resets the field for a new seed, discarding any unsubmitted text. */}
-        <input
-          key={seed}
-          name="seed"
-          inputMode="numeric"
-          autoComplete="off"
-          defaultValue={seed}
-          onBlur={({ target }) => (target.value = String(seed))}
-        />
-      </label>
-      <button type="button" aria-label="New seed" title="New seed (R)" onClick={newSeed}>
-        <RenewIcon />
-      </button>
+      <label htmlFor="seed">Seed</label>
+      <input
+        id="seed"
+        inputMode="numeric"
+        autoComplete="off"
+        aria-invalid={error !== ''}
+        value={typed ?? seed}
+        onChange={({ target }) => change(target.value)}
+        onBlur={() => change(null)}
+      />
+      <Button title="New seed (R)" onClick={newSeed}>
+        <RenewIcon /> New seed
+      </Button>
+      {error && <p role="alert">{error}</p>}
     </form>
   );
-}
-
-function submit(event: FormEvent<HTMLFormElement>): void {
-  event.preventDefault();
-  const seed = parseSeed(String(new FormData(event.currentTarget).get('seed')));
-  if (seed.ok) void vary(() => ({ seed: seed.value }));
-  else current.setState(showProblem({ sentence: seed.error, links: [] }));
 }

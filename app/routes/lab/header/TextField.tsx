@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { TextParameter } from '../../../../sim-core/lesson/lesson.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { setText } from '../../../session/change-run.ts';
-import styles from './parameters.module.css';
+import styles from './settings.module.css';
 
 export interface TextFieldProps {
   readonly parameter: TextParameter;
