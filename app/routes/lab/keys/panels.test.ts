@@ -1,5 +1,9 @@
 /** Panel size limits, and validation of the stored state. */
 import { beforeEach, expect, it } from 'vitest';
+import { current } from '../../../session/current.ts';
+import { sampleRun } from '../../../testing/sample-run.ts';
+import { resetState } from '../../../ui/page/state.ts';
+import { isPanelOpen, openPanel, type PanelName } from './panels.ts';
 import { LIMITS, panels, readPanels, resetSize, resize, type Panels } from './panels.ts';
 
 const DEFAULTS: Panels = {
@@ -9,7 +13,47 @@ const DEFAULTS: Panels = {
   editor: { size: null, open: null },
 };
 
-beforeEach(() => panels.update(() => DEFAULTS));
+beforeEach(() => {
+  resetState();
+  panels.update(() => DEFAULTS);
+});
+
+const run = sampleRun();
+const isOpen = (name: PanelName) => isPanelOpen(name, current.getState());
+
+it('closes the story and the tables while two runs are compared', () => {
+  current.setState({ run });
+  openPanel('story');
+  openPanel('tables');
+  current.setState({ comparedSpec: { seed: 2 } });
+  expect([isOpen('story'), isOpen('tables')]).toEqual([false, false]);
+  openPanel('story');
+  expect([isOpen('story'), isOpen('tables')]).toEqual([true, false]);
+  openPanel('story', false);
+  current.setState({ comparedSpec: null });
+  expect([isOpen('story'), isOpen('tables')]).toEqual([true, true]);
+});
+
+it('does not carry open tables into another lesson', () => {
+  current.setState({ run });
+  openPanel('tables');
+  current.setState({ run: { ...run, lesson: { ...run.lesson, id: 'store/other' } } as typeof run });
+  expect(isOpen('tables')).toBe(false);
+  current.setState({ linkView: { tab: 'events' } });
+  expect(isOpen('tables')).toBe(true);
+});
+
+it('opens each link to a protocol’s counterexample with the editor closed', () => {
+  const spec = { ...run.spec, code: 'x', interventions: [{ do: 'steps', steps: [] }] } as const;
+  current.setState({ run: { ...run, spec } as typeof run });
+  expect(isOpen('editor')).toBe(false);
+  openPanel('editor');
+  expect(isOpen('editor')).toBe(true);
+  current.setState({ linkView: {} });
+  expect(isOpen('editor')).toBe(false);
+  current.setState({ run: { ...run, spec: { ...spec, interventions: [] } } as typeof run });
+  expect(isOpen('editor')).toBe(true);
+});
 
 it('clamps a panel’s size, and collapses a panel that is dragged shut', () => {
   resize('story', 1e6);

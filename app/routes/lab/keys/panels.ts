@@ -1,15 +1,20 @@
 /**
  * Sizes and collapsed state of the panels around the diagram. By default only the story or the
  * editor is open, any panel that the link refers to, and the inspector for a recording that opens
- * at a failure. The user's changes are stored.
+ * at a failure. The user's changes are stored. The tables stay open only within one lesson.
+ *
+ * A comparison and a protocol's counterexample need the room, so they close some panels. A panel
+ * that the user opens then stays open until the next link, and the stored choice is kept.
  */
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
+import { findSteps } from '../../../../sim-core/run/steps.ts';
 import type { LinkView } from '../../../../sim-core/spec/link.ts';
 import { mergeFields } from '../../../ui/page/merge.ts';
 import { StoredValue } from '../../../ui/page/storage.ts';
-import type { OpenRecording } from '../../../model/run/open-run.ts';
-import { current } from '../../../session/current.ts';
+import { createStore } from '../../../ui/page/state.ts';
+import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
+import { current, type SessionState } from '../../../session/current.ts';
 import { openTab, player, stopInspecting, type Tab } from '../../../session/player.ts';
 
 export const PANELS = ['story', 'inspector', 'tables', 'editor'] as const;
@@ -20,6 +25,8 @@ interface Panel {
   readonly size: number | null;
   /** Null for the default. An open inspector is docked beside the diagram. */
   readonly open: boolean | null;
+  /** For the tables: the lesson that `open` applies to, or '' for recordings. */
+  readonly subject?: string;
 }
 
 export type Panels = Readonly<Record<PanelName, Panel>>;
@@ -47,10 +54,45 @@ export const panels = new StoredValue<Panels>({
   merge: mergeFields,
 });
 
+interface PassingChoices {
+  /** The view of the link during which the choices were made. */
+  readonly linkView: LinkView | null;
+  readonly open: Partial<Record<PanelName, boolean>>;
+}
+
+const passingChoices = createStore<PassingChoices>(() => ({ linkView: null, open: {} }));
+
 export function useIsPanelOpen(name: PanelName): boolean {
-  const chosen = useStore(panels, (state) => state[name].open);
-  const byDefault = useStore(current, ({ linkView, run }) => isOpenByDefault(name, linkView, run));
-  return chosen ?? byDefault;
+  const stored = useStore(panels, (state) => state[name]);
+  const passing = useStore(passingChoices);
+  return useStore(current, (session) => isPanelOpen(name, session, stored, passing));
+}
+
+/** @internal */
+export function isPanelOpen(
+  name: PanelName,
+  session: SessionState,
+  stored = panels.getState()[name],
+  passing = passingChoices.getState(),
+): boolean {
+  const { linkView, run } = session;
+  if (isCrowdedOut(name, session)) {
+    const chosen = passing.linkView === linkView ? passing.open[name] : undefined;
+    const isLinked = name === 'tables' && linkView.against !== undefined;
+    return chosen ?? (isLinked && isOpenByDefault(name, linkView, run));
+  }
+  const applies = name !== 'tables' || stored.subject === getSubject(run);
+  return (applies ? stored.open : null) ?? isOpenByDefault(name, linkView, run);
+}
+
+function isCrowdedOut(name: PanelName, { comparedSpec, run }: SessionState): boolean {
+  if (name === 'story' || name === 'tables') return comparedSpec !== null;
+  if (name !== 'editor' || !run || !hasSpec(run)) return false;
+  return run.spec.code !== undefined && findSteps(run.spec) !== null;
+}
+
+function getSubject(run: OpenRecording | null): string {
+  return run && hasSpec(run) ? run.lesson.id : '';
 }
 
 function isOpenByDefault(name: PanelName, view: LinkView, run: OpenRecording | null): boolean {
@@ -112,6 +154,15 @@ function setOpen(name: PanelName, open: boolean): void {
   change(name, { open });
 }
 
-function change(name: PanelName, by: Partial<Panel>): void {
-  panels.update((state) => ({ ...state, [name]: { ...state[name], ...by } }));
+function change(name: PanelName, { open, ...size }: Partial<Panel> & { open: boolean }): void {
+  const session = current.getState();
+  const { linkView, run } = session;
+  const isPassing = isCrowdedOut(name, session);
+  if (isPassing) {
+    passingChoices.setState((before) => {
+      return { linkView, open: { ...(before.linkView === linkView && before.open), [name]: open } };
+    });
+  }
+  const choice = isPassing ? {} : { open, ...(name === 'tables' && { subject: getSubject(run) }) };
+  panels.update((state) => ({ ...state, [name]: { ...state[name], ...size, ...choice } }));
 }
