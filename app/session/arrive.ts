@@ -70,6 +70,10 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
     speed: view.speed ?? 1,
     ...comparisonView(view.against, trace, axis),
   };
+  // The frames of a comparison are known only when its other run has loaded.
+  if (view.against && view.step !== undefined && !view.present) {
+    return { player: { ...player, step: view.step, playing: false }, notices };
+  }
   return { player: atStep(run, player, view.step, notices), notices };
 
   /** Validates a link field. The first option is the default. */

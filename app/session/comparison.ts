@@ -2,6 +2,7 @@
  * Run comparison. The compared run is stored as its differences from the active run, so that a new
  * seed or edit applies to both.
  */
+import { count } from '../../sim-core/base/format.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { ComparedRun } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
@@ -17,7 +18,10 @@ import { findStoryView, isStoryView } from '../model/run/story-view.ts';
 import { getRunPair, listDifferences, nextDifference } from './pair.ts';
 import type { HalfName, RunDifference, RunPair } from './pair.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
-import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
+import { getPairedFrames } from './paired-frames.ts';
+import { presenting } from './presenting.ts';
+import { showPairedFrame } from './story-steps.ts';
+import { openRun, type OpenRecording, type OpenRun, hasSpec } from '../model/run/open-run.ts';
 
 /** The fields in which the compared run differs from the active run. */
 export type ComparedSpec = Pick<ComparedRun, 'variant' | 'seed' | 'interventions'>;
@@ -141,12 +145,14 @@ let pendingRequest: PendingRequest<RunPayload> | null = null;
 /** Edit history of each run while the other run is active. */
 const histories = new WeakMap<OpenRun, EditHistory>();
 
-/** On the Story axis, a comparison starts and ends at the active run's figure. */
+/** On the Story axis and in a frame, a comparison starts and ends at the active run's figure. */
 function showOwnFigure(): void {
   const { run } = current.getState();
-  if (run && player.getState().axis === 'story') {
-    player.setState(changeFigure(findStoryView(run, 'story'), run.trace));
-  }
+  const { axis, step } = player.getState();
+  if (!run || (axis !== 'story' && step === null)) return;
+  const view = findStoryView(run, axis);
+  const overview = { step: null, stepped: null, view, at: getViewEnd(view, run.trace) };
+  player.setState(step === null ? changeFigure(view, run.trace) : overview);
 }
 
 /** A view of the active run's figure on the Story axis becomes a view of both figures. */
@@ -154,10 +160,28 @@ function showComparedRun(against: OpenRun): void {
   const { run } = current.getState();
   const state = player.getState();
   const pair = getRunPair({ run, against }, state);
-  if (run && pair && state.axis === 'story' && isStoryView(run, state.view, 'story')) {
+  if (pair && state.step !== null && !presenting.getState().on) showLinkedFrame(pair, state.step);
+  else if (run && pair && state.axis === 'story' && isFigure(run)) {
     player.setState(changeFigure(findSharedView(pair, 'story'), getMergedRun(pair), run.trace));
   }
   current.setState({ against });
+}
+
+/** True if the view is the run's figure, or comes from a link that does not say where to look. */
+function isFigure(run: OpenRecording): boolean {
+  const { view, selected } = player.getState();
+  const { at, time, claim } = current.getState().linkView;
+  const isUnaimed = view === null && selected === null && (at ?? time ?? claim) === undefined;
+  return isUnaimed || isStoryView(run, view, 'story');
+}
+
+/** Opens the frame of a link's step, and keeps the link's selection. */
+function showLinkedFrame(pair: RunPair, step: number): void {
+  const { length } = getPairedFrames(pair);
+  player.setState((state) => ({ ...showPairedFrame(pair, step)(state), selected: state.selected }));
+  if (step <= length) return;
+  const notice = `The link points at step ${step}, but this comparison has ${count(length, 'step')}.`;
+  current.setState(addNotices([notice]));
 }
 
 /** Sets the view. A playhead that has passed the whole of the old view passes the new one too. */

@@ -13,7 +13,9 @@ import { type OpenRun, hasSpec } from '../model/run/open-run.ts';
 import { findParting, type Parting } from '../model/run/parting.ts';
 import type { DisplayVerdict } from '../model/text/tone.ts';
 
-export type HalfName = 'upper' | 'lower';
+export const HALVES = ['upper', 'lower'] as const;
+/** The upper run is on the left if the two are side by side. */
+export type HalfName = (typeof HALVES)[number];
 
 export interface RunPair {
   readonly upper: OpenRun;

@@ -75,7 +75,7 @@ function mergePlans(pair: Omit<RunPair, 'looked'>): StoryPlan | null {
 }
 
 /** Returns the shared Story axis, on which the run keeps the slopes of its own instant calls. */
-function createHalfScale(trace: Trace, ends: number, plan: StoryPlan): TimeScale {
+export function createHalfScale(trace: Trace, ends: number, plan: StoryPlan): TimeScale {
   const run: TimedRun = { data: trace.data, length: trace.length, ends };
   const { spreadTimes } = getFigure(trace) ?? plan;
   setStoryPlan(run, () => ({ ...plan, spreadTimes }));

@@ -5,6 +5,10 @@ import { findFrame, findNeighbourStep } from '../model/figure/frames/frames.ts';
 import { openFrame } from '../model/figure/frames/open-frame.ts';
 import type { OpenRecording } from '../model/run/open-run.ts';
 import { findStoryView } from '../model/run/story-view.ts';
+import { findFrameOfStep, getPairedFrames } from './paired-frames.ts';
+import { getRunPair, type RunPair } from './pair.ts';
+import { presenting } from './presenting.ts';
+import { findSharedView, getMergedRun } from './shared-time-scale.ts';
 import { current } from './current.ts';
 import { goTo, player, type PlayerChange } from './player.ts';
 
@@ -19,7 +23,10 @@ const CLOSED = {
 
 /** Shows the frame of the step with this number, or with null the overview. */
 export function showStep(run: OpenRecording, step: number | null): PlayerChange {
-  return ({ axis }) => {
+  return (state) => {
+    const pair = getSteppedPair(run);
+    if (pair) return showPairedFrame(pair, step && findFrameOfStep(pair, pair.looked, step))(state);
+    const { axis } = state;
     const frame = step === null ? undefined : findFrame(run, step);
     if (!frame) {
       const view = findStoryView(run, axis);
@@ -28,6 +35,24 @@ export function showStep(run: OpenRecording, step: number | null): PlayerChange 
     const { view } = openFrame(run, frame);
     return { ...CLOSED, step, stepped: frame.last, view, at: run.trace.at(frame.last) };
   };
+}
+
+/** Shows a comparison's frame, which is numbered from 1, or with null the overview. */
+export function showPairedFrame(pair: RunPair, step: number | null): PlayerChange {
+  return ({ axis }) => {
+    const frame = getPairedFrames(pair)[(step ?? 0) - 1];
+    const view = frame ? frame.view : findSharedView(pair, axis);
+    const at = frame ? frame.until : getViewEnd(view, getMergedRun(pair));
+    const stepped = frame?.parts[pair.looked].last ?? null;
+    return { ...CLOSED, step: frame ? step : null, stepped, view, viewThere: view, at };
+  };
+}
+
+/** Returns the comparison that the screen shows this run in. Present shows one run. */
+function getSteppedPair(run: OpenRecording): RunPair | null {
+  const session = current.getState();
+  if (session.run !== run || session.asking || presenting.getState().on) return null;
+  return getRunPair(session, player.getState());
 }
 
 /** Selects an event that the diagram shows, so a frame stays open. */
@@ -39,11 +64,16 @@ export function selectInFrame(event: number, trace: Trace): PlayerChange {
 export function stepInStory(by: -1 | 1): void {
   const { run, place } = current.getState();
   if (!run || place !== 'lab') return;
-  player.setState(showStep(run, findNeighbourStep(run, player.getState().step, by)));
+  const { step } = player.getState();
+  const pair = getSteppedPair(run);
+  if (!pair) return player.setState(showStep(run, findNeighbourStep(run, step, by)));
+  const fromOverview = by > 0 ? 1 : getPairedFrames(pair).length;
+  player.setState(showPairedFrame(pair, step === null ? fromOverview : Math.max(1, step + by)));
 }
 
 /** Goes to the first frame. */
 export function beginStory(): void {
   const { run } = current.getState();
-  if (run) player.setState(showStep(run, 1));
+  const pair = run && getSteppedPair(run);
+  if (run) player.setState(pair ? showPairedFrame(pair, 1) : showStep(run, 1));
 }

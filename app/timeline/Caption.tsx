@@ -1,6 +1,8 @@
 /** Caption below the diagram: its controls, a note of what is hidden, and the legend. */
 import type { ReactNode } from 'react';
+import { count } from '../../sim-core/base/format.ts';
 import styles from './caption.module.css';
+import timeline from './timeline.module.css';
 
 export interface CaptionProps {
   /** Says what the diagram leaves out. It follows the control that shows everything. */
@@ -20,5 +22,19 @@ export function Caption({ note, legend, children }: CaptionProps) {
       )}
       {legend}
     </figcaption>
+  );
+}
+
+interface HiddenNoteProps {
+  readonly lanes: number;
+  readonly onShow: () => void;
+}
+
+export function HiddenNote({ lanes, onShow }: HiddenNoteProps) {
+  if (lanes === 0) return null;
+  return (
+    <button type="button" className={timeline.hidden} onClick={onShow}>
+      {count(lanes, 'lane')} hidden: show {lanes === 1 ? 'it' : 'them'}
+    </button>
   );
 }

@@ -1,6 +1,6 @@
 /** The diagram's legend, with navigation to the next mark of each kind. */
 import { useMemo } from 'react';
-import { Legend } from './Legend.tsx';
+import { Legend, type LegendProps } from './Legend.tsx';
 import { findNextMark, buildLegend, type LegendItem } from './legend.ts';
 import type { Scene } from './scene.ts';
 import { getTraceIndex } from '../model/trace-index/trace-index.ts';
@@ -16,16 +16,26 @@ const PLAYHEAD_ITEM: LegendItem = {
   tone: null,
 };
 
-export function DiagramLegend(props: TimelineProps & { readonly scene: Scene }) {
+export interface DiagramLegendProps extends TimelineProps {
+  readonly scene: Scene;
+}
+
+export function DiagramLegend(props: DiagramLegendProps) {
+  return <Legend {...useLegend(props)} />;
+}
+
+export function useLegend(props: DiagramLegendProps): LegendProps {
   const { trace, spans, scene, isInset, onSelect } = props;
   const display = useDisplayState(props);
-  const items = useMemo(
-    () => [...buildLegend(scene), ...(isInset ? [] : [PLAYHEAD_ITEM])],
-    [scene, isInset],
+  return useMemo(
+    () => ({
+      // A frame has no playhead.
+      items: [...buildLegend(scene), ...(isInset || scene.past ? [] : [PLAYHEAD_ITEM])],
+      onNext(item) {
+        const event = findNextMark(getTraceIndex(trace, spans), display, item);
+        if (event !== null) onSelect(event);
+      },
+    }),
+    [trace, spans, scene, isInset, display, onSelect],
   );
-  const selectNext = (item: LegendItem): void => {
-    const event = findNextMark(getTraceIndex(trace, spans), display, item);
-    if (event !== null) onSelect(event);
-  };
-  return <Legend items={items} onNext={selectNext} />;
 }

@@ -3,15 +3,14 @@
  * pixels. This component only connects them.
  */
 import { lazy, Suspense, useMemo, useRef, useState, type UIEvent } from 'react';
-import { count } from '../../sim-core/base/format.ts';
 import { getContent } from '../../sim-core/trace/annotations.ts';
 import { AfterDiagram } from '../ui/controls/AfterDiagram.tsx';
 import { lazyComponent } from '../ui/controls/lazy-component.tsx';
 import { OverlayBoundary } from '../ui/failures/Section.tsx';
 import { load } from '../ui/page/loads.ts';
 import { formatTraceDuration } from '../model/text/trace-time.ts';
-import { Caption } from './Caption.tsx';
-import { defaultArrangement } from '../model/run/arrangement.ts';
+import { Caption, HiddenNote } from './Caption.tsx';
+import { defaultArrangement, type Arrangement } from '../model/run/arrangement.ts';
 import { showAllLanes } from './arranging.ts';
 import { computeGutter } from './plot/gutter.ts';
 import { InsetSlot } from './insets/InsetSlot.tsx';
@@ -33,7 +32,7 @@ import styles from './timeline.module.css';
 import type { TimelineProps } from './props.ts';
 
 export function Timeline(props: TimelineProps) {
-  const { trace, spans } = props;
+  const { trace, spans, pairing } = props;
   const plot = useRef<HTMLDivElement>(null);
   const size = useSize(plot);
   const lanes = useMemo(() => defaultArrangement(trace), [trace]);
@@ -41,11 +40,13 @@ export function Timeline(props: TimelineProps) {
   const [scrolled, setScrolled] = useState(0);
   const onScroll = ({ currentTarget }: UIEvent): void => setScrolled(currentTarget.scrollTop);
   const hasPinned = arrangement.lanes.some(({ pinned }) => pinned);
-  const logs = size && !props.isInset ? logsWidth(trace, size.width, props.inset) : 0;
+  const ownLogs = size && !props.isInset ? logsWidth(trace, size.width, props.inset) : 0;
+  const logs = pairing?.logs ?? ownLogs;
   // A recording's sheet stays in place with its axis, and the plot moves the lanes.
   const isSticky = trace.data.annotations !== undefined && !props.inset;
   const scene = useScene(props, size, { logs, scrolled: hasPinned || isSticky ? scrolled : 0 });
-  const minHeight = isSticky ? 0 : computeMinHeight(getTraceIndex(trace, spans), arrangement);
+  const minHeight =
+    isSticky || pairing ? 0 : computeMinHeight(getTraceIndex(trace, spans), arrangement);
   const scroller = useRef<HTMLDivElement>(null);
   const reveal = useLaneScroll(scroller, scene?.plot ?? null, { ...props, scrolled });
   return (
@@ -58,7 +59,7 @@ export function Timeline(props: TimelineProps) {
             <LaneHeads {...props} scene={scene} arrangement={arrangement} onReveal={reveal} />
           )}
           {scene && props.overlay?.(scene)}
-          {scene && logs > 0 && (
+          {scene && logs > 0 && ownLogs > 0 && (
             <OverlayBoundary>
               <Suspense fallback={null}>
                 <LaneLogs {...props} rows={scene.plot.rows} width={logs} />
@@ -66,31 +67,43 @@ export function Timeline(props: TimelineProps) {
             </OverlayBoundary>
           )}
           <AfterDiagram>
-            {scene && !props.isFixed && <FitButton {...props} timeScale={scene.plot.timeScale} />}
+            {scene?.plot.hasAxis && !props.isFixed && (
+              <FitButton {...props} timeScale={scene.plot.timeScale} />
+            )}
           </AfterDiagram>
         </div>
         {isSticky && <div style={{ flex: `0 0 ${scene?.plot.overflow ?? 0}px` }} />}
         {size && <InsetSlot {...props} width={size.width} />}
       </div>
-      {!props.isFixed && (
-        <Caption
-          note={scene?.leftOut}
-          legend={
-            <OverlayBoundary>
-              <AfterDiagram>{scene && <DiagramLegend {...props} scene={scene} />}</AfterDiagram>
-            </OverlayBoundary>
-          }
-        >
-          {scene && scene.plot.hidden.length > 0 && (
-            <HiddenNote
-              count={scene.plot.hidden.length}
-              onShow={() => props.onArrange(showAllLanes(arrangement))}
-            />
-          )}
-          {props.children}
-        </Caption>
+      {pairing && scene && <pairing.Caption {...props} scene={scene} />}
+      {!pairing && !props.isFixed && (
+        <OwnCaption {...props} scene={scene} arrangement={arrangement} />
       )}
     </figure>
+  );
+}
+
+interface OwnCaptionProps extends TimelineProps {
+  readonly scene: Scene | null;
+  readonly arrangement: Arrangement;
+}
+
+function OwnCaption({ scene, ...props }: OwnCaptionProps) {
+  return (
+    <Caption
+      note={scene?.leftOut}
+      legend={
+        <OverlayBoundary>
+          <AfterDiagram>{scene && <DiagramLegend {...props} scene={scene} />}</AfterDiagram>
+        </OverlayBoundary>
+      }
+    >
+      <HiddenNote
+        lanes={scene?.plot.hidden.length ?? 0}
+        onShow={() => props.onArrange(showAllLanes(props.arrangement))}
+      />
+      {props.children}
+    </Caption>
   );
 }
 
@@ -99,20 +112,6 @@ const DiagramLegend = lazyComponent(
   null,
 );
 const LaneLogs = lazy(load(() => import('./logs/LaneLogs.tsx')));
-
-function HiddenNote({
-  count: lanes,
-  onShow,
-}: {
-  readonly count: number;
-  readonly onShow: () => void;
-}) {
-  return (
-    <button type="button" className={styles.hidden} onClick={onShow}>
-      {count(lanes, 'lane')} hidden: show {lanes === 1 ? 'it' : 'them'}
-    </button>
-  );
-}
 
 interface Viewport {
   /** Width reserved for logs on the right. */
@@ -126,11 +125,12 @@ function useScene(
   { logs, scrolled }: Viewport,
 ): Scene | null {
   const { trace, spans, view, arrangement, axis, timeScale = null, isFixed = false } = props;
+  const { pairing } = props;
   const display = useDisplayState(props);
   const hasQuestion = props.covered === 'asked';
   return useMemo(() => {
     if (!size || size.width === 0 || size.height === 0) return null;
-    const gutter = computeGutter(trace, size.width, arrangement);
+    const gutter = pairing?.gutter ?? computeGutter(trace, size.width, arrangement);
     const plot = {
       height: size.height,
       width: size.width - logs,
@@ -142,6 +142,7 @@ function useScene(
       timeScale,
       scrolled,
       hasQuestion,
+      pairing,
       isFixed,
     } as const;
     return computeLayout(getTraceIndex(trace, spans), plot, display);
@@ -158,6 +159,7 @@ function useScene(
     scrolled,
     hasQuestion,
     isFixed,
+    pairing,
   ]);
 }
 

@@ -81,6 +81,12 @@ export function listEntries(): readonly LegendEntry<Scene>[] {
     .sort((a, b) => getRank(a) - getRank(b));
 }
 
+/** Returns one legend for several diagrams, with each kind of mark once. */
+export function mergeLegends(legends: readonly (readonly LegendItem[])[]): readonly LegendItem[] {
+  const items = new Map(legends.flat().map((item) => [item.kind, item]));
+  return [...items.values()].sort((a, b) => getRank(a) - getRank(b));
+}
+
 function getRank({ kind }: LegendEntry<Scene>): number {
   const index = LEGEND_ORDER.indexOf(kind);
   return index < 0 ? LEGEND_ORDER.length : index;

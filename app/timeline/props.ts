@@ -1,5 +1,5 @@
 /** Props and callbacks of the diagram. */
-import type { ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
 import type { TimeView } from '../model/axis/view.ts';
@@ -45,6 +45,8 @@ export interface TimelineProps
   readonly inset?: Inset | null;
   /** Renders content above the diagram, on the same axis. */
   readonly above?: (plot: Plot) => ReactNode;
+  /** Set if the diagram is one of two compared runs. */
+  readonly pairing?: Pairing;
   /** Renders content over the diagram, in the scene's coordinates. */
   readonly overlay?: (scene: Scene) => ReactNode;
   /** Content shown beside the legend. */
@@ -65,6 +67,17 @@ export interface TimelineProps
   readonly describeEdit: (target: ToolTarget) => string;
   /** Describes an event. */
   readonly describe: (event: number) => string;
+}
+
+/** What the diagrams of two compared runs agree on, so that a time has one position in both. */
+export interface Pairing {
+  /** Widths of the lane names and of the logs. */
+  readonly gutter: number;
+  readonly logs: number;
+  /** False if the axis of the diagram below serves both. */
+  readonly hasAxis: boolean;
+  /** Renders in place of the caption, which the two diagrams share. */
+  readonly Caption: ComponentType<TimelineProps & { readonly scene: Scene }>;
 }
 
 /** Target of a tool. Times are in microseconds of the run. */

@@ -1,19 +1,18 @@
 /** Verdicts of both compared runs, claim by claim. */
 import { Popover } from 'radix-ui';
-import type { OpenRun } from '../../model/run/open-run.ts';
 import { formatOutcome, type DisplayVerdict } from '../../model/text/tone.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import { swapRuns } from '../../session/comparison.ts';
 import { Popup } from '../../ui/controls/Popup.tsx';
 import { verdictRows, type RunPair, type HalfName } from '../../session/pair.ts';
+import { nameRun } from './compare-text.ts';
 import styles from './compare.module.css';
 import controls from '../../ui/style/controls.module.css';
 
 export function BothVerdicts({ pair }: { readonly pair: RunPair }) {
   const rows = verdictRows(pair);
   const differ = rows.filter(({ differs }) => differs).length;
-  const { upper, lower } = pair;
   const show = (half: HalfName, verdict: DisplayVerdict): void => {
     if (half !== pair.looked) swapRuns(null);
     showVerdict(verdict);
@@ -23,13 +22,18 @@ export function BothVerdicts({ pair }: { readonly pair: RunPair }) {
       <Popover.Trigger className={controls['button'] ?? ''}>
         Verdicts{differ > 0 && `: ${differ} differ${differ === 1 ? 's' : ''}`}
       </Popover.Trigger>
-      <Popup className={styles['verdicts']} aria-label="Verdicts of both runs" align="end">
+      <Popup
+        className={styles['verdicts']}
+        aria-label="Verdicts of both runs"
+        side="top"
+        align="end"
+      >
         <table>
           <thead>
             <tr>
               <th scope="col">Claim</th>
-              <th scope="col">{formatColumnTitle(upper, lower, 'Above')}</th>
-              <th scope="col">{formatColumnTitle(lower, upper, 'Below')}</th>
+              <th scope="col">{nameRun(pair, 'upper')}</th>
+              <th scope="col">{nameRun(pair, 'lower')}</th>
             </tr>
           </thead>
           <tbody>
@@ -57,12 +61,6 @@ export function BothVerdicts({ pair }: { readonly pair: RunPair }) {
       </Popup>
     </Popover.Root>
   );
-}
-
-/** Returns a column title: the run's position and how it differs from the other run. */
-function formatColumnTitle({ variant, spec }: OpenRun, other: OpenRun, where: string): string {
-  if (variant.id !== other.variant.id) return `${where}: ${variant.title}`;
-  return spec.seed === other.spec.seed ? where : `${where}: seed ${spec.seed}`;
 }
 
 const NOT_CHECKED = <small>not checked in this variant</small>;

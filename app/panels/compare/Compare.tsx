@@ -1,34 +1,79 @@
 /**
- * Comparison view: two runs stacked on one time axis. The panels, keys and tools apply to the
- * active run. Clicking the other run activates it.
+ * Comparison view: two runs on one time scale, with one legend. The panels, keys and tools apply to
+ * the active run. Clicking the other run activates it.
  */
-import { useMemo } from 'react';
+import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { player } from '../../session/player.ts';
-import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { CompareBar } from './CompareBar.tsx';
-import { PendingHalves, Half } from './Half.tsx';
-import { getRunPair, type RunPair } from '../../session/pair.ts';
+import { stopComparing } from '../../session/comparison.ts';
+import { HALVES, type RunPair } from '../../session/pair.ts';
+import { getPairedFrames } from '../../session/paired-frames.ts';
+import { player } from '../../session/player.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { CloseIcon } from '../../ui/controls/icons.tsx';
+import { useSize, type Size } from '../../ui/page/use-size.ts';
+import { arrangePair, getPlotWidth } from './arrange-pair.ts';
+import { BothVerdicts } from './BothVerdicts.tsx';
+import { Differences } from './Differences.tsx';
+import { Half, PendingHalves } from './Half.tsx';
+import { openPairedFrame } from './open-paired-frame.ts';
+import { SharedCaption } from './SharedCaption.tsx';
+import { usePair } from './use-pair.ts';
 import styles from './compare.module.css';
 
 export default function Compare({ run }: { readonly run: OpenRun }) {
-  const against = useStore(current, (state) => state.against);
-  const under = useStore(player, (state) => state.under);
-  const pair = useMemo(() => getRunPair({ run, against }, { under }), [run, against, under]);
+  const pair = usePair(run);
+  const box = useRef<HTMLDivElement>(null);
+  const room = useSize(box);
   return (
     <section className={styles['compare']} aria-label="Comparison">
-      {pair ? <CompareBar pair={pair} /> : <div className={styles['bar']} />}
-      {pair ? <Halves pair={pair} /> : <PendingHalves run={run} />}
+      <figure>
+        <div ref={box} className={styles['room']}>
+          {pair ? room && <Halves pair={pair} room={room} /> : <PendingHalves run={run} />}
+        </div>
+        <SharedCaption looked={pair?.looked ?? 'upper'}>
+          {pair && (
+            <div className={styles['tools']}>
+              <Differences pair={pair} />
+              <BothVerdicts pair={pair} />
+            </div>
+          )}
+        </SharedCaption>
+      </figure>
+      <div className={styles['stop']}>
+        <Button
+          look="icon"
+          aria-label="Stop comparing"
+          title="Stop comparing"
+          onClick={stopComparing}
+        >
+          <CloseIcon />
+        </Button>
+      </div>
     </section>
   );
 }
 
-function Halves({ pair }: { readonly pair: RunPair }) {
+function Halves({ pair, room }: { readonly pair: RunPair; readonly room: Size }) {
+  const lanes = useStore(player, (state) => state.lanes);
+  const step = useStore(player, (state) => state.step);
+  // A frame has its own axis and window.
+  const axis = useStore(player, (state) => (step === null ? state.axis : 'story'));
+  const apart = useStore(player, (state) => state.apart && step === null);
+  const layout = useMemo(
+    () => arrangePair(pair, room, { lanes, axis, apart }),
+    [pair, room, lanes, axis, apart],
+  );
+  const width = getPlotWidth(layout);
+  const frames = useMemo(() => {
+    const frame = step === null ? undefined : getPairedFrames(pair)[step - 1];
+    return frame && openPairedFrame(pair, frame, width);
+  }, [pair, step, width]);
   return (
-    <div className={styles['halves']}>
-      <Half pair={pair} place="upper" />
-      <Half pair={pair} place="lower" />
+    <div className={styles['halves']} data-stacked={layout.isStacked}>
+      {HALVES.map((place) => (
+        <Half key={place} pair={pair} place={place} layout={layout} part={frames?.[place]} />
+      ))}
     </div>
   );
 }

@@ -7,38 +7,39 @@ import { VerdictChip } from '../verdicts/VerdictChip.tsx';
 import { setView, setOtherView, player } from '../../session/player.ts';
 import { swapRuns } from '../../session/comparison.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { computeMinHeight } from '../../timeline/plot/plot.ts';
-import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import { findCounterpart, getParting, type RunPair, type HalfName } from '../../session/pair.ts';
+import { findCounterpart, type RunPair, type HalfName } from '../../session/pair.ts';
 import { getMergedRun, sharedTimeScale } from '../../session/shared-time-scale.ts';
 import { describeEdits, describeRun } from './compare-text.ts';
+import { HEADER, type PairLayout } from './arrange-pair.ts';
+import type { OpenHalf } from './open-paired-frame.ts';
 import { PartingLine } from './PartingLine.tsx';
+import { LEGEND_SOURCES } from './SharedCaption.tsx';
 import styles from './compare.module.css';
 
 export interface HalfProps {
   readonly pair: RunPair;
   readonly place: HalfName;
+  readonly layout: PairLayout;
+  /** This run's part of the current frame. The overview has none. */
+  readonly part: OpenHalf | undefined;
 }
 
-export function Half({ pair, place }: HalfProps) {
+export function Half(props: HalfProps) {
+  const { pair, place, layout } = props;
   const run = pair[place];
   const isActive = pair.looked === place;
-  const half = useHalf(pair, place);
-  const height = computeHeight(run) + (getParting(pair) ? PARTING : 0);
+  const half = useHalf(props);
   return (
     <section
       className={styles['half']}
       aria-label={`${place === 'upper' ? 'Above' : 'Below'}: ${describeRun(run)}`}
       data-looked={isActive || undefined}
-      style={{
-        gridTemplateRows: `auto minmax(${height}px, 1fr)`,
-      }}
+      style={{ width: layout.width, gridTemplateRows: `${HEADER}px ${layout.heights[place]}px` }}
     >
       {/* Any click in a run's header activates that run. */}
       <header onClickCapture={() => half.activate()}>
         <Title run={run} other={pair[place === 'upper' ? 'lower' : 'upper']} />
         <VerdictChip run={run} />
-        <span className={styles['space']} />
         <button type="button" className={styles['look']} aria-pressed={isActive}>
           {isActive ? 'Inspected' : 'Inspect'}
         </button>
@@ -48,29 +49,20 @@ export function Half({ pair, place }: HalfProps) {
   );
 }
 
-/** Returns the height that shows every lane. The diagrams scroll together, not individually. */
-function computeHeight({ trace, spans }: OpenRun): number {
-  return computeMinHeight(getTraceIndex(trace, spans)) + CAPTION;
-}
-
-/** Height of the caption that lists what a diagram omits, in CSS pixels. */
-const CAPTION = 26;
-/** Height of the strip that labels the parting of the outcomes. */
-const PARTING = 10;
-
 /** Placeholder layout while the other run is computed. */
 export function PendingHalves({ run }: { readonly run: OpenRun }) {
+  const isOverview = useStore(player, ({ step }) => step === null);
   return (
-    <div className={styles['halves']}>
+    <div className={styles['pending']}>
       <section className={styles['half']} aria-label={`Above: ${describeRun(run)}`}>
         <header>
           <Title run={run} other={null} />
+          <p className={styles['coming']} role="status">
+            Computing the other run …
+          </p>
         </header>
-        <Diagram run={run} />
+        {isOverview && <Diagram run={run} />}
       </section>
-      <p className={styles['coming']} role="status">
-        Computing the other run …
-      </p>
     </div>
   );
 }
@@ -87,7 +79,7 @@ function Title({ run, other }: TitleProps) {
   const hasEdits = length > 0 || (other?.spec.interventions.length ?? 0) > 0;
   return (
     <>
-      <h2>{variant.title}</h2>
+      <h2 title={variant.title}>{variant.title}</h2>
       {other && other.spec.seed !== spec.seed && (
         <span className={styles['seed']}>seed {spec.seed}</span>
       )}
@@ -100,34 +92,42 @@ function Title({ run, other }: TitleProps) {
   );
 }
 
-function useHalf(pair: RunPair, place: HalfName): ComparedDiagram {
+function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
   const isActive = pair.looked === place;
   const { first, differsA, differsB } = pair.comparison;
-  // If the runs are identical, no event is faded.
+  // If the runs are identical, no event is marked.
   const differs = first && (place === 'upper' ? differsA : differsB);
   const other = !isActive;
   const selected = useStore(player, ({ selected: event }) => {
     return event !== null && other ? findCounterpart(pair, pair.looked, event) : event;
   });
-  const hasOwnView = useStore(player, ({ apart }) => apart && other);
+  const hasOwnView = useStore(player, ({ apart }) => apart && other && !part);
   const view = useStore(player, (state) => (hasOwnView ? state.viewThere : state.view));
   const axis = useStore(player, (state) => state.axis);
   const timeScale = useMemo(() => sharedTimeScale(pair, place, axis), [pair, place, axis]);
   const span = getMergedRun(pair);
+  const { gutter, logs } = layout;
+  const hasAxis = place === 'lower' || !layout.sharesAxis;
+  const pairing = useMemo(
+    () => ({ gutter, logs, hasAxis, Caption: LEGEND_SOURCES[place] }),
+    [gutter, logs, hasAxis, place],
+  );
   return useMemo(
     () => ({
       selected,
-      view,
+      view: part?.frame.view ?? view,
       differs,
-      pace: timeScale,
+      frame: part?.frame ?? null,
+      pace: part?.timeScale ?? timeScale,
+      pairing,
       span,
       isActive,
-      above: (plot) => <PartingLine pair={pair} plot={plot} />,
+      above: (plot) => !part && <PartingLine pair={pair} plot={plot} />,
       onView: (next) => player.setState(hasOwnView ? setOtherView(next) : setView(next)),
       activate: () => {
         if (other) swapRuns(selected);
       },
     }),
-    [selected, view, differs, timeScale, span, isActive, hasOwnView, other, pair],
+    [selected, view, differs, timeScale, span, isActive, hasOwnView, other, pair, part, pairing],
   );
 }

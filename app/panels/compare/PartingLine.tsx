@@ -12,19 +12,19 @@ export function PartingLine({ pair, plot }: { readonly pair: RunPair; readonly p
   const { left, right } = plot.area;
   const events = { upper: -1, lower: -1 };
   events[parting.trace === pair.upper.trace ? 'upper' : 'lower'] = parting.event;
-  // The strip stays when the line is out of view, so that panning does not move the lanes.
+  if (x < left || x > right) return null;
   return (
     <div className={styles['parting']}>
-      {left <= x && x <= right && (
-        <div
-          style={{ left: x, height: plot.axis ?? plot.height }}
-          data-late={x > (left + right) / 2 || undefined}
-        >
+      <div
+        style={{ left: x, height: plot.axis ?? plot.height }}
+        data-late={x > (left + right) / 2 || undefined}
+      >
+        {plot.hasAxis && (
           <button type="button" onClick={() => goToDifference(pair, events)}>
             {PARTING_LABEL}
           </button>
-        </div>
-      )}
+        )}
+      </div>
     </div>
   );
 }

@@ -1,10 +1,11 @@
 /** Text of the comparison view. */
-import { describeDifference } from '../../../sim-core/trace/describe-event.ts';
-import { formatIntervention } from '../editing/offers/format-intervention.ts';
-import { describeTimedEvent } from '../../model/text/sentences.ts';
-import { count as counted } from '../../../sim-core/base/format.ts';
+import { count as counted, formatNumber } from '../../../sim-core/base/format.ts';
+import { formatTime } from '../../../sim-core/base/time.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import type { DifferenceCounts, RunDifference, RunPair } from '../../session/pair.ts';
+import { describeEvent } from '../../model/text/sentences.ts';
+import { HALVES, listDifferences, verdictRows } from '../../session/pair.ts';
+import type { DifferenceCounts, HalfName, RunPair } from '../../session/pair.ts';
+import { formatIntervention } from '../editing/offers/format-intervention.ts';
 
 /** "Both put, seed 7, 1 change" */
 export function describeRun({ variant, spec }: OpenRun): string {
@@ -18,34 +19,70 @@ export function describeEdits({ spec, links }: OpenRun): string {
   return spec.interventions.map((one) => formatIntervention(one, links)).join('; ');
 }
 
-/**
- * Describes the first visible event at which each run diverges. If both events have the same
- * sentence, describes the difference in detail instead.
- */
-export function describeDivergence(
-  { upper, lower, comparison: { difference } }: RunPair,
-  differences: readonly RunDifference[],
-): string {
-  if (!difference) return '';
-  const above = differences.find((one) => one.upper >= 0);
-  const below = differences.find((one) => one.lower >= 0);
-  const [one, other] = [
-    above ? describeTimedEvent(upper.trace.event(above.upper)) : 'no further events',
-    below ? describeTimedEvent(lower.trace.event(below.lower)) : 'no further events',
+/** Names a run by what tells it from the other: "both put", "seed 3" or "with 1 change". */
+export function nameRun(pair: RunPair, half: HalfName): string {
+  const [{ variant, spec }, other] = [pair[half], pair[half === 'upper' ? 'lower' : 'upper']];
+  const { length } = spec.interventions;
+  const names = [
+    ...(variant.id === other.variant.id ? [] : [variant.title]),
+    ...(spec.seed === other.spec.seed ? [] : [`seed ${spec.seed}`]),
   ];
-  if (one === other) return describeDifference(difference, ['the run above', 'the run below']);
-  return `Above: ${one}. Below: ${other}.`;
+  if (names.length > 0) return names.join(', ');
+  if (length === other.spec.interventions.length) return half === 'upper' ? 'run 1' : 'run 2';
+  return length === 0 ? 'unchanged run' : `run with ${counted(length, 'change')}`;
 }
 
-/** "12 events only above, 9 only below, 3 changed." */
-export function describeCounts({ above, below, changed }: DifferenceCounts): string {
-  const parts = [
-    ...(above > 0 ? [`${above} only above`] : []),
-    ...(below > 0 ? [`${below} only below`] : []),
-    ...(changed > 0 ? [`${changed} changed`] : []),
-  ];
-  const [first = '', ...others] = parts;
-  const [number = '', ...words] = first.split(' ');
-  const events = number === '1' ? 'event' : 'events';
-  return `${[`${number} ${events} ${words.join(' ')}`, ...others].join(', ')}.`;
+/** Says where the runs diverge: the first differing events whose sentences show the difference. */
+export function describeDivergence(pair: RunPair): string {
+  const differences = listDifferences(pair, false);
+  if (differences.length === 0) return describeSameEvents(pair);
+  const [above = [], below = []] = HALVES.map((half) => {
+    const events = differences.map((one) => one[half]).filter((event) => event >= 0);
+    return events.sort((a, b) => a - b).slice(0, MAX_COMPARED);
+  });
+  for (let index = 0; index < Math.max(above.length, below.length); index++) {
+    const full = [describeAt(pair.upper, above[index]), describeAt(pair.lower, below[index])];
+    if (full[0] === full[1]) continue;
+    const brief = full.map((sentence) => sentence.replace(DETAILS, ''));
+    const [one, other] = brief[0] === brief[1] ? full : brief;
+    const [upper, lower] = HALVES.map((half) => nameRun(pair, half));
+    return `First difference: ${one} (${upper}); ${other} (${lower}).`;
+  }
+  const from = formatTime(differences[0]!.at);
+  return `The runs have the same messages, but their data differ from ${from}.`;
+}
+
+/** The number of differing events in each run that are searched for a visible difference. */
+const MAX_COMPARED = 500;
+/** The fields of a message or the arguments of a call. */
+const DETAILS = / \(.*\)/;
+
+function describeAt({ trace }: OpenRun, event: number | undefined): string {
+  if (event === undefined) return 'no such event';
+  return `${describeEvent(trace.event(event))} at ${formatTime(trace.at(event))}`;
+}
+
+/** Verdicts can differ although the events are equal, because claims can read node state. */
+function describeSameEvents(pair: RunPair): string {
+  const verdictsDiffer = verdictRows(pair).some(({ above, below }) => {
+    return above && below && above.outcome !== below.outcome;
+  });
+  return verdictsDiffer
+    ? 'Same messages and timers, but the nodes’ states differ. See the verdicts.'
+    : 'The two runs have identical events.';
+}
+
+/** "12 events only in “both put”, 9 only in “both update”, 3 changed." */
+export function describeCounts(pair: RunPair, { above, below, changed }: DifferenceCounts): string {
+  const all = [
+    [above, `only in “${nameRun(pair, 'upper')}”`],
+    [below, `only in “${nameRun(pair, 'lower')}”`],
+    [changed, 'changed'],
+  ] as const;
+  const parts = all
+    .filter(([number]) => number > 0)
+    .map(([number, words], index) => {
+      return `${index === 0 ? counted(number, 'event') : formatNumber(number)} ${words}`;
+    });
+  return `${parts.join(', ')}.`;
 }

@@ -32,7 +32,7 @@ import { Timeline } from '../../timeline/Timeline.tsx';
 import type { TimeView } from '../../model/axis/view.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import type { TimeScale, TimedRun } from '../../model/axis/axis.ts';
-import type { ClientPoint, TimelineProps } from '../../timeline/props.ts';
+import type { ClientPoint, Pairing, TimelineProps } from '../../timeline/props.ts';
 
 const NO_EVENTS: readonly number[] = [];
 const NO_VERDICTS: OpenRecording['verdicts'] = [];
@@ -57,6 +57,7 @@ export interface ComparedDiagram {
   /** True for the active run, whose light cone is shown. */
   readonly isActive: boolean;
   readonly above: NonNullable<TimelineProps['above']>;
+  readonly pairing: Pairing;
   /** Makes this run the active one. Called before any other action. */
   readonly activate: () => void;
 }
@@ -110,7 +111,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
       aim={aim}
-      {...(half && { above: half.above })}
+      {...(half && { above: half.above, pairing: half.pairing })}
       {...handlers}
       {...(frame && getFrameProps(frame, half?.pace))}
     >

@@ -6,8 +6,11 @@ import { getStorySteps, type Step } from '../../model/figure/steps.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { hasStory } from '../../model/run/race.ts';
 import { describeVerdict } from '../../model/text/claim-text.ts';
+import { current } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
+import { presenting } from '../../session/presenting.ts';
 import { showStep } from '../../session/story-steps.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Prose } from '../story/Prose.tsx';
 import { StepNumber } from '../story/StepNumber.tsx';
 import { StepperBar, type StepperBarProps, type StepperMove } from './StepperBar.tsx';
@@ -20,9 +23,17 @@ export interface StepperProps extends Pick<StepperBarProps, 'isPrimary' | 'end'>
   readonly onBefore?: (() => void) | undefined;
 }
 
-/** The stepper of the open run. */
+const PairStepper = lazyComponent<StepperProps>(
+  async () => (await import('../compare/PairStepper.tsx')).PairStepper,
+  null,
+);
+
+/** The stepper of the open run, or of both runs in a comparison. */
 export function Stepper(props: StepperProps) {
   const step = useStore(player, (state) => state.step);
+  const isComparing = useStore(current, ({ comparedSpec, asking }) => !!comparedSpec && !asking);
+  const isPresenting = useStore(presenting, ({ on }) => on);
+  if (isComparing && !isPresenting) return <PairStepper {...props} />;
   const onStep = (next: number | null): void => player.setState(showStep(props.run, next));
   return <ControlledStepper {...props} step={step} onStep={onStep} />;
 }

@@ -15,7 +15,7 @@ import type { Box } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { weighGaps } from './gaps.ts';
-import { getRowAssignment, type RowAssignment } from './rows.ts';
+import { getRowAssignment, type RowAssignment, type RowSpec } from './rows.ts';
 import {
   keepPinned,
   LANE,
@@ -57,6 +57,10 @@ export interface Plot extends RowLayout {
   /** The x at which the run stops for a question, or null if it does not. */
   readonly stop: number | null;
   readonly axis: number | null;
+  /** False if the axis is not painted, because a compared run below has the same one. */
+  readonly hasAxis: boolean;
+  /** The last time that the axis labels. A compared run may end before it. */
+  readonly axisEnd: number;
   x(at: number): number;
   at(x: number): number;
   /** Returns an event's x. Simultaneous events may have distinct positions. */
@@ -91,6 +95,8 @@ export interface PlotOptions {
   readonly scrolled?: number;
   /** True if the run stops for a question. */
   readonly hasQuestion?: boolean;
+  /** Set for one of two compared runs, whose lanes get their room before its bars do. */
+  readonly pairing?: { readonly hasAxis: boolean } | undefined;
 }
 
 /** Footer heights: verdict labels in two rows or one, and tick labels. */
@@ -104,6 +110,8 @@ const STEP_HEADROOM = 10;
 
 /** Scale factor for bars in a figure that is short of height. They still hold a label. */
 const SLIM_BARS = 0.72;
+/** Smaller factors, for a compared run whose lanes would otherwise be too close. */
+const THIN_BARS = [SLIM_BARS, 0.62, 0.5, 0.35, 0.2] as const;
 
 export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const { width, height, view, furniture, gutter, arrangement = null, scrolled = 0 } = options;
@@ -128,7 +136,9 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const weights = weighGaps(assignment, links);
   const { rows, ...sizes } = isRecording
     ? stackRows(traceIndex, area, assignment.specs)
-    : positionRows(lanesArea, assignment.specs, weights, maxScale);
+    : options.pairing
+      ? positionFairly(lanesArea, assignment.specs, weights, maxScale)
+      : positionRows(lanesArea, assignment.specs, weights, maxScale);
   const shift = Math.min(scrolled, sizes.overflow);
   const visibleRows = keepPinned(rows, scrolled).map((row) => row && scrollRow(row, shift, area));
   const scale = createScale(traceIndex, timeScale, view, area);
@@ -148,7 +158,30 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     strip: EDGE - shift,
     stop: options.hasQuestion ? scale.x(traceIndex.trace.ends) : null,
     axis: whole ? Math.floor(area.bottom + footer.verdicts) + 0.5 : null,
+    hasAxis: options.pairing?.hasAxis ?? true,
+    axisEnd: options.pairing ? timeScale.ends : traceIndex.trace.ends,
   };
+}
+
+/** Shrinks the bars until the lanes are a fair distance apart. */
+function positionFairly(
+  area: Box,
+  specs: readonly RowSpec[],
+  weights: readonly number[],
+  maxScale: number,
+): RowLayout {
+  let layout = positionRows(area, specs, weights, maxScale);
+  for (const scale of THIN_BARS) {
+    if (!hasFairGaps(layout)) layout = positionRows(area, specs, weights, scale);
+  }
+  return layout;
+}
+
+function hasFairGaps({ rows }: RowLayout): boolean {
+  return rows.slice(1).every(({ y, folded }, index) => {
+    const above = rows[index]!;
+    return folded || above.folded || y - above.y >= LANE.fair - 1e-6;
+  });
 }
 
 type Scale = Pick<Plot, 'x' | 'at' | 'xOf' | 'entryOf' | 'visible' | 'pixel'>;
@@ -208,15 +241,40 @@ export function computeMinHeight(
   return lanes + VERDICT_ROW + TICK_LABELS + 2 * EDGE;
 }
 
+/**
+ * Returns the heights of a compared run's plot. At the `fair` one, its lanes are a fair distance
+ * apart and its bars hold their labels. Below the `least` one, it must scroll.
+ */
+export function measurePairedPlot(
+  traceIndex: TraceIndex,
+  arrangement: Arrangement | null,
+  hasAxis: boolean,
+): Readonly<Record<'fair' | 'least', number>> {
+  const assignment = getRowAssignment(traceIndex, arrangement);
+  const { specs } = assignment;
+  const weights = weighGaps(assignment);
+  const isFair = (bottom: number): boolean => {
+    const layout = positionRows({ left: 0, right: 0, top: 0, bottom }, specs, weights, SLIM_BARS);
+    return hasFairGaps(layout) && layout.barScale >= SLIM_BARS;
+  };
+  const least = Math.max(1, specs.length) * LANE.least;
+  let fair = least;
+  while (!isFair(fair)) fair += 2;
+  const top = EDGE + stripHeight(traceIndex) + STEP_HEADROOM;
+  const margins = top + VERDICT_ROW + (hasAxis ? TICK_LABELS : 0);
+  return { fair: fair + margins, least: least + margins };
+}
+
 interface Footer {
   readonly verdicts: number;
   readonly height: number;
 }
 
 /** A short plot omits the second row of verdict labels. */
-function layOutFooter({ height, furniture }: PlotOptions, lanes: number): Footer {
+function layOutFooter({ height, furniture, pairing }: PlotOptions, lanes: number): Footer {
   if (furniture === 'bare') return { verdicts: 0, height: 0 };
   const fair = lanes + VERDICT_ROWS + TICK_LABELS + 2 * EDGE;
   const verdicts = height >= fair - LANE.fair ? VERDICT_ROWS : VERDICT_ROW;
-  return { verdicts, height: verdicts + TICK_LABELS + EDGE };
+  const below = pairing ? (pairing.hasAxis ? TICK_LABELS : 0) : TICK_LABELS + EDGE;
+  return { verdicts, height: verdicts + below };
 }

@@ -72,7 +72,7 @@ function computeLogicalTicks({ traceIndex, plot }: Drawing): Tick[] {
  * depends on how much time lies to either side.
  */
 function computeWarpedTicks(drawing: Drawing): Tick[] {
-  const { traceIndex, plot } = drawing;
+  const { plot } = drawing;
   const { area, view } = plot;
   const unit = chooseUnit(drawing, (view.until - view.from) / TICKS_PER_VIEW);
   // Whole steps may be far apart, so the search for them leaves no gaps.
@@ -80,7 +80,7 @@ function computeWarpedTicks(drawing: Drawing): Tick[] {
   const ticks: Tick[] = [];
   for (let x = area.left; x <= area.right; x += TICK_SPACING) {
     const [before, after] = [plot.at(x - reach), plot.at(x + reach)];
-    const at = findRoundestTime(Math.max(0, before), Math.min(after, traceIndex.trace.ends));
+    const at = findRoundestTime(Math.max(0, before), Math.min(after, plot.axisEnd));
     const isWhole = unit.least === 0 || (at ?? 0) % unit.micros === 0;
     if (at !== null && isWhole && plot.x(at) >= area.left)
       addTick(plot, ticks, { x: snapToPixel(plot.x(at)), text: formatInstant(at, unit) });

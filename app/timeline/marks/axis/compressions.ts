@@ -65,7 +65,7 @@ function layOutCompressions({ plot, traceIndex }: Drawing): BreakMark[] {
     .map(({ from, until }) => ({
       from: Math.max(from, view.from),
       // A run that stops for a question must not reveal what comes next.
-      until: Math.min(until, view.until, traceIndex.trace.ends),
+      until: Math.min(until, view.until, plot.axisEnd),
     }))
     .filter(({ from, until }) => until - from > MIN_DURATION * (view.until - view.from))
     .sort((a, b) => b.until - b.from - (a.until - a.from))

@@ -13,8 +13,14 @@ import type { AxisScene as Scene, VerdictMark } from '../../plot/footer.ts';
 import { compressions } from './compressions.ts';
 
 export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
-  const { axis, area } = scene.plot;
+  const { axis, hasAxis } = scene.plot;
   if (axis === null) return;
+  if (hasAxis) paintScale(brush, scene, axis, palette);
+  for (const verdict of scene.verdicts) paintVerdict(brush, verdict, palette);
+}
+
+function paintScale(brush: Brush, scene: Scene, axis: number, palette: Palette): void {
+  const { area } = scene.plot;
   strokePath(brush, line(area.left, axis, area.right, axis), { color: palette.faint, width: 1 });
   compressions.drawOnAxis(brush, scene, palette);
   for (const { x, text } of scene.ticks) {
@@ -24,7 +30,6 @@ export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
   }
   for (const { label } of scene.breaks)
     drawLabel(brush, label, { face: 'words', color: palette.soft });
-  for (const verdict of scene.verdicts) paintVerdict(brush, verdict, palette);
 }
 
 /** Each tone has its own shape as well as a colour. */

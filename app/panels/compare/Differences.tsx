@@ -1,61 +1,46 @@
-/** Comparison toolbar: the number of differing events, the first divergence and navigation. */
+/** Menu of the events in which two runs differ: their number, the first one, and navigation. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { player, unlinkScrolling } from '../../session/player.ts';
-import { goToDifference, stepDifference, stopComparing } from '../../session/comparison.ts';
+import { goToDifference, stepDifference } from '../../session/comparison.ts';
 import type { Direction } from '../../model/axis/steps.ts';
-import { BackIcon, CloseIcon, ForwardIcon } from '../../ui/controls/icons.tsx';
-import { BothVerdicts } from './BothVerdicts.tsx';
-import {
-  countDifferences,
-  listDifferences,
-  type RunDifference,
-  type RunPair,
-  verdictRows,
-} from '../../session/pair.ts';
+import { BackIcon, ForwardIcon } from '../../ui/controls/icons.tsx';
+import { countDifferences, listDifferences } from '../../session/pair.ts';
+import type { RunDifference, RunPair } from '../../session/pair.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { describeCounts, describeDivergence } from './compare-text.ts';
 import styles from './compare.module.css';
+import controls from '../../ui/style/controls.module.css';
 
-export function CompareBar({ pair }: { readonly pair: RunPair }) {
+export function Differences({ pair }: { readonly pair: RunPair }) {
+  return (
+    <PopupButton
+      button={{ className: controls['button'], children: 'Differences' }}
+      className={styles['differences']}
+      aria-label="Differences between the runs"
+      side="top"
+      align="end"
+    >
+      <Content pair={pair} />
+    </PopupButton>
+  );
+}
+
+function Content({ pair }: { readonly pair: RunPair }) {
   const all = useStore(player, (state) => state.all);
   const differences = useMemo(() => listDifferences(pair, all), [pair, all]);
   const differ = differences.length > 0;
   return (
-    <div className={styles['bar']}>
-      {differ && <Steps pair={pair} differences={differences} />}
-      <BothVerdicts pair={pair} />
-      <UnlinkScrolling />
-      <span className={styles['space']} />
-      <Button
-        look="icon"
-        aria-label="Stop comparing"
-        title="Stop comparing"
-        onClick={stopComparing}
-      >
-        <CloseIcon />
-      </Button>
-      {/* It scrolls when it is long, so the keyboard must be able to reach it. */}
-      <p className={styles['found']} role="status" tabIndex={0}>
-        <strong>
-          {differ ? describeCounts(countDifferences(differences)) : describeSameEvents(pair)}
-        </strong>{' '}
-        {describeDivergence(pair, differences)}
+    <>
+      <p>
+        {differ && <strong>{describeCounts(pair, countDifferences(differences))} </strong>}
+        {describeDivergence(pair)}
       </p>
-    </div>
+      {differ && <Steps pair={pair} differences={differences} />}
+      <UnlinkScrolling />
+    </>
   );
-}
-
-/**
- * Describes runs with equal events. Verdicts can still differ, because claims can read node state.
- */
-function describeSameEvents(pair: RunPair): string {
-  const verdictsDiffer = verdictRows(pair).some(({ above, below }) => {
-    return above && below && above.outcome !== below.outcome;
-  });
-  return verdictsDiffer
-    ? 'Same messages and timers, but the nodes’ states differ. See the verdicts.'
-    : 'The two runs have identical events.';
 }
 
 interface StepsProps {

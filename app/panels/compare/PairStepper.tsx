@@ -1,0 +1,71 @@
+/** The stepper of a comparison: the frames of both runs, and then where the runs diverge. */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { hasStory } from '../../model/run/race.ts';
+import { HALVES, type RunPair } from '../../session/pair.ts';
+import { getPairedFrames, type PairedSentence } from '../../session/paired-frames.ts';
+import { player } from '../../session/player.ts';
+import { stepInStory } from '../../session/story-steps.ts';
+import type { StepperProps } from '../stepper/Stepper.tsx';
+import { StepperBar } from '../stepper/StepperBar.tsx';
+import { Prose } from '../story/Prose.tsx';
+import { StepNumber } from '../story/StepNumber.tsx';
+import { describeDivergence, nameRun } from './compare-text.ts';
+import { usePair } from './use-pair.ts';
+import styles from './compare.module.css';
+
+export function PairStepper({ run, isPrimary, end }: StepperProps) {
+  const pair = usePair(run);
+  const step = useStore(player, (state) => state.step);
+  const summary = useMemo(() => pair && describeDivergence(pair), [pair]);
+  const frames = pair ? getPairedFrames(pair) : [];
+  const frame = step === null ? undefined : frames[step - 1];
+  const canGoBack = frames.length > 0 && frame !== frames[0];
+  return (
+    <StepperBar
+      position={frame ? `${step} / ${frames.length}` : 'Overview'}
+      onBack={canGoBack ? () => stepInStory(-1) : null}
+      next={{ label: frame ? 'Next' : 'Step through', go: () => stepInStory(1) }}
+      isPrimary={isPrimary}
+      end={end}
+    >
+      <div className={styles['sentences']} data-count={frame?.sentences.length}>
+        {pair && frame ? (
+          frame.sentences.map((sentence) => (
+            <Sentence
+              key={`${sentence.upper?.number} ${sentence.lower?.number}`}
+              pair={pair}
+              sentence={sentence}
+            />
+          ))
+        ) : (
+          <p>{summary}</p>
+        )}
+      </div>
+    </StepperBar>
+  );
+}
+
+interface SentenceProps {
+  readonly pair: RunPair;
+  readonly sentence: PairedSentence;
+}
+
+/** A step has the number of its disc, which may differ between the two diagrams. */
+function Sentence({ pair, sentence }: SentenceProps) {
+  const [half, second] = HALVES.filter((one) => sentence[one]);
+  const step = half && sentence[half];
+  if (!half || !step) return null;
+  const other = second && sentence[second];
+  return (
+    <p>
+      <StepNumber step={step} />
+      {other && other.number !== step.number && <StepNumber step={other} />}
+      <span>
+        <strong>{other ? 'Both runs' : nameRun(pair, half)}:</strong>{' '}
+        {/* A user's protocol chooses the names in its sentences, so they have no markup. */}
+        {hasStory(pair[half].lesson) ? <Prose text={step.text} /> : step.text}
+      </span>
+    </p>
+  );
+}
