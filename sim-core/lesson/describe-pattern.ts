@@ -8,7 +8,7 @@ export function describePattern(pattern: Pattern): string {
   const { kind, enters, why, data, nth = 1, after } = pattern;
   const fields = Object.entries(data ?? {}).map(([field, value]) => `${field} ${String(value)}`);
   const words = [
-    `the ${ordinal(nth)} ${NOUNS[kind] ?? kind}`,
+    `the ${formatOrdinal(nth)} ${NOUNS[kind] ?? kind}`,
     ...(MESSAGES.includes(kind) ? describeMessage(pattern) : describeNodeAndType(pattern)),
     enters === undefined ? '' : `into ${enters}`,
     why === undefined ? '' : `(${why})`,
@@ -64,7 +64,7 @@ const NOUNS: Partial<Readonly<Record<EventKind, string>>> = {
   unblocked: 'end of a block',
 };
 
-function ordinal(n: number): string {
+export function formatOrdinal(n: number): string {
   const [tens, ones] = [n % 100, n % 10];
   if (tens >= 11 && tens <= 13) return `${n}th`;
   return `${n}${ones === 1 ? 'st' : ones === 2 ? 'nd' : ones === 3 ? 'rd' : 'th'}`;

@@ -90,9 +90,7 @@ function describeStep(
   const action = first.kind === 'deliver' ? (named.find((one) => one !== null) ?? null) : null;
   if (action !== null) return `${node} ${action}`;
   const actions = describeActions(own.filter((one) => one !== completed));
-  const cause = completed
-    ? `${node}’s ${describeEnd(completed)}`
-    : describeCause(trace, first, guide.gets);
+  const cause = completed ? `${node}’s ${describeEnd(completed)}` : describeCause(trace, first);
   const copy = step.fate === 'duplicate' ? ', and a duplicate is in flight' : '';
   return actions.length === 0
     ? `${cause}${copy}`
@@ -100,11 +98,12 @@ function describeStep(
 }
 
 /** Returns the event's thread if threads are shown separately, and otherwise its node. */
-function getActor({ node, threads }: DisplayEvent): string {
+export function getActor({ node, threads }: DisplayEvent): string {
   return threads?.own ?? node;
 }
 
-function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefined): string {
+/** Describes the first event of a step that is not a fault. */
+export function describeCause(trace: Trace, event: DisplayEvent): string {
   const { kind, part, peer, type, why } = event;
   const node = getActor(event);
   const article = event.copy === 0 ? 'The' : 'A duplicate';
@@ -117,7 +116,7 @@ function describeCause(trace: Trace, event: DisplayEvent, gets: Names | undefine
       if (event.threads?.other) return `${node} receives ${type} from ${event.threads.other}`;
       if (peer === node && !isLiteral)
         return `${node}’s ${part} receives ${describeMessage(event)}`;
-      const phrase = findGuidePhrase(gets, event);
+      const phrase = findGuidePhrase(trace.data.guide?.steps?.gets, event);
       return `${node} ${phrase ?? `receives ${describeMessage(event)} from ${peer}`}`;
     }
     case 'lose':
@@ -145,7 +144,7 @@ const LOSS_REASONS: Names = {
 };
 
 /** Returns the guide's phrase for sending or receiving this message. */
-function findGuidePhrase(words: Names = {}, event: DisplayEvent): string | null {
+export function findGuidePhrase(words: Names = {}, event: DisplayEvent): string | null {
   const name = event.said?.short ?? event.said?.type ?? event.type;
   return Object.hasOwn(words, name) ? (words[name]?.replace('{peer}', event.peer) ?? null) : null;
 }
@@ -155,7 +154,7 @@ function describeMessage(event: DisplayEvent): string {
 }
 
 /** `update`, `ClientRequest (add 1)` */
-function getMessageName(event: DisplayEvent): string {
+export function getMessageName(event: DisplayEvent): string {
   const { said: display, type: own } = event;
   if (display?.isLiteral) return describeUserMessage(event);
   const { type, short = '' } = display ?? { type: own };
@@ -240,14 +239,14 @@ const ACTIONS: Readonly<Record<string, (data: Fields, event: DisplayEvent) => st
 };
 
 /** "add 1 at 3" */
-function describeEntry({ command = null, index }: Fields): string {
+export function describeEntry({ command = null, index }: Fields): string {
   return `${formatValue(getFields(command)['command'] ?? command)} at ${formatValue(index)}`;
 }
 
 /** Longer values are truncated. The diagram shows them in full. */
 const MAX_VALUE_LENGTH = 40;
 
-function formatValue(value: Json | undefined): string {
+export function formatValue(value: Json | undefined): string {
   const isPlain = !isObject(value) || 'op' in value;
   const words = isPlain ? shortHash(formatBriefly(value)) : formatFields(value);
   return words.length > MAX_VALUE_LENGTH ? `${words.slice(0, MAX_VALUE_LENGTH - 1)}…` : words;

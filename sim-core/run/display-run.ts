@@ -1,6 +1,5 @@
 /**
- * Simulation of the run that the page displays. Records it, checks its claims and locates its story
- * beats.
+ * Simulation of the run that the page displays. Records it, checks its claims and tells its story.
  */
 import { ok, type Result } from '../base/result.ts';
 import { assert } from '../base/assert.ts';
@@ -14,7 +13,7 @@ import { needsIntervention, watchGoal } from './goal.ts';
 import type { Beat, Lesson } from '../lesson/lesson.ts';
 import { listTolerances, type Tolerances } from '../lesson/tolerance.ts';
 import { diagnose, type Diagnosis } from './assumptions/diagnose.ts';
-import { prepareRun } from './prepare.ts';
+import { prepareRun, type PreparedRun } from './prepare.ts';
 import { recordRunHistory } from '../lesson/run-history.ts';
 import { withQuestionParameters, type PosedQuestion } from '../lesson/question.ts';
 import { poseLessonQuestion } from './pose-question.ts';
@@ -24,17 +23,14 @@ import type { Scenario } from '../lesson/scenario.ts';
 import type { PartialSpec } from '../spec/schema.ts';
 import { PROTOCOL_ID } from '../spec/protocol-code.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import { describeSteps } from './describe-steps.ts';
-import { describeWitnessSteps } from './witness-steps.ts';
-import { isModelId } from '../lesson/model-id.ts';
-import { isObservation } from '../lesson/observation.ts';
 import { findSteps } from './steps.ts';
-import { fillSentence } from '../lesson/fill-sentence.ts';
-import { watchStory, type StoryWatcher } from '../lesson/story.ts';
+import type { LocatedBeat, WatchedRun } from './story/beat.ts';
+import { tellStory } from './story/tell-story.ts';
+import { watchStory } from '../lesson/story.ts';
 import { describeNotApplied } from '../lesson/describe-fault.ts';
 import type { TraceData } from '../trace/columns.ts';
 import type { Guide } from '../trace/guide.ts';
-import { openTrace, type Trace } from '../trace/trace.ts';
+import { openTrace } from '../trace/trace.ts';
 
 /** A run with everything that the page needs to display it. */
 export interface RunPayload {
@@ -53,7 +49,7 @@ export interface RunPayload {
   readonly protocols: readonly string[];
   /** Datagrams or connections. Determines which edits a message allows. */
   readonly links: LinkKind;
-  /** Each story beat with its event in this run, or -1 if it did not occur. */
+  /** The story of this run, in the order of its events. */
   readonly beats: readonly LocatedBeat[];
   /** True if the run solves the lesson's challenge. */
   readonly solved: boolean;
@@ -72,16 +68,7 @@ export interface RunPayload {
   readonly question: PosedQuestion | null;
 }
 
-export interface LocatedBeat {
-  readonly text: string;
-  readonly event: number;
-  /** Caption in the diagram. */
-  readonly label?: string;
-  /** True if the beat is triggered by a claim's violation. */
-  readonly isAboutClaim?: boolean;
-  /** Events of the messages that the beat names. */
-  readonly messages?: readonly number[];
-}
+export type { LocatedBeat };
 
 /** Validates the spec like one from a link, because a script on the page can request anything. */
 export function runForDisplay(
@@ -95,8 +82,7 @@ export function runForDisplay(
   const prepared = prepareRun(scenarios, withQuestionParameters(question, parsed.value));
   if (!prepared.ok) return prepared;
   const { scenario, spec, cluster, skipped } = prepared.value;
-  const story = getStory(scenario, spec.variant);
-  const watch = watchStory(story);
+  const watch = watchStory(getStory(scenario, spec.variant));
   const goal = findSteps(spec) ? null : watchGoal(scenario.lesson, spec);
   const reader = question && recordRunHistory();
   const watcher: Recorder = {
@@ -113,8 +99,7 @@ export function runForDisplay(
       ? { stepper: freezeStepper(standardStepper()), recorder: freezeRecorder(watcher) }
       : { recorder: watcher }),
   });
-  assert(result.trace !== null, 'a recorded run must have a trace');
-  const trace = { ...result.trace, ...(scenario.family && { guide: buildGuide(scenario) }) };
+  const trace = addGuide(scenario, result);
   const { verdicts, measured } = result;
   const parameters = getParameters(scenario, spec);
   const played = reader?.played({ variant: spec.variant, parameters, verdicts, measured });
@@ -127,10 +112,13 @@ export function runForDisplay(
     measured: result.measured,
     ...(result.historyModel && { historyModel: result.historyModel }),
     trace,
-    beats:
-      stepsAsBeats(trace, spec, verdicts) ??
-      witnessAsBeats(trace, scenario, result) ??
-      locateBeats(openTrace(trace), story, watch, verdicts),
+    beats: tellStory({
+      scenario,
+      spec,
+      edits: spec.interventions.filter((edit) => !result.notApplied.includes(edit)),
+      run: { trace: openTrace(trace), verdicts, watch },
+      runUnedited: () => runUnedited(prepared.value),
+    }),
     ...(scenario.findSourceLines && { lines: scenario.findSourceLines(spec) }),
     protocols: scenario.family?.protocols ?? [],
     links: cluster.network.links,
@@ -154,24 +142,6 @@ function buildGuide({ family, lesson }: Scenario): Guide {
   return { ...guide, labels: { messages, operations } };
 }
 
-function locateBeats(
-  trace: Trace,
-  story: readonly Beat[],
-  watch: StoryWatcher,
-  verdicts: readonly Verdict[],
-): LocatedBeat[] {
-  const events = watch.found(verdicts);
-  const fill = (text: string, event = -1): string =>
-    (event < 0 ? null : fillSentence(text, trace.event(event))) ?? text;
-  return story.map(({ when, text, label, messages }, beat) => ({
-    text: fill(text, events[beat]),
-    event: events[beat] ?? -1,
-    ...('violated' in when ? { isAboutClaim: true } : {}),
-    ...(label === undefined ? {} : { label: fill(label, events[beat]) }),
-    ...(messages ? { messages: watch.foundMessages(beat) } : {}),
-  }));
-}
-
 /** Returns the lesson's question, unless the run has edits or a text parameter. */
 function findQuestion(
   scenarios: readonly Scenario[],
@@ -182,42 +152,17 @@ function findQuestion(
   return scenarios.find(({ lesson }) => lesson.id === id)?.question;
 }
 
-/**
- * Returns the steps as story beats if the run is defined by steps, and otherwise null. The lesson's
- * own story applies only to the lesson's script.
- */
-function stepsAsBeats(
-  trace: TraceData,
-  spec: RunSpec,
-  verdicts: readonly Verdict[],
-): LocatedBeat[] | null {
-  const steps = findSteps(spec)?.steps;
-  if (!steps) return null;
-  const described = describeSteps(openTrace(trace), steps.length);
-  const lasso = verdicts.find((verdict) => verdict.lasso)?.lasso;
-  const first = lasso ? described.findIndex(({ event }) => event >= lasso.from) : -1;
-  return described.map(({ sentence, event }, index) => {
-    const before = index === first ? 'The loop of the livelock begins. ' : '';
-    const isLast = first >= 0 && index === described.length - 1;
-    const after = isLast ? ` The loop returns to step ${first + 1}.` : '';
-    return { text: `${before}${sentence}.${after}`, event };
-  });
+/** Runs the spec again without its edits, for the story to compare with. */
+function runUnedited({ scenario, spec, cluster }: PreparedRun): WatchedRun {
+  const watch = watchStory(getStory(scenario, spec.variant));
+  const options = { record: true, skipFingerprint: true, recorder: { event: watch.see } };
+  const result = runCluster(cluster, { ...spec, interventions: [] }, options);
+  return { trace: openTrace(addGuide(scenario, result)), verdicts: result.verdicts, watch };
 }
 
-/** Tells a protocol's or a model's story from its first violation. Returns null for a lesson. */
-function witnessAsBeats(
-  trace: TraceData,
-  { lesson }: Scenario,
-  { spec, verdicts }: RunResult,
-): LocatedBeat[] | null {
-  if (lesson.id !== PROTOCOL_ID && !isModelId(lesson.id)) return null;
-  const violated = verdicts.filter(({ outcome }) => outcome === 'violated');
-  const main = violated.find(({ claim }) => !isObservation(lesson, spec.variant, claim));
-  const described = describeWitnessSteps(openTrace(trace), (main ?? violated[0])?.witness ?? []);
-  return described.map(({ sentence, event }) => ({
-    text: `${sentence}.`,
-    event,
-  }));
+function addGuide(scenario: Scenario, { trace }: RunResult): TraceData {
+  assert(trace !== null, 'a recorded run must have a trace');
+  return { ...trace, ...(scenario.family && { guide: buildGuide(scenario) }) };
 }
 
 function getStory({ lesson }: Scenario, variant: string): readonly Beat[] {

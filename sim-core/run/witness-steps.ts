@@ -4,7 +4,7 @@
  */
 import type { Trace } from '../trace/trace.ts';
 import { describeStepUntil, type StepDescription } from './describe-steps.ts';
-import { extractSteps } from './extract-steps.ts';
+import { extractSteps, type TraceStep } from './extract-steps.ts';
 
 const MAX_STEPS = 8;
 
@@ -17,10 +17,7 @@ export function describeWitnessSteps(trace: Trace, witness: readonly number[]): 
   const isInStep = (event: number): boolean =>
     trace.lane(event) === trace.lane(steps[findStep(event)]?.event ?? -1) && findStep(event) >= 0;
   const own = witness.filter(isInStep).slice(-MAX_STEPS);
-  const faults = steps.filter(({ step, event }) => {
-    const isFault = 'fault' in step || step.crashAt !== undefined || step.fate === 'duplicate';
-    return event <= end && (isFault || trace.kind(event) === 'lose');
-  });
+  const faults = steps.filter((step) => step.event <= end && isFaultStep(trace, step));
   const senders = own
     .map((event) => steps[findStep(event)]?.event ?? -1)
     .filter((event) => trace.kind(event) === 'deliver')
@@ -38,4 +35,10 @@ export function describeWitnessSteps(trace: Trace, witness: readonly number[]): 
       const event = own.findLast((one) => findStep(one) === position) ?? step.event;
       return { sentence: describeStepUntil(trace, step, steps[position + 1]), event };
     });
+}
+
+/** True if the step is a fault, has a crash, or loses or duplicates a message. */
+export function isFaultStep(trace: Trace, { step, event }: TraceStep): boolean {
+  const isFault = 'fault' in step || step.crashAt !== undefined || step.fate === 'duplicate';
+  return isFault || trace.kind(event) === 'lose';
 }

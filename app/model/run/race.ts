@@ -33,8 +33,7 @@ export function hasRaceOccurred({ lesson, variant, verdicts, beats }: CheckedRun
     );
   }
   const race = findRaceClaims(lesson, variant);
-  if (race.length === 0)
-    return beats.some(({ event }, index) => event >= 0 && !variant.story[index]?.isContext);
+  if (race.length === 0) return beats.some(({ showsRace }) => showsRace);
   return race.some(({ name, conflict }) => {
     const raceOutcome = conflict?.when ?? 'violated';
     return verdicts.some(({ claim, outcome }) => claim === name && outcome === raceOutcome);

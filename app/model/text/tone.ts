@@ -1,23 +1,11 @@
-/**
- * Verdict tones. A tone says what an outcome means in the lesson. Rejected and noticed conflicts
- * have their own tones. The absence of an optional event is not shown as a failure. An unexercised
- * claim never counts as holding.
- */
-import { isExercised, type Verdict } from '../../../sim-core/checkers/claim.ts';
+/** Verdicts as the page shows them: with their tones, in order of severity, and with labels. */
+import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
-import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
 import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
+import { getRank, getTone, type Tone } from '../../../sim-core/lesson/verdict-tone.ts';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
 
-export type Tone =
-  | 'violated'
-  | 'unknown'
-  | 'noticed'
-  | 'refused'
-  | 'observed'
-  | 'holds'
-  | 'absent'
-  | 'untested';
+export type { Tone };
 
 export interface DisplayVerdict extends Verdict {
   readonly tone: Tone;
@@ -38,18 +26,6 @@ export interface DisplayVerdict extends Verdict {
   readonly isLiteral?: boolean;
 }
 
-/** Tones from most to least severe. */
-const ORDER: readonly Tone[] = [
-  'violated',
-  'unknown',
-  'noticed',
-  'refused',
-  'observed',
-  'holds',
-  'absent',
-  'untested',
-];
-
 /**
  * Adds tones and display text to verdicts. Sorts by severity, then in the lesson's order.
  * @param guide the trace's guide, for the display text
@@ -64,11 +40,7 @@ export function annotateVerdicts(
   return sortBySeverity(
     verdicts.map((verdict) => ({
       ...verdict,
-      // The `never` claims of a user's protocol are possibilities, which need not occur in a run.
-      tone:
-        isLiteral && verdict.kind === 'never' && verdict.outcome === 'holds'
-          ? 'absent'
-          : getTone(verdict, lesson, variant, isLiteral),
+      tone: getTone(verdict, lesson, variant, isLiteral),
       ...(isLiteral && { isLiteral }),
       ...(verdict.lasso && { title: verdict.lasso.title }),
       isObservation: isObservationIn(lesson, variant, verdict.claim),
@@ -82,12 +54,6 @@ export function annotateVerdicts(
 
 export function sortBySeverity(verdicts: readonly DisplayVerdict[]): readonly DisplayVerdict[] {
   return verdicts.toSorted((a, b) => getRank(a) - getRank(b));
-}
-
-/** In a user's protocol, observations and `no-errors` rank just below a claim that holds. */
-function getRank({ tone, claim, isLiteral }: DisplayVerdict): number {
-  const isQuiet = isLiteral && (tone === 'observed' || (tone === 'holds' && claim === NO_ERRORS));
-  return isQuiet ? ORDER.indexOf('holds') + (tone === 'holds' ? 0.3 : 0.6) : ORDER.indexOf(tone);
 }
 
 /**
@@ -121,23 +87,3 @@ const OUTCOMES = {
   absent: 'did not occur',
   untested: 'not exercised',
 } as const;
-
-function getTone(
-  { claim, kind, outcome, premises, lasso }: Verdict,
-  lesson: Pick<Lesson, 'claims'>,
-  variant: Pick<Variant, 'expect'>,
-  isLiteral = false,
-): Tone {
-  if (lasso) return outcome;
-  const conflict = lesson.claims.find(({ name }) => name === claim)?.conflict;
-  const shown = conflict?.when === outcome && premises > 0 ? conflict.is : null;
-  if (shown === 'noticed' || shown === 'refused') return shown;
-  if (!isExercised({ outcome, premises })) return 'untested';
-  if (outcome === 'violated' && isObservationIn(lesson, variant, claim)) {
-    return kind === 'eventually' ? 'absent' : 'observed';
-  }
-  // An event is optional only if some runs have it. If no run has it, its absence stays a
-  // violation.
-  const isOptional = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
-  return outcome === 'violated' && isOptional && !isLiteral ? 'absent' : outcome;
-}

@@ -81,10 +81,12 @@ export function tileGrids({ steps, servers }: LogsInset, insetWidth: number): Gr
 }
 
 function findLogSteps(run: OpenRecording): LogsInset | null {
-  const chosen = hasSpec(run) ? run.lesson.picture?.logs : undefined;
-  if (!chosen) return null;
+  if (!hasSpec(run)) return null;
+  const chosen = run.lesson.picture?.logs ?? [];
   const steps = listSteps(run).flatMap((step) => {
-    const caption = chosen.find((one) => one.step.text === step.text)?.caption;
+    // A caption is true only where the lesson's own sentence is.
+    const written = run.variant.story[step.authored ?? -1]?.text;
+    const caption = chosen.find((one) => one.step.text === written)?.caption;
     return caption === undefined ? [] : { step, caption };
   });
   return steps.length > 0 ? { kind: 'logs', steps, servers: countLogs(run.trace) } : null;

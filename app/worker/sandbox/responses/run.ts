@@ -137,8 +137,9 @@ export function readRun(value: unknown, requested: Partial<RunSpec>): RunPayload
     protocols: emptyList,
     links: z.enum(['ordered', 'fifo', 'unordered']),
     beats: listOf(
-      objectOf<Pick<LocatedBeat, 'text' | 'event' | 'isAboutClaim'>>({
+      objectOf<Pick<LocatedBeat, 'text' | 'event' | 'label' | 'isAboutClaim'>>({
         isAboutClaim: mark,
+        label: z.exactOptional(text),
         text,
         event: integer('it', -1, trace.length - 1),
       }),

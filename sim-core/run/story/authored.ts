@@ -1,0 +1,92 @@
+/** Authored beats: the sentences of a variant's story, wherever they are known to be true. */
+import { fillSentence } from '../../lesson/fill-sentence.ts';
+import type { Beat, Lesson } from '../../lesson/lesson.ts';
+import type { Scenario } from '../../lesson/scenario.ts';
+import type { LocatedBeat, WatchedRun } from './beat.ts';
+import { createUnchangedTest } from './unchanged.ts';
+
+/** A beat of the variant's story whose event occurs in the run. */
+export interface MatchedBeat {
+  /** What a generated sentence keeps of the beat. */
+  readonly place: Pick<LocatedBeat, 'event' | 'showsRace'>;
+  /** Null if the author's text may be false of this run. */
+  readonly told: LocatedBeat | null;
+  /** The claim, for a beat about a violation. */
+  readonly claim: string | null;
+}
+
+/** @param isTrusted tells whether the beat with this index is true of the run */
+export function matchBeats(
+  story: readonly Beat[],
+  { trace, verdicts, watch }: WatchedRun,
+  isTrusted: (beat: number) => boolean,
+): MatchedBeat[] {
+  const events = watch.found(verdicts);
+  return story.flatMap((beat, index): MatchedBeat[] => {
+    const event = events[index] ?? -1;
+    if (event < 0) return [];
+    const claim = 'violated' in beat.when ? beat.when.violated : null;
+    const place = { event, ...(!beat.isContext && { showsRace: true as const }) };
+    const [text, label] = [beat.text, beat.label ?? ''].map((words) => {
+      return fillSentence(words, trace.event(event));
+    });
+    if (!text || !isTrusted(index)) return [{ place, claim, told: null }];
+    const told = {
+      ...place,
+      text,
+      authored: index,
+      ...(label && { label }),
+      ...(claim !== null && { isAboutClaim: true }),
+      ...(beat.messages && { messages: watch.foundMessages(index) }),
+    };
+    return [{ place, claim, told }];
+  });
+}
+
+/**
+ * Returns the test for the beats of an edited run. A sentence may refer to the ones before it, so
+ * after the first beat that the edits have changed, no beat is trusted.
+ */
+export function trustUnchangedBeats(
+  scenario: Scenario,
+  story: readonly Beat[],
+  run: WatchedRun,
+  unedited: WatchedRun,
+): (beat: number) => boolean {
+  if (story.length === 0 || !hasFlags(scenario)) return () => false;
+  const isUnchanged = createUnchangedTest(run.trace, unedited.trace);
+  const areUnchanged = (own: readonly number[], others: readonly number[]): boolean =>
+    own.length === others.length && own.every((one, i) => isUnchanged(one, others[i] ?? -1));
+  const [events, others] = [run.watch.found(run.verdicts), unedited.watch.found(unedited.verdicts)];
+  let [limit, otherLimit] = [Infinity, Infinity];
+  const trusted = story.map(({ when, looksBeyond }, beat) => {
+    const [event = -1, other = -1] = [events[beat], others[beat]];
+    if (!isUnchanged(event, other)) {
+      if (event >= 0) limit = Math.min(limit, event);
+      if (other >= 0) otherLimit = Math.min(otherLimit, other);
+      return false;
+    }
+    if (looksBeyond) return false;
+    if (!areUnchanged(run.watch.foundMessages(beat), unedited.watch.foundMessages(beat)))
+      return false;
+    if (!('violated' in when)) return true;
+    const [now, was] = [run, unedited].map(({ verdicts }) => {
+      return verdicts.find(({ claim }) => claim === when.violated);
+    });
+    // A liveness claim is judged by what does not happen later.
+    if (!now || !was || now.kind === 'eventually' || now.sentence !== was.sentence) return false;
+    return areUnchanged(now.witness, was.witness);
+  });
+  return (beat) =>
+    trusted[beat] === true && (events[beat] ?? 0) < limit && (others[beat] ?? 0) < otherLimit;
+}
+
+/** If no lesson of a family sets `looksBeyond`, any of its sentences may look beyond its event. */
+function hasFlags({ lesson, family }: Scenario): boolean {
+  const isListed = family?.lessons.some(({ id }) => id === lesson.id);
+  return (isListed && family ? family.lessons : [lesson]).some(setsFlag);
+}
+
+function setsFlag({ variants }: Lesson): boolean {
+  return variants.some(({ story }) => story.some(({ looksBeyond }) => looksBeyond));
+}

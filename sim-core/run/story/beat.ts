@@ -1,0 +1,76 @@
+/** Beats: the steps of a run's story, and the drafts from which they are chosen. */
+import { capitalise } from '../../base/format.ts';
+import { shorten } from '../../base/packed.ts';
+import type { Verdict } from '../../checkers/claim.ts';
+import type { StoryWatcher } from '../../lesson/story.ts';
+import type { Trace } from '../../trace/trace.ts';
+
+export interface LocatedBeat {
+  readonly text: string;
+  readonly event: number;
+  /** Caption in the diagram. */
+  readonly label?: string;
+  /** True if the beat states a verdict. */
+  readonly isAboutClaim?: boolean;
+  /** Events of the messages that the beat names. */
+  readonly messages?: readonly number[];
+  /** The index in the variant's story, if the text is the author's. Other texts are generated. */
+  readonly authored?: number;
+  /** True if the variant's story takes this event as a sign of the lesson's race. */
+  readonly showsRace?: true;
+}
+
+/** A run with the events that its variant's story matched. */
+export interface WatchedRun {
+  readonly trace: Trace;
+  readonly verdicts: readonly Verdict[];
+  readonly watch: StoryWatcher;
+}
+
+/** A sentence without its full stop, and a caption. */
+export interface Wording {
+  readonly sentence: string;
+  readonly label: string;
+}
+
+const MAX_LABEL_LENGTH = 34;
+
+export function toBeat(event: number, { sentence, label }: Wording): LocatedBeat {
+  return { event, text: `${sentence}.`, label: toLabel(label) };
+}
+
+/** Shortens a caption, first by leaving out what it has in parentheses. */
+export function toLabel(words: string): string {
+  const brief = words.length > MAX_LABEL_LENGTH ? words.replace(/ \(.*\)/, '') : words;
+  return shorten(brief, MAX_LABEL_LENGTH);
+}
+
+/** A lane names the actor, so the caption has only the action. */
+export function toWording(actor: string, action: string): Wording {
+  return { sentence: `${actor} ${action}`, label: capitalise(action) };
+}
+
+export function addSentence(beat: LocatedBeat, sentence: string): LocatedBeat {
+  return { ...beat, text: `${beat.text} ${sentence}` };
+}
+
+const TRIGGERS: ReadonlySet<string> = new Set(
+  'deliver timerFired synced start crash restart lose delay'.split(' '),
+);
+
+/** Returns the input or fault whose handling includes this event. */
+export function findTrigger(trace: Trace, event: number): number {
+  let first = event;
+  while (first > 0 && continuesHandler(trace, first)) first--;
+  return first;
+}
+
+export function continuesHandler(trace: Trace, event: number): boolean {
+  return (
+    event < trace.length &&
+    !TRIGGERS.has(trace.kind(event)) &&
+    trace.lane(event) >= 0 &&
+    trace.lane(event) === trace.lane(event - 1) &&
+    trace.at(event) === trace.at(event - 1)
+  );
+}

@@ -1,0 +1,109 @@
+/**
+ * Consequences of edits: the milestones that differ from those of the unedited run. All edits are
+ * compared together, so a sentence never says which of several edits was the cause.
+ */
+import { formatTime } from '../../base/time.ts';
+import { isLeftOpen } from '../../trace/event.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { toBeat, type LocatedBeat, type Wording } from './beat.ts';
+import { describeEvent } from './event-sentences.ts';
+import { listMilestones, type Milestone, type MilestoneKind } from './milestones.ts';
+import { describeOutcome, formatOperation, formatPosition } from './operations.ts';
+
+export interface Change {
+  readonly now: Milestone;
+  /** The same milestone in the unedited run, if it occurs there. */
+  readonly was: Milestone | undefined;
+}
+
+export interface Differences {
+  readonly trace: Trace;
+  readonly unedited: Trace;
+  /** Milestones that are new, and results with another outcome. */
+  readonly changed: readonly Change[];
+  /** Milestones that differ only in their time. */
+  readonly moved: readonly Change[];
+  /** Milestones of the unedited run that do not occur. */
+  readonly missing: readonly Milestone[];
+  /** The kinds of milestones that either run has. */
+  readonly kinds: ReadonlySet<MilestoneKind>;
+}
+
+export function findDifferences(trace: Trace, unedited: Trace): Differences {
+  const [own, others] = [listMilestones(trace), listMilestones(unedited)];
+  const unpaired = new Map(others.map((one) => [one.id, one]));
+  const [changed, moved]: [Change[], Change[]] = [[], []];
+  for (const now of own) {
+    const was = unpaired.get(now.id);
+    unpaired.delete(now.id);
+    if (!was || (now.kind === 'result' && !isSameResult(now, was))) changed.push({ now, was });
+    else if (now.event.at !== was.event.at && !isLeftOpen(now.event)) moved.push({ now, was });
+  }
+  const kinds = new Set([...own, ...others].map(({ kind }) => kind));
+  return { trace, unedited, changed, moved, missing: [...unpaired.values()], kinds };
+}
+
+/** Returns the first milestone of a kind that is new or different, or else the first that moved. */
+export function findFirstChange({ changed, moved }: Differences, kind: MilestoneKind) {
+  return [...changed, ...moved].find(({ now }) => now.kind === kind);
+}
+
+/** True if the runs have the same milestones of this kind, though perhaps at other times. */
+export function isUnchanged({ changed, missing }: Differences, kind: MilestoneKind): boolean {
+  return ![...changed.map(({ now }) => now), ...missing].some((one) => one.kind === kind);
+}
+
+/** @param edits "your edit" or "your edits" */
+export function tellChange(differences: Differences, change: Change, edits: string): LocatedBeat {
+  const { now, was } = change;
+  const { sentence, label } = describeMilestone(differences.trace, now, was);
+  const contrast = describeContrast(differences, change, `without ${edits}`);
+  return toBeat(now.event.index, { sentence: `${sentence}${contrast}`, label });
+}
+
+/** Returns a sentence about the first milestone of a kind that no longer occurs, or null. */
+export function describeAbsence(differences: Differences, kind: MilestoneKind, edits: string) {
+  const missing = differences.missing.filter((one) => one.kind === kind);
+  const first = missing.find(({ event }) => event.type === 'leads') ?? missing[0];
+  if (!first) return null;
+  const { sentence } = describeMilestone(differences.unedited, first);
+  const here = first.operation ? 'it is never called' : 'that does not happen';
+  return `Without ${edits}, ${continueWith(sentence)}; here ${here}.`;
+}
+
+function isSameResult({ event: a }: Milestone, { event: b }: Milestone): boolean {
+  return a.why === b.why && a.text === b.text;
+}
+
+function describeMilestone(trace: Trace, milestone: Milestone, other?: Milestone): Wording {
+  const { event, operation, nth } = milestone;
+  const { sentence = '', label = '' } = describeEvent(trace, event.index) ?? {};
+  if (!operation) {
+    return { sentence: nth > 1 ? `${sentence} a ${formatPosition(nth)} time` : sentence, label };
+  }
+  // The name must also identify the operation in the other run.
+  const isRepeated = operation.isRepeated || (other?.operation?.isRepeated ?? false);
+  const name = formatOperation({ ...operation, isRepeated });
+  return { sentence: `${name} ${describeOutcome(event)}`, label };
+}
+
+function describeContrast(differences: Differences, { now, was }: Change, without: string): string {
+  if (was && now.operation && !isSameResult(now, was)) {
+    const outcome = describeOutcome(was.event);
+    const isAlike = outcome === describeOutcome(now.event);
+    return `; ${without} ${isAlike ? 'the details of its result differ' : `it ${outcome}`}`;
+  }
+  if (was) {
+    const by = now.event.at - was.event.at;
+    return `, ${formatTime(Math.abs(by))} ${by > 0 ? 'later' : 'earlier'} than ${without}`;
+  }
+  if (now.operation) return `; ${without} it is never called`;
+  const rival = differences.missing.find(({ topic }) => topic === now.topic);
+  if (!rival) return now.kind === 'role' ? '' : `; ${without} it does not`;
+  return `; ${without}, ${continueWith(describeMilestone(differences.unedited, rival).sentence)}`;
+}
+
+/** A sentence starts with a node's name, which keeps its case, or with "At". */
+function continueWith(sentence: string): string {
+  return sentence.replace(/^At /, 'at ');
+}

@@ -1,0 +1,64 @@
+/** The story of a run that is given as steps: one beat for each step. */
+import type { Steps } from '../../kernel/interventions.ts';
+import { isLeftOpen } from '../../trace/event.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { describeStepUntil } from '../describe-steps.ts';
+import { extractSteps } from '../extract-steps.ts';
+import { isFaultStep } from '../witness-steps.ts';
+import { addSentence, toLabel, type LocatedBeat } from './beat.ts';
+import { describeEvent } from './event-sentences.ts';
+import { labelVerdict, stateVerdict, type TonedVerdict } from './verdicts.ts';
+
+const MAX_CAPTIONS = 5;
+
+/**
+ * Only the decisive steps have captions: the faults and the steps of the witness.
+ * @param verdicts the most severe first
+ */
+export function tellSteps(
+  trace: Trace,
+  { steps, goesOn }: Steps,
+  verdicts: readonly TonedVerdict[],
+): LocatedBeat[] {
+  const found = extractSteps(trace);
+  const lasso = verdicts.find((one) => one.lasso);
+  const verdict = lasso ?? verdicts.find(({ outcome }) => outcome === 'violated');
+  const witness = (verdict?.witness ?? []).filter((event) => !isLeftOpen(trace.event(event)));
+  const told = found.slice(0, steps.length).map((step, position) => {
+    const next = found[position + 1];
+    const own = witness.findLast((one) => step.event <= one && one < (next?.event ?? Infinity));
+    const isFault = isFaultStep(trace, step);
+    const decisive = isFault ? step.event : lasso ? undefined : own;
+    const label = decisive === undefined ? undefined : describeEvent(trace, decisive)?.label;
+    return { event: step.event, text: `${describeStepUntil(trace, step, next)}.`, label, isFault };
+  });
+  const labelled = told.filter(({ label }) => label !== undefined);
+  const captioned = [...labelled.filter((one) => !one.isFault), ...labelled.filter(isFaultBeat)];
+  const beats = told.map((one): LocatedBeat => {
+    const { event, text, label } = one;
+    const hasCaption = label !== undefined && captioned.slice(-MAX_CAPTIONS).includes(one);
+    return { event, text, ...(hasCaption && { label: toLabel(label) }) };
+  });
+  if (!verdict) return beats;
+  if (verdict.lasso) return markLoop(beats, verdict.lasso.from);
+  const [last, end] = [beats.at(-1), verdict.witness.at(-1) ?? trace.length - 1];
+  const statement = stateVerdict(trace, verdict);
+  const closing = { label: labelVerdict(trace, verdict), isAboutClaim: true };
+  const isLater = goesOn && end >= (found[steps.length]?.event ?? Infinity);
+  if (last && !isLater) return beats.with(-1, { ...closing, ...addSentence(last, statement) });
+  return end < 0 ? beats : [...beats, { ...closing, event: end, text: statement }];
+}
+
+function isFaultBeat({ isFault }: { readonly isFault: boolean }): boolean {
+  return isFault;
+}
+
+function markLoop(beats: readonly LocatedBeat[], from: number): LocatedBeat[] {
+  const first = beats.findIndex(({ event }) => event >= from);
+  return beats.map((beat, index) => {
+    const before = index === first ? 'The loop of the livelock begins. ' : '';
+    const isLast = first >= 0 && index === beats.length - 1;
+    const after = isLast ? ` The loop returns to step ${first + 1}.` : '';
+    return { ...beat, text: `${before}${beat.text}${after}` };
+  });
+}

@@ -1,0 +1,245 @@
+/** Edits in a story: the event at which each one took effect, and a sentence that says so. */
+import { formatTime } from '../../base/time.ts';
+import type { Intervention, TimerName } from '../../kernel/interventions.ts';
+import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
+import type { MessageName } from '../../network/interventions.ts';
+import { displayTimer } from '../../trace/display-message.ts';
+import { isInTransit, readCrash, type TraceEvent } from '../../trace/event.ts';
+import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { getMessageName } from '../describe-steps.ts';
+import { toBeat, toWording, type LocatedBeat, type Wording } from './beat.ts';
+import { describeEvent } from './event-sentences.ts';
+import { describeFaultEdit } from './fault-sentences.ts';
+import { isSameEvent } from './unchanged.ts';
+
+export interface LocatedEdit {
+  readonly edit: Intervention;
+  readonly event: number;
+}
+
+/**
+ * Returns the first event at which each edit took effect, in the order of those events.
+ * @param edits the interventions that applied
+ */
+export function locateEdits(
+  trace: Trace,
+  edits: readonly Intervention[],
+  unedited: Trace,
+): LocatedEdit[] {
+  if (trace.length === 0) return [];
+  const taken = new Set<number>();
+  const find: Finder = (test, since) => {
+    for (let index = trace.lastBefore(since - 1) + 1; index < trace.length; index++) {
+      if (!taken.has(index) && test(trace.event(index))) return index;
+    }
+    return undefined;
+  };
+  // A fault of the scenario's own script is in both runs.
+  const isNew = (event: TraceEvent): boolean => {
+    let other = unedited.lastBefore(event.at);
+    for (; other >= 0 && unedited.at(other) === event.at; other--) {
+      if (isSameEvent(event, unedited.event(other))) return false;
+    }
+    return true;
+  };
+  const located = edits.map((edit) => {
+    const since = 'at' in edit ? edit.at : 0;
+    const tests = listTests(trace, edit, isNew);
+    const event = tests.reduce<number | undefined>((found, test) => {
+      return found ?? find(test, since);
+    }, undefined);
+    if (event !== undefined) taken.add(event);
+    // An edit may leave no event, like random faults of which none was drawn.
+    return { edit, event: event ?? Math.max(0, trace.lastBefore(since)) };
+  });
+  return located.sort((a, b) => a.event - b.event);
+}
+
+export function tellEdit(trace: Trace, { edit, event }: LocatedEdit): LocatedBeat {
+  return toBeat(event, describeEdit(trace, edit, trace.event(event)));
+}
+
+/** Tells how the sender of a dropped message sends the same message again, if it does. */
+export function tellRetry(trace: Trace, { edit, event }: LocatedEdit): LocatedBeat[] {
+  if (edit.do !== 'drop' || trace.kind(event) !== 'lose') return [];
+  const lost = trace.event(findSend(trace, event));
+  if (lost.request === '') return [];
+  for (let index = event; index < trace.length; index++) {
+    if (trace.kind(index) !== 'send' || trace.type(index) !== lost.type) continue;
+    const { node, peer, request, text } = trace.event(index);
+    if (node !== lost.node || request !== lost.request || text !== lost.text) continue;
+    if (peer === lost.peer)
+      return [toBeat(index, toWording(node, `sends ${getMessageName(lost)} again`))];
+  }
+  return [];
+}
+
+type Test = (event: TraceEvent) => boolean;
+type Finder = (test: Test, since: number) => number | undefined;
+
+/** Returns tests for the edit's event, the best first. */
+function listTests(trace: Trace, edit: Intervention, isNew: Test): Test[] {
+  const preferNew = (test: Test): Test[] => [(event) => test(event) && isNew(event), test];
+  switch (edit.do) {
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+    case 'last':
+      return [
+        (event) => event.why === 'you' && isEditOf(edit, event),
+        (event) => isArrivalOf(edit, event),
+      ];
+    case 'deliver':
+      return [(event) => isArrivalOf(edit, event)];
+    case 'loseReplies':
+      return [
+        ({ kind, why, at, node }) =>
+          kind === 'lose' && why === 'you' && at >= edit.from && node === (edit.to ?? node),
+      ];
+    case 'hurry':
+      return [(event) => isFiringOf(trace, edit, event)];
+    case 'collide':
+      return [
+        (event) => edit.timers.some((timer) => isFiringOf(trace, timer, event)),
+        (event) => event.kind === 'timerSet' && edit.timers.some((one) => isSetting(one, event)),
+      ];
+    case 'fault':
+      return preferNew((event) => isFault(edit.fault, event));
+    case 'when':
+      return preferNew((event) => {
+        if (event.cause < 0 || !isFault(edit.fault, event)) return false;
+        const { kind, node, type } = trace.event(event.cause);
+        const { when } = edit;
+        return kind === when.kind && node === (when.node ?? node) && type === (when.type ?? type);
+      });
+    case 'crashAfter':
+      return preferNew(({ kind, node, data }) => {
+        return kind === 'crash' && node === edit.crashAfter.node && 'after' in readCrash(data);
+      });
+    default:
+      return [(event) => isRandomFault(event) && isNew(event)];
+  }
+}
+
+const EDIT_KINDS = { drop: 'lose', delay: 'delay', last: 'delay', duplicate: 'duplicate' } as const;
+
+function isEditOf(edit: MessageName & { do: keyof typeof EDIT_KINDS }, event: TraceEvent): boolean {
+  // A duplicate has a number of its own.
+  const copy = edit.do === 'duplicate' ? event.copy : edit.copy;
+  return event.kind === EDIT_KINDS[edit.do] && isMessage({ ...edit, copy }, event);
+}
+
+function isArrivalOf(name: MessageName, event: TraceEvent): boolean {
+  return (event.kind === 'deliver' || event.kind === 'lose') && isMessage(name, event);
+}
+
+function isMessage({ from, to, type, n, copy }: MessageName, event: TraceEvent): boolean {
+  const isOnLink = event.peer === from && event.node === to;
+  return isOnLink && event.type === type && event.n === n && event.copy === copy;
+}
+
+function isFiringOf(trace: Trace, timer: TimerName, { kind, cause }: TraceEvent): boolean {
+  return kind === 'timerFired' && cause >= 0 && isSetting(timer, trace.event(cause));
+}
+
+function isSetting({ node, part, timer, key, n }: TimerName, event: TraceEvent): boolean {
+  const isInPart = event.node === node && event.part === part;
+  return isInPart && event.type === timer && event.peerPart === key && event.n === n;
+}
+
+function isFault(fault: Fault, event: TraceEvent): boolean {
+  if (event.kind !== getDescriptor(fault).event.kind) return false;
+  if (fault.type === 'reset') {
+    return fault.between.every((node) => isNode(node, event.node) || isNode(node, event.peer));
+  }
+  if (!('node' in fault)) return true;
+  return readFault(event)?.type === fault.type && isNode(fault.node, event.node);
+}
+
+function isNode(wanted: string, node: string): boolean {
+  return wanted === node || wanted === THAT_NODE || wanted === THAT_PEER;
+}
+
+function isRandomFault(event: TraceEvent): boolean {
+  const { kind, why } = event;
+  if (isInTransit(kind)) return why === 'loss' || why === 'retransmission' || why === '';
+  return kind !== 'weather' && event.cause < 0 && readFault(event) !== null;
+}
+
+function findSend(trace: Trace, event: number): number {
+  let send = event;
+  while (trace.kind(send) !== 'send' && trace.cause(send) >= 0) send = trace.cause(send);
+  return send;
+}
+
+function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Wording {
+  const nameTimer = ({ node, timer }: TimerName): string =>
+    `${node}’s “${displayTimer(timer, trace.data.guide?.words)}” timer`;
+  switch (edit.do) {
+    case 'hurry':
+      return {
+        sentence: `You set ${nameTimer(edit)} to fire at ${formatTime(edit.at)}`,
+        label: 'You fire the timer',
+      };
+    case 'collide':
+      return {
+        sentence: `You set ${edit.timers.map(nameTimer).join(' and ')} to fire at the same time`,
+        label: 'You align two timers',
+      };
+    case 'fault':
+    case 'when':
+      return describeFaultEdit(trace, event, edit.fault);
+    case 'crashAfter': {
+      const { sentence, label } = describeFaultEdit(trace, event, null);
+      return { sentence: `${sentence}, in the middle of a step`, label };
+    }
+    case 'swarm':
+    case 'steps': {
+      const first = isRandomFault(event) ? describeEvent(trace, event.index) : null;
+      const sentence = `You add random faults${first ? `. ${first.sentence}` : ''}`;
+      return { sentence, label: 'You add random faults' };
+    }
+    default:
+      return describeMessageEdit(trace, edit, event);
+  }
+}
+
+type MessageEdit = Extract<Intervention, { readonly from: unknown }>;
+
+function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent): Wording {
+  const send = trace.event(findSend(trace, event.index));
+  const name = getMessageName(send);
+  const isCopy = edit.do !== 'loseReplies' && edit.copy > 0;
+  const message = `${isCopy ? 'a duplicate of ' : ''}${send.node}’s ${name} to ${send.peer}`;
+  const say = (verb: string, rest = ''): Wording => ({
+    sentence: `You ${verb} ${message}${rest}`,
+    label: `You ${verb} ${name}`,
+  });
+  const next = event.index + 1;
+  const breaks = next < trace.length && trace.kind(next) === 'linkDown';
+  const broken = breaks ? ', which breaks their connection' : '';
+  switch (edit.do) {
+    case 'drop':
+      return say('drop', broken);
+    case 'delay':
+      return say('delay', ` by ${formatTime(edit.by)}`);
+    case 'duplicate':
+      return say('duplicate');
+    case 'deliver':
+      return event.kind === 'lose'
+        ? say('hurry', ', but it is lost')
+        : say('deliver', ` at ${formatTime(edit.at)}`);
+    case 'last':
+      return event.kind === 'delay'
+        ? say('hold', ` until the other messages to ${send.peer} have arrived`)
+        : say('reorder', ', but no other message can overtake it');
+    case 'loseReplies': {
+      const replies = `every reply${edit.to === undefined ? '' : ` to ${edit.to}`}`;
+      return {
+        sentence: `You drop ${replies} until ${formatTime(edit.until)}, first ${message}${broken}`,
+        label: 'You drop the replies',
+      };
+    }
+  }
+}

@@ -1,0 +1,72 @@
+/** Sentences for the facts that protocols report, in the present tense and with display names. */
+import { getFields, getOwn, type Fields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import { displayValues } from '../../trace/display-message.ts';
+import type { DisplayEvent, Trace } from '../../trace/trace.ts';
+import { describeUserFact } from '../../trace/user-events.ts';
+import { describeEntry, formatValue, getActor } from '../describe-steps.ts';
+
+export interface FactPhrase {
+  readonly actor: string;
+  readonly action: string;
+}
+
+/** Returns null for a fact that only checkers need. */
+export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | null {
+  const { type, data } = event;
+  if (type === 'marked' || type === 'drawn' || type === 'failed') {
+    return { actor: event.node, action: describeUserFact(type, data) };
+  }
+  const words = trace.data.guide?.words;
+  const fields = getFields(displayValues(data, words));
+  const action = getOwn(ACTIONS, type)?.(fields, words?.term ?? 'term');
+  if (action === undefined) return null;
+  const party = fields['by'] ?? fields['watcher'];
+  return { actor: typeof party === 'string' ? nameParty(event, party) : getActor(event), action };
+}
+
+/** A fact may be about a thread, a session or a job, which the reader knows only by its node. */
+function nameParty({ node, threads }: DisplayEvent, party: string): string {
+  return threads || party.startsWith(node) ? party : `At ${node}, ${party}`;
+}
+
+const ACTIONS: Readonly<Record<string, (fact: Fields, term: string) => string>> = {
+  stands: (fact, term) => `becomes a candidate in ${term} ${show(fact['term'])}`,
+  leads: (fact, term) => `becomes leader in ${term} ${show(fact['term'])}`,
+  resigns: (fact, term) => `stops leading ${term} ${show(fact['term'])}`,
+  committed: ({ key, value = null }) =>
+    value === null ? `removes ${show(key)}` : `stores ${show(key)} = ${show(value)}`,
+  read: ({ key, version }) => `reads version ${show(version)} of ${show(key)}`,
+  adopted: ({ version }) => `adopts version ${show(version)}`,
+  executed: ({ request }) => `executes ${show(request)}`,
+  recalled: ({ request }) => `answers ${show(request)} from its cache`,
+  appended: (entry) => `appends ${nameEntry(entry)}`,
+  applied: (entry) => `applies ${nameEntry(entry)}`,
+  truncated: ({ index }) => `truncates its log from entry ${show(index)}`,
+  installed: ({ index }) => `installs a snapshot up to entry ${show(index)}`,
+  dropped: ({ to }) => (to === '' ? 'drops a message' : `drops a message for ${show(to)}`),
+  wants: (access) => `requests ${nameResource(access)}`,
+  holds: (access) => `acquires ${nameResource(access)}`,
+  releases: ({ resource }) => `gives up “${show(resource)}”`,
+  awaits: ({ of }) => `waits for ${show(of)}`,
+  resumes: () => 'stops waiting',
+  observed: ({ key, value = null }) =>
+    `is notified that ${show(key)} is ${value === null ? 'gone' : show(value)}`,
+  believes: ({ about, value }) => `now believes ${show(about)} = ${show(value)}`,
+  noticed: ({ about, value = null }) =>
+    value === null
+      ? `notices that its view of “${show(about)}” is out of date`
+      : `notices ${show(about)}: ${show(value)}`,
+};
+
+function nameEntry(entry: Fields): string {
+  return entry['command'] ? describeEntry(entry) : `entry ${show(entry['index'])}`;
+}
+
+function nameResource({ resource, mode }: Fields): string {
+  return `${mode === 'shared' ? 'shared access to ' : ''}“${show(resource)}”`;
+}
+
+function show(value: Json | undefined): string {
+  return formatValue(value) || 'nothing';
+}

@@ -1,0 +1,65 @@
+/**
+ * Milestones: the role changes, results, marks and other facts of a run. A milestone's identity is
+ * what its sentence says, so a sentence about another run's milestones is true of that run.
+ */
+import { getFields } from '../../base/fields.ts';
+import type { DisplayEvent, Trace } from '../../trace/trace.ts';
+import { describeFact } from './fact-sentences.ts';
+import { nameOperations, type NamedOperation } from './operations.ts';
+
+/** From the most to the least significant. */
+export const MILESTONE_KINDS = ['role', 'result', 'mark', 'fact'] as const;
+
+export type MilestoneKind = (typeof MILESTONE_KINDS)[number];
+
+export interface Milestone {
+  readonly kind: MilestoneKind;
+  readonly event: DisplayEvent;
+  /** Unique in a run. */
+  readonly id: string;
+  /** The number of times that its sentence has been true so far. */
+  readonly nth: number;
+  /** Milestones of one topic are alternatives, like two leaders of one term. */
+  readonly topic: string;
+  readonly operation?: NamedOperation;
+}
+
+const ROLES: readonly string[] = ['stands', 'leads', 'resigns'];
+/** Facts that occur on the way to other facts, and say little by themselves. */
+const ROUTINE: readonly string[] = ['read', 'awaits', 'resumes', 'releases', 'wants', 'appended'];
+const DRAWN_MARKS: readonly unknown[] = ['flag', 'quorum', 'cut', 'traitor'];
+
+export function listMilestones(trace: Trace): Milestone[] {
+  const operations = nameOperations(trace);
+  const counts = new Map<string, number>();
+  const milestones: Milestone[] = [];
+  for (let index = 0; index < trace.length; index++) {
+    const operation = trace.kind(index) === 'end' ? operations.get(index) : undefined;
+    if (operation) {
+      const { actor, call, nth } = operation;
+      const [event, topic] = [trace.event(index), `${actor} ${call}`];
+      milestones.push({ kind: 'result', event, id: `${topic} ${nth}`, nth, topic, operation });
+    }
+    if (trace.kind(index) !== 'fact' || ROUTINE.includes(trace.type(index))) continue;
+    const event = trace.event(index);
+    const [kind, phrase] = [classify(event), describeFact(trace, event)];
+    if (!kind || !phrase) continue;
+    const sentence = `${phrase.actor} ${phrase.action}`;
+    const nth = (counts.get(sentence) ?? 0) + 1;
+    counts.set(sentence, nth);
+    milestones.push({ kind, event, id: `${sentence} ${nth}`, nth, topic: getTopic(event) });
+  }
+  return milestones;
+}
+
+function classify({ type, data }: DisplayEvent): MilestoneKind | null {
+  if (type === 'drawn') return DRAWN_MARKS.includes(getFields(data)['shape']) ? 'mark' : null;
+  if (type === 'marked' || type === 'failed') return 'mark';
+  return ROLES.includes(type) ? 'role' : 'fact';
+}
+
+function getTopic({ type, node, data }: DisplayEvent): string {
+  const { term, key, about, index, resource } = getFields(data);
+  if (type === 'leads') return `leads ${String(term)}`;
+  return [type, node, term, key, about, index, resource].join();
+}

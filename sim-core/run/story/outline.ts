@@ -1,0 +1,45 @@
+/** The outline of a run: its first faults and milestones, for a story that has too few steps. */
+import { getFields } from '../../base/fields.ts';
+import { isLeftOpen } from '../../trace/event.ts';
+import { isFaultEvent } from '../../trace/faults/descriptors.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { listMilestones, MILESTONE_KINDS } from './milestones.ts';
+
+/** A second event of one class is worth as much as a first one that is this many kinds lower. */
+const REPEAT_COST = 2;
+const MESSAGE_COST = 7;
+
+/**
+ * Returns events, the most telling first. The first event of each class, such as a crash or a mark
+ * with one label, comes before the second of any. Messages come last, for a run with little else.
+ */
+export function listOutline(trace: Trace): number[] {
+  const counts = new Map<string, number>();
+  const scored: { readonly event: number; readonly cost: number }[] = [];
+  const add = (event: number, group: string, cost: number): void => {
+    const repeats = counts.get(group) ?? 0;
+    counts.set(group, repeats + 1);
+    scored.push({ event, cost: cost + repeats * REPEAT_COST });
+  };
+  const transport = trace.data.guide?.transport ?? [];
+  for (let event = 0; event < trace.length; event++) {
+    const [kind, type] = [trace.kind(event), trace.type(event)];
+    if (isFault(trace, event)) add(event, kind, 0);
+    if (kind === 'deliver' && !transport.includes(type)) add(event, type, MESSAGE_COST);
+  }
+  for (const { kind, event } of listMilestones(trace)) {
+    if (isLeftOpen(event)) continue;
+    const { label, shape } = getFields(event.data);
+    const cost = kind === 'fact' ? MILESTONE_KINDS.length : 1;
+    add(event.index, [kind, event.type, event.why, label, shape].join(), cost);
+  }
+  return scored.sort((a, b) => a.cost - b.cost || a.event - b.event).map(({ event }) => event);
+}
+
+/** Leaves out the initial settings, and the effects of other faults. */
+function isFault(trace: Trace, event: number): boolean {
+  const kind = trace.kind(event);
+  if (kind === 'lose' || kind === 'duplicate') return ['loss', ''].includes(trace.why(event));
+  if (kind === 'linkDown') return trace.cause(event) < 0 && trace.kind(event - 1) !== kind;
+  return isFaultEvent(kind) && (trace.at(event) > 0 || kind === 'crash' || kind === 'partition');
+}

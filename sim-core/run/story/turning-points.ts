@@ -1,0 +1,31 @@
+/** Turning points: the events of an edited run that its story always tells. */
+import type { Intervention } from '../../kernel/interventions.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { findDifferences, findFirstChange, type Change, type Differences } from './consequences.ts';
+import { locateEdits, type LocatedEdit } from './edits.ts';
+
+export interface TurningPoints {
+  /** In the order of their events. */
+  readonly edits: readonly LocatedEdit[];
+  /** The first role change and the first result that the edits alter, where there is one. */
+  readonly firstChanges: readonly Change[];
+  readonly differences: Differences;
+}
+
+/**
+ * Both traces need the same guide. A change's event is `now.event.index`.
+ * @param edits the interventions that applied
+ */
+export function findTurningPoints(
+  trace: Trace,
+  edits: readonly Intervention[],
+  unedited: Trace,
+): TurningPoints {
+  const differences = findDifferences(trace, unedited);
+  const kinds = ['role', 'result'] as const;
+  return {
+    edits: locateEdits(trace, edits, unedited),
+    firstChanges: kinds.flatMap((kind) => findFirstChange(differences, kind) ?? []),
+    differences,
+  };
+}

@@ -1,0 +1,85 @@
+/**
+ * The part of an edited run that is as in the unedited run. An author saw only unedited runs, so an
+ * authored sentence is trusted only there.
+ */
+import { lightCone } from '../../trace/causality.ts';
+import { isInTransit, isLeftOpen, type TraceEvent } from '../../trace/event.ts';
+import { isFaultEvent } from '../../trace/faults/descriptors.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { continuesHandler, findTrigger } from './beat.ts';
+
+const FIELDS = [
+  ...(['at', 'kind', 'node', 'part', 'peer', 'peerPart', 'type'] as const),
+  ...(['n', 'copy', 'why', 'text'] as const),
+];
+
+export function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
+  return FIELDS.every((field) => a[field] === b[field]);
+}
+
+/**
+ * Returns a test for an event and its counterpart in the unedited run. It passes if:
+ *
+ * - the two events and their causal pasts are equal, including their times;
+ * - all earlier facts, operations and faults are equal, on every node;
+ * - the messages that the event's handler sends arrive, or are lost, as in the unedited run.
+ */
+export function createUnchangedTest(trace: Trace, unedited: Trace) {
+  const findChange = (isCompared: (run: Trace, event: number) => boolean): [number, number] => {
+    const next = (run: Trace, from: number): number => {
+      let event = from;
+      while (event < run.length && !isCompared(run, event)) event++;
+      return event;
+    };
+    let [own, other] = [next(trace, 0), next(unedited, 0)];
+    while (own < trace.length && other < unedited.length) {
+      if (!isSameEvent(trace.event(own), unedited.event(other))) break;
+      [own, other] = [next(trace, own + 1), next(unedited, other + 1)];
+    }
+    return [own, other];
+  };
+  const [limit, otherLimit] = findChange(isSignificant);
+  const laneLimits = trace.nodes.map((_, lane) => {
+    return findChange((run, event) => run.lane(event) === lane && !isInTransit(run.kind(event)))[0];
+  });
+  const [fates, otherFates] = [listFates(trace), listFates(unedited)];
+  const hasSameFate = (event: number): boolean => {
+    const key = getMessageKey(trace, event);
+    return key === null || fates.get(key) === otherFates.get(key);
+  };
+  return (event: number, counterpart: number): boolean => {
+    if (event < 0 || counterpart < 0 || event >= limit || counterpart >= otherLimit) return false;
+    const own = trace.event(event);
+    if (!isSameEvent(own, unedited.event(counterpart)) || isLeftOpen(own)) return false;
+    // A network event has no causal past, but its sentence is about the nodes' states.
+    const past = own.node === '' ? laneLimits.map(() => event) : lightCone(trace, event).past;
+    if (past.some((last, lane) => last >= (laneLimits[lane] ?? 0))) return false;
+    let one = findTrigger(trace, event);
+    while (hasSameFate(one)) if (!continuesHandler(trace, ++one)) return true;
+    return false;
+  };
+}
+
+function isSignificant(trace: Trace, event: number): boolean {
+  const kind = trace.kind(event);
+  return kind === 'fact' || kind === 'begin' || kind === 'end' || isFaultEvent(kind);
+}
+
+/** Returns what happens to each message after its send, and when. */
+function listFates(trace: Trace): ReadonlyMap<string, string> {
+  const fates = new Map<string, string>();
+  for (let event = 0; event < trace.length; event++) {
+    const key = getMessageKey(trace, event);
+    if (key === null) continue;
+    const fate = `${trace.kind(event)} ${trace.why(event)} ${trace.at(event)};`;
+    fates.set(key, `${fates.get(key) ?? ''}${fate}`);
+  }
+  return fates;
+}
+
+function getMessageKey(trace: Trace, event: number): string | null {
+  const kind = trace.kind(event);
+  if (kind !== 'send' && kind !== 'deliver' && !isInTransit(kind)) return null;
+  const ends = [trace.lane(event), trace.peerLane(event)];
+  return [kind === 'send' ? ends : ends.reverse(), trace.type(event), trace.data.n[event]].join();
+}
