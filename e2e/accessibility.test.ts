@@ -118,7 +118,7 @@ for (const display of DISPLAYS) {
 
     test('the lab’s dialogs pass axe', async ({ page }) => {
       await open(page, LAB);
-      const folded = width < 1080 ? ['Story', 'Inspector', 'View', 'Tools'] : ['Lanes'];
+      const folded = width < 1080 ? ['Story', 'Inspector', 'View'] : ['View'];
       for (const name of [...OVERLAYS, ...folded]) {
         await page.getByRole('button', { name, exact: true }).click();
         await expect(page.getByRole('dialog')).toBeVisible();

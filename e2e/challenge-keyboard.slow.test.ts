@@ -12,7 +12,9 @@ test('make it happen: drop a message', async ({ page }) => {
   await expect(outcome(page)).toContainText('Solved');
   // The playhead has left the dropped message, and is past the second booking.
   await waitForIdle(page);
-  const [at, ends] = (await page.getByRole('contentinfo').innerText()).match(/\d+\.\d+/g)!;
+  const [at, ends] = (await page.getByRole('group', { name: 'Playback' }).innerText()).match(
+    /\d+\.\d+/g,
+  )!;
   expect(at).toBe(ends);
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeHidden();
 });

@@ -11,8 +11,8 @@ const LAB = '#/store/put-versus-update?variant=both-update&seed=1';
  */
 const ROUTES: Readonly<Record<string, readonly [hash: string, ...push: readonly string[]]>> = {
   'the gallery': ['#/?theme=waiting'],
-  'a run and its events': [`${LAB}&at=20&tab=events`, 'Drop a message'],
-  'lanes that can be hidden': [`${LAB}&lanes=0p-1-2`, 'Lanes'],
+  'a run and its events': [`${LAB}&at=20&tab=events`],
+  'lanes that can be hidden': [`${LAB}&lanes=0p-1-2`, 'View'],
   'a verdict and its order': [`${LAB}&claim=store-is-linearizable&selected=68`],
   'the topology': [`${LAB}&at=20&show=topology`],
   'two runs': [`${LAB}&with-variant=both-put&at=20`],

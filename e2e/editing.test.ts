@@ -1,10 +1,12 @@
 /**
- * Editing a run. Covers the tools by mouse, touch and keyboard, and the overlay of the previous
+ * Editing a run. Covers the actions by mouse, touch and keyboard, and the overlay of the previous
  * run.
  */
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
+import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { collectBrowserErrors, freshTest, plainTest, test } from './fixtures.ts';
+import { chooseAction, findLanePoint, findMessagePoint, type Point } from './lab-actions.ts';
 import {
   dockInspector,
   waitForIdle,
@@ -21,10 +23,9 @@ test('by mouse: crash a node, partition the network, and undo both', async ({ pa
   await open(page, RACE);
   await dockInspector(page);
   const first = await getFingerprint(page);
-  await tool(page, 'Crash a node').click();
-  await expect(tool(page, 'Crash a node')).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.getByText('Choose a point on a lane')).toBeVisible();
-  await diagram(page).click({ position: await findLanePoint(page, 'server', 0.6) });
+  await expect(page.getByText(/^Click a .*message/).filter({ visible: true })).toBeVisible();
+  await clickAt(page, await findLanePoint(page, 'server', 0.75));
+  await chooseAction(page, 'Crash');
   await expect(edits(page).getByRole('listitem')).toHaveText([
     /^server crashes at \d+(\.\d+)? ms$/,
   ]);
@@ -34,11 +35,9 @@ test('by mouse: crash a node, partition the network, and undo both', async ({ pa
   await expect(previousRunNote(page)).toContainText(
     /^\d+ events and \d verdicts differ from before/,
   );
-  await page.keyboard.press('Escape');
-  await expect(tool(page, 'Crash a node')).toHaveAttribute('aria-pressed', 'false');
 
   const gap = await findGapBelow(page, 'A', 0.2);
-  await diagram(page).click({ button: 'right', position: gap });
+  await page.mouse.click(gap.x, gap.y, { button: 'right' });
   const menu = page.getByRole('menu', { name: /^Between A and server, at/ });
   await expect(menu.getByRole('menuitem')).not.toHaveCount(0);
   expect(await findAxeViolations(page, '[role="menu"]')).toEqual([]);
@@ -118,30 +117,65 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   await expect(previousRunNote(page)).toBeHidden();
 });
 
-test('a tool previews its edit, and works in a table', { tag: '@smoke' }, async ({ page }) => {
+test('a click selects a message and offers its actions', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   await dockInspector(page);
-  await tool(page, 'Crash a node').click();
-  await diagram(page).hover({ position: await findLanePoint(page, 'server', 0.6) });
-  await expect(page.getByText(/^server crashes at \d+(\.\d+)? ms$/)).toBeVisible();
-  await tool(page, 'Delay a message').press('Enter');
-  await page.getByRole('combobox', { name: 'Search events' }).fill('A received reply');
-  await page.getByRole('grid', { name: 'Events' }).focus();
-  await page.keyboard.press('Home');
+  const arrow = await findMessagePoint(page, 'A', 'server');
+  await clickAt(page, arrow);
+  await expect(page.getByRole('menuitem')).toHaveText([/^Drop/, /^Delay/, /^Duplicate/, /^More/]);
+  await expect(inspector(page).getByRole('heading', { name: 'Selected event' })).toBeVisible();
+  expect(await findAxeViolations(page, '[role="menu"]')).toEqual([]);
+  // A shortcut closes the menu, and acts on the selection.
+  const { selected } = await getState(page);
+  await page.keyboard.press(']');
+  await expect(page.getByRole('menu')).toBeHidden();
+  expect((await getState(page)).selected).toBeGreaterThan(selected!);
+  await clickAt(page, arrow);
+  await chooseAction(page, 'Delay by 10 ms');
+  await expect(edits(page).getByRole('listitem')).toHaveText([/^Delay .* from A to server by 10/]);
+});
+
+test('by keyboard alone: open the actions in the diagram and in a table', async ({ page }) => {
+  await open(page, `${RACE}&selected=44`);
+  await diagram(page).press('Enter');
+  await expect(page.getByRole('menu', { name: /^reply 1, server → A/ })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(diagram(page)).toBeFocused();
   await page.keyboard.press('Enter');
+  await page.getByRole('menu').press('ArrowUp');
+  await expect(page.getByRole('menuitem', { name: 'More' })).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('menuitem', { name: 'Deliver last' })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: /^Drop/ })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await page.getByRole('grid', { name: 'Events' }).press('Shift+F10');
+  await page.getByRole('menuitem', { name: 'Delay by 10 ms' }).press('Enter');
   await expect(edits(page).getByRole('listitem')).toHaveText([
     /^Delay reply 1 from server to A by 10 ms$/,
   ]);
 });
 
+test('the actions work in a frame of the stepper', async ({ page }) => {
+  await open(page, '#/raft/leader-in-the-minority?show');
+  await page.getByRole('button', { name: 'Step through' }).click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await waitForIdle(page);
+  await clickAt(page, await findMessagePoint(page, 'A', 'S1'));
+  await expect(page.getByRole('menu', { name: /A → S1/ })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Steps of the story' })).toContainText('2 /');
+  await chooseAction(page, /^Drop/);
+  await expect(announcer(page)).toContainText(/^Dropped .* from A to S1/);
+});
+
 freshTest(
   'a network change made at the end of a run applies to the whole run',
   async ({ page }) => {
-    await open(page, RACE);
-    await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name: 'More' }).click();
+    await open(page, `${RACE}&from=0&until=1000000&time=1000000`);
+    await laneName(page, 'A').click();
     // Once the page is idle, the menu must already be open.
     await waitForIdle(page);
     expect(await page.getByRole('menu').count()).toBe(1);
+    await chooseAction(page, 'More');
     await page
       .getByRole('menuitem', { name: 'Loss and latency, from the start' })
       .press('ArrowRight');
@@ -150,7 +184,7 @@ freshTest(
   },
 );
 
-plainTest('by touch on a phone: use a tool, and long-press for a menu', async ({ browser }) => {
+plainTest('by touch on a phone: tap for actions, and long-press for all', async ({ browser }) => {
   const context = await browser.newContext({
     hasTouch: true,
     isMobile: true,
@@ -162,16 +196,15 @@ plainTest('by touch on a phone: use a tool, and long-press for a menu', async ({
   const page = await context.newPage();
   await open(page, RACE);
   const first = await getFingerprint(page);
-  await page.getByRole('button', { name: 'Tools', exact: true }).tap();
-  await tool(page, 'Partition the network').tap();
-  await expect(page.getByText('Choose a point between two lanes')).toBeVisible();
-  await diagram(page).tap({ position: await findGapBelow(page, 'A', 0.3) });
+  const { x, y } = await findLanePoint(page, 'server', 0.85);
+  await page.touchscreen.tap(x, y + 18);
+  const partition = page.getByRole('menuitem', { name: 'Partition A, server from B' });
+  expect((await partition.boundingBox())?.height).toBeGreaterThanOrEqual(44);
+  await partition.tap();
   expect(await getFingerprint(page)).not.toBe(first);
-  await page.getByRole('button', { name: 'Deselect' }).tap();
-  await waitForIdle(page);
   const finger = await context.newCDPSession(page);
   // A's calls have ended by this point, so no message is under the finger.
-  await touchStart(finger, await toPagePoint(page, await findLanePoint(page, 'A', 0.75)));
+  await touchStart(finger, await findLanePoint(page, 'A', 0.75));
   const menu = page.getByRole('menu', { name: /^A, at/ });
   await expect(menu).toBeVisible();
   await touchEnd(finger);
@@ -187,7 +220,8 @@ test('an intent makes two timers collide, and is listed as an edit', async ({ pa
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
   await waitForIdle(page);
-  await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name: 'More' }).click();
+  await laneName(page, 'S1').click();
+  await chooseAction(page, 'More');
   await page.getByRole('menuitem', { name: /^Targeted faults/ }).press('ArrowRight');
   const collide = page.getByRole('menuitem', {
     name: /^Fire S\d’s and S\d’s electionTimeout together$/,
@@ -199,8 +233,12 @@ test('an intent makes two timers collide, and is listed as an edit', async ({ pa
   await expect(verdict(page, /^Verdict: /)).toBeVisible();
 });
 
-function tool(page: Page, name: string): Locator {
-  return page.getByRole('group', { name: 'Tools' }).getByRole('button', { name, exact: true });
+function laneName(page: Page, name: string): Locator {
+  return page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name, exact: true });
+}
+
+function clickAt(page: Page, { x, y }: Point): Promise<void> {
+  return page.mouse.click(x, y);
 }
 
 function diagram(page: Page): Locator {
@@ -219,28 +257,9 @@ function announcer(page: Page): Locator {
   return page.locator('[data-announcer]');
 }
 
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-/** Returns a point on a node's lane, at a fraction of the diagram's width. */
-async function findLanePoint(page: Page, node: string, fraction: number): Promise<Point> {
-  const names = page.getByRole('list', { name: 'Nodes' });
-  const name = await names.getByText(node, { exact: true }).first().boundingBox();
-  const box = await diagram(page).boundingBox();
-  if (!name || !box) throw new Error(`${node} has no lane.`);
-  return { x: box.width * fraction, y: name.y + name.height / 2 - box.y };
-}
-
 async function findGapBelow(page: Page, node: string, fraction: number): Promise<Point> {
   const { x, y } = await findLanePoint(page, node, fraction);
   return { x, y: y + 34 };
-}
-
-async function toPagePoint(page: Page, { x, y }: Point): Promise<Point> {
-  const box = await diagram(page).boundingBox();
-  return { x: x + (box?.x ?? 0), y: y + (box?.y ?? 0) };
 }
 
 /** Starts a touch and holds it. */

@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { getState } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
+import { chooseView } from './lab-actions.ts';
 import { dockInspector, waitForIdle, inspector, open, pauseClock } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
@@ -17,12 +18,12 @@ freshTest('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, bro
   );
   await open(page, LAB);
   await dockInspector(page);
-  await page.getByRole('radio', { name: 'Topology' }).click();
+  await chooseView(page, 'Topology');
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('The topology could not be shown because of a bug');
   await expect(alert).toContainText('no such node');
   await expect(inspector(page)).toBeVisible();
-  await page.getByRole('radio', { name: 'Timeline' }).click();
+  await chooseView(page, 'Timeline');
   await expect(diagram(page)).toBeVisible();
   await expect(alert).toHaveCount(0);
   clearErrors(browserErrors);
@@ -88,7 +89,7 @@ freshTest(
     await page.route(blockedScripts, (route) => route.abort());
     const actions: readonly (() => Promise<void>)[] = [
       () => page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click(),
-      () => page.getByRole('button', { name: 'Lanes', exact: true }).click(),
+      () => page.getByRole('button', { name: 'View', exact: true }).click(),
       () => inspector(page).getByRole('button', { name: 'More …' }).click(),
       () => page.evaluate(() => void (location.hash += '&with-variant=both-put')),
     ];
@@ -153,7 +154,7 @@ test('synthetic clicks from extensions cause no errors', async ({ page }) => {
     page.getByRole('list', { name: 'Nodes' }).getByRole('button').first(),
   ];
   for (const element of pressed) await pressWithoutPointer(element);
-  await page.getByRole('radio', { name: 'Topology' }).click();
+  await chooseView(page, 'Topology');
   const topology = page.getByRole('region', { name: 'Topology' });
   await pressWithoutPointer(topology.getByRole('button', { name: /^server/ }).first());
   await waitForIdle(page);

@@ -4,6 +4,7 @@
  */
 import { expect, type Locator } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { openViewMenu } from './lab-actions.ts';
 import { answerQuestion, open } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=1&at=40&selected=40&tab=events';
@@ -17,14 +18,12 @@ for (const colorScheme of ['light', 'dark'] as const) {
       const radio = (name: string) => page.getByRole('radio', { name, exact: true });
       const variant = (name: string) => page.getByRole('radio', { name });
       await expectDistinct(variant('both update'), variant('both put'));
-      await expectDistinct(radio('Timeline'), radio('Topology'));
       const tab = (name: string) => page.getByRole('tab', { name });
       await expectDistinct(tab('Events'), tab('State'));
       const rows = page.getByRole('grid', { name: 'Events' }).getByRole('row');
       await expectDistinct(rows.and(page.locator('[aria-selected="true"]')), rows.nth(1));
-      await page.getByRole('button', { name: 'Drop a message' }).click();
-      const tool = (name: string) => page.getByRole('button', { name });
-      await expectDistinct(tool('Drop a message'), tool('Crash a node'));
+      await openViewMenu(page);
+      await expectDistinct(radio('Timeline'), radio('Topology'));
       await open(page, '#/?system=raft');
       await expectDistinct(radio('Raft'), radio('All systems'));
     });

@@ -1,6 +1,7 @@
 /** Keyboard-only use of the whole app. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { openViewMenu, storySteps } from './lab-actions.ts';
 import {
   openTables,
   waitForIdle,
@@ -13,7 +14,7 @@ import {
 
 test('a radio group is one tab stop, and its arrow keys wrap around', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1');
-  const group = page.getByRole('radiogroup', { name: 'Axis' });
+  const group = (await openViewMenu(page)).getByRole('radiogroup', { name: 'Axis' });
   const [first, last] = [group.getByRole('radio').first(), group.getByRole('radio').last()];
   await first.press('ArrowLeft');
   await expect(last).toBeChecked();
@@ -25,6 +26,19 @@ test('a radio group is one tab stop, and its arrow keys wrap around', async ({ p
   await expect(last).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await expect(first).toBeChecked();
+});
+
+test('the story’s steps are one tab stop, and its arrow keys show their frames', async ({
+  page,
+}) => {
+  await open(page, '#/store/put-versus-update?seed=1');
+  await tabTo(page, 'Steps');
+  await press(page, 'ArrowDown');
+  await press(page, 'ArrowDown');
+  await expect(storySteps(page).nth(1)).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('group', { name: 'Steps of the story' })).toContainText('2 /');
+  await press(page, 'End');
+  await expect(storySteps(page).last()).toHaveAttribute('aria-selected', 'true');
 });
 
 test('by keyboard alone: find a race, inspect it, change it, share it', async ({ page }) => {

@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getCatalogue, openLink, getState } from './automation.ts';
 import { collectBrowserErrors, freshTest, test } from './fixtures.ts';
+import { chooseSpeed, closeViewMenu, openViewMenu } from './lab-actions.ts';
 import {
   waitForIdle,
   currentRow,
@@ -50,15 +51,19 @@ test('a user searches the gallery', async ({ page }) => {
 
 test('a user steps through a run, and scrubs back', async ({ page }) => {
   await open(page, RACE);
-  await page.getByRole('button', { name: 'To start' }).click();
+  await page.keyboard.press('Home');
   const first = await currentRow(page).textContent();
+  await openViewMenu(page);
   await page.getByRole('button', { name: 'Step forward' }).click();
   await page.getByRole('button', { name: 'Step forward' }).click();
   const third = await currentRow(page).textContent();
   expect(third).not.toBe(first);
-  await page.getByRole('button', { name: 'To end' }).click();
+  await closeViewMenu(page);
+  await page.keyboard.press('End');
   await expect(currentRow(page)).toContainText('A’s get returned roadster');
+  await openViewMenu(page);
   await page.getByRole('button', { name: 'Step back' }).click();
+  await closeViewMenu(page);
   await expect(currentRow(page)).toContainText('A received reply (content roadster) from server');
   const before = (await getState(page)).at;
   await dragLeft(page, page.getByRole('slider', { name: 'Time' }), 400);
@@ -68,8 +73,8 @@ test('a user steps through a run, and scrubs back', async ({ page }) => {
 freshTest('a user plays a run to its end', async ({ page }) => {
   await page.clock.install();
   await open(page, RACE);
+  await chooseSpeed(page, 4);
   await pauseClock(page);
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4×' });
   await page.getByRole('button', { name: 'Play again' }).click();
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await expect(page.locator('body[data-idle]')).toBeHidden();
@@ -278,7 +283,7 @@ test('the catalogue has exactly the documented fields', async ({ page }) => {
 
 test('playback stops when the user goes to the gallery', async ({ page }) => {
   await open(page, RACE);
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '0.25×' });
+  await chooseSpeed(page, 0.25);
   await page.getByRole('button', { name: 'Play again' }).click();
   await page.getByRole('link', { name: 'Lightcone' }).click();
   await waitForIdle(page);

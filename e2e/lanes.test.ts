@@ -1,6 +1,7 @@
 /** Arranging the diagram's lanes, and switching its axis. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { chooseAction, chooseView, openViewMenu } from './lab-actions.ts';
 import { waitForIdle, open } from './page-actions.ts';
 
 const RACE = '#/raft/replication?seed=1';
@@ -9,12 +10,13 @@ test('lane headers hide, collapse and pin lanes, by mouse and by keyboard', asyn
   await open(page, RACE);
   await expect(laneHeaders(page)).toHaveText(['A', 'S1', 'S2', 'S3', 'S4', 'S5']);
   await laneHeader(page, 'S2').click();
-  await page.getByRole('menuitem', { name: 'Hide' }).click();
+  await chooseAction(page, 'Arrange the lane', 'Hide');
   await expect(laneHeaders(page)).toHaveText(['A', 'S1', 'S3', 'S4', 'S5']);
   await expect(page).toHaveURL(/lanes=0-1-2h-3-4-5/);
 
   await laneHeader(page, 'S5').focus();
   await page.keyboard.press('Enter');
+  await page.getByRole('menuitem', { name: 'Arrange the lane' }).press('ArrowRight');
   await page.getByRole('menuitem', { name: 'Pin to the top' }).press('Enter');
   await expect(laneHeaders(page)).toHaveText(['S5', 'A', 'S1', 'S3', 'S4']);
   await expect(laneHeader(page, 'S5 pinned')).toBeFocused();
@@ -39,8 +41,7 @@ test('a user drags a lane to another position', { tag: '@smoke' }, async ({ page
 test('the lane list shows every lane, and resets the arrangement', async ({ page }) => {
   await open(page, `${RACE}&lanes=0-1h-2h-3-4-5`);
   await expect(laneHeaders(page)).toHaveText(['A', 'S3', 'S4', 'S5']);
-  await page.getByRole('button', { name: 'Lanes', exact: true }).click();
-  const list = page.getByRole('dialog', { name: 'Lanes' });
+  const list = (await openViewMenu(page)).getByRole('group', { name: 'Lanes' });
   await expect(list.getByRole('button', { name: 'Hide S1' })).toHaveAttribute(
     'aria-pressed',
     'true',
@@ -57,7 +58,7 @@ test('the lane list shows every lane, and resets the arrangement', async ({ page
 test('stepping and zooming work on every axis', async ({ page }) => {
   await open(page, RACE);
   for (const axis of ['Logical', 'Compact', 'Time']) {
-    await page.getByRole('radio', { name: axis, exact: true }).click();
+    await chooseView(page, axis);
     await page.getByRole('img', { name: /^Space-time diagram/ }).focus();
     await page.keyboard.press('w');
     await page.keyboard.press('w');

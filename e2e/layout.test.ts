@@ -5,6 +5,7 @@
 import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { freshTest, plainTest, test } from './fixtures.ts';
+import { chooseView } from './lab-actions.ts';
 import {
   dockInspector,
   openTables,
@@ -129,7 +130,7 @@ test.describe('on a phone', () => {
   test('the diagram fills most of the screen, and the rest is a tap away', async ({ page }) => {
     await open(page, LAB);
     const diagram = page.getByRole('img', { name: /^Space-time/ });
-    expect((await diagram.boundingBox())?.height).toBeGreaterThan(844 * 0.65);
+    expect((await diagram.boundingBox())?.height).toBeGreaterThan(844 * 0.6);
     await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();
     await tablesButton(page).tap();
     await page.getByRole('tab', { name: 'Events' }).tap();
@@ -140,9 +141,11 @@ test.describe('on a phone', () => {
     await story.getByRole('button', { name: 'Close' }).tap();
     await expect(page.getByRole('button', { name: 'Story', exact: true })).toBeFocused();
     await page.getByRole('button', { name: 'Story', exact: true }).tap();
-    await story.getByRole('button', { name: /B gets ok/ }).tap();
+    await story.getByRole('option').nth(1).tap();
     await expect(story).toBeHidden();
-    expect((await getState(page)).selected).not.toBeNull();
+    await expect(page.getByRole('group', { name: 'Steps of the story' })).toContainText('2 /');
+    const next = await page.getByRole('button', { name: 'Next', exact: true }).boundingBox();
+    expect(next?.height).toBeGreaterThanOrEqual(44);
   });
 });
 
@@ -211,7 +214,7 @@ freshTest(
   async ({ page, browserErrors }) => {
     await open(page, LAB);
     await page.route(/Topology-.*\.js$/, (route) => route.abort());
-    await page.getByRole('radio', { name: 'Topology' }).click();
+    await chooseView(page, 'Topology');
     await expect(page.getByRole('alert')).toContainText('failed to load');
     await page.unroute(/Topology-.*\.js$/);
     await page.getByRole('button', { name: 'Reload the page' }).click();

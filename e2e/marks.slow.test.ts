@@ -10,7 +10,7 @@ import { freshTest } from './fixtures.ts';
 
 /**
  * Chromium may anti-alias text and lines slightly differently on another machine. The smallest
- * mark, a crash's tick in the minimap, covers more pixels than this.
+ * mark covers more pixels than this.
  */
 const TOLERANCE = { threshold: 0.2, maxDiffPixels: 18 } as const;
 

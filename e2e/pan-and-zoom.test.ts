@@ -1,4 +1,4 @@
-/** Panning and zooming the diagram by wheel, drag, touch and minimap. */
+/** Panning and zooming the diagram by wheel, drag, touch and scrubber. */
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
@@ -11,7 +11,7 @@ interface Interval {
   readonly until: number;
 }
 
-test('by mouse: zoom, drag, use the minimap, and fit', { tag: '@smoke' }, async ({ page }) => {
+test('by mouse: zoom, drag, use the scrubber, and fit', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   const { x, y, width, height } = await getBox(diagram(page));
   const whole = await getVisibleInterval(page);
@@ -27,9 +27,13 @@ test('by mouse: zoom, drag, use the minimap, and fit', { tag: '@smoke' }, async 
   expect(dragged.from).toBeGreaterThan(zoomed.from);
   expect(getDuration(dragged) / getDuration(zoomed)).toBeCloseTo(1, 1);
 
-  // The minimap is the bottom row of the diagram.
-  await page.mouse.click(x + width * 0.1, y + height - 16);
-  expect((await getVisibleInterval(page)).until).toBeLessThan(dragged.until);
+  await dragGrip(page, 'both', -100);
+  const panned = await getVisibleInterval(page);
+  expect(panned.until).toBeLessThan(dragged.until);
+  await dragGrip(page, 'until', -100);
+  const narrowed = await getVisibleInterval(page);
+  expect(narrowed.from).toBeCloseTo(panned.from, -1);
+  expect(narrowed.until).toBeLessThan(panned.until);
   await page.getByRole('button', { name: 'Fit the whole run' }).click();
   expect(await getVisibleInterval(page)).toEqual({ from: NaN, until: NaN });
 });
@@ -40,7 +44,8 @@ test('the legend jumps to the next mark of a kind, and reports hidden marks', as
   await expect(hidden).toBeVisible();
   await page.getByRole('button', { name: 'Show all', exact: true }).click();
   await expect(hidden).toBeHidden();
-  const lost = page.getByRole('button', { name: 'lost: go to next' });
+  await page.getByRole('button', { name: 'Legend' }).click();
+  const lost = page.getByRole('dialog').getByRole('button', { name: 'lost: go to next' });
   await lost.click();
   await waitForIdle(page);
   const first = (await getState(page)).selected ?? -1;
@@ -159,4 +164,13 @@ async function pinchOut(
   await touch('touchStart', distances[0] ?? 0);
   for (const by of distances) await touch('touchMove', by);
   await touch('touchEnd', 0);
+}
+
+/** Drags the bar of the scrubber's visible range, or one of its ends. */
+async function dragGrip(page: Page, grip: 'both' | 'until', by: number): Promise<void> {
+  const { x, y, width, height } = await getBox(page.locator(`[data-grip="${grip}"]`));
+  await page.mouse.move(x + width / 2, y + height / 3);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2 + by, y + height / 3, { steps: 3 });
+  await page.mouse.up();
 }

@@ -5,6 +5,7 @@
 import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
+import { storySteps } from './lab-actions.ts';
 import { dockInspector, waitForIdle, open, pauseClock, verdict } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
@@ -55,7 +56,7 @@ test.describe('on a short screen', () => {
 
   test('the story scrolls to the current step and follows the playhead', async ({ page }) => {
     await open(page, MANY_STEPS);
-    const steps = story(page).getByRole('list').first().getByRole('button');
+    const steps = storySteps(page);
     await expect(story(page).getByRole('heading', { level: 2 })).toBeInViewport();
     await steps.last().click();
     const { link } = await getState(page);

@@ -28,10 +28,10 @@ test('a recording opens in the lab, with search, causes and tables', async ({ pa
 });
 
 test('buttons, menus and keys that would rerun a recording are absent', async ({ page }) => {
-  for (const name of ['New seed', 'Compare', 'Tools', 'Story']) {
+  for (const name of ['New seed', 'Compare', 'Story']) {
     await expect(page.getByRole('button', { name })).toHaveCount(0);
   }
-  await expect(page.getByRole('group', { name: 'Tools' })).toHaveCount(0);
+  await expect(page.getByText(/^Click a .*message/)).toHaveCount(0);
   await page.getByRole('img', { name: /^Space-time diagram/ }).click({ button: 'right' });
   await expect(page.getByRole('menu')).toHaveCount(0);
   await page.keyboard.press('r');

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
+import { openViewMenu, storySteps } from './lab-actions.ts';
 import {
   dockInspector,
   inspector,
@@ -37,17 +38,20 @@ test('the diagram has 60% of the window, and the legend has one row', async ({ p
   }
 });
 
-test('both main axes are one click away in a 1280 px window', async ({ page }) => {
+test('the View menu has the axes and the lanes', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, CROWDED);
-  for (const name of ['Story', 'Time']) {
+  const menu = await openViewMenu(page);
+  await expect(menu.getByRole('group', { name: 'Lanes' })).toBeInViewport();
+  for (const name of ['Elastic', 'Time', 'Logical', 'Compact']) {
     await expect(page.getByRole('radio', { name, exact: true })).toBeInViewport({ ratio: 1 });
   }
 });
 
 test('the playback controls have one row at every width', async ({ page }) => {
   await open(page, CROWDED);
-  const height = async () => (await page.getByRole('contentinfo').boundingBox())?.height;
+  const height = async () =>
+    (await page.getByRole('group', { name: 'Playback' }).boundingBox())?.height;
   for (const width of [320, 600, 768, 1080, 1200]) {
     await page.setViewportSize({ width, height: 800 });
     await expect.poll(height, `${width} pixels wide`).toBeLessThan(48);
@@ -93,9 +97,8 @@ test('a selection opens the inspector and moves nothing', { tag: '@smoke' }, asy
 
 test('a step keeps the story, and its verdict takes the focus and returns it', async ({ page }) => {
   await open(page, LAB);
-  await story(page).getByRole('list').first().getByRole('button').first().click();
-  await waitForIdle(page);
-  expect((await getState(page)).selected).not.toBeNull();
+  await storySteps(page).first().click();
+  await expect(storySteps(page).first()).toHaveAttribute('aria-selected', 'true');
   await expect(inspector(page)).toBeHidden();
   const outcome = page.getByRole('list', { name: 'How it ended' }).getByRole('button').first();
   await outcome.press('Enter');

@@ -2,6 +2,7 @@
 import { expect, type BrowserContextOptions, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { plainTest, test } from './fixtures.ts';
+import { chooseSpeed } from './lab-actions.ts';
 import { answerQuestion, dockInspector, inspector, open, waitForIdle } from './page-actions.ts';
 import { borrowPage, returnPage } from './shared-page.ts';
 
@@ -82,8 +83,7 @@ async function changeEverything(page: Page): Promise<void> {
   await open(page, RUN);
   await dockInspector(page);
   await inspector(page).getByRole('button', { name: 'Why?' }).click();
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
-  await page.getByRole('button', { name: 'Crash a node' }).click();
+  await chooseSpeed(page, 4);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.setViewportSize({ width: 1200, height: 700 });
   await page.emulateMedia({ colorScheme: 'light' });

@@ -22,11 +22,10 @@ test('the whole tour by mouse', { tag: '@smoke' }, async ({ page }) => {
   await readSteps(page, () => button(page, 'Next').click());
   const { x, y } = await findCentre(spots(page));
   await page.mouse.click(x, y);
-  await expect(status(page)).toContainText('use “Drop a message”');
-  await button(page, 'Drop a message').click();
-  await page.mouse.click(x, y);
+  await expect(status(page)).toContainText('choose “Drop”');
+  await page.getByRole('menuitem', { name: 'Drop' }).click();
   await expect(narration(page)).toContainText(ONE_BOOKING);
-  await expect(button(page, 'Drop a message')).toHaveAttribute('aria-pressed', 'false');
+  await expect(page.getByRole('menu')).toBeHidden();
   expect(await findAxeViolations(page)).toEqual([]);
   await button(page, 'Next').click();
   expect(await readStorage(page)).toBe(stored);
@@ -62,9 +61,9 @@ test.describe('on a phone', () => {
       expect(await findAxeViolations(page)).toEqual([]);
       await button(page, 'Next').tap();
     });
-    await button(page, 'Drop a message').tap();
     const { x, y } = await findCentre(spots(page));
     await page.touchscreen.tap(x, y);
+    await page.getByRole('menuitem', { name: 'Drop' }).tap();
     await expect(narration(page)).toContainText(ONE_BOOKING);
     await expectNoScrolling(page);
     await button(page, 'Next').tap();

@@ -5,6 +5,7 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { freshTest } from './fixtures.ts';
+import { chooseView } from './lab-actions.ts';
 import { openTables, waitForIdle, open, verdict } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=19';
@@ -42,7 +43,7 @@ const ACTIONS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   'the new verdict': (page) => verdict(page, /^Verdict/).click(),
   'the states': (page) => openTables(page, 'State'),
   'the start': (page) => page.keyboard.press('Home'),
-  'the topology': (page) => page.getByRole('radio', { name: 'Topology' }).click(),
+  'the topology': (page) => chooseView(page, 'Topology'),
   'some steps in the topology': async (page) => {
     for (let step = 0; step < 5; step++) await page.keyboard.press('ArrowRight');
   },

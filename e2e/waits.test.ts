@@ -1,6 +1,7 @@
 /** The wait-for graph. Covers a deadlocked pool, an expired lease and two blocking sends. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { chooseSpeed } from './lab-actions.ts';
 import { chooseVariant, waitForIdle, open, verdict } from './page-actions.ts';
 
 const POOL = '#/queries/pool-deadlock?variant=any-order&seed=1&tab=waits&at=0';
@@ -11,7 +12,7 @@ test('a user sees a pool deadlock, adds a thread, and runs dependencies first', 
 }) => {
   await open(page, POOL);
   await expect(graphHeading(page)).toHaveText('Nothing is blocked');
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
+  await chooseSpeed(page, 4);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(graphHeading(page)).toHaveText('D, Q1 and Q2 wait in a cycle');
   await expect(graph(page).getByRole('listitem')).toHaveText([

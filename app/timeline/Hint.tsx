@@ -1,20 +1,18 @@
 /**
- * Tooltip that describes the mark under the pointer, or what the selected tool would do there. The
+ * Tooltip that describes the mark under the pointer, or what a click can do there. The
  * event table gives the same information without a pointer.
  */
-import { findTarget } from './aim.ts';
 import { hitTest } from './hit.ts';
 import type { Point } from '../model/canvas/geometry.ts';
 import { MARKS, type Scene } from './scene.ts';
 import styles from './timeline.module.css';
-import type { TimelineProps } from './props.ts';
+import type { TimelineProps, ToolTarget } from './props.ts';
 
-export interface HintProps extends Pick<
-  TimelineProps,
-  'aim' | 'playhead' | 'describeEdit' | 'describe'
-> {
+export interface HintProps extends Pick<TimelineProps, 'describe'> {
   readonly scene: Scene;
   readonly pointer: Point | null;
+  /** The target of a click at the pointer. */
+  readonly target: ToolTarget | null;
 }
 
 /**
@@ -39,13 +37,11 @@ export function Hint(props: HintProps) {
   );
 }
 
-function getHintText({ scene, aim, playhead, describeEdit, describe }: HintProps, pointer: Point) {
-  if (aim) {
-    const target = findTarget(scene, pointer, aim, playhead);
-    return target && describeEdit(target);
-  }
+function getHintText({ scene, target, describe }: HintProps, pointer: Point) {
   const hit = hitTest(scene, pointer);
   if (hit.on === 'event') return describe(hit.event);
   if (hit.on === 'race') return hit.race.sentence;
-  return hit.on === 'verdict' ? hit.sentence : MARKS.held.wordsAt(scene, pointer);
+  if (hit.on === 'verdict') return hit.sentence;
+  if (target?.on === 'event') return describe(target.event);
+  return MARKS.held.wordsAt(scene, pointer) || (target && 'Click to crash, pause or isolate');
 }

@@ -1,13 +1,15 @@
 /**
- * Lane headers at the left of the diagram. Each shows the node's name, opens the lane menu and
- * serves as a drag handle.
+ * Lane headers at the left of the diagram. Each shows the node's name, opens a menu and serves as a
+ * drag handle. The menu arranges the lane, and has the node's actions if the run can be edited.
  */
-import { lazy, Suspense, useEffect, useRef, useState, type KeyboardEvent } from 'react';
-import type { MouseEvent } from 'react';
+import { lazy, Suspense, use, useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import type { CSSProperties, MouseEvent } from 'react';
 import { load } from '../ui/page/loads.ts';
 import { OverlayBoundary } from '../ui/failures/Section.tsx';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../model/run/arrangement.ts';
+import { HasActions, type MenuPlace } from './actions.ts';
+import type { TimelineProps } from './props.ts';
 import { listGroupEdits, moveLane } from './arranging.ts';
 import type { Scene } from './scene.ts';
 import type { Row } from './plot/row-layout.ts';
@@ -18,7 +20,7 @@ import { getLaneSubtitle } from './plot/lane-subtitle.ts';
 import { useLaneDrag, type LaneDrag } from './use-lane-drag.ts';
 import styles from './lane-heads.module.css';
 
-export interface LaneHeadsProps {
+export interface LaneHeadsProps extends Pick<TimelineProps, 'onTools'> {
   readonly scene: Scene;
   readonly trace: Trace;
   /** Microseconds. */
@@ -54,7 +56,7 @@ export function LaneHeads(props: LaneHeadsProps) {
             className={styles['row']}
             data-folded={row.folded || undefined}
             data-apart={(row.first && row.strand !== null) || undefined}
-            style={{ top: row.y }}
+            style={getRowStyle(row, rows)}
             onFocus={() => props.onReveal(row)}
           >
             {row.members.length > 1 ? (
@@ -72,6 +74,13 @@ export function LaneHeads(props: LaneHeadsProps) {
       <MoreLanes {...props} />
     </>
   );
+}
+
+/** `--pitch` limits the header's touch target, which must not cover its neighbour. */
+function getRowStyle({ y }: Row, rows: readonly Row[]): CSSProperties {
+  const gaps = rows.map((other) => Math.abs(other.y - y)).filter((gap) => gap > 0);
+  // React's types have no custom properties.
+  return { top: y, '--pitch': `${Math.min(44, ...gaps)}px` } as CSSProperties;
 }
 
 /** Says how many lanes are scrolled out below, because a scroll bar may be invisible. */
@@ -129,17 +138,16 @@ interface HeadProps extends LaneHeadsProps {
 
 function Head({ row, drag, ...props }: HeadProps) {
   const { lane, name, pinned } = row;
-  const { arrangement, onArrange } = props;
   const [open, setOpen] = useState(false);
   const [[, definition] = []] = findTerms(name, props.trace.data.guide?.terms);
   const short = fitLaneNames(props.trace, props.scene.plot.width)[lane] ?? name;
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const by = event.altKey ? KEY_DIRECTIONS[event.key] : undefined;
-    if (by === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    const next = moveLane(arrangement, lane, by);
-    if (next) onArrange(next);
+  const hasActions = use(HasActions);
+  const onClick = ({ currentTarget }: MouseEvent): void => {
+    if (drag.wasMoved()) return;
+    if (!hasActions) return setOpen(!open);
+    const { right, top } = currentTarget.getBoundingClientRect();
+    const place: MenuPlace = { x: right, y: top, opener: 'name' };
+    props.onTools({ on: 'lane', lane, at: Math.floor(props.playhead) }, place);
   };
   return (
     <>
@@ -148,15 +156,13 @@ function Head({ row, drag, ...props }: HeadProps) {
         className={styles['head']}
         data-lane={lane}
         aria-haspopup="menu"
-        aria-expanded={open}
+        aria-expanded={hasActions ? undefined : open}
         aria-label={short === name ? undefined : name}
         aria-description={definition}
         title={definition ? undefined : `${name}: ${LANE_KEYS}`}
-        onKeyDown={onKeyDown}
+        onKeyDown={(event) => moveByKey(event, lane, props)}
         onPointerDown={(event) => drag.begin(event, row)}
-        onClick={() => {
-          if (!drag.wasMoved()) setOpen(!open);
-        }}
+        onClick={onClick}
       >
         <LaneName name={short} />
         {pinned && <span className={styles['pinned']} aria-label="pinned" role="img" />}
@@ -177,11 +183,20 @@ function Head({ row, drag, ...props }: HeadProps) {
   );
 }
 
-const LANE_KEYS = 'Click for lane options, drag to reorder (Alt ↑ ↓)';
+const LANE_KEYS = 'Click for options, drag to reorder (Alt ↑ ↓)';
 
 const LaneMenu = lazy(load(() => import('./LaneMenu.tsx')));
 
 const KEY_DIRECTIONS: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
+
+function moveByKey(event: KeyboardEvent, lane: number, props: LaneHeadsProps): void {
+  const by = event.altKey ? KEY_DIRECTIONS[event.key] : undefined;
+  if (by === undefined) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const next = moveLane(props.arrangement, lane, by);
+  if (next) props.onArrange(next);
+}
 
 /** Restores focus to a header. Reordering a lane moves its DOM element, which loses the focus. */
 function useRestoreFocus() {

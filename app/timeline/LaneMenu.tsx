@@ -14,11 +14,8 @@ export interface LaneMenuProps {
   readonly onClose: () => void;
 }
 
-export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose }: LaneMenuProps) {
-  const { name = '', group } = trace.nodes[lane] ?? {};
-  const [[, definition] = []] = findTerms(name, trace.data.guide?.terms);
-  const groupEdits = listGroupEdits(arrangement, trace).filter((edit) => edit.group === group);
-  const edits = [...listLaneEdits(arrangement, lane, trace), ...groupEdits];
+export default function LaneMenu({ onClose, ...props }: LaneMenuProps) {
+  const { lane, trace } = props;
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -27,32 +24,49 @@ export default function LaneMenu({ lane, trace, arrangement, onArrange, onClose 
       <DropdownMenu.Portal>
         <DropdownMenu.Content
           className={styles['menu'] ?? ''}
-          aria-label={`Lane ${name}`}
+          aria-label={`Lane ${trace.nodes[lane]?.name}`}
           align="start"
           sideOffset={4}
           collisionPadding={8}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
-            // The lane may now be part of a folded group.
-            const head = `button[data-lane="${lane}"], button[data-members~="${lane}"]`;
-            document.querySelector<HTMLElement>(head)?.focus();
+            focusLaneHead(lane);
           }}
         >
-          {definition && (
-            <DropdownMenu.Label className={styles['told'] ?? ''}>{definition}</DropdownMenu.Label>
-          )}
-          {edits.map(({ label, next }) => (
-            <DropdownMenu.Item
-              key={label}
-              className={styles['item'] ?? ''}
-              disabled={next === null}
-              onSelect={() => next && onArrange(next)}
-            >
-              {label}
-            </DropdownMenu.Item>
-          ))}
+          <LaneItems {...props} />
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
     </DropdownMenu.Root>
   );
+}
+
+/** The items that arrange a lane, and the definition of its name. */
+export function LaneItems({ lane, trace, arrangement, onArrange }: Omit<LaneMenuProps, 'onClose'>) {
+  const { name = '', group } = trace.nodes[lane] ?? {};
+  const [[, definition] = []] = findTerms(name, trace.data.guide?.terms);
+  const groupEdits = listGroupEdits(arrangement, trace).filter((edit) => edit.group === group);
+  const edits = [...listLaneEdits(arrangement, lane, trace), ...groupEdits];
+  return (
+    <>
+      {definition && (
+        <DropdownMenu.Label className={styles['told'] ?? ''}>{definition}</DropdownMenu.Label>
+      )}
+      {edits.map(({ label, next }) => (
+        <DropdownMenu.Item
+          key={label}
+          className={styles['item'] ?? ''}
+          disabled={next === null}
+          onSelect={() => next && onArrange(next)}
+        >
+          {label}
+        </DropdownMenu.Item>
+      ))}
+    </>
+  );
+}
+
+/** Focuses a lane's header, or that of the folded group which the lane has joined. */
+export function focusLaneHead(lane: number): void {
+  const head = `button[data-lane="${lane}"], button[data-members~="${lane}"]`;
+  document.querySelector<HTMLElement>(head)?.focus();
 }

@@ -3,8 +3,9 @@
  * canvas, so that playback repaints nothing else.
  */
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import { useSyncExternalStore, type RefObject } from 'react';
-import { findTarget } from './aim.ts';
+import { use, useSyncExternalStore, type ContextType, type RefObject } from 'react';
+import { HasActions, type MenuPlace } from './actions.ts';
+import { findClickTarget, findMenuTarget, FINGER_REACH } from './aim.ts';
 import { TargetHighlight } from './TargetHighlight.tsx';
 import type { Brush } from '../model/canvas/brush.ts';
 import type { Point } from '../model/canvas/geometry.ts';
@@ -22,14 +23,13 @@ import type { Scene } from './scene.ts';
 import { ScrollHint } from './ScrollHint.tsx';
 import { isWhole, type TimeView } from '../model/axis/view.ts';
 import styles from './timeline.module.css';
-import type { TimelineProps } from './props.ts';
+import type { TimelineProps, ToolTarget } from './props.ts';
 
 export interface SurfaceProps extends Pick<
   TimelineProps,
   | 'playhead'
   | 'stepped'
   | 'selection'
-  | 'aim'
   | 'covered'
   | 'onSelect'
   | 'onView'
@@ -39,7 +39,6 @@ export interface SurfaceProps extends Pick<
   | 'isInset'
   | 'isFixed'
   | 'onTools'
-  | 'describeEdit'
   | 'describe'
 > {
   readonly scene: Scene;
@@ -72,26 +71,64 @@ export function Surface(props: SurfaceProps) {
   });
   const { width, height } = scene.plot;
   const hit = pointer && hitTest(scene, pointer);
+  const hasActions = use(HasActions);
+  const target = pointer && findActionTarget(scene, pointer, hasActions);
   return (
     <div
       ref={element}
       className={styles.surface}
       style={{ width }}
       data-over={hit?.on}
-      data-aims={props.aim !== null || undefined}
+      data-has-target={target !== null || undefined}
       role="img"
       aria-label={title}
       tabIndex={0}
     >
       <Layer width={width} height={height} draw={drawScene} />
       {!props.isInset && <Layer width={width} height={height} draw={drawPlayhead} />}
-      {props.aim && (
-        <TargetHighlight scene={scene} pointer={pointer} playhead={playhead} aim={props.aim} />
-      )}
-      <Hint {...props} pointer={pointer} />
+      {target && <TargetHighlight scene={scene} target={target} />}
+      {hasActions && <SelectionAnchor {...props} />}
+      <Hint {...props} pointer={pointer} target={target} />
       {scrollHint === 'now' && !props.isFixed && <ScrollHint onSeen={markSeen} />}
     </div>
   );
+}
+
+/** The point at which a menu opens when a key asks for the selected event's actions. */
+function SelectionAnchor({ scene: { plot }, selection }: SurfaceProps) {
+  if (selection === null) return null;
+  const { left, right, top } = plot.area;
+  const x = Math.max(left, Math.min(right, plot.xOf(selection)));
+  const style = { left: x, top: plot.rowOf(selection)?.y ?? top };
+  return <span className={styles.selection} style={style} data-selection />;
+}
+
+function findActionTarget(scene: Scene, point: Point, hasActions: ContextType<typeof HasActions>) {
+  const target = hasActions ? findClickTarget(scene, point, getReach()) : null;
+  return hasActions === 'messages' && target?.on !== 'event' ? null : target;
+}
+
+/**
+ * Selects what is at the point, and returns the target of the menu. Repeated clicks select each of
+ * the events at one point in turn.
+ */
+function select(props: SurfaceProps, point: Point, target: ToolTarget | null): ToolTarget | null {
+  const hit = hitTest(props.scene, point, props.selection);
+  const nearby = target?.on === 'event' ? target.event : null;
+  const event = hit.on === 'event' ? hit.event : nearby;
+  if (hit.on === 'verdict') props.onVerdict(hit.claim);
+  else if (hit.on === 'race') props.onRace?.(hit.race);
+  else props.onSelect(event);
+  return nearby !== null && event !== null ? { on: 'event', event } : target;
+}
+
+function toClient(surface: HTMLElement | null, { x, y }: Point): Point {
+  const { left = 0, top = 0 } = surface?.getBoundingClientRect() ?? {};
+  return { x: left + x, y: top + y };
+}
+
+function getReach(): number | undefined {
+  return matchMedia('(pointer: coarse)').matches ? FINGER_REACH : undefined;
 }
 
 interface SurfaceCallbacks {
@@ -115,17 +152,16 @@ function useGestures(
   const seek = useEffectEvent((at: number) => {
     props.onSeek(Math.round(Math.max(0, Math.min(timeScale.ends, at))));
   });
+  const hasActions = use(HasActions);
   const openMenu = useEffectEvent((point: Point) => {
-    const target = findTarget(props.scene, point, props.aim ?? 'any', props.playhead);
-    const { left = 0, top = 0 } = element.current?.getBoundingClientRect() ?? {};
-    if (target) props.onTools(target, { x: left + point.x, y: top + point.y });
+    const target = findMenuTarget(scene, point, props.playhead, getReach());
+    if (target) props.onTools(target, toClient(element.current, point));
   });
   const tap = useEffectEvent((point: Point) => {
-    if (props.aim) return openMenu(point);
-    const hit = hitTest(props.scene, point, props.selection);
-    if (hit.on === 'verdict') props.onVerdict(hit.claim);
-    else if (hit.on === 'race') props.onRace?.(hit.race);
-    else props.onSelect(hit.on === 'event' ? hit.event : null);
+    const target = select(props, point, findActionTarget(scene, point, hasActions));
+    const place: MenuPlace = { ...toClient(element.current, point), opener: 'point' };
+    if (target) props.onTools(target, place);
+    return target !== null;
   });
   const hover = useEffectEvent(callbacks.hover);
   const pass = useEffectEvent(callbacks.wheelIgnored);

@@ -1,25 +1,20 @@
-/** Highlights the target of the selected tool under the pointer. */
-import { findNearestArrow, lanesFromTop, findTarget, type TargetKind } from './aim.ts';
-import type { Point } from '../model/canvas/geometry.ts';
+/** Highlights the message or the part of a lane on which a click would act. */
+import { findArrow, lanesFromTop } from './aim.ts';
 import type { Scene } from './scene.ts';
 import styles from './aim.module.css';
 import type { ToolTarget } from './props.ts';
 
 export interface TargetHighlightProps {
   readonly scene: Scene;
-  readonly pointer: Point | null;
-  readonly aim: TargetKind;
-  readonly playhead: number;
+  readonly target: ToolTarget;
 }
 
-export function TargetHighlight({ scene, pointer, aim, playhead }: TargetHighlightProps) {
-  const target = pointer && findTarget(scene, pointer, aim, playhead);
-  if (!pointer || !target) return null;
+export function TargetHighlight({ scene, target }: TargetHighlightProps) {
   const { width, height } = scene.plot;
   return (
     <svg className={styles['aim']} width={width} height={height} aria-hidden="true">
       {target.on === 'event' ? (
-        <MessageHighlight scene={scene} pointer={pointer} />
+        <EventHighlight scene={scene} event={target.event} />
       ) : (
         <RangeHighlight scene={scene} target={target} />
       )}
@@ -27,11 +22,12 @@ export function TargetHighlight({ scene, pointer, aim, playhead }: TargetHighlig
   );
 }
 
-function MessageHighlight({ scene, pointer }: { readonly scene: Scene; readonly pointer: Point }) {
-  const arrow = findNearestArrow(scene, pointer);
-  if (!arrow) return null;
-  const points = arrow.points.map(({ x, y }) => `${x},${y}`).join(' ');
-  return <polyline className={styles['message']} points={points} />;
+function EventHighlight({ scene, event }: { readonly scene: Scene; readonly event: number }) {
+  const { plot } = scene;
+  const points = findArrow(scene, event)?.points.map(({ x, y }) => `${x},${y}`);
+  if (points) return <polyline className={styles['message']} points={points.join(' ')} />;
+  const row = plot.rowOf(event);
+  return row && <circle className={styles['stretch']} cx={plot.xOf(event)} cy={row.y} r={13} />;
 }
 
 interface RangeHighlightProps {

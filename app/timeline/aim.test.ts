@@ -1,6 +1,6 @@
-/** Click targets in the diagram, with and without a selected tool. */
+/** Targets of a click and of a context menu in the diagram. */
 import { expect, it } from 'vitest';
-import { lanesFromTop, findTarget } from './aim.ts';
+import { FINGER_REACH, findClickTarget, findMenuTarget, lanesFromTop } from './aim.ts';
 import type { Point } from '../model/canvas/geometry.ts';
 import { computeLayout } from './layout.ts';
 import { getTimeScale } from '../model/axis/time-scale.ts';
@@ -14,57 +14,57 @@ const scene = computeLayout(traceIndex, { ...options, view: fit(getTimeScale(tra
 const [top, next] = lanesFromTop(scene);
 const NOW = 4321;
 
-it('targets a lane when near it, and the gap when between two lanes', () => {
-  const x = (scene.plot.area.left + scene.plot.area.right) / 2;
-  expect(findTarget(scene, { x, y: top!.y - 10 }, 'lane', NOW)).toMatchObject({ lane: top!.lane });
-  const middle = (top!.y + next!.y) / 2;
-  expect(findTarget(scene, { x, y: middle }, 'gap', NOW)).toMatchObject({
-    lanes: [top!.lane, next!.lane],
-  });
+/** Nothing is drawn this late in the run. */
+const LATE = scene.plot.x(scene.ends) - 30;
+
+it('targets a lane when near it, and the gap between two lanes only for a context menu', () => {
+  expect(findClickTarget(scene, { x: LATE, y: top!.y - 10 })).toMatchObject({ lane: top!.lane });
+  const between = { x: LATE, y: (top!.y + next!.y) / 2 };
+  expect(findClickTarget(scene, between)).toBeNull();
+  expect(findMenuTarget(scene, between, NOW)).toMatchObject({ lanes: [top!.lane, next!.lane] });
 });
 
 it('targets the first gap above all lanes, and the last gap below them', () => {
   const x = scene.plot.area.right - 1;
   const lanes = lanesFromTop(scene).map(({ lane }) => lane);
-  const above = findTarget(scene, { x, y: 0 }, 'gap', NOW);
-  const below = findTarget(scene, { x, y: scene.plot.area.bottom }, 'gap', NOW);
+  const above = findMenuTarget(scene, { x, y: 0 }, NOW);
+  const below = findMenuTarget(scene, { x, y: scene.plot.area.bottom }, NOW);
   expect(above).toMatchObject({ lanes: lanes.slice(0, 2) });
   expect(below).toMatchObject({ lanes: lanes.slice(-2) });
 });
 
-it('uses the exact time of an event when pointing at its dot', () => {
-  const dot = scene.dots.find(({ events }) => traceIndex.trace.kind(events[0]!) === 'deliver')!;
-  const target = findTarget(scene, { x: dot.x + 3, y: dot.y - 2 }, 'lane', NOW);
-  expect(target).toMatchObject({ at: traceIndex.trace.at(dot.events[0]!) });
+it('targets the time at the pointer on a long call, and not the call’s start', () => {
+  const bar = scene.bars.find(({ left, right }) => right - left > 100)!;
+  const point = { x: bar.left + 60, y: (bar.top + bar.bottom) / 2 };
+  const at = expect.closeTo(scene.plot.at(point.x), -3);
+  const lane = traceIndex.trace.lane(bar.begun);
+  expect(findClickTarget(scene, point)).toEqual({ on: 'lane', lane, at });
 });
 
 it('rounds the time to pixel precision', () => {
-  const x = scene.plot.area.left + 123;
-  const target = findTarget(scene, { x, y: (top!.y + next!.y) / 2 }, 'gap', NOW);
-  const at = target?.on === 'gap' ? target.at : NaN;
-  expect(Math.abs(scene.plot.x(at) - x)).toBeLessThan(1.5);
+  const target = findClickTarget(scene, { x: LATE, y: top!.y });
+  const at = target?.on === 'lane' ? target.at : NaN;
+  expect(Math.abs(scene.plot.x(at) - LATE)).toBeLessThan(1.5);
   expect(String(at)).toMatch(/^\d{1,3}0+$/);
 });
 
 it('uses the playhead time when pointing at a lane’s name', () => {
-  expect(findTarget(scene, { x: 10, y: top!.y }, 'lane', NOW)).toMatchObject({ at: NOW });
+  expect(findMenuTarget(scene, { x: 10, y: top!.y }, NOW)).toMatchObject({ at: NOW });
 });
 
-it('finds a nearby message but not a distant one', () => {
+it('finds a nearby message, from further away for a finger', () => {
   const arrow = scene.arrows.find(({ end }) => end === 'head')!;
-  const middle = midpoint(arrow.points[0]!, arrow.points.at(-1)!);
-  expect(findTarget(scene, { ...middle, x: middle.x + 9 }, 'message', NOW)).toEqual({
-    on: 'event',
-    event: arrow.sent,
-  });
-  expect(findTarget(scene, { x: 10, y: 10 }, 'message', NOW)).toBeNull();
+  const { x, y } = midpoint(arrow.points[0]!, arrow.points.at(-1)!);
+  const message = { on: 'event', event: arrow.sent };
+  expect(findClickTarget(scene, { x: x - 9, y })).toEqual(message);
+  expect(findClickTarget(scene, { x: x - 24, y })).toBeNull();
+  expect(findClickTarget(scene, { x: x - 24, y }, FINGER_REACH)).toEqual(message);
 });
 
-it('prefers an event to its lane when no tool is selected', () => {
+it('prefers an event to its lane, and finds nothing on the axis', () => {
   const dot = scene.dots[0]!;
-  expect(findTarget(scene, dot, 'any', NOW)).toEqual({ on: 'event', event: dot.events[0] });
-  const axis = { x: 500, y: scene.plot.area.bottom + 40 };
-  expect(findTarget(scene, axis, 'any', NOW)).toBeNull();
+  expect(findClickTarget(scene, dot)).toEqual({ on: 'event', event: dot.events[0] });
+  expect(findMenuTarget(scene, { x: 500, y: scene.plot.area.bottom + 40 }, NOW)).toBeNull();
 });
 
 function midpoint(a: Point, b: Point): Point {

@@ -1,8 +1,8 @@
 /**
- * Tool targeting: finds the message, lane or gap at the pointer. It uses only the scene, so it
+ * Targets of actions: finds the message, lane or gap at the pointer. It uses only the scene, so it
  * needs no canvas.
  */
-import { distance, distanceTo, type Point } from '../model/canvas/geometry.ts';
+import { distanceTo, type Point } from '../model/canvas/geometry.ts';
 import { hitTest } from './hit.ts';
 import type { ArrowMark } from './marks/arrow-layout.ts';
 import type { Scene } from './scene.ts';
@@ -11,44 +11,67 @@ import type { ToolTarget } from './props.ts';
 /** Kind of target that a click can hit: anything, or only what the selected tool applies to. */
 export type TargetKind = 'any' | 'message' | 'lane' | 'gap';
 
-/** Hit radius for messages while a message tool is selected. */
-const MESSAGE_RADIUS = 24;
-/** Within this distance of a lane's centre, the target is the lane. */
-const LANE_RADIUS = 14;
-const DOT_RADIUS = 7;
+/** Distance in pixels within which a mouse reaches a mark. */
+const MOUSE_REACH = 12;
+/** A finger's target is 44 px wide. */
+export const FINGER_REACH = 22;
+/** Within this distance of a lane's centre, the lane has priority over a nearby message. */
+const LANE_RADIUS = 9;
 
-/** @param now playhead time, used when the pointer is over a lane's name */
-export function findTarget(
+/** Returns the target of a click. A click on the empty space between lanes has none. */
+export function findClickTarget(
   scene: Scene,
   point: Point,
-  aim: TargetKind,
-  now: number,
+  reach = MOUSE_REACH,
 ): ToolTarget | null {
-  const at = timeAt(scene, point, now);
-  switch (aim) {
-    case 'message': {
-      const arrow = findNearestArrow(scene, point);
-      return arrow && { on: 'event', event: getIdentifyingEvent(arrow) };
-    }
-    case 'lane': {
-      const lane = findNearestLane(scene, point);
-      return lane === null ? null : { on: 'lane', lane, at: dotTime(scene, point) ?? at };
-    }
-    case 'gap':
-      return findGap(scene, point, at);
-    case 'any': {
-      const hit = hitTest(scene, point);
-      if (hit.on === 'event') return { on: 'event', event: hit.event };
-      if (hit.on !== 'plot') return null;
-      const lane = findNearestLane(scene, point, LANE_RADIUS);
-      return lane === null ? findGap(scene, point, at) : { on: 'lane', lane, at };
-    }
+  const { plot } = scene;
+  const hit = hitTest(scene, point);
+  const at = timeAt(scene, point);
+  if (hit.on === 'event') {
+    if (isAtEvent(scene, point, hit.event)) return { on: 'event', event: hit.event };
+    // A role, a call or a partition began long before the time at the pointer.
+    const lane = plot.rowOf(hit.event)?.lane;
+    return lane === undefined ? findGap(scene, point, at) : { on: 'lane', lane, at };
   }
+  if (hit.on !== 'plot' || point.x < plot.area.left) return null;
+  const isOnLane = findNearestLane(scene, point, LANE_RADIUS) !== null;
+  const arrow = isOnLane ? null : findNearestArrow(scene, point, reach);
+  if (arrow) return { on: 'event', event: getIdentifyingEvent(arrow) };
+  const lane = findNearestLane(scene, point, reach);
+  return lane === null ? null : { on: 'lane', lane, at };
 }
 
-export function findNearestArrow({ arrows }: Scene, point: Point): ArrowMark | null {
+/**
+ * Returns the target of a context menu, which can also be the gap between two lanes.
+ * @param now playhead time, used when the pointer is among the lanes' names
+ */
+export function findMenuTarget(
+  scene: Scene,
+  point: Point,
+  now: number,
+  reach = MOUSE_REACH,
+): ToolTarget | null {
+  const target = findClickTarget(scene, point, reach);
+  if (target || hitTest(scene, point).on !== 'plot') return target;
+  const at = point.x < scene.plot.area.left ? Math.floor(now) : timeAt(scene, point);
+  const lane = findNearestLane(scene, point, reach);
+  return lane === null ? findGap(scene, point, at) : { on: 'lane', lane, at };
+}
+
+/** Returns the arrow that an event sent or ended. */
+export function findArrow({ arrows }: Scene, event: number): ArrowMark | undefined {
+  return arrows.find(({ sent, until }) => sent === event || until === event);
+}
+
+/** True if the pointer is at the event's time, or during the flight of its message. */
+function isAtEvent(scene: Scene, { x }: Point, event: number): boolean {
+  const xs = [scene.plot.xOf(event), ...(findArrow(scene, event)?.points ?? []).map((p) => p.x)];
+  return Math.min(...xs) - FINGER_REACH < x && x < Math.max(...xs) + FINGER_REACH;
+}
+
+function findNearestArrow({ arrows }: Scene, point: Point, radius: number): ArrowMark | null {
   let nearest: ArrowMark | null = null;
-  let min = MESSAGE_RADIUS;
+  let min = radius;
   for (const arrow of arrows) {
     const dist = distanceTo(arrow.points, point);
     if (dist < min) [nearest, min] = [arrow, dist];
@@ -64,7 +87,7 @@ export function lanesFromTop({ lanes }: Scene): readonly { lane: number; y: numb
     .filter(({ lane }) => !seen.has(lane) && seen.add(lane));
 }
 
-function findNearestLane({ lanes }: Scene, { y }: Point, radius = Infinity): number | null {
+function findNearestLane({ lanes }: Scene, { y }: Point, radius: number): number | null {
   let nearest: number | null = null;
   let min = radius;
   for (const mark of lanes) {
@@ -89,16 +112,9 @@ function getIdentifyingEvent({ sent, until, copy }: ArrowMark): number {
   return copy && until >= 0 ? until : sent;
 }
 
-/** Returns an event's exact time if the pointer is on its dot. */
-function dotTime({ dots, plot }: Scene, point: Point): number | null {
-  const dot = dots.find((one) => distance(one, point) < DOT_RADIUS);
-  return dot ? Math.round(plot.at(dot.x)) : null;
-}
-
 /** Returns the time at the pointer, rounded to pixel precision so that it reads well in lists. */
-function timeAt({ plot, ends }: Scene, { x }: Point, now: number): number {
-  if (x < plot.area.left - 4) return Math.floor(now);
-  const step = roundStep(plot.pixel);
+function timeAt({ plot, ends }: Scene, { x }: Point): number {
+  const step = roundStep(plot.at(x + 0.5) - plot.at(x - 0.5));
   return Math.max(0, Math.min(Math.round(plot.at(x) / step) * step, ends));
 }
 

@@ -18,7 +18,8 @@ import type { Scene } from './scene.ts';
 export interface GestureHandlers {
   look(view: TimeView): void;
   seek(at: number): void;
-  tap(point: Point): void;
+  /** Returns true if the click opened a menu. */
+  tap(point: Point): boolean;
   hover(point: Point | null): void;
   /** Opens the context menu at the point. */
   ask(point: Point): void;
@@ -196,10 +197,15 @@ export class Gestures {
   }
 
   private up(event: PointerEvent): void {
-    const gesture = this.press?.gesture;
+    const { press } = this;
+    const gesture = press?.gesture;
     if (gesture === 'menu') return;
     this.resetPress();
-    if (gesture === 'click') this.hand.tap(pointerPosition(event));
+    if (gesture !== 'click') return;
+    const hasMenu = this.hand.tap(pointerPosition(event));
+    // The `touchend` that follows must not take the focus from the menu.
+    if (hasMenu && press && event.pointerType === 'touch')
+      this.press = { ...press, gesture: 'menu' };
   }
 
   private scrub({ on, gesture }: Press, { x }: Point): void {

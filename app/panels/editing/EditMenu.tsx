@@ -1,91 +1,104 @@
-/** Context menu of the edits that are possible at the pointer. Loaded on first use. */
+/** Menu of the edits that are possible on a message, a node or the network. Loaded on first use. */
 import { DropdownMenu } from 'radix-ui';
-import { useState } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { PHONE, useMedia } from '../../ui/page/use-media.ts';
+import { defaultArrangement, isDefaultArrangement } from '../../model/run/arrangement.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
+import { arrange, player } from '../../session/player.ts';
+import { focusLaneHead, LaneItems } from '../../timeline/LaneMenu.tsx';
 import type { Edit, EditGroup } from './offers/edit.ts';
 import { applyEdit, inspectedTarget, laneOrder, withPlayhead } from './apply-edit.ts';
-import { useRestoreFocus } from '../../ui/page/restore-focus.ts';
 import { closeMenu, editorStore, type OpenMenu } from './editor-state.ts';
 import { getShortcut } from './edit-keys.ts';
-import { getEditGroups } from './offers/offers.ts';
+import { getMenuEdits } from './offers/menu-edits.ts';
 import type { EditTarget } from './offers/edit-context.ts';
+import { PointMenu } from './PointMenu.tsx';
 import styles from './edit-menu.module.css';
 
 export interface EditMenuProps {
   readonly menu: OpenMenu;
 }
 
-/** The first group of edits is expanded. The others are submenus. */
+/**
+ * After a click, the menu has the most useful edits and *More*. The full menu has the first group
+ * of edits expanded, and the others as submenus.
+ */
 export default function EditMenu({ menu: { run, target, at } }: EditMenuProps) {
-  const groups = getEditGroups(run, withPlayhead(target), laneOrder(run));
+  const { common, groups } = useMemo(
+    () => getMenuEdits(run, withPlayhead(target), laneOrder(run)),
+    [run, target],
+  );
+  const [wantsAll, setWantsAll] = useState(false);
+  const [opened, open] = useState<Submenu | null>(null);
   const first = target.on === 'network' ? null : (groups[0] ?? null);
-  const others = first ? groups.slice(1) : groups;
-  const phone = useMedia(PHONE);
-  useRestoreFocus();
+  const others = (first ? groups.slice(1) : groups)
+    .filter(({ sections }) => sections.some((edits) => edits.length > 0))
+    .map((offer) => ({ name: offer.name, items: <Sections offer={offer} /> }));
+  const lane = at.opener === 'name' && target.on === 'lane' ? [arrangeLane(run, target.lane)] : [];
+  const isBrief = at.opener !== undefined && first !== null && common.length > 0 && !wantsAll;
+  const submenus = isBrief ? lane : [...others, ...lane];
   return (
-    <DropdownMenu.Root
-      open
-      modal={false}
-      onOpenChange={(open) => {
-        if (!open) editorStore.setState(closeMenu);
-      }}
-    >
-      <DropdownMenu.Trigger asChild>
-        <span aria-hidden="true" className={styles['anchor']} style={{ left: at.x, top: at.y }} />
-      </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content
-          className={styles['menu'] ?? ''}
-          aria-label={first ? first.name : 'Actions on this run'}
-          // When placed beside the pointer, the menu can shift vertically until it is fully
-          // visible.
-          side={phone ? 'bottom' : 'right'}
-          align="start"
-          sideOffset={4}
-          collisionPadding={8}
-          onContextMenu={(event) => event.preventDefault()}
-          onCloseAutoFocus={(event) => event.preventDefault()}
-        >
-          <EditGroups first={first} others={others} showKeys={isInspected(run, target)} />
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
-    </DropdownMenu.Root>
-  );
-}
-
-interface EditGroupsProps {
-  readonly first: EditGroup | null;
-  readonly others: readonly EditGroup[];
-  readonly showKeys: boolean;
-}
-
-/** The menu's edit groups. A submenu opens beside the menu, or replaces the menu on a phone. */
-function EditGroups({ first, others, showKeys }: EditGroupsProps) {
-  const phone = useMedia(PHONE);
-  const [opened, open] = useState<EditGroup | null>(null);
-  const nonEmpty = others.filter(({ sections }) => sections.some((edits) => edits.length > 0));
-  if (opened) {
-    return (
-      <>
-        <NavigationItem name="Back" onNavigate={() => open(null)} />
-        <Sections offer={opened} titled />
-      </>
-    );
-  }
-  return (
-    <>
-      {first && <Sections offer={first} titled showKeys={showKeys} />}
-      {first && nonEmpty.length > 0 && <DropdownMenu.Separator className={styles['line'] ?? ''} />}
-      {nonEmpty.map((offer) =>
-        phone ? (
-          <NavigationItem key={offer.name} name={offer.name} onNavigate={() => open(offer)} on />
+    <PointMenu at={at} name={first?.name ?? 'Actions on this run'} onClose={close}>
+      <Page name={opened?.name ?? String(isBrief)}>
+        {opened ? (
+          <>
+            <NavigationItem name="Back" onNavigate={() => open(null)} />
+            <DropdownMenu.Label className={styles['name'] ?? ''}>{opened.name}</DropdownMenu.Label>
+            {opened.items}
+          </>
         ) : (
-          <Submenu key={offer.name} offer={offer} />
-        ),
-      )}
-    </>
+          <>
+            {isBrief && <Sections offer={{ ...first, sections: [common] }} titled />}
+            {!isBrief && first && (
+              <Sections offer={first} titled showKeys={isInspected(run, target)} />
+            )}
+            {first && <DropdownMenu.Separator className={styles['line'] ?? ''} />}
+            {isBrief && <NavigationItem name="More" onNavigate={() => setWantsAll(true)} on />}
+            {submenus.map((submenu) => (
+              <SubmenuItem key={submenu.name} submenu={submenu} onOpen={open} />
+            ))}
+          </>
+        )}
+      </Page>
+    </PointMenu>
   );
+}
+
+function close(): void {
+  editorStore.setState(closeMenu);
+}
+
+interface Submenu {
+  readonly name: string;
+  readonly items: ReactNode;
+}
+
+function arrangeLane({ trace }: OpenRun, lane: number): Submenu {
+  const items = (
+    <LaneItems
+      lane={lane}
+      trace={trace}
+      arrangement={player.getState().lanes ?? defaultArrangement(trace)}
+      onArrange={(next) => {
+        player.setState(arrange(isDefaultArrangement(next, trace) ? null : next));
+        // The header that opened the menu may have been replaced.
+        queueMicrotask(() => focusLaneHead(lane));
+      }}
+    />
+  );
+  return { name: 'Arrange the lane', items };
+}
+
+/** A page that replaces another takes the focus, because the chosen item is gone. */
+function Page({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  const page = useRef<HTMLDivElement>(null);
+  const shown = useRef(name);
+  useEffect(() => {
+    if (shown.current === name) return;
+    shown.current = name;
+    page.current?.querySelector<HTMLElement>('[role="menuitem"]')?.focus();
+  }, [name]);
+  return <div ref={page}>{children}</div>;
 }
 
 interface NavigationItemProps {
@@ -104,21 +117,30 @@ function NavigationItem({ name, onNavigate, on }: NavigationItemProps) {
         event.preventDefault();
         onNavigate();
       }}
+      onKeyDown={({ key }) => key === (on ? 'ArrowRight' : 'ArrowLeft') && onNavigate()}
     >
       {name} <span aria-hidden="true">{on ? '›' : '‹'}</span>
     </DropdownMenu.Item>
   );
 }
 
-function Submenu({ offer }: { readonly offer: EditGroup }) {
+interface SubmenuItemProps {
+  readonly submenu: Submenu;
+  readonly onOpen: (submenu: Submenu) => void;
+}
+
+/** A submenu opens beside the menu, or replaces the menu on a phone. */
+function SubmenuItem({ submenu, onOpen }: SubmenuItemProps) {
+  const phone = useMedia(PHONE);
+  if (phone) return <NavigationItem name={submenu.name} onNavigate={() => onOpen(submenu)} on />;
   return (
     <DropdownMenu.Sub>
       <DropdownMenu.SubTrigger className={styles['item'] ?? ''}>
-        {offer.name} <span aria-hidden="true">›</span>
+        {submenu.name} <span aria-hidden="true">›</span>
       </DropdownMenu.SubTrigger>
       <DropdownMenu.Portal>
         <DropdownMenu.SubContent className={styles['menu'] ?? ''} collisionPadding={8}>
-          <Sections offer={offer} />
+          {submenu.items}
         </DropdownMenu.SubContent>
       </DropdownMenu.Portal>
     </DropdownMenu.Sub>

@@ -13,13 +13,12 @@ import { reportPageError } from '../../ui/failures/page-error.ts';
 import { load } from '../../ui/page/loads.ts';
 import type { EditTarget } from './offers/edit-context.ts';
 import { findTool } from './tools.ts';
+import type { MenuPlace } from '../../timeline/actions.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
 
-/** The offers are loaded when a tool is first selected, or an edit's key is first pressed. */
+/** The offers are loaded when an edit's key is first pressed. */
 const loadOffers = load(() => import('./offers/offers.ts'));
 let offers: typeof Offers | null = null;
-
-editorStore.subscribe(({ tool }) => tool !== null && withOffers(() => undefined));
 
 function withOffers(act: (loaded: typeof Offers) => void): void {
   if (offers) return act(offers);
@@ -32,14 +31,20 @@ export function applyEdit({ interventions }: Edit): void {
   void intervene((before) => interventions.reduce(withIntervention, before));
 }
 
-/** Applies the selected tool to the target. Without a tool, opens the edit menu. */
-export function handlePointer(run: OpenRecording, target: EditTarget, at: ClientPoint): void {
+/** Opens the menu of a target's edits. */
+export function handlePointer(run: OpenRecording, target: EditTarget, at: MenuPlace): void {
   if (!isEditable(run)) return;
-  if (editorStore.getState().tool === null) return editorStore.setState(openMenu(run, target, at));
-  withOffers(() => {
-    const edit = getSelectedToolEdit(run, target);
-    if (edit) applyEdit(edit);
-  });
+  const isAtPlayhead = at.opener === 'name' || at.opener === 'node';
+  editorStore.setState(openMenu(run, isAtPlayhead ? withEffect(run, target) : target, at));
+}
+
+/**
+ * A fault at the end of the run would have no effect, so it moves to the start of the visible
+ * range. The menu's title gives the time.
+ */
+function withEffect({ trace }: OpenRecording, target: EditTarget): EditTarget {
+  if (target.on !== 'lane' || trace.lastBefore(target.at) < trace.length - 1) return target;
+  return { ...target, at: Math.max(0, Math.ceil(player.getState().view?.from ?? 0)) };
 }
 
 /** Handles a click on an event in a list. Applies the selected tool, or else jumps to the event. */
@@ -101,10 +106,15 @@ export function networkTarget(): EditTarget {
 }
 
 /** Opens the edit menu for the inspected target, at `at` or beside the focused element. */
-export function openInspectedMenu(at?: ClientPoint): void {
+export function openInspectedMenu(at?: MenuPlace): void {
   const { run, place } = current.getState();
   if (!run || !isEditable(run) || place !== 'lab') return;
   editorStore.setState(openMenu(run, inspectedTarget(run), at ?? pointNearFocus()));
+}
+
+/** Opens the most useful actions on the inspected target, as a click on it would. */
+export function openInspectedActions(): void {
+  openInspectedMenu({ ...pointNearFocus(), opener: 'point' });
 }
 
 /** Returns the point below a button at which its menu opens. */
@@ -121,10 +131,15 @@ export function laneOrder({ trace }: OpenRecording): readonly number[] {
   return [...pinned, ...lanes.filter((one) => !one.pinned)].map(({ lane }) => lane);
 }
 
-/** Returns a point inside the focused element or, for a table, inside its active row. */
+/** Returns a point in the focused element: at a table's active row, or a diagram's selection. */
 function pointNearFocus(): ClientPoint {
   const focused = document.activeElement;
   const row = document.getElementById(focused?.getAttribute('aria-activedescendant') ?? '');
-  const box = (row ?? focused ?? document.body).getBoundingClientRect();
+  const box = (
+    row ??
+    focused?.querySelector('[data-selection]') ??
+    focused ??
+    document.body
+  ).getBoundingClientRect();
   return { x: box.left + Math.min(box.width / 3, 240), y: box.top + Math.min(box.height / 2, 200) };
 }

@@ -1,7 +1,7 @@
 /** Edit commands for keyboard shortcuts and the command palette. */
 import { withRun } from '../../session/navigate.ts';
 import { editInspected, openInspectedMenu } from './apply-edit.ts';
-import { editorStore, showCommands, clearTool } from './editor-state.ts';
+import { editorStore, showCommands } from './editor-state.ts';
 import { current, dismissProblem } from '../../session/current.ts';
 import { player, clearSelection } from '../../session/player.ts';
 
@@ -27,9 +27,8 @@ export function listCommands(): void {
   withRun(() => editorStore.setState(showCommands(true)));
 }
 
-/** Deselects the tool if one is selected, and otherwise the event. */
+/** Dismisses a problem, and clears the selection. */
 export function clear(): void {
-  if (editorStore.getState().tool !== null) return editorStore.setState(clearTool);
   current.setState(dismissProblem);
   player.setState(clearSelection());
 }

@@ -1,7 +1,7 @@
 /** Editor state: the selected tool and the open menu. Neither is stored in the URL. */
 import type { EditTarget } from './offers/edit-context.ts';
 import type { ToolId } from './tools.ts';
-import type { ClientPoint } from '../../timeline/props.ts';
+import type { MenuPlace } from '../../timeline/actions.ts';
 import type { OpenRun, OpenRecording } from '../../model/run/open-run.ts';
 import { createStore } from '../../ui/page/state.ts';
 
@@ -18,7 +18,7 @@ export interface EditorState {
 export interface OpenMenu {
   readonly run: OpenRun;
   readonly target: EditTarget;
-  readonly at: ClientPoint;
+  readonly at: MenuPlace;
 }
 
 export const editorStore = createStore<EditorState>(() => ({
@@ -28,18 +28,7 @@ export const editorStore = createStore<EditorState>(() => ({
   typed: '',
 }));
 
-/** Selects a tool, or deselects it if it is already selected. */
-export function selectTool(tool: ToolId) {
-  return (state: EditorState): Partial<EditorState> => ({
-    tool: state.tool === tool ? null : tool,
-  });
-}
-
-export function clearTool(): Partial<EditorState> {
-  return { tool: null };
-}
-
-export function openMenu(run: OpenRun, target: EditTarget, at: ClientPoint) {
+export function openMenu(run: OpenRun, target: EditTarget, at: MenuPlace) {
   return (): Partial<EditorState> => ({ menu: { run, target, at } });
 }
 

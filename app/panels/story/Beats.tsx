@@ -1,4 +1,5 @@
-/** The steps of this run, as a list in the story panel. */
+/** The steps of this run, as a list box in the story panel: one tab stop, with arrow keys. */
+import { useId, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { currentEvent, player } from '../../session/player.ts';
 import { showStep } from '../../session/story-steps.ts';
@@ -20,14 +21,28 @@ export function Beats({ run }: { readonly run: OpenRun }) {
   const now = occurred.findLast(({ event, number }) => (step ? number === step : event <= reached));
   const otherwise = explainNoRace(run);
   const steps = useScrollToStep(run, now);
+  const id = useId();
+  const listBox = {
+    role: 'listbox',
+    tabIndex: 0,
+    'aria-label': 'Steps',
+    'aria-activedescendant': step === null ? undefined : `${id}${step}`,
+    onKeyDown: (event: KeyboardEvent) => chooseByKey(event, run),
+  };
   return (
     <>
       <h3 className={controls['heading']}>
         In this run: {variant.title} <KindBadge kind={variant.kind} />
       </h3>
-      <ol className={styles['beats']} ref={steps}>
+      <ol className={styles['beats']} ref={steps} {...(occurred.length > 0 && listBox)}>
         {occurred.map((beat) => (
-          <Beat key={beat.number} beat={beat} run={run} now={beat === now} />
+          <Beat
+            key={beat.number}
+            id={`${id}${beat.number}`}
+            beat={beat}
+            run={run}
+            now={beat === now}
+          />
         ))}
       </ol>
       {otherwise && (
@@ -39,28 +54,40 @@ export function Beats({ run }: { readonly run: OpenRun }) {
   );
 }
 
+function chooseByKey(event: KeyboardEvent, run: OpenRun): void {
+  const { step } = player.getState();
+  const last = getStorySteps(run).length;
+  const [up, down] = step === null ? [last, 1] : [step - 1, step + 1];
+  const next = { ArrowUp: up, ArrowDown: down, Home: 1, End: last }[event.key];
+  if (next === undefined) return;
+  event.preventDefault();
+  player.setState(showStep(run, Math.max(1, Math.min(last, next))));
+}
+
 interface BeatProps {
+  readonly id: string;
   readonly beat: Step;
   readonly run: OpenRun;
   readonly now: boolean;
 }
 
-function Beat({ beat, run, now }: BeatProps) {
+function Beat({ id, beat, run, now }: BeatProps) {
   const { text, event } = beat;
   const { trace } = run;
   const passed = useStore(player, (state) => currentEvent(state, trace) >= event);
+  const isChosen = useStore(player, ({ step }) => step === beat.number);
   return (
-    <li>
-      <button
-        type="button"
-        className={styles['beat']}
-        data-passed={passed || undefined}
-        aria-current={now ? 'step' : undefined}
-        onClick={() => player.setState(showStep(run, beat.number))}
-      >
-        <StepNumber step={beat} />
-        <span>{hasStory(run.lesson) ? <Prose text={text} /> : text}</span>
-      </button>
+    <li
+      id={id}
+      role="option"
+      aria-selected={isChosen}
+      className={styles['beat']}
+      data-passed={passed || undefined}
+      aria-current={now ? 'step' : undefined}
+      onClick={() => player.setState(showStep(run, beat.number))}
+    >
+      <StepNumber step={beat} />
+      <span>{hasStory(run.lesson) ? <Prose text={text} /> : text}</span>
     </li>
   );
 }

@@ -4,7 +4,6 @@ import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import type { ChallengeCard, ToolId } from '../../../sim-core/teaching/challenge.ts';
 import { describeTools } from '../../../sim-core/teaching/player-actions.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
-import { clearTool, editorStore } from '../../panels/editing/editor-state.ts';
 import { NARROW, useMedia } from '../../ui/page/use-media.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
@@ -84,7 +83,6 @@ function Instructions({ tools, isNeeded }: InstructionsProps) {
 function useShowSolution(run: OpenRun, isSolved: boolean): void {
   const show = useEffectEvent(() => {
     if (current.getState().before === null) return;
-    editorStore.setState(clearTool);
     current.setState(dismissPreviousRun);
     player.setState(showSolution(run));
   });

@@ -1,7 +1,6 @@
 /** List of the tools that a challenge allows, with how to use each by pointer and by keyboard. */
 import type { ToolId } from '../../../sim-core/teaching/challenge.ts';
 import { describeTools } from '../../../sim-core/teaching/player-actions.ts';
-import { ToolIcon } from '../../panels/editing/tool-icons.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { listSharedInstructions, TOOL_INSTRUCTIONS } from './tool-instructions.ts';
 import styles from './tool-guide.module.css';
@@ -22,12 +21,10 @@ export function ToolGuide({ tools }: { readonly tools: readonly ToolId[] }) {
 }
 
 function Instructions({ tool }: { readonly tool: ToolId }) {
-  const { icon, pointer, keyboard } = TOOL_INSTRUCTIONS[tool];
+  const { pointer, keyboard } = TOOL_INSTRUCTIONS[tool];
   return (
     <div>
-      <dt>
-        {`To ${describeTools([tool])}`} {icon && <ToolIcon tool={icon} />}
-      </dt>
+      <dt>{`To ${describeTools([tool])}`}</dt>
       <dd>
         <Prose text={pointer} />
       </dd>

@@ -1,4 +1,4 @@
-/** Diagram overlays: chips for the selected tool and the previous run, and context menus. */
+/** Diagram overlays: the chip for the previous run, the menu of actions and the palette. */
 import { lazy, Suspense, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { load } from '../../ui/page/loads.ts';
@@ -8,7 +8,7 @@ import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import { hasSpec, isEditable, type OpenRecording } from '../../model/run/open-run.ts';
 import { PreviousRunChip } from '../../panels/editing/PreviousRunChip.tsx';
-import { ToolHint } from '../../panels/editing/ToolHint.tsx';
+import { HasActions } from '../../timeline/actions.ts';
 import { editorStore, getOpenMenu, showCommands } from '../../panels/editing/editor-state.ts';
 import styles from './over-diagram.module.css';
 
@@ -26,10 +26,9 @@ export function DiagramOverlay({ run, children }: DiagramOverlayProps) {
   return (
     <div className={styles['over']}>
       <div className={styles['chips']}>
-        {isEditable(run) && <ToolHint />}
         {showsTimeline && isSingleRun && hasSpec(run) && <PreviousRunChip run={run} />}
       </div>
-      {children}
+      <HasActions value={isEditable(run)}>{children}</HasActions>
     </div>
   );
 }
@@ -44,7 +43,7 @@ export function EditMenus({ run }: { readonly run: OpenRecording }) {
       onFail={() => editorStore.setState(showCommands(false))}
     >
       <Suspense fallback={<PendingLoad />}>
-        {menu && <EditMenu key={`${menu.at.x} ${menu.at.y}`} menu={menu} />}
+        {menu && <EditMenu key={JSON.stringify([menu.at, menu.target])} menu={menu} />}
         {commands && <Commands run={run} />}
       </Suspense>
     </OverlayBoundary>

@@ -1,4 +1,4 @@
-/** Lab footer: the playback controls, and the tables, which open on request. */
+/** Lab footer: the stepper, the playback controls, and the tables, which open on request. */
 import { useRef } from 'react';
 import { useStore } from 'zustand';
 import { Section } from '../../ui/failures/Section.tsx';
@@ -9,7 +9,6 @@ import { Stepper } from '../../panels/stepper/Stepper.tsx';
 import { ChevronIcon } from '../../ui/controls/icons.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
-import { LessonButtons } from './LessonButtons.tsx';
 import { openPanel, useIsPanelOpen } from './keys/panels.ts';
 import { Splitter } from './Splitter.tsx';
 import { AfterDiagram } from '../../ui/controls/AfterDiagram.tsx';
@@ -38,17 +37,16 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
   return (
     <footer className={styles['foot']}>
       {open && <Splitter panel="tables" label="Height of the tables" box={box} size={size} />}
-      {hasSpec(run) && (
-        <Section name="The stepper" about={run}>
-          <Stepper run={run} />
-        </Section>
-      )}
-      <div className={styles['row']}>
-        <Section name="The playback controls" about={run}>
-          <Transport run={run} />
-        </Section>
-        <div className={styles['buttons']}>
-          <LessonButtons run={run} />
+      <div className={styles['controls']}>
+        {hasSpec(run) && (
+          <Section name="The stepper" about={run}>
+            <Stepper run={run} />
+          </Section>
+        )}
+        <div className={styles['row']}>
+          <Section name="The playback controls" about={run}>
+            <Transport run={run} isBrief={hasSpec(run)} />
+          </Section>
           <TablesToggle run={run} open={open} />
         </div>
       </div>

@@ -1,4 +1,4 @@
-/** Lane menu: controls for each lane and a reset button. Loaded on first use. */
+/** List of lanes in the View menu: controls for each lane and a reset button. */
 import { useStore } from 'zustand';
 import { arrange, player } from '../../session/player.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -17,7 +17,7 @@ import {
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './lanes-list.module.css';
 
-export default function LanesList({ run: { trace } }: { readonly run: OpenRecording }) {
+export function LanesList({ run: { trace } }: { readonly run: OpenRecording }) {
   const lanes = useStore(player, (state) => state.lanes) ?? defaultArrangement(trace);
   const hidden = lanes.lanes.some((lane) => lane.hidden);
   return (

@@ -73,7 +73,7 @@ export function PanelButton({ side }: Pick<SideProps, 'side'>) {
 }
 
 /** Selector for the controls in a sheet that navigate in the diagram. */
-const NAVIGATING_CONTROLS = 'li button, [data-leaves-story]';
+const NAVIGATING_CONTROLS = 'li button, [role="option"], [data-leaves-story]';
 
 /** The sheet covers the diagram, so it closes when a story link moves the playhead. */
 export function SideSheet({ side, children }: SideProps) {

@@ -3,15 +3,8 @@ import { useStore } from 'zustand';
 import { useSpan } from '../../session/span.ts';
 import { isAtEnd, player, setSpeed, SPEEDS } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
-import {
-  BackIcon,
-  ForwardIcon,
-  PauseIcon,
-  PlayIcon,
-  ToEndIcon,
-  ToStartIcon,
-} from '../../ui/controls/icons.tsx';
-import { step, toEnd, togglePlay, toStart } from '../../session/navigate.ts';
+import { BackIcon, ForwardIcon, PauseIcon, PlayIcon } from '../../ui/controls/icons.tsx';
+import { step, togglePlay } from '../../session/navigate.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { formatPosition } from './position.ts';
 import { hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
@@ -24,39 +17,33 @@ const Scrubber = lazyComponent(
   <div className={styles['scrubber']} />,
 );
 
-export function Transport({ run }: { readonly run: OpenRecording }) {
+export interface TransportProps {
+  readonly run: OpenRecording;
+  /** True if the View menu has the step buttons and the speed. */
+  readonly isBrief?: boolean;
+}
+
+export function Transport({ run, isBrief = false }: TransportProps) {
   return (
     <div role="group" aria-label="Playback" className={styles['transport']}>
       <div className={styles['buttons']}>
-        <TransportButton name="To start" keys="Home" onClick={toStart} icon={<ToStartIcon />} />
-        <TransportButton name="Step back" keys="←" onClick={() => step(-1)} icon={<BackIcon />} />
+        {!isBrief && <StepButton by={-1} />}
         <Play run={run} />
-        <TransportButton
-          name="Step forward"
-          keys="→"
-          onClick={() => step(1)}
-          icon={<ForwardIcon />}
-        />
-        <TransportButton name="To end" keys="End" onClick={toEnd} icon={<ToEndIcon />} />
+        {!isBrief && <StepButton by={1} />}
       </div>
       <Position run={run} />
       <Scrubber run={run} />
-      <Speed />
+      {!isBrief && <Speed />}
     </div>
   );
 }
 
-interface TransportButtonProps {
-  readonly name: string;
-  readonly keys: string;
-  readonly icon: React.ReactNode;
-  readonly onClick: () => void;
-}
-
-function TransportButton({ name, keys, icon, onClick }: TransportButtonProps) {
+/** Goes to the previous or the next event. */
+export function StepButton({ by }: { readonly by: -1 | 1 }) {
+  const [name, key] = by < 0 ? ['Step back', '←'] : ['Step forward', '→'];
   return (
-    <Button look="icon" aria-label={name} title={`${name} (${keys})`} onClick={onClick}>
-      {icon}
+    <Button look="icon" aria-label={name} title={`${name} (${key})`} onClick={() => step(by)}>
+      {by < 0 ? <BackIcon /> : <ForwardIcon />}
     </Button>
   );
 }
@@ -87,7 +74,7 @@ function Position({ run }: { readonly run: OpenRecording }) {
   return <span className={styles['position']}>{text}</span>;
 }
 
-function Speed() {
+export function Speed() {
   const speed = useStore(player, (state) => state.speed);
   return (
     <select

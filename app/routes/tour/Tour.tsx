@@ -4,8 +4,6 @@
  */
 import { useState } from 'react';
 import type { MessageName } from '../../../sim-core/spec/spec.ts';
-import { ToolIcon } from '../../panels/editing/tool-icons.tsx';
-import { findTool } from '../../panels/editing/tools.ts';
 import { Section } from '../../ui/failures/Section.tsx';
 import { takeFocus } from '../../ui/page/take-focus.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
@@ -17,7 +15,7 @@ import { describeDrop } from './narration.ts';
 import { parseStep, STEPS, toStepHash } from './steps.ts';
 import { FIRST_READ, useTourRun } from './tour-run.ts';
 import { TourDiagram } from './TourDiagram.tsx';
-import { useInteraction, type Interaction } from './use-interaction.ts';
+import { useInteraction } from './use-interaction.ts';
 import styles from './tour.module.css';
 
 export interface TourProps {
@@ -54,7 +52,9 @@ export function Tour({ query }: TourProps) {
           </div>
           <div className={styles['actions']}>
             {subject === 'drop' && (
-              <DropButtons interaction={interaction} dropped={dropped} onDrop={setDropped} />
+              <Button onClick={() => setDropped(dropped ? null : FIRST_READ)}>
+                {dropped ? 'Undo' : 'Do it for me'}
+              </Button>
             )}
             <p role="status">{interaction.status}</p>
           </div>
@@ -67,25 +67,6 @@ export function Tour({ query }: TourProps) {
         <StepButtons index={index} />
       </main>
     </div>
-  );
-}
-
-interface DropButtonsProps {
-  readonly interaction: Interaction;
-  readonly dropped: MessageName | null;
-  readonly onDrop: (message: MessageName | null) => void;
-}
-
-function DropButtons({ interaction: { hasTool, toggleTool }, dropped, onDrop }: DropButtonsProps) {
-  return (
-    <>
-      <Button aria-pressed={hasTool} data-state={hasTool ? 'on' : undefined} onClick={toggleTool}>
-        <ToolIcon tool="drop" /> {findTool('drop')?.name}
-      </Button>
-      <Button onClick={() => onDrop(dropped ? null : FIRST_READ)}>
-        {dropped ? 'Undo' : 'Do it for me'}
-      </Button>
-    </>
   );
 }
 

@@ -66,8 +66,8 @@ export const STEPS: readonly [TourStep, ...TourStep[]] = [
     subject: 'drop',
     title: 'Your turn: drop a message',
     text:
-      'Networks lose messages. Choose “Drop a message”, then click or tap B’s first request, ' +
-      'the highlighted arrow. By keyboard, select a message with ← or →, and press Delete.',
+      'Networks lose messages. Click or tap B’s first request, the highlighted arrow, and ' +
+      'choose “Drop”. By keyboard, select a message with ← or →, and press Delete.',
   },
   {
     subject: 'end',

@@ -10,14 +10,11 @@ import { findSend, SECOND_BOOKING, type TourRun } from './tour-run.ts';
 
 export interface Interaction {
   readonly selected: number | null;
-  /** True while the drop tool is selected. */
-  readonly hasTool: boolean;
   /** Response to the user's last action, or '' if there is none. */
   readonly status: string;
   readonly select: (event: number | null) => void;
   /** Drops the message of an event, or says why it cannot. */
   readonly drop: (event: number | null) => void;
-  readonly toggleTool: () => void;
 }
 
 /** State that lasts until the step or the run changes. */
@@ -35,9 +32,6 @@ export function useInteraction(
   onDrop: (message: MessageName | null) => void,
 ): Interaction {
   const [stored, setState] = useState<State | null>(null);
-  const [hasTool, setHasTool] = useState(false);
-  const isNewDrop = stored?.shown !== shown && Boolean(shown?.dropped);
-  if (hasTool && (subject !== 'drop' || isNewDrop)) setHasTool(false);
   const isCurrent = stored?.subject === subject && stored.shown === shown;
   const state = isCurrent ? stored : getInitialState(subject, shown);
   const isInteractive = subject === 'causes' || subject === 'drop';
@@ -52,20 +46,15 @@ export function useInteraction(
     if (message && !shown.dropped) onDrop(message);
     else setState({ ...state, refusal: shown.dropped ? ONE_AT_A_TIME : NO_MESSAGE });
   };
-  const toggleTool = (): void => {
-    setState({ ...state, refusal: null });
-    setHasTool(!hasTool);
-    onDrop(null);
-  };
   useKeys(isInteractive, {
     arrowleft: () => select(findNext(state, -1)),
     arrowright: () => select(findNext(state, 1)),
     delete: () => drop(state.selected),
     backspace: () => drop(state.selected),
-    escape: () => (hasTool ? setHasTool(false) : select(null)),
+    escape: () => select(null),
   });
-  const status = state.refusal ?? describeState(state, hasTool);
-  return { selected: state.selected, hasTool, status, select, drop, toggleTool };
+  const status = state.refusal ?? describeState(state);
+  return { selected: state.selected, status, select, drop };
 }
 
 const NO_MESSAGE = 'No message is selected. Press → until a message is sent or arrives.';
@@ -84,12 +73,11 @@ function findNext({ shown, selected }: State, by: Direction): number | null {
   return findNeighbour(listVisibleEvents(trace, false), from, by) ?? selected;
 }
 
-function describeState({ subject, shown, selected }: State, hasTool: boolean): string {
-  if (!shown || selected === null) return hasTool ? 'Now choose an arrow.' : '';
+function describeState({ subject, shown, selected }: State): string {
+  if (!shown || selected === null) return '';
   if (subject === 'causes') return describeCauses(shown.run, selected);
   const canDrop = !shown.dropped && messageAt(shown.run.trace, selected) !== null;
-  const pointer = hasTool ? 'choose its arrow' : 'use “Drop a message”';
-  const advice = canDrop ? ` Press Delete, or ${pointer}.` : '';
+  const advice = canDrop ? ' Press Delete, or choose “Drop” in its menu.' : '';
   return `${describeSelection(shown.run, selected)}${advice}`;
 }
 

@@ -42,8 +42,6 @@ export const PlayIcon = () => <Filled path="M4.5 2.5v11l9-5.5z" />;
 export const PauseIcon = () => <Filled path="M4 2.5h3v11H4zM9 2.5h3v11H9z" />;
 export const BackIcon = () => <Filled path="M3 3h2v10H3zM13 3v10L6 8z" />;
 export const ForwardIcon = () => <Filled path="M3 3v10l7-5zM11 3h2v10h-2z" />;
-export const ToStartIcon = () => <Filled path="M1.5 3H3v10H1.5zM8.5 3v10l-5-5zM14 3v10L9 8z" />;
-export const ToEndIcon = () => <Filled path="M13 3h1.5v10H13zM7.5 3v10l5-5zM2 3v10l5-5z" />;
 export const ViolatedIcon = () => <Filled path="M8 2l6.5 12h-13z" />;
 export const NoticedIcon = () => <Filled path="M8 1.5L14.5 8 8 14.5 1.5 8z" />;
 export const RefusedIcon = () => <Filled path="M3 3h10v10H3z" />;

@@ -88,7 +88,7 @@ function pairEdits({ at }: EditContext, [one, other]: NodePair): readonly Edit[]
 }
 
 /** Lists up to three nodes, and abbreviates a longer list. */
-function formatSide(names: readonly NodeId[]): string {
+export function formatSide(names: readonly NodeId[]): string {
   return names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(', ');
 }
 

@@ -7,9 +7,9 @@ import { SCENARIOS } from '../../../../scenarios/all.ts';
 import { prepareRun } from '../../../../sim-core/run/prepare.ts';
 import { SAMPLE, sampleRun } from '../../../testing/sample-run.ts';
 import { withIntervention } from './interventions.ts';
-import { findEdit, flattenEdits, getLocalEditGroups, getEditGroups, toolEdit } from './offers.ts';
+import { findEdit, flattenEdits, getLocalEditGroups, getEditGroups } from './offers.ts';
 import { resolveTarget, type EditTarget } from './edit-context.ts';
-import { TOOLS, findTool } from '../tools.ts';
+import { getMenuEdits } from './menu-edits.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 
 const store = sampleRun();
@@ -114,7 +114,7 @@ it('applies an edit after its event, so earlier events do not change', () => {
   const event = findFirst(store, 'deliver');
   const { at } = resolveTarget(store, { on: 'event', event });
   expect(at).toBe(store.trace.at(event) + 1);
-  const crash = toolEdit(store, findTool('crash')!, { on: 'event', event })!;
+  const crash = findEdit(store, { on: 'event', event }, 'crash')!;
   const { trace } = sampleRun({ interventions: crash.interventions });
   for (let before = 0; before <= event; before++) {
     expect(trace.event(before)).toEqual(store.trace.event(before));
@@ -179,24 +179,32 @@ it.each([
 
 it('partitions the lanes above a gap from those below, in display order', () => {
   const target = { on: 'gap', lanes: [2, 0], at: 1000 } as const;
-  const [partition] = toolEdit(store, findTool('wall')!, target, [2, 0, 1])!.interventions;
+  const [partition] = findEdit(store, target, 'partition', [2, 0, 1])!.interventions;
   const names = store.trace.nodes.map(({ name }) => name);
   const groups = [[names[2]], [names[0], names[1]]];
   expect(partition).toMatchObject({ fault: { wall: { type: 'groups', groups } } });
 });
 
-it.each(TOOLS.map((tool) => [tool.name, tool] as const))(
-  '%s has an edit for its target',
-  (_, tool) => {
-    const targets = {
-      message: { on: 'event', event: findFirst(store, 'send') },
-      lane: { on: 'lane', lane: 0, at: 10_000 },
-      gap: { on: 'gap', lanes: [0, 1], at: 10_000 },
-      any: { on: 'network', at: 0 },
-    } as const satisfies Record<string, EditTarget>;
-    expect(toolEdit(store, tool, targets[tool.aim])).not.toBeNull();
-  },
-);
+it('starts a menu with the few most useful edits of a message, a node or a gap', () => {
+  const listIds = (run: OpenRun, target: EditTarget) => {
+    const order = run.trace.nodes.map((_node, lane) => lane);
+    return getMenuEdits(run, target, order).common.map(({ id }) => id);
+  };
+  const message = { on: 'event', event: findFirst(store, 'send') } as const;
+  expect(listIds(store, message)).toEqual(['drop', 'delay', 'duplicate']);
+  const follower = { on: 'lane', lane: 2, at: 10_000 } as const;
+  expect(listIds(raft, follower)).toEqual(['crash', 'pause', 'hurry', 'isolate', 'partition']);
+  const crashed = { on: 'lane', lane: 1, at: healed.trace.ends - 1 } as const;
+  expect(listIds(healed, crashed)).toEqual(['restart', 'isolate', 'partition', 'heal']);
+  expect(listIds(store, { on: 'gap', lanes: [0, 1], at: 10_000 })[0]).toBe('partition');
+});
+
+it('offers every edit of a gap and of the network in the menu of the lane above', () => {
+  const [order, at] = [[2, 0, 1], 1000];
+  const { groups } = getMenuEdits(store, { on: 'lane', lane: 0, at }, order);
+  const ofGap = getEditGroups(store, { on: 'gap', lanes: [0, 1], at }, order);
+  expect(groups).toEqual(expect.arrayContaining(ofGap.filter(({ about }) => about !== 'node')));
+});
 
 function everyTarget({ trace }: OpenRun): EditTarget[] {
   const middle = Math.floor(trace.ends / 2);

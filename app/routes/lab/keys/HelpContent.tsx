@@ -24,10 +24,21 @@ export function HelpContent({ keys = KEYS }: { readonly keys?: readonly Key[] })
         zoom, and click an event to select it. The tables below the diagram contain the same
         information.
       </p>
+      {keys === KEYS && (
+        <p className={styles['words']}>
+          Click or tap a message to drop, delay or duplicate it. Click a lane, or its name, to
+          crash, pause or isolate the node. <b>More</b> has every other fault, including those of
+          the whole network.
+        </p>
+      )}
       <p className={styles['words']}>
-        The <b>Story</b> axis stretches the deciding messages and compresses idle time. The order of
-        events and the tick labels are true, but a slope is not a latency. Choose <b>Time</b> to
-        compare durations.
+        The strip beside the play button shows the whole run. Press it to move the playhead. Drag
+        the bar below it to pan, or the bar’s ends to zoom.
+      </p>
+      <p className={styles['words']}>
+        <b>View</b> has the axes. The <b>Elastic</b> axis stretches the deciding messages and
+        compresses idle time. The order of events and the tick labels are true, but a slope is not a
+        latency. Choose <b>Time</b> to compare durations.
       </p>
       <p className={styles['words']}>
         A <b>claim</b> is a property that is checked in every run.

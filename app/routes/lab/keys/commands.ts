@@ -3,9 +3,16 @@ import { MAX_SEED } from '../../../../sim-core/base/rng.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { KEYS, READ_ONLY_KEYS, type Key } from './keys.ts';
 import { showTable } from './panels.ts';
-import { showVerdict } from '../../../session/navigate.ts';
+import { showVerdict, step } from '../../../session/navigate.ts';
 import { present } from '../../../session/presenting.ts';
-import { player, setAxis, setViewKind, VIEW_KINDS } from '../../../session/player.ts';
+import {
+  player,
+  setAxis,
+  setSpeed,
+  setViewKind,
+  SPEEDS,
+  VIEW_KINDS,
+} from '../../../session/player.ts';
 import { hasTopology, listTabs, tabTitle } from '../../../session/tabs.ts';
 import { describeVerdict } from '../../../model/text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
@@ -14,14 +21,14 @@ import { redoLast, undo, vary } from '../../../session/change-run.ts';
 import { explore } from '../../../session/visit.ts';
 import { getShortcut } from '../../../panels/editing/edit-keys.ts';
 import { applyEdit, inspectedTarget, networkTarget } from '../../../panels/editing/apply-edit.ts';
-import { editorStore, selectTool } from '../../../panels/editing/editor-state.ts';
 import type { Edit, EditGroup } from '../../../panels/editing/offers/edit.ts';
 import {
   flattenEdits,
   getLocalEditGroups,
   getEditGroups,
 } from '../../../panels/editing/offers/offers.ts';
-import { TOOLS } from '../../../panels/editing/tools.ts';
+import { getStorySteps } from '../../../model/figure/steps.ts';
+import { showStep } from '../../../session/story-steps.ts';
 import { AXES } from '../../../model/axis/axis.ts';
 import { hasLogicalTime } from '../../../../sim-core/trace/annotations.ts';
 
@@ -52,7 +59,6 @@ export function listCommands(run: OpenRecording): readonly CommandGroup[] {
   const groups = [
     editGroup('Here', here),
     navigationGroup(run),
-    toolGroup(),
     ...nodes.map((offers) => editGroup(offers[0]?.name ?? '', offers)),
     ...network.map((offer) => editGroup(offer.name, [offer])),
     keyGroup(KEYS, [UNDO, REDO]),
@@ -88,10 +94,10 @@ function fullTitle({ short, title }: Edit): string {
 
 const VIEW_LABELS = { timeline: 'Show the timeline', topology: 'Show the topology' } as const;
 const AXIS_LABELS = {
-  story: 'Axis: story',
+  story: 'Axis: elastic time',
   physical: 'Axis: real time',
   logical: 'Axis: logical time',
-  warped: 'Axis: fitted time',
+  warped: 'Axis: compact time',
 } as const;
 
 function navigationGroup(run: OpenRecording): CommandGroup {
@@ -126,6 +132,7 @@ function navigationGroup(run: OpenRecording): CommandGroup {
         title: `Table: ${tabTitle(tab, trace)}`,
         act: () => showTable(tab),
       })),
+      ...playbackCommands(run),
     ],
   };
 }
@@ -139,14 +146,19 @@ function exploreCommands(run: OpenRecording): readonly PageCommand[] {
   ];
 }
 
-function toolGroup(): CommandGroup {
-  return {
-    name: 'Select a tool',
-    commands: TOOLS.map(({ id, name }) => ({
-      title: `Tool: ${name.toLowerCase()}`,
-      act: () => editorStore.setState(selectTool(id)),
+function playbackCommands(run: OpenRecording): readonly PageCommand[] {
+  return [
+    { title: 'Previous event', key: '←', act: () => step(-1) },
+    { title: 'Next event', key: '→', act: () => step(1) },
+    ...getStorySteps(run).map(({ number }) => ({
+      title: `Story step ${number}`,
+      act: () => player.setState(showStep(run, number)),
     })),
-  };
+    ...SPEEDS.map((speed) => ({
+      title: `Speed: ${speed}×`,
+      act: () => player.setState(setSpeed(speed)),
+    })),
+  ];
 }
 
 /** Lists the shortcuts whose action does not need the keyboard event. */

@@ -2,13 +2,8 @@
  * Keyboard shortcuts. They are ignored in text fields and when the focused control uses the key.
  */
 import { stepDifference } from '../../../session/comparison.ts';
-import { openInspectedMenu } from '../../../panels/editing/apply-edit.ts';
-import {
-  editorStore,
-  clearTool,
-  showCommands,
-  typeAhead,
-} from '../../../panels/editing/editor-state.ts';
+import { openInspectedActions, openInspectedMenu } from '../../../panels/editing/apply-edit.ts';
+import { editorStore, showCommands, typeAhead } from '../../../panels/editing/editor-state.ts';
 import { player, toggleCone } from '../../../session/player.ts';
 import { current, dismissPreviousRun } from '../../../session/current.ts';
 import { redoLast, undo } from '../../../session/change-run.ts';
@@ -128,9 +123,16 @@ export const KEYS: readonly Key[] = [
     act: partition,
   },
   {
+    shown: 'Enter',
+    keys: ['enter'],
+    words: 'in the diagram: open the actions on the selected message or node',
+    needsSpec: true,
+    act: openInspectedActions,
+  },
+  {
     shown: 'Shift F10',
     keys: ['contextmenu', 'shift+f10'],
-    words: 'open the menu for the selection (also the Menu key)',
+    words: 'list all actions on the selection (also the Menu key)',
     needsSpec: true,
     act: () => openInspectedMenu(),
   },
@@ -151,7 +153,7 @@ export const KEYS: readonly Key[] = [
   {
     shown: 'Esc',
     keys: ['escape'],
-    words: 'deselect the tool, or clear the selection',
+    words: 'close a menu, or clear the selection',
     act: clear,
   },
   { shown: '/', keys: ['/'], words: 'search the events', act: searchEvents },
@@ -182,7 +184,6 @@ function openRowMenu(event: MouseEvent): void {
   const row = event.target instanceof Element ? event.target.closest(EVENT_ROW) : null;
   if (!(row instanceof HTMLElement) || event.button !== 2) return;
   event.preventDefault();
-  editorStore.setState(clearTool);
   row.click();
   openInspectedMenu({ x: event.clientX, y: event.clientY });
 }
@@ -220,6 +221,7 @@ function isUsedByFocus({ target, key }: KeyboardEvent): boolean {
   // The code editor is in a shadow root, so its events come from the root's host.
   if (target.shadowRoot) return true;
   if (target.matches('input:not([type="checkbox"]), textarea, [contenteditable]')) return true;
+  if (key === 'Enter') return !target.matches('body, [role="img"]');
   if (key === ' ') return target.closest('button, a, select, input, [role="radio"]') !== null;
   if (key.startsWith('Page') && target.matches('aside')) return true;
   return NAVIGATION_KEYS.test(key) && target.closest(NAVIGABLE_CONTROLS) !== null;

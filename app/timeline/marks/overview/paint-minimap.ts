@@ -10,7 +10,9 @@ export function paintMinimap(brush: Brush, minimap: Minimap, palette: Palette): 
   const { left, top, bottom, rows, partitions, faults, breaks } = minimap;
   fillBox(brush, minimap, palette.lane, 4);
   const pen = { color: palette.wall, width: 1 };
+  brush.globalAlpha = 0.4;
   for (const partition of partitions) hatch(brush, { ...minimap, ...partition }, pen, 5);
+  brush.globalAlpha = 1;
   brush.fillStyle = palette.message;
   const pitch = rowHeight(minimap);
   rows.forEach((row, lane) => {

@@ -1,0 +1,32 @@
+/** Geometry of the scrubber's track, in percent of its width. */
+import type { TimeScale } from '../../model/axis/axis.ts';
+import { clamp, createFullScale, fit, isWhole, type TimeView } from '../../model/axis/view.ts';
+
+/** The part of the visible range that the user drags. */
+export type Grip = 'from' | 'until' | 'both';
+
+export function toPercent(at: number, scale: TimeScale): number {
+  return createFullScale(scale, 0, 100)(scale.toAxis(at));
+}
+
+/** Returns the view after a drag by some percent of the track. Null is the whole run. */
+export function dragRange(
+  before: TimeView | null,
+  grip: Grip,
+  by: number,
+  scale: TimeScale,
+): TimeView | null {
+  const track = createFullScale(scale, 0, 100);
+  const view = before ?? fit(scale);
+  let [left, right] = [toPercent(view.from, scale), toPercent(view.until, scale)];
+  const least = Math.min(right - left, MIN_WIDTH);
+  if (grip === 'from') left = Math.max(0, Math.min(left + by, right - least));
+  else if (grip === 'until') right = Math.min(100, Math.max(right + by, left + least));
+  else [left, right] = [left + by, right + by];
+  const toTime = (percent: number): number => scale.at(track.invert(percent));
+  const next = clamp({ from: toTime(left), until: toTime(right) }, scale);
+  return isWhole(next, scale) ? null : next;
+}
+
+/** One end of the range stops this far from the other. */
+const MIN_WIDTH = 1;
