@@ -52,7 +52,7 @@ async function inspectRun(page: Page, run: SampledRun): Promise<void> {
     await expect(statechart, link).toBeVisible();
     expect((await getState(page)).selected, link).toBe(event);
   }
-  await page.getByRole('button', { name: 'To end', exact: true }).click();
+  await page.getByRole('slider', { name: 'Time' }).press('End');
   await expectNoFailure(page, `${lesson}, at its end`);
 }
 

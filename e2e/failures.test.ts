@@ -85,7 +85,7 @@ freshTest('only an unusual link needs the schemas to load', async ({ page, brows
 freshTest(
   'a menu, list or comparison that fails to load breaks nothing else',
   async ({ page, browserErrors }) => {
-    const blockedScripts = /(?:LaneMenu|LanesList|EditMenu|Compare)-.*\.js$/;
+    const blockedScripts = /(?:LaneMenu|ViewOptions|EditMenu|Compare)-.*\.js$/;
     await page.route(blockedScripts, (route) => route.abort());
     const actions: readonly (() => Promise<void>)[] = [
       () => page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click(),
