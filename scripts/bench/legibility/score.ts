@@ -3,7 +3,7 @@
  * them. `docs/performance.md` states the rules.
  */
 import { count } from '../../../sim-core/base/format.ts';
-import { listHiddenCauses } from './causes.ts';
+import { isInWindow, listHiddenCauses } from './causes.ts';
 import { measureClutter } from './clutter.ts';
 import { findCoverage } from './coverage.ts';
 import { isReadable, recordPainting, type Diagram, type Painting } from './painting.ts';
@@ -38,11 +38,10 @@ export function scoreFigure({ frames, overview, required }: Figure): Failure[] {
   const paintings = (frames.length > 0 ? frames : [overview]).map(recordPainting);
   const ofFrames = paintings.flatMap((painting, index) => {
     const frame = frames.length > 0 ? index + 1 : null;
-    const known = paintings[index - 1]?.trace.length ?? 0;
     return [
       ...toFailures('clutter', frame, checkClutter(painting)),
       ...toFailures('causes', frame, checkCauses(painting)),
-      ...toFailures('coverage', frame, checkFading(painting, known)),
+      ...toFailures('coverage', frame, checkFading(painting, paintings[index - 1])),
       ...toFailures('room', frame, checkRoom(painting)),
     ];
   });
@@ -87,19 +86,16 @@ function checkRoom({ scene: { plot }, trace, visible }: Diagram): string[] {
   ];
 }
 
-/**
- * A frame may fade the past, but not everything that is new in it too.
- * @param known the number of events that the previous frame had
- */
-function checkFading({ arrows }: Painting, known: number): string[] {
-  const isAllFaded = !arrows.some(({ isForeground }) => isForeground);
-  const hasNewArrow = arrows.some(({ until }) => until >= known);
-  return isAllFaded && hasNewArrow ? ['every arrow is faded'] : [];
+/** A frame may fade the past, but not also all the arrows that end after the previous frame. */
+function checkFading({ arrows }: Painting, previous: Diagram | undefined): string[] {
+  if (arrows.some(({ isForeground }) => isForeground)) return [];
+  const past = previous?.trace.data.kind.findLastIndex((_, event) => isInWindow(previous, event));
+  return arrows.some(({ until }) => until > (past ?? -1)) ? ['every arrow is faded'] : [];
 }
 
 /** A figure must label a message. If its run has none, it must have some text on its lanes. */
 function checkContent(paintings: readonly Painting[], { trace }: Diagram): string[] {
-  const hasMessages = Array.from(trace.data.kind).some((_, event) => trace.kind(event) === 'send');
+  const hasMessages = trace.data.kind.some((_, event) => trace.kind(event) === 'send');
   const hasContent = paintings.some((painting) => {
     const { arrows, texts, scene } = painting;
     const candidates = hasMessages
