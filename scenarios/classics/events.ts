@@ -13,6 +13,11 @@ export function step(when: Beat['when'], label: string, text: string): Beat {
   return { when, label, text: text.replace(/\s+/g, ' ') };
 }
 
+/** Marks a step that tells more than its event and that event's causal past. */
+export function looksBeyond(beat: Beat): Beat {
+  return { ...beat, looksBeyond: true };
+}
+
 export function sends(type: string, filter: Filter = {}): Pattern {
   return { kind: 'send', type, ...filter };
 }

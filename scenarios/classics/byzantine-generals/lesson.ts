@@ -73,17 +73,17 @@ export const lesson = defineLesson(declared, {
     step(
       sends('order'),
       'The commander orders',
-      'The commander sends an order to each lieutenant.',
+      'Commander C sends an order to each lieutenant. The order to {peer} is to {v}.',
     ),
     step(
       draws('lie'),
-      'A traitor lies',
-      'A traitor sends a different order than a loyal general would.',
+      '{node} lies',
+      '{node} is a traitor, and sends a different order than a loyal general would.',
     ),
     step(
       draws('flag'),
-      'A lieutenant decides',
-      'A lieutenant takes the majority. A missing message counts as retreat.',
+      '{node} decides',
+      '{node} takes the majority and {text}. A missing message counts as retreat.',
     ),
     step(
       { violated: 'loyal-lieutenants-agree' },
@@ -93,7 +93,7 @@ export const lesson = defineLesson(declared, {
     step(
       { violated: 'a-loyal-commander-is-obeyed' },
       'A loyal order is disobeyed',
-      'A loyal lieutenant acts against the order of a loyal commander.',
+      '{node}, a loyal lieutenant, acts against the order of a loyal commander.',
     ),
   ],
 });

@@ -1,7 +1,7 @@
 /** Lesson: FIFO, causal and total order. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { draws, step } from '../events.ts';
+import { draws, looksBeyond, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -83,22 +83,24 @@ export const lesson = defineLesson(declared, {
     step(
       draws('span start'),
       'A post is held back',
-      'This post has arrived too early, and waits in the hold-back queue.',
+      '{node} receives a post too early, and keeps it in the hold-back queue.',
     ),
     step(
       { violated: 'fifo-q1-before-q2' },
       'Q2 before Q1',
-      'A user delivers Alice’s second question before her first.',
+      '{node} delivers Alice’s second question before her first.',
     ),
     step(
       { violated: 'causal-q1-before-its-answer' },
       'An effect comes first',
-      'A user delivers a post before Q1, which its author had already seen or sent.',
+      '{node} delivers a post before Q1, which its author had already seen or sent.',
     ),
-    step(
-      { violated: 'total-one-order-for-all' },
-      'The screens differ',
-      'The users have delivered the same posts in different orders.',
+    looksBeyond(
+      step(
+        { violated: 'total-one-order-for-all' },
+        'The screens differ',
+        'The users have delivered the same posts in different orders.',
+      ),
     ),
   ],
 });

@@ -1,7 +1,7 @@
 /** Lesson: Chain replication. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { receives, returns, step } from '../events.ts';
+import { looksBeyond, receives, returns, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -85,24 +85,26 @@ export const lesson = defineLesson(declared, {
     step(
       receives('update'),
       'The head has the update',
-      'The first update reaches the head. It has not committed yet.',
+      'The update with value {value} reaches {node}, the head. It has not committed yet.',
     ),
     step(readsOne, 'A read returns 1', 'The reader sees the first update.'),
-    step({ kind: 'crash' }, 'A server crashes', 'A server crashes, and loses its history.'),
+    step({ kind: 'crash' }, '{node} crashes', '{node} crashes, and loses its history.'),
     step(
       returns('read', { data: { value: 0 }, after: readsOne }),
       'A later read returns 0',
-      'This read began after that one, but returns the older value.',
+      'An earlier read returned 1. This read began after it, but returns the older value, 0.',
     ),
     step(
       { violated: 'linearizable' },
       'Not linearizable',
       'No order of these operations respects true time.',
     ),
-    step(
-      { violated: 'all-writes-return' },
-      'The write is stuck',
-      'The update or its reply never arrived, so the write does not return.',
+    looksBeyond(
+      step(
+        { violated: 'all-writes-return' },
+        'The write is stuck',
+        'The update or its reply never arrived, so the write does not return.',
+      ),
     ),
   ],
 });

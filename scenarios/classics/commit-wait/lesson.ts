@@ -67,7 +67,7 @@ export const lesson = defineLesson(declared, {
     step(
       marks('choose', { node: 'S1' }),
       'S1 timestamps T1',
-      'S1 takes the latest end of its interval as the timestamp of T1.',
+      'S1 takes the latest end of its interval, {data}, as the timestamp of T1.',
     ),
     step(
       marks('reply', { node: 'S1' }),
@@ -77,7 +77,7 @@ export const lesson = defineLesson(declared, {
     step(
       marks('choose', { node: 'S2' }),
       'S2 timestamps T2',
-      'T2 has started after T1 committed. S2 takes its timestamp from another clock.',
+      'T2 has started after T1 committed. S2 takes its timestamp, {data}, from another clock.',
     ),
     step(
       { violated: 'external-consistency' },

@@ -1,7 +1,7 @@
 /** Lesson: Consistency models and CAP. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { returns, step } from '../events.ts';
+import { looksBeyond, returns, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -81,7 +81,11 @@ export const lesson = defineLesson(declared, {
   },
   story: [
     step(returns('write', { node: 'P1' }), 'P1’s write returns', 'P1’s write of x has completed.'),
-    step(returns('read', { node: 'P3' }), 'P3 reads z', 'P3 checks whether P2 has written z.'),
+    step(
+      returns('read', { node: 'P3' }),
+      'P3 reads z',
+      'P3 checks whether P2 has written z, and reads {value}.',
+    ),
     step(
       { violated: 'linearizable' },
       'Not linearizable',
@@ -97,10 +101,12 @@ export const lesson = defineLesson(declared, {
       'Not causally consistent',
       'P3 has seen z, but it misses x, on which z depends.',
     ),
-    step(
-      { violated: 'every-process-finishes' },
-      'A process does not finish',
-      'A process that gets no reply from the leader, or that crashes, does not finish.',
+    looksBeyond(
+      step(
+        { violated: 'every-process-finishes' },
+        'A process does not finish',
+        'A process that gets no reply from the leader, or that crashes, does not finish.',
+      ),
     ),
   ],
 });

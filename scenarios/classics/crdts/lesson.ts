@@ -1,7 +1,7 @@
 /** Lesson: CRDTs. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { marks, step } from '../events.ts';
+import { looksBeyond, marks, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -92,15 +92,19 @@ export const lesson = defineLesson(declared, {
       'Milk is added again',
       'The phone adds milk again, with a new tag.',
     ),
-    step(
-      { violated: 'a-removed-item-stays-removed' },
-      'The milk is still there',
-      'A cart ends with the milk, although the last edit removed it.',
+    looksBeyond(
+      step(
+        { violated: 'a-removed-item-stays-removed' },
+        'The milk is still there',
+        'A cart ends with the milk, although the last edit removed it.',
+      ),
     ),
-    step(
-      { violated: 'no-add-is-lost' },
-      'An add is lost',
-      'A cart ends without an item that was added and not removed afterwards.',
+    looksBeyond(
+      step(
+        { violated: 'no-add-is-lost' },
+        'An add is lost',
+        'A cart ends without an item that was added and not removed afterwards.',
+      ),
     ),
   ],
 });

@@ -76,26 +76,22 @@ export const lesson = defineLesson(declared, {
   },
   story: [
     step(marks('delete', { node: 'R1' }), 'R1 deletes x', 'R1 deletes its copy of x.'),
-    step(
-      marks('delete', { nth: 2 }),
-      'The tombstone spreads',
-      'A second replica learns of the delete.',
-    ),
+    step(marks('delete', { nth: 2 }), 'The tombstone spreads', '{node} learns of the delete.'),
     step(
       { kind: 'timerFired', type: 'expire' },
-      'The tombstones expire',
-      'This replica drops its tombstone, and no longer knows that x was deleted.',
+      'The tombstone expires',
+      '{node} drops its tombstone, and no longer knows that x was deleted.',
     ),
     step(marks('delete', { node: 'R4' }), 'R4 learns of the delete', 'The tombstone reaches R4.'),
     step(
       flags('stops'),
-      'A replica loses interest',
-      'This replica has called one that knew the rumour, and stops spreading it.',
+      '{node} loses interest',
+      '{node} has called a replica that knew the rumour, and stops spreading it.',
     ),
     step(
       { violated: 'a-deleted-entry-stays-deleted' },
       'x comes back',
-      'This replica has no tombstone, so it takes x for a new entry.',
+      '{node} has no tombstone, so it takes x for a new entry.',
     ),
   ],
 });

@@ -72,23 +72,26 @@ export const lesson = defineLesson(declared, {
   story: [
     step(
       marks('send'),
-      'A send gets timestamp 1',
-      'A process increments its clock, and puts the timestamp in its message.',
+      'A send gets timestamp {data}',
+      '{node} increments its clock to {data}, and puts that timestamp in its message.',
     ),
     step(
       marks('receive'),
       'The first receive',
-      'This receive happens after its send, so it should get a larger timestamp.',
+      `{node} gives its receive timestamp {data}. A receive happens after its send, so it should get
+        a larger timestamp.`,
     ),
     step(
       { violated: 'a-b-implies-l-a-l-b' },
       'No larger than its cause',
-      'This event’s timestamp is no larger than that of an event that happened before it.',
+      `{node}’s {label} gets timestamp {data}, which is no larger than that of an event that
+        happened before it.`,
     ),
     step(
       { violated: 'l-a-l-b-implies-a-b' },
       'Ordered, but concurrent',
-      'The timestamps of this event and another one differ, although no chain connects the two.',
+      `{node}’s {label} gets timestamp {data}. Another event has a different timestamp, although no
+        chain connects the two.`,
     ),
   ],
 });

@@ -1,7 +1,7 @@
 /** Lesson: Nakamoto consensus. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { flags, sends, step } from '../events.ts';
+import { flags, looksBeyond, sends, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -79,10 +79,12 @@ export const lesson = defineLesson(declared, {
       'The merchant ships',
       'The payment has enough confirmations, so the merchant ships the goods.',
     ),
-    step(
-      sends('chain', { node: 'attacker' }),
-      'The fork is published',
-      'The secret fork is now the longest chain, and the attacker publishes it.',
+    looksBeyond(
+      step(
+        sends('chain', { node: 'attacker' }),
+        'The fork is published',
+        'The secret fork is now the longest chain, and the attacker publishes it.',
+      ),
     ),
     step(
       { violated: 'a-confirmed-payment-stays' },

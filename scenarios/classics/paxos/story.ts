@@ -4,33 +4,40 @@ import { draws, sends, step } from '../events.ts';
 export const story = [
   step(
     draws('quorum'),
-    'A majority promises',
-    'A proposer has promises from a majority, and may start phase 2.',
+    'A majority for {name}',
+    `{node} has promises for {name} from {nodes.0} and {nodes.1}. With this majority, it may start
+      phase 2.`,
   ),
   step(
     draws('quorum', { nth: 2 }),
-    'Another ballot has promises',
-    'A second ballot completes phase 1. Its majority overlaps the first one.',
+    'A majority for {name}',
+    `{node} completes phase 1 of {name} with {nodes.0} and {nodes.1}. This majority overlaps the
+      first one.`,
   ),
   step(
     sends('reject'),
-    'A ballot is rejected',
-    'This acceptor has promised a higher ballot, and rejects the request.',
+    'Ballot {ballot} is rejected',
+    '{node} has promised a higher ballot, so it rejects {peer}’s ballot {ballot}.',
   ),
   step(
     draws('quorum', { nth: 3 }),
-    'A proposer comes back',
-    'A proposer has retried with a higher ballot, and has a majority.',
+    '{node} is back: {name}',
+    '{node} has retried with {name}, and has promises from {nodes.0} and {nodes.1}.',
   ),
-  step(draws('flag'), 'A value is chosen', 'A majority has accepted one value in one ballot.'),
+  step(
+    draws('flag'),
+    'A value is chosen',
+    'A majority has accepted one value in one ballot, so {text}.',
+  ),
   step(
     { kind: 'restart', node: 'A1' },
-    'An acceptor restarts',
+    'A1 restarts',
     'A1 restarts, and knows only what its disk holds.',
   ),
   step(
     { violated: 'agreement' },
-    'A second value is chosen',
-    'A majority accepts a different value, which breaks agreement.',
+    '{data} is chosen too',
+    `{node} {label} with the value {data}. A majority has now accepted a second value, which breaks
+      agreement.`,
   ),
 ];

@@ -1,7 +1,7 @@
 /** Lesson: Clock skew and last write wins. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { sends, step } from '../events.ts';
+import { looksBeyond, sends, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -79,10 +79,12 @@ export const lesson = defineLesson(declared, {
       'R3 makes the last edit',
       'R3 has seen edit 2, and makes edit 3.',
     ),
-    step(
-      { violated: 'the-last-edit-wins' },
-      'An older edit wins',
-      'An older edit has the highest timestamp, so the replicas discard edit 3.',
+    looksBeyond(
+      step(
+        { violated: 'the-last-edit-wins' },
+        'An older edit wins',
+        'An older edit has the highest timestamp, so the replicas discard edit 3.',
+      ),
     ),
   ],
 });

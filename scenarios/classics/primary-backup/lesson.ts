@@ -1,7 +1,7 @@
 /** Lesson: Primary-backup replication. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { sends, step } from '../events.ts';
+import { looksBeyond, sends, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -78,10 +78,12 @@ export const lesson = defineLesson(declared, {
     ],
   },
   story: [
-    step(
-      { kind: 'timerFired', node: 'views' },
-      'S1 is suspected',
-      'The view service has missed the pings of S1, and announces view 2.',
+    looksBeyond(
+      step(
+        { kind: 'timerFired', node: 'views' },
+        'S1 is suspected',
+        'The view service has missed the pings of S1, and announces view 2.',
+      ),
     ),
     step(
       sends('transfer', { node: 'S2' }),
@@ -91,17 +93,21 @@ export const lesson = defineLesson(declared, {
     step(
       sends('reject', { node: 'S2', data: { view: 2 } }),
       'The old view is rejected',
-      'S2 rejects a request from view 1, which tells S1 that it has been replaced.',
+      'S2 rejects a request from view 1. The rejection says that {peer} has been replaced.',
     ),
-    step(
-      { violated: 'acknowledged-writes-survive' },
-      'A write is lost',
-      'The new primary lacks a write that the old one acknowledged.',
+    looksBeyond(
+      step(
+        { violated: 'acknowledged-writes-survive' },
+        'A write is lost',
+        'The new primary lacks a write that the old one acknowledged.',
+      ),
     ),
-    step(
-      sends('reply', { node: 'S1', data: { view: 1 }, after: sends('reply', { node: 'S2' }) }),
-      'S1 still answers',
-      'S1 answers as primary, although S2 has already served a request in view 2.',
+    looksBeyond(
+      step(
+        sends('reply', { node: 'S1', data: { view: 1 }, after: sends('reply', { node: 'S2' }) }),
+        'S1 still answers',
+        'S1 answers as primary, although S2 has already served a request in view 2.',
+      ),
     ),
     step(
       { violated: 'linearizable' },

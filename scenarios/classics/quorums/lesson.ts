@@ -68,20 +68,20 @@ export const lesson = defineLesson(declared, {
   story: [
     step(
       receives('store'),
-      'One replica has the write',
-      'The write reaches its first replica, and is not yet complete.',
+      '{node} has the write',
+      'The write of {value} reaches its first replica, {node}, and is not yet complete.',
     ),
     step(readsOne, 'A read returns 1', 'This read’s quorum includes a replica with the new value.'),
     step(
       sends('store', { node: 'reader' }),
       'The reader stores it too',
-      'The reader copies the new value to other replicas.',
+      'The reader sends the new value, {value}, to {peer} to store.',
     ),
     step(returns('write'), 'The write completes', 'Two replicas have acknowledged the write.'),
     step(
       returns('read', { data: { value: 0 }, after: readsOne }),
       'A later read returns 0',
-      'This read began after that one, but returns the older value.',
+      'An earlier read returned 1. This read began after it, but returns the older value, 0.',
     ),
     step(
       { violated: 'linearizable' },

@@ -95,13 +95,13 @@ export const lesson = defineLesson(declared, {
     ),
     step(
       flags('goes home'),
-      'A doctor goes home',
-      'This doctor saw the other on call, and has committed.',
+      '{node} goes home',
+      '{node} saw the other doctor on call, and has committed.',
     ),
     step(
       flags('is aborted'),
       'A transaction is aborted',
-      'The database has aborted this transaction, so the doctor stays on call.',
+      'The database has aborted {node}’s transaction, so {node} stays on call for now.',
     ),
     step(
       { violated: 'a-doctor-is-on-call' },

@@ -70,9 +70,13 @@ export const lesson = defineLesson(declared, {
     step(
       draws('cut', { nth: 2 }),
       'A marker arrives',
-      'This bank gets its first marker. It records its balance and sends markers too.',
+      '{node} gets its first marker. It records its balance and sends markers too.',
     ),
-    step(draws('cut', { nth: 3 }), 'A third bank records', 'A third bank records its balance.'),
+    step(
+      draws('cut', { nth: 3 }),
+      '{node} records too',
+      '{node} is the third bank to record its balance.',
+    ),
     step(
       { violated: 'the-snapshot-has-all-the-money' },
       'The total is wrong',

@@ -1,7 +1,7 @@
 /** Lesson: The two generals problem. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { draws, receives, sends, step } from '../events.ts';
+import { draws, looksBeyond, receives, sends, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -83,17 +83,21 @@ export const lesson = defineLesson(declared, {
     step(
       { kind: 'lose' },
       'A messenger is captured',
-      'The enemy captures a messenger. The sender cannot tell.',
+      'The enemy captures a messenger from {peer} to {node}. {peer} cannot tell.',
     ),
-    step(
-      draws('cut'),
-      'Dawn',
-      'At dawn, each general decides from the messages that he has received.',
+    looksBeyond(
+      step(
+        draws('cut'),
+        'Dawn',
+        'At dawn, each general decides from the messages that he has received.',
+      ),
     ),
-    step(
-      { violated: 'both-attack-or-neither' },
-      'One attacks alone',
-      'One general attacks, and the other waits.',
+    looksBeyond(
+      step(
+        { violated: 'both-attack-or-neither' },
+        'One attacks alone',
+        'One general attacks, and the other waits.',
+      ),
     ),
   ],
 });

@@ -1,7 +1,7 @@
 /** Lesson: Two-phase commit. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { draws, sends, step } from '../events.ts';
+import { draws, looksBeyond, sends, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -80,7 +80,7 @@ export const lesson = defineLesson(declared, {
     step(
       draws('span start'),
       'A yes vote: in doubt',
-      'A participant votes yes. It has now promised to commit if it is asked to.',
+      '{node} votes yes. It has now promised to commit if it is asked to.',
     ),
     step(
       { kind: 'crash', node: 'coordinator' },
@@ -92,13 +92,23 @@ export const lesson = defineLesson(declared, {
       'It restarts',
       'The coordinator restarts, and announces abort unless its log says commit.',
     ),
-    step(sends('decision'), 'The decision is sent', 'The coordinator announces an outcome.'),
-    step(sends('vote', { nth: 3 }), 'The third vote', 'A third participant votes.'),
+    step(
+      sends('decision'),
+      'It sends {outcome}',
+      'The coordinator announces the outcome: {outcome}.',
+    ),
+    step(sends('vote', { nth: 3 }), '{node} votes {yes}', '{node} casts the third vote: {yes}.'),
     step(
       { violated: 'all-decide-alike' },
       'The outcome is split',
       'One participant has committed, and another has aborted.',
     ),
-    step({ violated: 'all-decide' }, 'Blocked forever', 'A participant never learns the outcome.'),
+    looksBeyond(
+      step(
+        { violated: 'all-decide' },
+        'Blocked forever',
+        'A participant never learns the outcome.',
+      ),
+    ),
   ],
 });

@@ -71,22 +71,24 @@ export const lesson = defineLesson(declared, {
     step(
       marks('send'),
       'A send increments an entry',
-      'A process increments its entry, and puts the vector in its message.',
+      '{node} increments its entry, and puts the vector [{data}] in its message.',
     ),
     step(
       marks('receive'),
       'A receive merges',
-      'The receiver merges the message’s vector into its own, and increments its entry.',
+      `{node} merges the message’s vector into its own and increments its entry, which gives
+        [{data}].`,
     ),
     step(
       { violated: 'a-b-implies-v-a-v-b' },
       'A cause is missing',
-      'This vector omits an event that the sender knew about, so a cause looks concurrent.',
+      `{node}’s vector [{data}] omits an event that the sender knew about, so a cause looks
+        concurrent.`,
     ),
     step(
       { violated: 'v-a-v-b-implies-a-b' },
       'Ordered, but concurrent',
-      'This event’s vector is comparable with that of a concurrent event.',
+      '{node}’s vector [{data}] is comparable with that of a concurrent event.',
     ),
   ],
 });
