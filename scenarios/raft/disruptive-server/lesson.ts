@@ -21,12 +21,14 @@ const contactLost: readonly Beat[] = [
     when: partitioned,
     text: 'A partition isolates S3. The leader, S1, still has a majority with S2, so they continue without S3.',
     label: 'S3 is isolated',
+    looksBeyond: true,
   },
   {
     when: removed,
     text: prose`An operator has removed S3. The others continue without S3, which never learns that
       its removal is committed.`,
     label: 'S3 is removed',
+    looksBeyond: true,
   },
 ];
 
@@ -37,15 +39,17 @@ const campaigns: readonly Beat[] = [
     text: prose`S3 hears from no leader, so it starts a new term and requests votes, again and
       again. The partition drops every request.`,
     label: 'S3 keeps raising its term',
+    looksBeyond: true,
   },
   {
     when: { ...healed, after: { kind: 'fact', type: 'stands', node: 'S3', after: partitioned } },
     text: 'The partition heals. S3 rejoins with a higher term than the others.',
     label: 'S3 rejoins',
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'stands', node: 'S3', after: removed },
-    text: 'S3 hears from no leader, so it starts a new term and requests votes.',
+    text: 'S3 hears from no leader, so it starts term {term} and requests votes.',
     label: 'S3 starts a new term',
   },
 ];
@@ -60,7 +64,8 @@ const rejection: Beat = {
     data: { success: false },
   },
   unless: steppedDown,
-  text: 'S1’s term is lower than S3’s, so S3 rejects the heartbeat and replies with its own term.',
+  text: prose`S1’s term is lower than S3’s, so S3 rejects the heartbeat and replies with its own
+    term, {term}.`,
   label: 'S3’s term is higher',
 };
 
@@ -75,11 +80,14 @@ const deposed: readonly Beat[] = [
     text: prose`S1 sees the higher term and must step down, although the others never stopped
       following S1.`,
     label: 'Healthy S1 must step down',
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'leads', after: steppedDown },
-    text: 'There is a leader again. No command could be committed in the meantime.',
+    text: prose`{node} is elected in term {term}. No command could be committed while there was no
+      leader.`,
     label: 'No leader until now',
+    looksBeyond: true,
   },
 ];
 
@@ -88,18 +96,20 @@ const preVotes: readonly Beat[] = [
     when: { ...healed, after: partitioned },
     text: 'The partition heals. S3 rejoins with its term unchanged.',
     label: 'S3 rejoins, same term',
+    looksBeyond: true,
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: true } },
-    text: prose`S3 has asked whether it would win. The reply is yes, because S3’s log is as up to
-      date as the voter’s. The voter ignores whether there is a leader.`,
+    text: prose`S3 has asked whether it would win. {node} says yes, because S3’s log is as up to
+      date as its own. {node} ignores whether there is a leader.`,
     label: 'Yes: S3’s log is up to date',
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: false } },
     unless: steppedDown,
-    text: 'S3 has asked whether it would win. The reply is no, so S3 does not start a new term.',
-    label: 'No: S3 keeps its term',
+    text: prose`S3 has asked whether it would win. {node} says no. Without a majority of yeses, S3
+      does not start a new term.`,
+    label: '{node} tells S3 no',
   },
   {
     when: {
@@ -229,7 +239,7 @@ export const lesson: Lesson = {
             data: { voteGranted: false },
           },
           unless: steppedDown,
-          text: prose`A server that hears from S1 denies S3 its vote and does not adopt S3’s term.`,
+          text: '{node} hears from S1, so it denies S3 its vote and does not adopt S3’s term.',
           label: 'Has a leader: denies S3',
         },
         rejection,

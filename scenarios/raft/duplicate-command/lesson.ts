@@ -14,19 +14,22 @@ const lost = { kind: 'lose', type: 'ClientReply', data: { status: 'OK' } } as co
 const lostReplyBeats: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'appended', data: { index: 2, term: 1 } },
-    text: prose`The leader appends A’s request for the lock. The command carries a sequence number,
-      which stays the same on every duplicate and retry.`,
+    text: prose`Leader {node} appends A’s request for the lock. The command carries a sequence
+      number, which stays the same on every duplicate and retry.`,
     label: 'A’s request is logged',
   },
   {
     when: lost,
-    text: 'A reply is lost. The command was executed, but A does not know that.',
+    text: '{peer}’s reply to A is lost. The command was executed, but A does not know that.',
     label: 'The reply is lost',
+    looksBeyond: true,
   },
   {
     when: { kind: 'send', type: 'ClientRequest', after: lost },
-    text: 'A times out and retries the same command with the same sequence number.',
+    text: prose`A times out and retries the same command at {peer}, with the same sequence number,
+      {sequenceNum}.`,
     label: 'A retries',
+    looksBeyond: true,
   },
 ];
 
@@ -35,12 +38,13 @@ const allAnswered: Beat = {
   unless: lost,
   text: 'A has the reply to its last command. No reply to an executed command was lost.',
   label: 'Six commands, no reply lost',
+  looksBeyond: true,
 };
 
 const duplicateBeats: readonly Beat[] = [
   {
     when: { violated: 'applied-twice' },
-    text: 'The command is in the log twice, and a server executes it a second time.',
+    text: 'The command is in the log twice, and {node} executes it a second time.',
     label: 'The retry is executed too',
   },
   {
@@ -157,7 +161,8 @@ export const lesson: Lesson = {
         ...lostReplyBeats,
         {
           when: { kind: 'fact', type: 'recalled' },
-          text: 'The server recognises the sequence number. It returns the cached reply and executes nothing.',
+          text: prose`{node} recognises the sequence number. It uses the cached reply and executes
+            nothing.`,
           label: 'Duplicate: not executed',
         },
       ],

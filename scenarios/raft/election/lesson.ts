@@ -28,26 +28,26 @@ const granted = {
 const campaigns: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands' },
-    text: prose`The first election timer fires. This server moves to term 1, votes for itself and
-      requests votes from the others.`,
+    text: prose`{node}’s election timer fires first. {node} moves to term {term}, votes for itself
+      and requests votes from the others.`,
     label: 'Times out, votes for itself',
   },
   {
     when: { kind: 'fact', type: 'stands', data: { term: 1 }, nth: 2 },
-    text: prose`A second candidate appears in the same term: its timer fired before the first
-      candidate’s request arrived. The second candidate has voted for itself, and a server votes
-      only once per term.`,
-    label: 'A second server times out',
+    text: prose`{node} times out before any request for its vote arrives. It becomes a second
+      candidate in term 1 and votes for itself. A server votes only once per term.`,
+    label: '{node} times out too',
   },
   {
     when: granted,
-    text: 'This server has not voted yet, so it votes for the first candidate that asks.',
-    label: 'First to ask gets the vote',
+    text: prose`{node} has not voted in term 1 yet, so it votes for {peer}, the first candidate that
+      asks it.`,
+    label: '{node} votes for {peer}',
     messages: matchFirst(4, granted),
   },
   {
     when: { kind: 'send', type: 'RequestVoteReply', data: { term: 1, voteGranted: false } },
-    text: 'This server denies its vote because it has already voted in term 1.',
+    text: '{node} denies {peer} its vote because it has already voted in term 1.',
     label: 'Has already voted',
   },
 ];
@@ -55,17 +55,18 @@ const campaigns: readonly Beat[] = [
 function split(servers: number): Beat {
   return {
     when: { violated: 'split-vote' },
-    text: prose`A timer fires again and no candidate has a majority: the vote was split. Every
-      server may vote again in the next term.`,
+    text: prose`{node}’s timer fires again and no candidate has a majority: the vote was split.
+      Every server may vote again in term {term}.`,
     label: `Split: nobody got ${getMajority(servers)} votes`,
+    looksBeyond: true,
   };
 }
 
 function elected(servers: number): readonly Beat[] {
   const leads: Beat = {
     when: { kind: 'fact', type: 'leads' },
-    text: prose`A majority has voted for this server in one term. It becomes leader and notifies the
-      others at once. From now on its heartbeats reset their election timers.`,
+    text: prose`A majority has voted for {node} in term {term}. It becomes leader and starts sending
+      heartbeats, which reset the election timer of each server that gets them.`,
     label: `Leader with ${getMajority(servers)} of ${servers} votes`,
   };
   return [...campaigns, split(servers), leads];
@@ -185,9 +186,10 @@ export const lesson: Lesson = {
         split(5),
         {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
-          text: prose`All servers have waited equally long again, so they all become candidates at
-            once again. The same will happen in every term.`,
+          text: prose`All servers have waited equally long again, so {node} and the others all
+            become candidates in term {term}. The same will happen in every term.`,
           label: 'And so on, in every term',
+          looksBeyond: true,
         },
       ],
     },

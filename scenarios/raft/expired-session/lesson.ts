@@ -18,28 +18,30 @@ const silence: readonly Beat[] = [
     text: prose`A’s command has been executed, and the servers remember it. But A is now isolated.
       It does not get the reply and keeps retrying.`,
     label: 'Executed, but A is cut off',
+    looksBeyond: true,
   },
   {
     when: { kind: 'restart', node: 'S3' },
-    text: 'S3 has restarted. It will replay its log from the first entry.',
+    text: 'S3 has restarted. A restarted server replays its log from the first entry.',
     label: 'S3 restarts, replays its log',
   },
   {
     when: healed,
     text: 'A is reconnected and still waiting for its reply.',
     label: 'A is back',
+    looksBeyond: true,
   },
 ];
 
 const remembered: Beat = {
   when: { kind: 'fact', type: 'recalled', data: { request: 'A#1' } },
-  text: 'A server that remembers A’s command does not execute it again.',
+  text: '{node} remembers A’s command, and does not execute it again.',
   label: 'Remembers A: skips the retry',
 };
 
 const again: Beat = {
   when: { violated: 'applied-twice' },
-  text: prose`A server that has forgotten A treats A as a new client and executes the command a
+  text: prose`{node} has forgotten A, so it treats A as a new client and executes the command a
     second time.`,
   label: 'Forgot A: adds again',
 };
@@ -130,6 +132,7 @@ export const lesson: Lesson = {
           text: prose`The logs are equal, but *x* has two values: some servers had forgotten A and
             some had not.`,
           label: 'Same log, different x',
+          looksBeyond: true,
         },
       ],
       otherwise: NOT_FORGOTTEN,

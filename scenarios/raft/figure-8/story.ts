@@ -27,18 +27,20 @@ const OWN_TERM: FieldComparison = { ...OLDER_TERM, is: 'equal' };
 const firstCrash: Beat = {
   when: { kind: 'crash' },
   where: THE_LEADER,
-  text: prose`(a) A leader can reach only some of the others with its entries. Then it crashes.`,
-  label: 'Leader crashes',
+  text: '(a) Leader {node} can reach only some of the others with its entries. Then it crashes.',
+  label: 'Leader {node} crashes',
   messages: [findReplication(ELECTION)],
+  looksBeyond: true,
 };
 
 const secondCrash: Beat = {
   when: { kind: 'crash', after: SECOND_ELECTION },
   where: THE_LEADER,
-  text: prose`(b) A later leader crashes too. If it lacked the earlier entry, any entry of its
-    own went to the same index.`,
-  label: 'Next leader crashes',
+  text: prose`(b) A later leader, {node}, crashes too. If it lacked the earlier entry, any entry of
+    its own went to the same index.`,
+  label: 'Leader {node} crashes',
   messages: [findReplication(SECOND_ELECTION)],
+  looksBeyond: true,
 };
 
 const counted: Beat = {
@@ -46,41 +48,42 @@ const counted: Beat = {
   where: OLDER_TERM,
   // Otherwise a server may only be catching up with an entry that was committed in its own term.
   unless: { kind: 'fact', type: 'applied' },
-  text: prose`(c) An entry of an *older* term is on a majority. In this variant that is enough: the
-    entry counts as committed, and is applied.`,
+  text: prose`(c) Entry {index}, of the *older* term {term}, is on a majority. In this variant that
+    is enough: the entry counts as committed, and {node} applies it.`,
   label: 'Old entry committed',
   messages: matchFirst(2, OLD_ENTRY_ACK),
 };
 
 const replaced: Beat = {
   when: { violated: 'committed-entry-overwritten' },
-  text: prose`(d) An applied entry is overwritten by a leader that never had it. That leader won
-    anyway, because its last entry had a higher term.`,
+  text: prose`(d) Entry {index} was applied, but {node} now stores another in its place, from a
+    leader that never had it. That leader won because its last entry had a higher term.`,
   label: 'Committed entry overwritten',
+  looksBeyond: true,
 };
 
 /** With the lesson's seed, copies 4 and 5 correspond to `counted` and `replaced`. */
 const copied: Beat = {
   when: { ...APPENDED, nth: 4 },
   where: OLDER_TERM,
-  text: prose`(c) A leader copies an entry of an *older* term. Even on a majority, that alone does
-    not commit the entry.`,
+  text: prose`(c) {node} gets a copy of entry {index}, of the *older* term {term}. Even on a
+    majority, that alone does not commit the entry.`,
   label: 'Old entry copied',
 };
 
 const copiedAgain: Beat = {
   when: { ...APPENDED, nth: 5 },
   where: OLDER_TERM,
-  text: prose`(d) Another old entry is copied. It overwrites any entry that conflicts with it. That
-    does no harm, because such an entry was never committed.`,
+  text: prose`(d) {node} gets another old entry, of term {term}. It overwrites any entry that
+    conflicts with it. That does no harm, because such an entry was never committed.`,
   label: 'Another old entry copied',
 };
 
 const settled: Beat = {
   when: APPLIED,
   where: OWN_TERM,
-  text: prose`(e) A leader replicates an entry of *its own* term on a majority. Now this entry and
-    all earlier ones are safe: a server without them cannot win an election.`,
+  text: prose`(e) {node} applies entry {index}, which the leader of term {term} replicated on a
+    majority in *its own* term. Now no server without it and all earlier ones can be elected.`,
   label: 'Own-term entry committed',
 };
 

@@ -16,34 +16,36 @@ const crash = { kind: 'crash' } as const;
 const voted: readonly Beat[] = [
   {
     when: granted,
-    text: 'A server votes for a candidate. Its vote is in flight and cannot be taken back.',
-    label: 'Votes',
+    text: '{node} votes for {peer} in term {term}. A vote that has been sent cannot be taken back.',
+    label: '{node} votes for {peer}',
   },
   {
     when: { ...crash, after: granted },
-    text: 'A server crashes right after it has voted.',
-    label: 'Crashes',
+    text: '{node} crashes right after it has voted.',
+    label: '{node} crashes',
+    looksBeyond: true,
   },
 ];
 
 const votesAgain: Beat = {
   when: { ...granted, data: { voteGranted: true, term: 1 } },
   where: { field: 'node', is: 'equal', latest: { kind: 'restart' } },
-  text: 'The restarted server is asked again in term 1, and votes a second time.',
+  text: '{node} has restarted, and {peer} asks it again in term 1. {node} votes a second time.',
   label: 'Votes again in term 1',
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads' },
-  text: 'A candidate has two of three votes, including its own, and becomes leader.',
+  text: '{node} has two of three votes, including its own, and becomes leader of term {term}.',
   label: 'Leader with 2 of 3 votes',
 };
 
 const twice: Beat = {
   when: { violated: 'two-leaders-in-a-term' },
-  text: prose`A second leader is elected in the same term. Each has a majority, because one server
-    has unknowingly voted twice.`,
+  text: prose`{node} is elected as a second leader of term {term}. Each leader has a majority,
+    because one server has unknowingly voted twice.`,
   label: 'Second leader, same term',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -120,7 +122,7 @@ export const lesson: Lesson = {
         ...voted,
         {
           when: { kind: 'restart' },
-          text: 'The server restarts. It saved nothing when it voted, so it forgets its vote.',
+          text: '{node} restarts. It saved nothing when it voted, so it forgets its vote.',
           label: 'Restarts, vote forgotten',
         },
         votesAgain,
@@ -145,13 +147,13 @@ export const lesson: Lesson = {
         ...voted,
         {
           when: { kind: 'restart' },
-          text: 'The server restarts. Its disk has both the term and the vote.',
+          text: '{node} restarts. Its disk has both the term and the vote.',
           label: 'Restarts, remembers its vote',
         },
         {
           ...votesAgain,
           when: { ...granted, data: { voteGranted: false, term: 1 } },
-          text: 'The restarted server is asked again in term 1, and denies its vote.',
+          text: '{node} has restarted, and {peer} asks it again in term 1. {node} denies its vote.',
           label: 'Denies a second vote',
         },
         elected,

@@ -103,18 +103,22 @@ export const lesson: Lesson = {
             data: { status: 'NOT_LEADER', leaderHint: 'S1' },
           },
           unless: { kind: 'restart' },
-          text: 'A has tried another server and is redirected to S1, which that server still considers the leader.',
+          text: prose`A has tried {peer} and is redirected to S1, which {peer} still considers the
+            leader.`,
           label: 'Sent back to the stopped S1',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'stands', after: restarts },
-          text: 'A server has not heard from S1 for an election timeout and becomes a candidate.',
+          text: prose`{node} has not heard from S1 for an election timeout and becomes a candidate
+            in term {term}.`,
           label: 'Election timeout at last',
         },
         {
           when: { kind: 'fact', type: 'leads', after: restarts },
-          text: 'There is a leader again, and commands are executed.',
+          text: '{node} is elected in term {term}, and commands are executed again.',
           label: 'No leader until now',
+          looksBeyond: true,
         },
       ],
     },
@@ -141,6 +145,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', node: 'S2', type: 'leads', after: requested },
           text: 'S2 is elected, and no server had to wait for a timeout.',
           label: 'S2 leads without a timeout',
+          looksBeyond: true,
         },
         {
           when: restarts,

@@ -30,6 +30,7 @@ const silence: readonly Beat[] = [
     text: prose`The Master has not heard from W1 for 150 ms and suspects that W1 has crashed. The
       Master records its suspicion in the log, which reopens the job.`,
     label: 'W1 presumed dead',
+    looksBeyond: true,
   },
 ];
 
@@ -51,6 +52,7 @@ const twice: Beat = {
   when: { violated: 'result-recorded-twice' },
   text: 'Both workers have finished, and a second result overwrites the first.',
   label: 'Second result overwrites',
+  looksBeyond: true,
 };
 
 const LABELS: DiagramLabels = {
@@ -204,6 +206,7 @@ export const lesson: Lesson = {
           when: taken,
           text: 'W2 gets the job. Only W1 knows how far the job got, so W2 starts at step 1.',
           label: 'W2 starts the job over',
+          looksBeyond: true,
         },
         resumed,
         twice,
@@ -248,6 +251,7 @@ export const lesson: Lesson = {
           text: prose`The log rejects W1’s report, because the job has been reassigned and W1’s
             token is stale. W1 stops. The steps that it did in the meantime are still done twice.`,
           label: 'Stale token: W1 stops',
+          looksBeyond: true,
         },
       ],
       otherwise: IN_TIME,

@@ -27,6 +27,7 @@ const twoLeaders: readonly Beat[] = [
     text: prose`The network partitions. Leader S1, S2 and client A are on one side; S3, S4, S5 and
       client B are on the other. No node is notified.`,
     label: 'Partition: 2 and 3 servers',
+    looksBeyond: true,
   },
   {
     when: accepted,
@@ -35,13 +36,15 @@ const twoLeaders: readonly Beat[] = [
       command, and two of five servers are not a majority.`,
     label: 'Only 2 of 5: cannot commit',
     messages: matchReplication({ index: 3, term: 1 }, ['S2', 'S3']),
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
     text: prose`S3, S4 and S5 no longer hear from S1. Three of five are a majority, so they elect
-      their own leader in a higher term.`,
+      {node} as their own leader in term {term}.`,
     label: 'Second leader, higher term',
+    looksBeyond: true,
   },
 ];
 
@@ -49,7 +52,8 @@ const before: readonly Beat[] = [
   ...twoLeaders,
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
-    text: 'B gets an ack: its write of 3 is on a majority of the servers, so the write is committed.',
+    text: prose`B gets an ack: its write of {value} is on a majority of the servers, so the write is
+      committed.`,
     label: '3 of 5: committed',
     messages: [2, 3].flatMap((term) => matchReplication({ index: 4, term }, ['S3', 'S4', 'S5'])),
   },
@@ -62,19 +66,20 @@ const after: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: { ...healed, after: accepted } },
     text: prose`S1 hears from a leader with a higher term and deletes the entries that conflict with
-      that leader’s log. A’s write of 2 is gone.`,
+      that leader’s log. S1 no longer has A’s write of 2.`,
     label: 'Write 2 is deleted',
   },
   {
     when: { kind: 'end', node: 'A', why: 'ok', after: healed },
     text: 'A gets an ack after all: now that the partition has healed, A’s write of 2 is on a majority.',
     label: 'Write 2 commits after all',
+    looksBeyond: true,
   },
   {
     when: { kind: 'end', node: 'A', why: 'info' },
     unless: { kind: 'crash', node: 'A' },
     text: prose`A’s call is still pending when the run ends. It got neither *ok* nor *failed*, so A
-      cannot know whether 2 was written. That is what *unknown* means.`,
+      cannot know whether its value was written. That is what *unknown* means.`,
     label: 'Outcome unknown to A',
   },
 ];
@@ -190,11 +195,14 @@ export const lesson: Lesson = {
           text: prose`${node} steps down as the majority’s leader although it was healthy. It has
             seen a higher term from a server that was in the minority.`,
           label: 'Healthy leader is deposed',
+          looksBeyond: true,
         })),
         {
           when: { kind: 'fact', type: 'leads', after: deposed },
-          text: 'A majority has elected a leader again. There was none in the meantime.',
+          text: prose`A majority has elected {node} in term {term}. There was no leader in the
+            meantime.`,
           label: 'A leader again',
+          looksBeyond: true,
         },
       ],
     },
@@ -218,17 +226,18 @@ export const lesson: Lesson = {
             after: { ...s1StepsDown, after: partitioned },
           },
           unless: healed,
-          text: prose`S1 wants to be elected again. It first asks the others whether they would vote
-            for it. Only S2 receives the request, so S1 does not become a candidate and keeps its
-            term.`,
+          text: prose`S1 wants to be elected again, and first asks whether the others would vote for
+            it. Only S2 gets the request, so S1 does not become a candidate and keeps its term.`,
           label: 'PreVote reaches only S2',
+          looksBeyond: true,
         },
         heals,
         {
           when: { kind: 'deliver', type: 'AppendEntries', node: 'S1', after: healed },
-          text: prose`S1 hears from the majority’s leader and follows it. The minority started no
-            higher term, so that leader stays in place.`,
+          text: prose`S1 hears from {peer}, the majority’s leader in term {term}, and follows it.
+            The minority started no higher term, so {peer} stays in place.`,
           label: 'S1 follows the new leader',
+          looksBeyond: true,
         },
       ],
     },

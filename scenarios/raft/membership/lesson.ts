@@ -14,19 +14,18 @@ const healed = { kind: 'heal', nth: 2 } as const;
 
 const firstChange: Beat = {
   when: { kind: 'deliver', node: 'S1', type: 'RemoveServer' },
-  text: prose`A partition has isolated leader S1, and operator O asks S1 to remove S2.
-    S1 appends the new configuration to its log:
-    S1, S3 and S4. The configuration takes effect immediately, although no other server has it yet.`,
+  text: prose`S1 is isolated, and operator O asks it to remove S2. S1 appends the configuration S1,
+    S3, S4, which takes effect at once, although no other server has it.`,
   label: 'S1, cut off, removes S2',
+  looksBeyond: true,
 };
 
 const jointChange: Beat = {
   ...firstChange,
-  text: prose`A partition has isolated leader S1, and operator O asks S1 to remove S2.
-    S1 appends a joint configuration that contains
-    both the old and the new one. From now on S1 needs three of the old four servers *and* two of
-    S1, S3 and S4.`,
+  text: prose`S1 is isolated, and operator O asks it to remove S2. S1 appends a joint configuration:
+    it now needs three of the old four servers *and* two of S1, S3 and S4.`,
   label: 'S1 starts a joint change',
+  looksBeyond: true,
 };
 
 const elected: Beat = {
@@ -34,21 +33,21 @@ const elected: Beat = {
   text: prose`S2, S3 and S4 no longer hear from S1 and elect S2. None of them knows about the
       change in S1’s log.`,
   label: 'S2 is elected',
+  looksBeyond: true,
 };
 
-const SECOND_REQUEST = prose`The partition has shifted: S1 and S4 are on one side, and S2 and S3 on
-  the other. Operator P asks leader S2 to remove S1.`;
+const SECOND_REQUEST = 'The sides are now S1, S4 and S2, S3. Operator P asks S2 to remove S1.';
 
 /** @param text how S2 handles the request */
 function secondChange(label: string, text: string): Beat {
   const when = { kind: 'deliver', node: 'S2', type: 'RemoveServer' } as const;
-  return { when, text: `${SECOND_REQUEST} ${text}`, label };
+  return { when, text: `${SECOND_REQUEST} ${text}`, label, looksBeyond: true };
 }
 
 const reelected: Beat = {
   when: { kind: 'fact', type: 'leads', node: 'S1', nth: 2 },
   unless: healed,
-  text: prose`S1 is leader again, in a higher term. S4 has nothing newer than S1’s log, so it votes
+  text: prose`S1 is leader again, in term {term}. S4 has nothing newer than S1’s log, so it votes
     for S1. In S1’s configuration that makes two of three.`,
   label: 'S1 is elected by S4',
 };
@@ -162,8 +161,8 @@ export const lesson: Lesson = {
         elected,
         secondChange(
           'S2 removes S1',
-          prose`S2 finds no pending change in its log and appends its own configuration:
-          S2, S3 and S4. S2 and S3 are two of these three, enough to commit the change.`,
+          prose`S2 sees no pending change and appends S2, S3, S4. Two of these three can
+          commit that.`,
         ),
         reelected,
         {
@@ -171,12 +170,14 @@ export const lesson: Lesson = {
           text: prose`Now both sides commit their clients’ writes: S1 with S4, and S2 with S3. Each
             side is a majority of its own configuration.`,
           label: 'Two majorities, both commit',
+          looksBeyond: true,
         },
         {
           when: { violated: 'committed-entry-overwritten' },
           text: prose`The partition has healed. S3 hears from S1, whose term is higher, and must
             adopt S1’s log. The entries that S2 and S3 committed are gone.`,
           label: 'Commits are lost',
+          looksBeyond: true,
         },
       ],
       otherwise: prose`S4 heard from S2 before the partition shifted. So S4 did not vote for S1, and
@@ -195,8 +196,8 @@ export const lesson: Lesson = {
         elected,
         secondChange(
           'S2 must commit first',
-          prose`S2 makes no change until an entry of its own term is committed. That
-          needs three of the four servers.`,
+          prose`S2 must first commit an entry of its own term, which needs three of the four
+          servers.`,
         ),
         reelected,
         heals,
@@ -216,8 +217,8 @@ export const lesson: Lesson = {
         elected,
         secondChange(
           'S2 starts a joint change',
-          prose`S2 also appends a joint configuration. From now on S2 needs three of the
-          old four servers and two of S2, S3 and S4.`,
+          prose`S2 appends a joint configuration too: it needs three of the old four and two of
+          S2, S3, S4.`,
         ),
         heals,
         recovers,

@@ -12,7 +12,8 @@ import { raftThesis, safe } from '../safe.ts';
 
 const added: Beat = {
   when: { kind: 'begin', node: 'O' },
-  text: 'Operator O adds S4 to the three servers. S4 has an empty disk and a slow connection.',
+  text: prose`Operator O asks to add S4 to the three servers. S4 has an empty disk and a slow
+    connection.`,
   label: 'S4 joins with an empty log',
 };
 
@@ -25,7 +26,7 @@ const arrived = { kind: 'fact', type: 'appended', node: 'S4' } as const;
 
 /** @param text which servers remain while S4's log is still empty */
 function crashesEarly(label: string, text: string): Beat {
-  return { when: { kind: 'crash', node: 'S3' }, unless: arrived, text, label };
+  return { when: { kind: 'crash', node: 'S3' }, unless: arrived, text, label, looksBeyond: true };
 }
 
 const logArrives: Beat = {
@@ -38,6 +39,7 @@ const crashesLate: Beat = {
   when: { kind: 'crash', node: 'S3', after: arrived },
   text: 'S3 crashes. S4 has the log by now, so three of four servers remain.',
   label: 'S3 crashes: 3 of 4 remain',
+  looksBeyond: true,
 };
 
 const always = { ...safe, 'still-answers': holds, 'a-command-commits': holds };
@@ -135,6 +137,7 @@ export const lesson: Lesson = {
             ...matchReplication({ index: 12, term: 1 }, ['S2', 'S4']),
             { kind: 'send', peer: 'A', type: 'ClientReply', after: arrived },
           ],
+          looksBeyond: true,
         },
       ],
     },

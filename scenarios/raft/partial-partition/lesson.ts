@@ -21,12 +21,13 @@ const linksBreak: Beat = {
   text: prose`Some links between servers break permanently. All four servers keep running, and the
     client can still reach each of them.`,
   label: 'Links break',
+  looksBeyond: true,
 };
 
 const denied: Beat = {
   when: { kind: 'send', type: 'RequestVoteReply', data: { voteGranted: false }, after: broken },
-  text: 'A server hears from no leader and requests votes, but is denied.',
-  label: 'Candidate is denied',
+  text: '{peer} hears from no leader and requests votes, but {node} denies it.',
+  label: '{node} denies {peer}',
 };
 
 const always = { ...safe, 'a-command-commits': holds };
@@ -135,29 +136,31 @@ export const lesson: Lesson = {
         linksBreak,
         {
           when: { kind: 'fact', type: 'stands', after: broken },
-          text: 'A server no longer hears from the leader and starts a new term.',
+          text: '{node} no longer hears from the leader and starts term {term}.',
           label: 'Cannot hear the leader',
         },
         {
           when: steppedDown,
-          text: prose`The leader steps down. A server that cannot hear the leader has started a
-            higher term, and that term has spread to the leader.`,
-          label: 'Leader is deposed',
+          text: prose`{node}, the leader of term {term}, steps down. A server that cannot hear
+            {node} has started a higher term, and that term has spread to {node}.`,
+          label: '{node} is deposed',
         },
         {
           when: { kind: 'fact', type: 'leads', after: steppedDown },
-          text: 'Another leader is elected, in a higher term.',
-          label: 'Next leader',
+          text: '{node} is elected in term {term}.',
+          label: '{node} leads term {term}',
         },
         {
           when: { ...steppedDown, nth: 2 },
-          text: 'The second leader steps down too.',
+          text: '{node}, the leader of term {term}, steps down too.',
           label: 'Deposed too',
         },
         {
           when: { ...steppedDown, nth: 3 },
-          text: 'The third leader steps down for the same reason as the first.',
+          text: prose`{node}, the leader of term {term}, steps down for the same reason as the first
+            leader.`,
           label: 'Third leader is deposed',
+          looksBeyond: true,
         },
       ],
     },
@@ -179,9 +182,10 @@ export const lesson: Lesson = {
         denied,
         {
           when: { violated: 'leads-for-ever-without-a-majority' },
-          text: prose`The leader accepts this command but can never commit it. The leader reaches
-            only one other server, yet does not step down.`,
+          text: prose`Leader {node} accepts this command as entry {index}, but can never commit it.
+            {node} reaches only one other server, yet does not step down.`,
           label: 'Leader can never commit',
+          looksBeyond: true,
         },
       ],
       otherwise: 'This time the leader reached two other servers, which gave it a majority.',
@@ -204,13 +208,13 @@ export const lesson: Lesson = {
         denied,
         {
           when: { kind: 'step', type: 'quorumTimeout', enters: 'follower', after: broken },
-          text: 'The leader has not heard from a majority for too long. It steps down.',
+          text: 'Leader {node} has not heard from a majority for too long. It steps down.',
           label: 'No majority: steps down',
         },
         {
           when: { kind: 'fact', type: 'leads', after: broken },
-          text: prose`Three of four servers have voted for the next leader, so it can reach a
-            majority.`,
+          text: prose`Three of four servers have voted for {node} in term {term}, so it has reached
+            a majority.`,
           label: 'Leader with 3 of 4 votes',
         },
       ],

@@ -20,6 +20,7 @@ const before: readonly Beat[] = [
       One confirmation is enough.`,
     label: 'A reads with ID A#1',
     messages: [{ kind: 'send', node: 'A', type: 'ClientQuery' }],
+    looksBeyond: true,
   },
   {
     when: partitioned,
@@ -27,12 +28,13 @@ const before: readonly Beat[] = [
       from both followers. Messages in flight are delayed until the partition heals.`,
     label: 'S1 is cut off',
     messages: [{ kind: 'deliver', node: 'S1', type: 'AppendEntriesReply', after: partitioned }],
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
-    text: 'S2 and S3 no longer hear from S1 and elect another leader.',
-    label: 'New leader',
+    text: 'S2 and S3 no longer hear from S1 and elect {node} in term {term}.',
+    label: '{node} is the new leader',
   },
   {
     when: { kind: 'end', node: 'C', why: 'ok', data: { value: '2' }, after: partitioned },
@@ -46,17 +48,20 @@ const before: readonly Beat[] = [
     unless: healed,
     text: 'B reads *x* at S1, which still believes that it is leader. S1 asks the others to confirm and waits.',
     label: 'B reads at S1',
+    looksBeyond: true,
   },
   {
     when: { kind: 'send', node: 'A', type: 'ClientQuery', nth: 2 },
     unless: healed,
     text: 'The reply to A is slow. A retries with the same request ID: `A#1`.',
     label: 'A retries, same ID A#1',
+    looksBeyond: true,
   },
   {
     when: healed,
     text: 'The partition heals. The delayed messages arrive, oldest first.',
     label: 'Delayed messages arrive',
+    looksBeyond: true,
   },
 ];
 
@@ -155,6 +160,7 @@ export const lesson: Lesson = {
           text: prose`B reads that *x* is 1. A delayed confirmation for \`A#1\` has confirmed A’s
             retry, and with it B’s read, which had waited longer.`,
           label: 'Old ack lets B read stale 1',
+          looksBeyond: true,
         },
       ],
       otherwise: 'B did not read a stale value this time.',
@@ -171,7 +177,7 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: healed },
-          text: prose`S1 sees a higher term and steps down. It asks its waiting clients to try
+          text: prose`S1 sees a higher term and steps down. It asks any waiting clients to try
             another server.`,
           label: 'S1 steps down',
         },
@@ -179,6 +185,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', why: 'ok', after: healed },
           text: 'B gets a reply after all, and the value is not stale.',
           label: 'B’s value is fresh',
+          looksBeyond: true,
         },
       ],
     },

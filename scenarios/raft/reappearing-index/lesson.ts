@@ -29,6 +29,7 @@ const before: readonly Beat[] = [
     when: partitioned,
     text: 'The network partitions: leader S1 and client A are on one side; S2, S3 and B are on the other.',
     label: 'Leader S1 is cut off',
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'appended', node: 'S1', after: partitioned },
@@ -36,12 +37,13 @@ const before: readonly Beat[] = [
     text: prose`S1 appends A’s write of *2* to its log as entry 2. S1 will acknowledge the write
       when entry 2 is applied, but cannot reach any other server.`,
     label: 'A waits for entry 2',
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
-    text: 'S2 and S3 no longer hear from S1 and elect their own leader.',
-    label: 'New leader',
+    text: 'S2 and S3 no longer hear from S1 and elect {node} in term {term}.',
+    label: '{node} is the new leader',
   },
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
@@ -52,7 +54,7 @@ const before: readonly Beat[] = [
   },
   {
     when: healed,
-    text: 'The partition heals. The servers can reach each other again.',
+    text: 'The partition heals.',
     label: 'Heals',
   },
   {
@@ -145,6 +147,7 @@ export const lesson: Lesson = {
           when: { violated: 'answered-for-another-command' },
           text: prose`A gets an ack, but *2* was never written: entry 2 is B’s write of *3*.`,
           label: 'A gets the ok for B’s write',
+          looksBeyond: true,
         },
       ],
       otherwise: 'This time A’s own write was applied before it was acknowledged.',

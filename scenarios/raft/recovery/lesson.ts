@@ -23,6 +23,7 @@ const crashes: Beat = {
   when: { kind: 'crash', node: 'S2' },
   text: 'S2 crashes right after A’s write is acknowledged.',
   label: 'S2 crashes',
+  looksBeyond: true,
 };
 
 /** @param text what S2 has on its disk */
@@ -37,12 +38,15 @@ const leaderCrashes: Beat = {
   unless: deposed,
   text: 'Now leader S1 crashes. Two of three servers are up, which is enough to elect a new leader.',
   label: 'Leader crashes',
+  looksBeyond: true,
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: { kind: 'crash', node: 'S1' } },
-  text: 'The new leader has A’s last write. A server without that write could not have been elected.',
+  text: prose`{node}, the leader of term {term}, has A’s last write. A server without that write
+    could not have been elected.`,
   label: 'New leader has the write',
+  looksBeyond: true,
 };
 
 const leaderRestarts: Beat = {
@@ -175,9 +179,10 @@ export const lesson: Lesson = {
         leaderCrashes,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`S3 is elected without A’s last write. If S2 still had that write, it would
-            never have voted for S3. But S2’s log is empty.`,
+          text: prose`{node} is elected without A’s last write. If S2 still had that write, it would
+            never have voted for {node}. But S2’s log is empty.`,
           label: 'Elected without the write',
+          looksBeyond: true,
         },
       ],
       otherwise: 'Nothing was lost this time: the next leader had the write too.',
@@ -194,7 +199,7 @@ export const lesson: Lesson = {
         crashes,
         restarts(
           'Restarts with its log',
-          'S2 restarts with its log. S2 has A’s write and will not vote for a server that lacks the write.',
+          'S2 restarts with its log. S2 has A’s write, so it denies its vote to any server that lacks the write.',
         ),
         leaderCrashes,
         elected,
@@ -234,32 +239,37 @@ export const lesson: Lesson = {
           ...crashes,
           text: 'S2 crashes right after A’s write is acknowledged, and its disk is lost.',
           label: 'S2 and its disk are lost',
+          looksBeyond: true,
         },
         {
           when: { kind: 'crash', node: 'S1' },
           unless: deposed,
           text: 'Now leader S1 crashes. S3 is alone and cannot be elected.',
           label: 'Leader crashes: no majority',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'O', type: 'AddLearner' },
-          text: prose`Operator O adds S2’s machine as a learner, with a new disk and a new name:
-            S4.`,
-          label: 'S4 is added as a learner',
+          text: prose`Operator O asks to add S2’s machine as a learner, with a new disk and a new
+            name: S4.`,
+          label: 'S4 is to be a learner',
         },
         {
           ...leaderRestarts,
           text: 'S1 restarts with its disk. Together with S3 it forms a majority again.',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'O', type: 'ChangeConfiguration' },
-          text: 'O learns that S4 is now a learner. O replaces S2 with S4 in a single change.',
+          text: prose`O learns that S4 is now a learner, and asks to replace S2 with S4 in a single
+            change.`,
           label: 'S4 is to replace S2',
         },
         {
           when: { kind: 'end', node: 'O', type: 'ChangeConfiguration', why: 'ok' },
           text: 'The cluster is now S1, S3 and S4. It can tolerate one failure again.',
           label: 'Voters: S1, S3, S4',
+          looksBeyond: true,
         },
       ],
     },

@@ -27,7 +27,7 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
   return [
     {
       when: secondOk,
-      text: `The leader acknowledges A’s command: ${reason}`,
+      text: `Leader {node} acknowledges A’s command: ${reason}`,
       label,
       messages: [
         secondWrite,
@@ -46,12 +46,13 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
     },
     {
       when: cutOff,
-      text: prose`From now on, the leader’s messages reach only some of the others, or none.`,
-      label: 'Its links fail',
+      text: 'From now on, the messages of leader {from.0} reach only some of the others, or none.',
+      label: '{from.0}’s links fail',
+      looksBeyond: true,
     },
     {
       when: { kind: 'crash', after: cutOff },
-      text: 'The leader crashes. Any entry that no other server had is gone.',
+      text: 'Leader {node} crashes. Any entry that no other server had is gone.',
       label: 'Leader crashes',
     },
   ];
@@ -59,8 +60,8 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
 
 const elected: Beat = {
   when: newLeader,
-  text: 'A majority has elected a new leader. Its log is now authoritative.',
-  label: 'New leader',
+  text: 'A majority has elected {node} in term {term}. Its log is now authoritative.',
+  label: '{node} is the new leader',
 };
 
 const repliesResume: Beat = {
@@ -68,6 +69,7 @@ const repliesResume: Beat = {
   text: 'A gets replies again: the others continue without the crashed server.',
   label: 'Service continues',
   messages: matchFirst(2, { kind: 'deliver', type: 'AppendEntriesReply', data: { matchIndex: 5 } }),
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -140,15 +142,16 @@ export const lesson: Lesson = {
       },
       story: [
         ...leaderCrash(
-          'the leader has the command itself and does not wait for the others.',
+          'it has the command itself and does not wait for the others.',
           'Ok with only 1 copy',
           0,
         ),
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`The new leader lacks a command that was acknowledged to A. That command is
-            lost.`,
+          text: prose`{node}, the leader of term {term}, lacks a command that was acknowledged to A.
+            That command is lost.`,
           label: 'New leader lacks the write',
+          looksBeyond: true,
         },
       ],
       otherwise: 'Nothing was lost this time: every acknowledged command survived.',
@@ -198,6 +201,7 @@ export const lesson: Lesson = {
           text: prose`The run ends with A still waiting. Every live server has the command. But one
             has crashed, and the leader waits for *all* of them.`,
           label: 'No reply: a server is down',
+          looksBeyond: true,
         },
       ],
     },

@@ -29,11 +29,13 @@ const isolation: readonly Beat[] = [
     text: prose`S3 is isolated. The leader, S1, still has a majority with S2, so they continue
       without S3. When their logs grow long, they replace old entries with a snapshot.`,
     label: 'S3 is cut off',
+    looksBeyond: true,
   },
   {
     when: healed,
     text: 'S3 rejoins, and now S2 is isolated. So S1 needs S3 for every command.',
     label: 'S3 is back, S2 is cut off',
+    looksBeyond: true,
   },
 ];
 
@@ -49,31 +51,34 @@ const stuck: Beat = {
   text: prose`S3 keeps rejecting S1’s entries because S3 lacks some earlier ones. S1 has discarded
     those, and sends no snapshot.`,
   label: 'S3 needs discarded entries',
+  looksBeyond: true,
 };
 
 const crashes: Beat = {
   when: crashed,
   text: 'S1 crashes and S2 rejoins. Again two of the three servers are up and can reach each other.',
   label: 'S1 crashes, S2 is back',
+  looksBeyond: true,
 };
 
 const installed: Beat = {
   when: { kind: 'fact', type: 'installed', node: 'S3' },
-  text: prose`S3 receives a snapshot: the state that the entries produced, not the entries
-    themselves. S3 can follow the leader again from here.`,
+  text: prose`S3 receives a snapshot up to entry {index}: the state that the entries produced, not
+    the entries themselves. S3 can follow the leader again from here.`,
   label: 'S3 installs a snapshot',
 };
 
 const repliesResume: Beat = {
   when: { kind: 'end', why: 'ok', after: crashed },
-  text: 'A client gets a reply again: the two remaining servers are enough.',
+  text: '{node} gets a reply again: the two remaining servers are enough.',
   label: 'Service continues',
+  looksBeyond: true,
 };
 
 const retry: readonly Beat[] = [
   {
     when: replyLost,
-    text: 'B’s command was executed, but the reply is lost. B will retry much later.',
+    text: 'B’s command was executed, but {peer}’s reply is lost.',
     label: 'B’s reply is lost',
   },
   {
@@ -83,8 +88,9 @@ const retry: readonly Beat[] = [
       type: 'ClientRequest',
       after: { ...crashed, after: replyLost },
     },
-    text: 'B retries the same command with the same sequence number.',
+    text: 'B retries the same command at {peer}, with the same sequence number.',
     label: 'B retries',
+    looksBeyond: true,
   },
 ];
 
@@ -184,6 +190,7 @@ export const lesson: Lesson = {
           text: prose`A gives up. Two of three servers are up, but no command has been executed
             since S1 crashed.`,
           label: '2 of 3 up, nothing commits',
+          looksBeyond: true,
         },
       ],
     },
@@ -218,9 +225,10 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`The new leader lacks an acknowledged command. S1 had the command, and so did
-            S3 for a while.`,
+          text: prose`{node}, the leader of term {term}, lacks an acknowledged command. S1 had the
+            command, and so did S3 for a while.`,
           label: 'Lacks a committed entry',
+          looksBeyond: true,
         },
         repliesResume,
       ],
@@ -252,6 +260,7 @@ export const lesson: Lesson = {
           text: prose`The same entry produces two states: one server executes B’s command a second
             time, while the other recognises the duplicate.`,
           label: 'Same log, different x',
+          looksBeyond: true,
         },
       ],
       otherwise: prose`All states are equal this time: either B got its reply, or no remaining
@@ -279,9 +288,10 @@ export const lesson: Lesson = {
         repliesResume,
         {
           when: { kind: 'fact', type: 'recalled', data: { request: 'B#1' } },
-          text: prose`B retries a command whose reply was lost. This server recognises the
-            duplicate, because the snapshot includes the sessions.`,
+          text: prose`B retries a command whose reply was lost. {node} recognises the duplicate,
+            because the snapshot includes the sessions.`,
           label: 'Duplicate: not executed',
+          looksBeyond: true,
         },
       ],
     },

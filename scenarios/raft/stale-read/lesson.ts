@@ -27,14 +27,16 @@ const partitionStarts: Beat = {
   text: prose`The network partitions. Leader S1 and client A are on one side; S2, S3 and client B
     are on the other. No node is notified.`,
   label: 'Leader S1 is cut off',
+  looksBeyond: true,
 };
 
 const newLeader: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
-    text: 'The other side elects a leader in a higher term. S1 does not know that.',
-    label: 'New leader; S1 is unaware',
+    text: 'The other side elects {node} in term {term}. S1 does not know that.',
+    label: '{node} leads; S1 is unaware',
+    looksBeyond: true,
   },
   {
     when: { ...written, after: { kind: 'fact', type: 'leads', after: partitioned } },
@@ -60,6 +62,7 @@ const waits: Beat = {
   text: prose`A reads *x* again. S1 must first confirm with the others that it is still leader, and
     gets no reply from them. So A gets no reply either.`,
   label: 'S1 cannot confirm: A waits',
+  looksBeyond: true,
 };
 
 const allHold = { ...safe, 'a-command-commits': holds, 'read-older-than-acknowledged': holds };
@@ -160,6 +163,7 @@ export const lesson: Lesson = {
           text: prose`A reads *x* after that write and gets 1. S1 still believed that it was leader
             and replied from its own state.`,
           label: 'Old leader returns stale 1',
+          looksBeyond: true,
         },
       ],
       otherwise: prose`A happened not to read between B’s write and the end of the partition. So 1
@@ -193,6 +197,7 @@ export const lesson: Lesson = {
           text: prose`A reads *x* after that write and gets 1. S1 will step down because it hears
             nothing from the others, but they elected a new leader first.`,
           label: 'Old leader returns stale 1',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: partitioned },
@@ -222,6 +227,7 @@ export const lesson: Lesson = {
           text: prose`S1 holds a lease: the others have just heard from it and will elect no other
             leader for a while. Now its machine is paused, and its clock stops too.`,
           label: 'S1 and its clock pause',
+          looksBeyond: true,
         },
         partitionStarts,
         ...newLeader,
@@ -235,6 +241,7 @@ export const lesson: Lesson = {
           when: stale,
           text: 'A reads *x* after B’s write and gets 1.',
           label: 'Old leader returns stale 1',
+          looksBeyond: true,
         },
         ...after,
       ],
@@ -262,6 +269,7 @@ export const lesson: Lesson = {
           text: prose`S1 gives up its lease before it asks S2 to start an election. The others will
             vote for S2 at once, although they have just heard from S1.`,
           label: 'S1 gives up its lease',
+          looksBeyond: true,
         },
         partitionStarts,
         ...newLeader,
@@ -284,17 +292,20 @@ export const lesson: Lesson = {
           text: prose`A partition leaves S1 with client A, and S2 with client B. Only S3 is
             reachable from both sides. With S3, S1 keeps its majority and its lease.`,
           label: 'Only S3 reaches both sides',
+          looksBeyond: true,
         },
         {
           when: { kind: 'restart', node: 'S3' },
           text: prose`S2 becomes a candidate and requests S3’s vote. Just then S3 restarts and
             forgets that it has heard from S1.`,
           label: 'S3 restarts, forgets S1',
+          looksBeyond: true,
         },
         {
           when: { ...partitioned, nth: 2 },
           text: 'S1 can no longer reach S3 either. Its lease is still valid for a moment.',
           label: 'S1 loses S3 too',
+          looksBeyond: true,
         },
         {
           when: {
@@ -314,6 +325,7 @@ export const lesson: Lesson = {
           text: prose`A reads *x*, and S1 replies 1 under its lease. That is correct: while the
             lease lasts, no other server can be elected or change *x*.`,
           label: 'Lease valid: 1 is correct',
+          looksBeyond: true,
         },
         ...newLeader,
         { ...waits, when: { ...waits.when, after: leaseEnded } },

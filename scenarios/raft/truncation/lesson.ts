@@ -18,40 +18,44 @@ const acknowledged = { kind: 'end', node: 'A', why: 'ok', data: { value: 'c' } }
 
 const written: Beat = {
   when: acknowledged,
-  text: 'A’s write of *c* is on a majority, so it is committed and acknowledged. A keeps writing.',
+  text: 'A’s write of *c* is on a majority, so it is committed and acknowledged.',
   label: 'c is committed',
   messages: matchReplication({ index: 4, term: 1 }, ['S2', 'S3']),
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: crashed },
-  text: 'The other two elect a new leader. Its log is now authoritative.',
-  label: 'New leader',
+  text: 'The other two elect {node} in term {term}. Its log is now authoritative.',
+  label: '{node} is the new leader',
 };
 
 const deletes: Beat = {
   when: truncated,
   unless: secondLeader,
-  text: prose`A message carries entries that this server already has. The server deletes them and
-    all later entries, and inserts those from the message. If the message is old, the newer entries
-    are now missing.`,
+  text: prose`A message repeats entries that {node} has. {node} deletes its log from entry {index}
+    on, and inserts the message’s entries. If the message is old, newer entries are lost.`,
   label: 'Old message cuts the log',
 };
 
 const deletesAgain: Beat = {
   when: { ...truncated, nth: 2 },
   unless: secondLeader,
-  text: 'Another message repeats entries, and its receiver deletes them and all later ones.',
-  label: 'A second log is cut',
+  text: 'Another message repeats entries, and {node} deletes its log from entry {index} on.',
+  label: '{node}’s log is cut',
 };
 
-const leaderCrashes: Beat = { when: crashed, text: 'The leader crashes.', label: 'Leader crashes' };
+const leaderCrashes: Beat = {
+  when: crashed,
+  text: 'Leader {node} crashes.',
+  label: 'Leader crashes',
+};
 
 const lost: Beat = {
   when: { violated: 'committed-entry-lost' },
-  text: prose`The new leader lacks one of A’s acknowledged writes: it had deleted the entry because
-    of an old message.`,
+  text: prose`{node}, the leader of term {term}, lacks one of A’s acknowledged writes: it had
+    deleted the entry because of an old message.`,
   label: 'New leader lacks a write',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -176,9 +180,10 @@ export const lesson: Lesson = {
         },
         {
           when: crashed,
-          text: prose`The leader crashes. However late a message arrived, it conflicted with no
+          text: prose`Leader {node} crashes. However late a message arrived, it conflicted with no
             entry, so none was deleted.`,
           label: 'Leader crashes, logs intact',
+          looksBeyond: true,
         },
         elected,
       ],
