@@ -108,6 +108,7 @@ export const lesson: Lesson = {
             { kind: 'deliver', node: 'rank2', type: 'nodes.free' },
             { kind: 'deliver', node: 'rank1', type: 'jobs.running' },
           ],
+          looksBeyond: true,
         },
       ],
       otherwise:

@@ -125,6 +125,7 @@ export const lesson: Lesson = {
             rank1.`,
           label: 'Page 1 is committed',
           messages: firstCommit,
+          looksBeyond: true,
         },
         {
           when: { kind: 'crash', node: 'rank1' },
@@ -137,17 +138,20 @@ export const lesson: Lesson = {
           text: prose`C asks rank3 for its version, but the only path there is down. C gets the
             error “host unreachable”.`,
           label: 'C cannot reach rank3',
+          looksBeyond: true,
         },
         {
           when: { kind: 'crash', node: 'rank3' },
           text: prose`rank3 did not fail. But the restarted rank1 does not recognise rank3 and
             has ordered it to disconnect. rank3 restarts and loses its clients.`,
           label: 'Healthy rank3 must restart',
+          looksBeyond: true,
         },
         {
           when: { violated: 'others-are-cut-off' },
           text: 'A’s broker did not fail, but A still gets a connection error.',
           label: 'A is cut off',
+          looksBeyond: true,
         },
         pageFound,
       ],
@@ -170,11 +174,13 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'A', why: 'ok', after: { kind: 'crash', node: 'rank2' } },
           text: 'A keeps writing. Ranks 0, 1 and 3 are unaffected.',
           label: 'A is unaffected',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'B', why: 'ok', after: { kind: 'restart', node: 'rank2' } },
           text: 'rank2 has restarted and B has reconnected. No other client was cut off.',
           label: 'B has reconnected',
+          looksBeyond: true,
         },
       ],
     },
@@ -201,6 +207,7 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'rank1' },
           text: 'rank1 crashes. No response can reach A now.',
           label: 'Crashes before the ack',
+          looksBeyond: true,
         },
         {
           when: { violated: 'done-and-not-told' },

@@ -21,6 +21,7 @@ const movesAgain: Beat = {
   when: { kind: 'begin', node: 'db', type: 'commit', nth: 2 },
   text: 'The service moves again. The new address replaces the old one.',
   label: 'db moves again',
+  looksBeyond: true,
 };
 
 const missed: Beat = {
@@ -28,12 +29,14 @@ const missed: Beat = {
   text: prose`A starts watching and receives the current address. It learns nothing about earlier
     addresses.`,
   label: 'A joins, and gets no history',
+  looksBeyond: true,
 };
 
 const fullHistory: Beat = {
   when: { kind: 'fact', type: 'watches' },
   text: 'A starts watching and receives the whole history, however late it joins.',
   label: 'A gets the whole history',
+  looksBeyond: true,
 };
 
 const tornRead: Beat = {
@@ -47,6 +50,7 @@ const tornRead: Beat = {
     type: 'kvs-watch.lookup response',
     after: believes('A', { about: 'db', value }),
   })),
+  looksBeyond: true,
 };
 
 const allHold = {
@@ -193,6 +197,7 @@ export const lesson: Lesson = {
           },
           text: 'A knows the service’s current address and all earlier ones.',
           label: 'A knows every address',
+          looksBeyond: true,
         },
       ],
     },

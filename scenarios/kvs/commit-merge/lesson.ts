@@ -12,9 +12,9 @@ import { commits, SHARES_VERSION } from '../patterns.ts';
 
 const secondCommit: Beat = {
   when: { kind: 'begin', type: 'commit', nth: 2 },
-  text: prose`A second client commits. If rank0 is still storing an earlier commit, this one has to
-    wait.`,
-  label: 'A second client commits',
+  text: prose`{node} sends the second commit. A commit has to wait if rank0 is still storing an
+    earlier one.`,
+  label: '{node} commits too',
 };
 
 const merged: Beat = {
@@ -25,9 +25,10 @@ const merged: Beat = {
 
 const sharedVersion: Beat = {
   when: { violated: 'number-given-twice' },
-  text: prose`Two clients get an ack with the same version number. Their commits were waiting at the
-    same time, so rank0 merged them into one version.`,
+  text: prose`{node} gets an ack with the same version number as another client. Their commits were
+    waiting at the same time, so rank0 merged them into one version.`,
   label: 'Two clients, one position',
+  looksBeyond: true,
 };
 
 const allHold = {
@@ -137,6 +138,7 @@ export const lesson: Lesson = {
           text: prose`X appends to a directory, which is invalid, and gets the error \`EISDIR\`. No
             other commit fails because of it.`,
           label: 'X’s commit is invalid',
+          looksBeyond: true,
         },
       ],
       otherwise: 'No two valid commits were merged this time, so each client has its own number.',
@@ -159,8 +161,8 @@ export const lesson: Lesson = {
         sharedVersion,
         {
           when: { violated: 'refused-for-another' },
-          text: prose`This client gets \`EISDIR\` although its commit was valid. It was merged with
-            X’s commit.`,
+          text: prose`{node} gets \`EISDIR\` although its commit was valid. It was merged with X’s
+            commit.`,
           label: 'Valid, but fails with X’s',
         },
       ],
@@ -187,6 +189,7 @@ export const lesson: Lesson = {
           text: prose`The four clients get four different numbers. Each commit needs a write of its
             own, so a waiting client waits longer.`,
           label: 'Four commits, four versions',
+          looksBeyond: true,
         },
       ],
     },

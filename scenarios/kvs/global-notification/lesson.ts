@@ -117,23 +117,25 @@ export const lesson: Lesson = {
           text: prose`rank0 has committed the key. It sends every rank the new version number and
             the names of the changed keys.`,
           label: 'Announces the key, no value',
+          looksBeyond: true,
         },
         {
           when: { kind: 'send', type: 'kvs.load' },
-          text: prose`A rank hears of the new version but does not have the value. It asks its
-            parent, which may have to ask its own parent.`,
+          text: prose`{node} hears of the new version but does not have the value. It asks its
+            parent, {peer}, which may have to ask its own parent.`,
           label: 'Must fetch the value',
         },
         {
           when: { violated: 'told-that-and-not-what' },
-          text: prose`The first rank that had to fetch now has the value. The earlier notification
-            said only that something had changed, which was not enough to act on.`,
+          text: prose`{node} had to fetch, and now has the value. The earlier notification said only
+            that something had changed, which was not enough to act on.`,
           label: 'Knows only after a fetch',
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 7 },
           text: 'Seven ranks have the value. All but rank0 needed a request and a response for it.',
           label: 'Six ranks had to fetch it',
+          looksBeyond: true,
         },
       ],
     },
@@ -160,16 +162,18 @@ export const lesson: Lesson = {
           text: prose`The event carries the whole announcement. Each rank forwards it to its
             children.`,
           label: 'The event carries the value',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 3 },
-          text: 'A rank that receives the event has nothing more to fetch.',
+          text: '{node} has received the event, and has nothing more to fetch.',
           label: 'Nothing to fetch',
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 7 },
           text: 'Seven ranks have the value, and none had to ask for it.',
           label: 'Seven ranks know',
+          looksBeyond: true,
         },
       ],
     },

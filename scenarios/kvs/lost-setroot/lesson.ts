@@ -28,6 +28,7 @@ const lost: readonly Beat[] = [
     text: prose`The connection breaks briefly, and the announcement is lost. rank0 expects no ack,
       so it does not notice.`,
     label: 'Its announcement is lost',
+    looksBeyond: true,
   },
 ];
 
@@ -137,6 +138,7 @@ export const lesson: Lesson = {
           text: prose`The limit was changed, but the admin never gets a response. The governor is
             never notified and keeps using 300.`,
           label: 'No ack; governor keeps 300',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'ok' },
@@ -183,6 +185,7 @@ export const lesson: Lesson = {
           text: prose`Checking every version helps only the governor. The admin still waits for an
             announcement that names its commit.`,
           label: 'The admin gets no ack',
+          looksBeyond: true,
         },
       ],
       otherwise,
@@ -204,6 +207,7 @@ export const lesson: Lesson = {
           text: prose`The limit is now 200, and its announcement is lost. rank0 expects no ack, so
             it does not notice.`,
           label: 'The announcement is lost',
+          looksBeyond: true,
         },
         {
           when: { kind: 'send', type: 'event.resend' },

@@ -14,6 +14,7 @@ const written: Beat = {
   when: { kind: 'fact', type: 'committed' },
   text: 'The announcement is written to the store, where it will still be tomorrow.',
   label: 'The key is stored',
+  looksBeyond: true,
 };
 
 function passesUnheard(rank: string, worker: string): Beat {
@@ -119,7 +120,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', type: 'maintenance' },
-          text: 'The event travels down the tree to all current subscribers.',
+          text: 'rank0 sends the event down the tree, for all current subscribers.',
           label: 'Sent once, and not stored',
         },
         passesUnheard('rank1', 'A'),
@@ -127,9 +128,10 @@ export const lesson: Lesson = {
         ...['A', 'B'].map(receivesEvent),
         {
           when: { violated: 'late-joiner-never-knows' },
-          text: prose`This worker subscribes after the event has passed. Events are not stored, so
-            it will never know.`,
+          text: prose`{node} subscribes after the event has passed. Events are not stored, so {node}
+            will never know.`,
           label: 'Subscribes too late',
+          looksBeyond: true,
         },
       ],
       otherwise: 'Both workers received the event this time.',
@@ -151,14 +153,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'step', enters: 'deaf' },
-          text: prose`This worker tried to watch a key that its rank does not have yet. The watch
-            ends immediately with \`ENOENT\`.`,
+          text: prose`{node} tried to watch a key that its rank did not have yet. The watch ends
+            immediately with \`ENOENT\`.`,
           label: 'Too early: the watch ends',
         },
         written,
         {
           when: { kind: 'fact', type: 'believes' },
-          text: 'A worker that watches the key after it was written finds it immediately.',
+          text: '{node} watches the key after it was written, and finds it immediately.',
           label: 'A later watch finds the key',
         },
       ],
@@ -183,14 +185,15 @@ export const lesson: Lesson = {
         written,
         {
           when: { kind: 'fact', type: 'believes' },
-          text: prose`A worker that waited for the key is notified when the key is created, and a
-            worker that joins later finds the key. The order does not matter.`,
-          label: 'One worker knows',
+          text: prose`{node} knows. A worker that waits for the key is notified when it is created,
+            and one that joins later finds it. The order does not matter.`,
+          label: '{node} knows',
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 2 },
-          text: 'Both workers know.',
+          text: '{node} knows too, so both workers know.',
           label: 'Both workers know',
+          looksBeyond: true,
         },
       ],
     },

@@ -10,7 +10,8 @@ import { contractHolds, VERSION_HELD } from '../instance.ts';
 
 const committed: Beat = {
   when: { kind: 'fact', type: 'committed' },
-  text: 'The new configuration is in version 1. rank0 notifies the two replicas.',
+  text: prose`The new configuration is in version 1. rank0 sends a notification to each of the two
+    replicas.`,
   label: 'config=new is version 1',
 };
 
@@ -147,6 +148,7 @@ export const lesson: Lesson = {
           when: { violated: 'acted-before-the-data' },
           text: prose`B reads the key. Version 1 is still in flight to rank2, so B gets *old*.`,
           label: 'B loads the old config',
+          looksBeyond: true,
         },
         {
           when: {
@@ -158,6 +160,7 @@ export const lesson: Lesson = {
           text: prose`Now rank2 has version 1. But B has already reloaded and believes that it is
             up to date. It got no error.`,
           label: 'Version 1 arrives too late',
+          looksBeyond: true,
         },
       ],
       otherwise: 'B read *new* this time. A test would have passed.',
@@ -182,12 +185,14 @@ export const lesson: Lesson = {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
           text: 'B waits correctly, but for the wrong version. rank2 has had version 0 all along.',
           label: 'B waits for version 0',
+          looksBeyond: true,
         },
         {
           when: { violated: 'acted-before-the-data' },
           text: prose`B reads *old* although it waited. If A had been at rank0, the version number
             would have been right, so a test with A at rank0 passes.`,
           label: 'B loads the old config',
+          looksBeyond: true,
         },
       ],
       otherwise: 'B waited for the wrong version, but happened to read *new*.',
@@ -212,11 +217,13 @@ export const lesson: Lesson = {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
           text: 'B waits until rank2 has version 1, however long that takes.',
           label: 'B waits for version 1',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: 'Then B reads the key. It gets *new*, whether the trigger or the data arrived first.',
           label: 'B loads the new config',
+          looksBeyond: true,
         },
       ],
     },
@@ -234,12 +241,14 @@ export const lesson: Lesson = {
           when: { kind: 'begin', node: 'A', type: 'publish' },
           text: prose`A’s trigger is now an event. rank0 publishes it after the new version.`,
           label: 'The trigger is an event',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`The version and the trigger came down the same ordered connection, so rank2
             has the data when B receives the trigger. No version number is needed.`,
           label: 'The data arrived first',
+          looksBeyond: true,
         },
       ],
     },
@@ -259,13 +268,14 @@ export const lesson: Lesson = {
             rank0. The request uses the same connection as the new version, which was sent
             earlier.`,
           label: 'The trigger follows the data',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`B reads *new* without a version number, but only because one connection
-            preserves order. RFC 9 asks for the version with such a trigger too, so that the trigger
-            may take any path.`,
+            preserves order. RFC 9 asks for the version too, so that a trigger may take any path.`,
           label: 'The data arrived first',
+          looksBeyond: true,
         },
       ],
     },

@@ -12,15 +12,16 @@ import { believes } from '../patterns.ts';
 
 const opened: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'open' } },
-  text: 'The door is opened, and an event notifies the watchman that the door has moved.',
+  text: 'The door is opened. An event is sent to tell the watchman that the door has moved.',
   label: 'The door opens',
+  looksBeyond: true,
 };
 
 const closed: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'closed' } },
-  text: prose`The door is closed again. That was its initial value, which rank1 still has in its
-    cache.`,
+  text: 'The door is closed again. That was its initial value, which rank1 still has in its cache.',
   label: 'The door closes',
+  looksBeyond: true,
 };
 
 const allHold = {
@@ -128,19 +129,21 @@ export const lesson: Lesson = {
         closed,
         {
           when: { kind: 'send', type: 'kvs.load' },
-          text: 'The first lookup needs a new value, which rank1 has to fetch.',
+          text: 'The watchman’s lookup needs a new value, which {node} has to fetch.',
           label: 'Cache miss: this read waits',
         },
         {
           when: { kind: 'fact', type: 'believes', node: 'watchman', data: { value: 'closed' } },
-          text: 'The second lookup is served immediately from the cache: *closed*.',
+          text: 'A lookup is served immediately from rank1’s cache: *closed*.',
           label: 'Cache hit: answered at once',
+          looksBeyond: true,
         },
         {
           when: { violated: 'older-after-newer' },
           text: prose`Now the first lookup returns the value in its own version: *open*. This
             response arrived last, so the watchman believes it.`,
           label: 'The older reply arrives last',
+          looksBeyond: true,
         },
       ],
       otherwise: 'The responses arrived in order this time.',
@@ -190,6 +193,7 @@ export const lesson: Lesson = {
           text: prose`Only now can rank1 answer the first lookup, with *open*. The watchman ignores
             that response because of its lower number.`,
           label: 'The late reply is ignored',
+          looksBeyond: true,
         },
       ],
     },

@@ -14,19 +14,19 @@ const alwaysHold = { ...contractHolds, 'latest-known': holds };
 
 const submits: Beat = {
   when: { kind: 'begin', type: 'commit' },
-  text: prose`A client submits a job by writing the job’s name to \`sched.submitted\`, which
-    overwrites the previous value.`,
+  text: prose`{node} submits a job by writing its name, *{args.value}*, to \`sched.submitted\`. Each
+    write overwrites the previous value.`,
   label: 'Submits a job in one key',
 };
 
 function missedValue(label: string, text: string): Beat {
-  return { when: { violated: 'value-never-seen' }, text, label };
+  return { when: { violated: 'value-never-seen' }, text, label, looksBeyond: true };
 }
 
 const restarts: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'scheduler' },
-    text: 'The scheduler goes down briefly, for example for an upgrade.',
+    text: 'The scheduler goes down, for example for an upgrade.',
     label: 'The scheduler goes down',
   },
   {
@@ -129,8 +129,9 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'commit', nth: 2 },
           unless: commits(),
-          text: 'A second job is submitted before rank0 has stored the first.',
+          text: '{node} submits *{args.value}* before rank0 has stored the first job.',
           label: 'The next commit is queued',
+          looksBeyond: true,
         },
         {
           ...SHARES_VERSION,
@@ -139,14 +140,13 @@ export const lesson: Lesson = {
         },
         missedValue(
           'Acknowledged, but never seen',
-          prose`This job was submitted and acknowledged. But its commit was merged with a later one,
-            which replaced the job’s name before the name appeared in any version. The scheduler
-            never sees the job, so the job never starts.`,
+          prose`{node}’s job *{value}* was acknowledged. But its commit was merged with a
+          later one, so its name is in no version. The scheduler never sees the job or starts it.`,
         ),
         {
           when: { kind: 'fact', type: 'observed', data: { version: 3 } },
-          text: prose`The third job is also stored in a version of its own, and is sent to the
-            scheduler.`,
+          text: prose`The third job, *{value}*, is also stored in a version of its own, and is sent
+            to the scheduler.`,
           label: 'Three jobs, three versions',
         },
       ],
@@ -166,7 +166,7 @@ export const lesson: Lesson = {
         ...restarts,
         missedValue(
           'This job is never seen',
-          prose`Nothing was merged here, but a job is still lost. It was replaced before the
+          prose`Nothing was merged here, but *{value}* is still lost. It was replaced before the
             scheduler could see it. A watch reports the current value of a key, not its history.`,
         ),
       ],
@@ -184,9 +184,8 @@ export const lesson: Lesson = {
         submits,
         missedValue(
           'Same value: no notification',
-          prose`A and C submit the same script, *sim.sh*. With \`WATCH_UNIQ\`, the scheduler
-            receives only values that differ from the previous one. It saw *sim.sh* once, and starts
-            one job instead of two.`,
+          prose`A and C both submit *sim.sh*. With \`WATCH_UNIQ\`, the scheduler receives only
+          values that differ from the previous one, so it starts one job instead of two.`,
         ),
       ],
       otherwise: prose`B came between A and C, so each value differed from the previous one.`,
@@ -202,8 +201,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'commit' },
-          text: prose`The first job is submitted by *appending* its name. Whether or not commits are
-            merged, it does not replace the other names.`,
+          text: prose`{node} submits the first job by *appending* its name. Whether or not commits
+            are merged, it does not replace the other names.`,
           label: 'Appends a job to the key',
         },
         ...restarts,
@@ -215,6 +214,7 @@ export const lesson: Lesson = {
           messages: [
             { kind: 'send', type: 'kvs-watch.lookup response', nth: 4, after: { kind: 'restart' } },
           ],
+          looksBeyond: true,
         },
       ],
     },
@@ -235,9 +235,8 @@ export const lesson: Lesson = {
         seesCount,
         missedValue(
           'Skipped, but can be inferred',
-          prose`Some numbers were merged with a later one and never got their own version. The
-            scheduler sees the later number and loses no information, because a counter at 5 must
-            have been at 4.`,
+          prose`The number {value} was merged with a later one and got no version of its own.
+          The scheduler loses no information, because a counter at 5 must have been at 4.`,
         ),
       ],
       otherwise: 'The scheduler saw every number, although it did not need to.',

@@ -36,6 +36,7 @@ function looksNew(client: string): Beat {
     when: { kind: 'fact', type: 'observed', data: { key: `${client}.request` }, after: restart },
     text: `The restarted clerk watches ${client}’s key again and finds the old request.`,
     label: `${client}’s old request looks new`,
+    looksBeyond: true,
   };
 }
 
@@ -182,12 +183,14 @@ export const lesson: Lesson = {
           text: prose`The clerk watches the log again and receives all past requests and responses.
             It serves nothing until it has read the whole log.`,
           label: 'It replays the whole log',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok', after: clerkCrash },
           text: prose`The clerk serves the pending requests. The response and its log entry are one
             commit, so no crash can separate them.`,
           label: 'Serves only what is pending',
+          looksBeyond: true,
         },
       ],
     },
@@ -205,10 +208,11 @@ export const lesson: Lesson = {
           when: { violated: 'request-forgotten' },
           text: 'This request is in the store, but the clerk never serves it.',
           label: 'This request is never served',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'publish', why: 'ok', after: clerkCrash },
-          text: prose`rank0 acknowledges a published event. That only means that the event has a
+          text: prose`rank0 acknowledges {node}’s event. That only means that the event has a
             sequence number, not that anyone received it.`,
           label: 'An ack is not a delivery',
         },
@@ -227,13 +231,14 @@ export const lesson: Lesson = {
         crash,
         {
           when: { kind: 'end', type: 'call', why: 'fail' },
-          text: prose`\`ENOSYS\`: the service is not registered at the moment. The request is still
-            in the store, and the client knows that it has to retry the call.`,
+          text: prose`\`ENOSYS\`: the service was not registered. The request is still in the store,
+            and {node} knows that it has to retry the call.`,
           label: 'The call fails: retry',
         },
         {
           when: { kind: 'end', type: 'call', why: 'ok', after: clerkCrash },
-          text: 'The clerk has restarted. It reads the log, serves the pending requests and responds to the call.',
+          text: prose`The clerk has restarted. It reads the log, serves the pending requests and
+            responds to {node}’s call.`,
           label: 'The call succeeds',
         },
       ],

@@ -129,7 +129,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'jobs.report' },
-          text: 'Work on A’s report starts. This thread handles nothing else until it is done.',
+          text: prose`Work on A’s report starts. The thread of {node} handles nothing else until it
+            is done.`,
           label: 'The report blocks the thread',
         },
         {
@@ -160,6 +161,7 @@ export const lesson: Lesson = {
           text: prose`Work on A’s report starts, and yields after 10 ms. The reactor handles any
             queued messages before the next slice.`,
           label: 'Works in 10 ms slices',
+          looksBeyond: true,
         },
         counted,
         {

@@ -12,8 +12,8 @@ import { contractHolds, VERSION_HELD } from '../instance.ts';
 const written: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'committed' },
-    text: prose`rank0 creates version 1, in which \`config\` is *new*, and notifies the two
-      replicas. Each receives it a little later.`,
+    text: prose`rank0 creates version 1, in which \`config\` is *new*, and sends a notification to
+      each of the two replicas.`,
     label: 'config=new is version 1',
   },
   {
@@ -128,11 +128,13 @@ export const lesson: Lesson = {
           text: prose`rank2 serves B from version 0, the latest that it has. B gets *old*, with no
             indication that it is stale.`,
           label: 'B reads old from version 0',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', node: 'rank2', type: 'adopted', after: readOld },
           text: 'Now rank2 has version 1 too. From now on B reads *new* there.',
           label: 'Version 1 arrives late',
+          looksBeyond: true,
         },
         {
           when: { ...readOld, nth: 2 },
@@ -160,7 +162,8 @@ export const lesson: Lesson = {
         ...written,
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
-          text: 'A asks rank1 for the current version, which is 1, and sends this number to B.',
+          text: prose`A asks rank1 for the current version, which is {value}, and sends this number
+            to B.`,
           label: 'A tells B: version 1',
         },
         {
@@ -168,11 +171,13 @@ export const lesson: Lesson = {
           text: prose`B asks rank2 to respond once it has version 1 or later. If rank2 already
             has that version, it responds immediately.`,
           label: 'B waits for version 1',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: 'Only then does B read. The result cannot be older than A’s write.',
           label: 'Only then B reads',
+          looksBeyond: true,
         },
       ],
     },
@@ -196,6 +201,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: 'B asks for the value of `config` under this root, instead of its current value.',
           label: 'B reads at that root',
+          looksBeyond: true,
         },
         {
           when: { kind: 'send', node: 'rank2', type: 'kvs.load' },

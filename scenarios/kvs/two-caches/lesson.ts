@@ -127,6 +127,7 @@ export const lesson: Lesson = {
           text: prose`A starts watching and gets 10. \`kvs-watch\` has not heard of version 1 yet,
             so it read version 0.`,
           label: 'A reads 10 after writing 20',
+          looksBeyond: true,
         },
         {
           when: {
@@ -148,6 +149,7 @@ export const lesson: Lesson = {
           text: prose`\`kvs-watch\` already has version 1 when A’s watch arrives, so the watch
             starts with 20.`,
           label: 'Watch cache is up to date',
+          looksBeyond: true,
         },
       ],
       otherwise: '`kvs-watch` already had version 1 when A started watching, so A got 20.',
@@ -166,6 +168,7 @@ export const lesson: Lesson = {
           text: prose`The watch starts from the state of \`kvs\`: the value 20 and its version. The
             event that reaches \`kvs-watch\` later contains nothing new for A.`,
           label: 'A reads its own 20',
+          looksBeyond: true,
         },
         {
           when: {

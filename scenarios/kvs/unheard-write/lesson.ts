@@ -19,7 +19,7 @@ const allHold = {
 
 const watched: Beat = {
   when: { kind: 'fact', type: 'watches' },
-  text: 'A client starts watching `queue.limit` and receives its current value.',
+  text: 'A client starts watching `queue.limit`, and rank0 sends it the current value.',
   label: 'A watch on the key starts',
 };
 
@@ -109,6 +109,7 @@ export const lesson: Lesson = {
           text: prose`The change is committed and acknowledged. The client that uses \`WATCH\` is
             not notified and still believes that the limit is 10.`,
           label: 'WATCH is never notified',
+          looksBeyond: true,
         },
         {
           when: {
@@ -137,14 +138,15 @@ export const lesson: Lesson = {
         watched,
         {
           when: { kind: 'fact', type: 'noticed' },
-          text: prose`The key is gone. \`ENOENT\` ends the watch, whatever its flags. At least the
-            watcher learns that its watch has ended.`,
+          text: prose`The key is gone. \`ENOENT\` ends the watch of {node}, as it would with any
+            flags. At least the watcher learns that its watch has ended.`,
           label: 'Key deleted: the watch ends',
         },
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
           text: 'The key is recreated with the value 20. A client whose watch has ended is not notified.',
           label: 'Recreated with 20',
+          looksBeyond: true,
         },
       ],
       otherwise: 'No watch ended this time, because no client was watching while the key was gone.',
@@ -160,21 +162,24 @@ export const lesson: Lesson = {
         watched,
         {
           when: { kind: 'end', type: 'commit', why: 'ok' },
-          text: prose`First the key is written with its existing value. \`WATCH\` reports that too,
-            because the key is listed. \`WATCH_UNIQ\` and \`WATCH_FULL\` compare the values and
-            report nothing.`,
+          text: prose`First the key is written with its existing value. \`WATCH\` reports that,
+            because the key is listed. \`WATCH_UNIQ\` and \`WATCH_FULL\` compare values and report
+            nothing.`,
           label: 'Written with the same value',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
           text: prose`Then the key is set to 20. This write names the key itself, so every watcher
             is notified.`,
           label: 'The key itself is set to 20',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'believes', data: { value: '20' }, nth: 3 },
           text: 'All three clients now know that the limit is 20.',
           label: 'All three know 20',
+          looksBeyond: true,
         },
       ],
     },

@@ -39,6 +39,7 @@ const newJob: readonly Beat[] = [
     text: prose`Job 7 is created. JSC is notified immediately, but its callbacks run one at a time,
       and the job does not wait for them.`,
     label: 'Job 7 is created',
+    looksBeyond: true,
   },
 ];
 
@@ -48,6 +49,7 @@ function firstResponse(value: string, overwritten: string, label: string): Beat 
     when: { kind: 'fact', type: 'observed', data: { key: STATE, response: 1, value } },
     text: `This watch starts with *${value}*. ${overwritten}, and a watch does not report the past.`,
     label,
+    looksBeyond: true,
   };
 }
 
@@ -58,6 +60,7 @@ function overwrites(value: string, previous: string): Beat {
     unless: watches(2),
     text: `The job is *${value}*, which overwrites *${previous}*. JSC is not watching its state yet.`,
     label: `${value} overwrites ${previous}`,
+    looksBeyond: true,
   };
 }
 
@@ -213,8 +216,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'noticed' },
-          text: prose`\`ENOENT\`: JSC was too early. Job 7 has no state yet, so the watch ends. JSC
-            will not see any of the job’s states.`,
+          text: prose`\`ENOENT\`: JSC was too early. Job 7 had no state yet, so the watch ends, and
+            reports none of the job’s states.`,
           label: 'Too early: the watch ends',
         },
         ...lateStarts,
@@ -262,9 +265,8 @@ export const lesson: Lesson = {
         watchesForJobs,
         {
           when: { kind: 'begin', node: 'wreck', type: 'lookup' },
-          text: prose`Job 7 is created, but \`wreck\` does not start it yet. It waits for a key in
-            which JSC confirms that it is watching. The RFC calls this “additional external
-            synchronization”.`,
+          text: prose`Job 7 is created, but \`wreck\` first waits for a key in which JSC confirms
+            that it is watching. The RFC calls this “additional external synchronization”.`,
           label: 'The job waits for JSC',
         },
         {
@@ -272,12 +274,14 @@ export const lesson: Lesson = {
           text: prose`JSC starts its watch and then writes the confirmation. Both messages take the
             same path, so the watch arrives first.`,
           label: 'JSC watches, then confirms',
+          looksBeyond: true,
         },
         {
           when: committed('reserved'),
           text: prose`Only now is the job *reserved*. No state is missed, but every job has to wait
             for JSC.`,
           label: 'Only now the first state',
+          looksBeyond: true,
         },
       ],
     },
@@ -301,6 +305,7 @@ export const lesson: Lesson = {
           text: prose`Job 7 is *reserved*. This line is appended, so it overwrites nothing, and JSC
             is notified.`,
           label: 'Appended, not overwritten',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'believes', data: { value: 'complete' } },
