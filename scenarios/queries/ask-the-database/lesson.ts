@@ -21,8 +21,8 @@ const allHold = {
 
 const crashBeat: Beat = {
   when: { kind: 'crash' },
-  text: 'A crashes in the middle of its work.',
-  label: 'A crashes',
+  text: '{node} crashes in the middle of its work.',
+  label: '{node} crashes',
 };
 
 export const lesson: Lesson = {
@@ -98,16 +98,19 @@ export const lesson: Lesson = {
           text: 'A finds no table and starts computing Q in a transaction.',
           label: 'A starts Q, uncommitted',
           messages: [FINDS_NO_TABLE],
+          looksBeyond: true,
         },
         {
           when: { ...FINDS_NO_TABLE, node: 'B' },
           text: 'B finds no table, because A is still working and has not committed.',
           label: 'B cannot see A’s work',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
           text: 'B starts computing Q too.',
           label: 'B starts Q too',
+          looksBeyond: true,
         },
         {
           when: { violated: 'paid-twice' },
@@ -129,6 +132,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'FlowDB', peer: 'A', type: 'INSERT' },
           text: 'A inserts the row for Q in its transaction.',
           label: 'A inserts the row for Q',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'wants' },
@@ -139,6 +143,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
           text: 'A has committed. B learns that the row exists, so the table exists too.',
           label: 'B reads A’s table',
+          looksBeyond: true,
         },
       ],
     },
@@ -157,6 +162,7 @@ export const lesson: Lesson = {
           text: prose`A’s row was removed when its connection broke. B’s insert then succeeded, and
             B did the work.`,
           label: 'B has taken over',
+          looksBeyond: true,
         },
       ],
     },
@@ -190,11 +196,13 @@ export const lesson: Lesson = {
           text: 'B sees the key and waits for the table.',
           label: 'B waits for A’s table',
           messages: [{ kind: 'deliver', node: 'B', peer: 'Redis', type: 'reply' }],
+          looksBeyond: true,
         },
         {
           when: { kind: 'crash' },
           text: 'A crashes in the middle of its work. Its key remains, and B will wait forever.',
           label: 'A crashes, its key stays',
+          looksBeyond: true,
         },
       ],
     },

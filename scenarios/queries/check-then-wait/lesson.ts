@@ -14,12 +14,14 @@ const starts: Beat = {
   when: entersState('D', 'executing'),
   text: 'P has finished, so D starts executing.',
   label: 'D starts',
+  looksBeyond: true,
 };
 
 const allRead: Beat = {
   when: { kind: 'end', type: 'get', data: { value: 'from its table' }, nth: 4 },
   text: 'All four users have waited for D and read its table. D was computed once.',
   label: 'All four read D’s table',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -96,10 +98,12 @@ export const lesson: Lesson = {
           when: { kind: 'step', enters: 'isItResetting' },
           text: 'The user checks whether D is queued. It is not, because it is executing by now.',
           label: 'Is D queued? No',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'SELECT' },
-          text: prose`This user saw that D is neither executing nor queued, so it computes D too.`,
+          text: prose`A user saw that D is neither executing nor queued, so FlowDB computes D for
+            that user too.`,
           label: 'Neither, so it computes D',
         },
         {
@@ -125,8 +129,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'awaits' },
-          text: 'The query is queued or executing, so the user waits for it.',
-          label: 'One read: the user waits',
+          text: 'The query is queued or executing, so user {by} waits for it.',
+          label: 'One read: {by} waits',
         },
         starts,
         allRead,

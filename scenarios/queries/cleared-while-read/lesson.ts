@@ -105,6 +105,7 @@ export const lesson: Lesson = {
           when: { violated: 'deadlock' },
           text: 'B checks A again. The cleaner is still *resetting* A, so B waits.',
           label: 'B waits for the cleaner',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'clear', why: 'ok' },

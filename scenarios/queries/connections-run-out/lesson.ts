@@ -77,24 +77,26 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', part: 'database', type: 'holds' },
-          text: 'The first job takes a connection and holds it until it commits.',
-          label: 'A job takes connection 1/3',
+          text: 'Job {by} takes a connection, and holds it until it commits.',
+          label: '{by} takes connection 1/3',
         },
         {
           when: { kind: 'fact', part: 'database', type: 'holds', nth: 3 },
-          text: 'The third job takes the last connection.',
+          text: 'Job {by} takes the last connection.',
           label: 'All 3 connections are held',
         },
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`The first job has created its table and needs a connection for its record. All
+          text: prose`Job {by} has created its table and needs a connection for its record. All
             connections are in use.`,
-          label: 'A job needs one more',
+          label: '{by} needs one more',
         },
         {
           when: { violated: 'deadlock' },
-          text: 'Now the last job needs a second connection too. No job will release its first connection.',
+          text: prose`Now {by}, the last job, needs a second connection too. No job will release its
+            first connection.`,
           label: 'All 3 wait for a connection',
+          looksBeyond: true,
         },
       ],
     },
@@ -111,11 +113,13 @@ export const lesson: Lesson = {
           text: prose`A colleague opens a transaction and waits for Q1. That takes the spare
             connection.`,
           label: 'Colleague takes the spare',
+          looksBeyond: true,
         },
         {
           when: { violated: 'deadlock' },
           text: 'The jobs wait for a connection, and the colleague waits for a job.',
           label: 'All wait for each other',
+          looksBeyond: true,
         },
       ],
       otherwise: 'The colleague arrived after a job had finished.',
@@ -131,18 +135,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', part: 'database', type: 'holds', nth: 3 },
-          text: 'The third job takes the last connection.',
+          text: 'Job {by} takes the last connection.',
           label: 'All 3 connections are held',
         },
         {
           when: { kind: 'deliver', node: 'FlowDB', type: 'INSERT' },
-          text: 'A job writes its record over the connection that it holds, without waiting.',
+          text: 'Job {by} writes its record over the connection that it holds, without waiting.',
           label: 'Reuses its connection',
         },
         {
           when: { kind: 'fact', type: 'executed', nth: 3 },
-          text: 'The last table is built. This job also has a connection for its record.',
+          text: prose`The last table, {request}, is built. Its job also has a connection for its
+            record.`,
           label: 'All three are built',
+          looksBeyond: true,
         },
       ],
     },

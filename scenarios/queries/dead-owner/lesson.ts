@@ -17,6 +17,7 @@ const crashBeat: Beat = {
   text: prose`A crashes. FlowDB finishes building Q’s table and then discards it, since A never
     commits. Redis still says *executing*.`,
   label: 'A crashes during Q',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -98,6 +99,7 @@ export const lesson: Lesson = {
           when: entersState('Q', 'executing'),
           text: 'A marks Q as *executing*. Only A will ever change that state.',
           label: 'A marks Q as executing',
+          looksBeyond: true,
         },
         crashBeat,
         {
@@ -105,6 +107,7 @@ export const lesson: Lesson = {
           text: 'B needs the result of Q. Redis says that Q is executing, so B waits.',
           label: 'B waits for Q',
           messages: [callsScript('B', 'look'), replyToScript('B', 'look')],
+          looksBeyond: true,
         },
         {
           when: { kind: 'restart', node: 'A' },
@@ -112,6 +115,7 @@ export const lesson: Lesson = {
             waits for itself.`,
           label: 'A restarts, has forgotten Q',
           messages: [retry, { kind: 'deliver', node: 'A', type: 'reply', after: retry }],
+          looksBeyond: true,
         },
         {
           when: {
@@ -123,6 +127,7 @@ export const lesson: Lesson = {
           },
           text: 'B polls again. No process is running Q, but its state is still *executing*.',
           label: 'Q stays “executing” forever',
+          looksBeyond: true,
         },
       ],
     },
@@ -141,6 +146,7 @@ export const lesson: Lesson = {
             running.`,
           label: 'A resets B’s P as well',
           messages: [callsScript('A', 'tidy')],
+          looksBeyond: true,
         },
         {
           when: { violated: 'paid-twice' },
@@ -170,11 +176,13 @@ export const lesson: Lesson = {
             the query.`,
           label: 'A lease expires',
           messages: [callsScript('A', 'renew')],
+          looksBeyond: true,
         },
         {
           when: { kind: 'pause', node: 'B' },
           text: prose`B is only paused. Its lease on P expires anyway, and A computes P.`,
           label: 'B is paused',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },

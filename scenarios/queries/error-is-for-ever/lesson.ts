@@ -19,6 +19,7 @@ const lost: Beat = {
   text: prose`A loses its database connection and marks the query *errored*. FlowDB goes on building
     the table, but it is never committed.`,
   label: 'Connection lost: Q fails',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -97,6 +98,7 @@ export const lesson: Lesson = {
           when: retried,
           text: 'The client retries and gets 202 Accepted, but the query does not run.',
           label: 'Retry accepted, but not run',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'get', nth: 2 },
@@ -111,6 +113,7 @@ export const lesson: Lesson = {
           when: { violated: 'never-run-again' },
           text: 'Every retry is accepted, but the query never runs again.',
           label: 'Q never runs again',
+          looksBeyond: true,
         },
       ],
     },
@@ -132,6 +135,7 @@ export const lesson: Lesson = {
           when: entersState('Q', 'resetting'),
           text: 'The client retries. The failed query is reset and runs again.',
           label: 'The retry resets Q',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },

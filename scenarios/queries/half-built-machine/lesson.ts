@@ -91,6 +91,7 @@ export const lesson: Lesson = {
           when: entersState('Q', 'known'),
           text: 'One process has written the state. The rules are not written yet.',
           label: 'State written, rules not yet',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { value: 'known' } },
@@ -101,12 +102,14 @@ export const lesson: Lesson = {
           when: { violated: 'accepted-and-never-run' },
           text: 'The query is reported as accepted, but no process will ever run it.',
           label: 'B reports Q as accepted',
+          looksBeyond: true,
         },
         {
           when: replyToScript('B', 'execute'),
           unless: entersState('Q', 'executing'),
           text: 'Redis refuses to start Q, because a rule was missing.',
           label: 'No rule yet: Q never runs',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'executed' },
@@ -128,11 +131,13 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'A' },
           text: 'A crashes after writing the state.',
           label: 'A crashes, rules unwritten',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'store', why: 'ok' },
           text: 'B finds the state *known* and writes nothing. The query will never run.',
           label: 'B accepts Q, which is stuck',
+          looksBeyond: true,
         },
       ],
     },
@@ -146,7 +151,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'Redis', type: 'HSET' },
-          text: 'A process finds no state and starts with the rules. The entry is not visible yet.',
+          text: prose`{peer} finds no state and starts with the rules, which do not make the entry
+            visible.`,
           label: 'Rules are written first',
         },
         {

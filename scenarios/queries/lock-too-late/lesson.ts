@@ -92,11 +92,13 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'SELECT' },
           text: 'The colleague finds no lock and starts computing Q4.',
           label: 'No lock: colleague runs Q4',
+          looksBeyond: true,
         },
         {
           when: { ...entersState('Q4', 'executing'), after: { kind: 'begin', type: 'SELECT' } },
           text: 'The job gets a thread and only now locks Q4, by marking it in Redis.',
           label: 'The job locks Q4, too late',
+          looksBeyond: true,
         },
         {
           when: { violated: 'paid-twice' },
@@ -107,6 +109,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'get', data: { value: 'from its table' } },
           text: 'Q4 had taken its lock in time, so the colleague reads the pool’s result.',
           label: 'Colleague reads the table',
+          looksBeyond: true,
         },
       ],
       otherwise: 'When the colleague arrived, Q4 was already running or done.',

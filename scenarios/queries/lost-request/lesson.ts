@@ -10,7 +10,7 @@ import { DECISION } from '../documents.ts';
 
 const down: Beat = {
   when: { kind: 'crash', node: 'A' },
-  text: 'A crashes and restarts a second later.',
+  text: 'A crashes.',
   label: 'A crashes',
 };
 
@@ -99,6 +99,7 @@ export const lesson: Lesson = {
           when: { violated: 'waits-for-ever' },
           text: 'The client sends a request. FlowAPI forwards it, and will wait forever.',
           label: 'C will never get a reply',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'A', type: 'run_query' },
@@ -114,6 +115,7 @@ export const lesson: Lesson = {
           when: { kind: 'restart', node: 'A' },
           text: 'A restarts and remembers no request. FlowAPI never sends one twice.',
           label: 'A restarts, nothing resent',
+          looksBeyond: true,
         },
       ],
       otherwise: 'A crashed between two requests, so none was lost.',
@@ -131,6 +133,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'C', type: 'run', why: 'ok' },
           text: 'The request was queued in FlowAPI and sent when A restarted.',
           label: 'The queued request is served',
+          looksBeyond: true,
         },
         served,
       ],

@@ -92,25 +92,26 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'SELECT' },
-          text: 'The first user finds no table, so the database starts computing Q.',
-          label: 'User 1 starts Q',
+          text: 'A user has found no table, so FlowDB starts computing Q.',
+          label: 'FlowDB starts Q',
           messages: [FINDS_NO_TABLE],
         },
         {
           when: { ...FINDS_NO_TABLE, nth: 2 },
-          text: 'The second user finds no table either. No lock says that Q is being computed.',
-          label: 'User 2 sees no table yet',
+          text: 'A second check finds no table either. No lock says that Q is being computed.',
+          label: 'Still no table',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
-          text: 'The database starts computing Q again.',
-          label: 'User 2 starts Q too',
+          text: 'FlowDB starts computing Q again, for the other user.',
+          label: 'FlowDB starts Q again',
         },
         twice,
         {
           when: { kind: 'end', type: 'get', data: { value: 'from its table' } },
-          text: 'The table exists by now, so the second user reads it.',
-          label: 'User 2 reads the table',
+          text: 'The table exists by now, so this user of {node} reads it.',
+          label: 'A user reads the table',
         },
       ],
       otherwise: NO_RACE,
@@ -126,9 +127,9 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`The second thread waits for the lock. Once it has the lock, it checks for the
+          text: prose`The {by}’s thread waits for the lock. Once it has the lock, it checks for the
             table again.`,
-          label: 'User 2 waits for the lock',
+          label: 'The {by} waits',
         },
       ],
       otherwise: NO_RACE,
@@ -144,8 +145,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`The second thread waits for the lock. It has already checked for the table and
-            will not check again.`,
+          text: prose`The {by}’s thread waits for the lock. It has already checked for the table,
+            and does not check again.`,
           label: 'Waits, will not check again',
         },
         twice,
@@ -165,6 +166,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'holds', data: { resource: 'RLock' }, nth: 2 },
           text: 'Both processes hold the lock, because each has its own.',
           label: 'Each holds its own lock',
+          looksBeyond: true,
         },
         twice,
       ],
@@ -187,7 +189,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'awaits', node: 'B' },
-          text: 'Redis says that Q is executing. B waits and will read the table.',
+          text: 'Redis says that Q is executing, so B waits for the table.',
           label: 'B waits for A’s result',
         },
         {
@@ -195,6 +197,7 @@ export const lesson: Lesson = {
           text: 'B reads the result from the table. Q was computed once.',
           label: 'B reads the table',
           isContext: true,
+          looksBeyond: true,
         },
       ],
       otherwise: NO_RACE,

@@ -13,6 +13,7 @@ const deadlockBeat: Beat = {
   text: prose`Every thread is held by a query that needs D, and D is waiting for a thread. The
     database is idle.`,
   label: 'All threads wait for D',
+  looksBeyond: true,
 };
 
 const twice: Beat = {
@@ -165,6 +166,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'executed', nth: 3 },
           text: 'Q1 and Q2 have read the result of D and finished.',
           label: 'All three are done',
+          looksBeyond: true,
         },
       ],
     },

@@ -13,12 +13,14 @@ const emptied: Beat = {
   when: { kind: 'restart', node: 'Redis' },
   text: 'Redis restarts, but it has no persistence, so the registry is empty. A is still running Q.',
   label: 'Redis restarts empty',
+  looksBeyond: true,
 };
 
 const twoOwners: Beat = {
   when: { violated: 'two-owners' },
   text: 'B sees that no process is running Q, so it starts creating the same table as A.',
   label: 'A and B both build table Q',
+  looksBeyond: true,
 };
 
 const NO_RACE = 'A had finished before B asked.';
@@ -135,6 +137,7 @@ export const lesson: Lesson = {
           when: { kind: 'note', node: 'copy' },
           text: 'The replica takes over. It had been cut off from the primary, so it knows nothing about Q.',
           label: 'Stale replica takes over',
+          looksBeyond: true,
         },
         twoOwners,
       ],
@@ -152,17 +155,20 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'Redis' },
           text: 'Redis crashes while A is running Q.',
           label: 'Redis crashes',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'Q' } },
           text: prose`Q has been computed and its table exists, but A cannot record that in the
             registry.`,
           label: 'Q is done, but unrecorded',
+          looksBeyond: true,
         },
         {
           when: { violated: 'error-for-a-result' },
           text: 'B asks for the result and gets a `ConnectionError`.',
           label: 'B gets a ConnectionError',
+          looksBeyond: true,
         },
       ],
     },
@@ -179,6 +185,7 @@ export const lesson: Lesson = {
           when: { kind: 'restart', node: 'Redis' },
           text: 'Q has been computed and its table exists, but Q is no longer in the registry.',
           label: 'Redis forgets that Q is done',
+          looksBeyond: true,
         },
         {
           when: { violated: 'paid-twice' },
@@ -226,6 +233,7 @@ export const lesson: Lesson = {
           text: prose`The finished queries have been registered. The table that A is creating does
             not exist yet.`,
           label: 'Resync misses the running Q',
+          looksBeyond: true,
         },
         twoOwners,
       ],

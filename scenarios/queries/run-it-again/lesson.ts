@@ -102,24 +102,25 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'SELECT' },
-          text: 'The first user finds no cached result and runs the query.',
-          label: 'User 1 starts Q',
+          text: 'A user has found no cached result, so FlowDB starts the query.',
+          label: 'The first run of Q',
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
-          text: 'A second user finds no cached result and runs the query too.',
-          label: 'User 2 starts Q too',
+          text: 'Another user has found no cached result, so FlowDB starts the query again.',
+          label: 'A second run of Q',
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 5 },
-          text: 'The fifth user runs the same query as well.',
-          label: 'User 5 starts Q too',
+          text: 'FlowDB starts the same query for the fifth time.',
+          label: 'A fifth run of Q',
         },
         twice,
         {
           when: { kind: 'fact', type: 'executed', nth: 5 },
           text: 'The database has worked for 25 seconds to produce one result five times.',
           label: '5 × 5 s for the same result',
+          looksBeyond: true,
         },
       ],
     },
@@ -136,6 +137,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
           text: 'The other process has its own lock, which is free.',
           label: 'Other process starts Q too',
+          looksBeyond: true,
         },
         twice,
       ],
@@ -156,8 +158,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'awaits' },
-          text: prose`The registry says that the query is executing. This user waits and polls every
-            second.`,
+          text: prose`The registry says that the query is executing, so {by} in {node} waits and
+            polls every second.`,
           label: 'Q is running: wait for it',
           messages: [
             { kind: 'send', type: 'EVAL', data: { script: 'execute' } },
@@ -168,6 +170,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'get', why: 'ok', nth: 5 },
           text: 'All five have the result, and the database computed it only once.',
           label: 'Five results, one run of Q',
+          looksBeyond: true,
         },
       ],
     },

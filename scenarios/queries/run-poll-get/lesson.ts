@@ -14,7 +14,7 @@ import { entersState } from '../patterns.ts';
 
 const accepted: Beat = {
   when: { kind: 'end', type: 'run', why: 'ok' },
-  text: 'The client gets 202 Accepted and an id, and will poll later.',
+  text: '{node} gets 202 Accepted and an id, with which it can poll for the result.',
   label: 'C is told Q is accepted',
   messages: [
     { kind: 'send', type: 'POST run' },
@@ -24,8 +24,8 @@ const accepted: Beat = {
 
 const resultReady: Beat = {
   when: { kind: 'end', type: 'get', why: 'ok' },
-  text: 'The client gets 303 with the location of the result, and fetches it with `get`.',
-  label: 'The client gets the result',
+  text: '{node} gets 303 with the location of the result, and fetches it with `get`.',
+  label: '{node} gets the result',
   messages: [{ kind: 'deliver', type: 'reply', data: { status: 303 } }],
 };
 
@@ -121,8 +121,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: entersState('Q', 'queued'),
-          text: 'One process receives the query and records its state in its own memory.',
-          label: 'Only this process knows Q',
+          text: '{node} receives the query and records its state in its own memory.',
+          label: '{node} records Q in memory',
         },
         accepted,
         pollsStranger('A'),
@@ -130,7 +130,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'unknown-to-the-other-backend' },
           text: prose`The poll went to the other process. That process does not know the query, so
-            the client gets 404.`,
+            {node} gets 404.`,
           label: 'C is told Q does not exist',
         },
       ],
@@ -190,6 +190,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'B', type: 'poll_query' },
           text: 'A poll goes to B, which reads the query’s state from Redis.',
           label: 'B looks Q up in Redis',
+          looksBeyond: true,
         },
       ],
     },
