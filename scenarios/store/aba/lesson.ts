@@ -97,12 +97,14 @@ export const lesson: Lesson = {
           text: prose`A’s swap compares *roadster* with *roadster* and succeeds. A has bought a car
             that it never saw.`,
           label: 'A’s CAS misses both changes',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'ok' },
           unless: { kind: 'fact', type: 'committed', data: { value: 'sedan' } },
           text: 'Nothing has changed since A’s read, so A buys the car that it saw.',
           label: 'A buys the car that it saw',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'fail' },

@@ -120,6 +120,7 @@ export const lesson: Lesson = {
           unless: { kind: 'fact', type: 'committed', data: { value: '502' } },
           text: '503 was sent after 502, on another connection, and reaches the server first.',
           label: '503 overtakes 502',
+          looksBeyond: true,
         },
         {
           when: { violated: 'program-order' },
@@ -129,7 +130,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'overtaken' },
-          text: 'A reads the entry and does not find the last price that it wrote.',
+          text: 'A reads {value}, and not the last price that it wrote.',
           label: 'A’s last price, 503, is lost',
         },
         reads503,
@@ -146,13 +147,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: second,
-          text: prose`A writes 502 without waiting. 502 follows 501 on the same connection, so it
-            cannot arrive first.`,
+          text: prose`A writes 502 without waiting. 502 follows 501 on the same connection, which
+            keeps their order.`,
           label: '502 follows 501 in order',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: '503' } },
-          text: '*503* was sent last, so it arrives last and stays.',
+          text: '*503* was sent last, so it arrives last.',
           label: '503 arrives last',
         },
 
@@ -191,8 +192,9 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'A client reads the last price that has reached the server so far.',
-          label: 'The latest arrival is read',
+          text: '{node} reads {value}, the last price that has reached the server so far.',
+          label: '{node} reads {value}',
+          looksBeyond: true,
         },
       ],
     },

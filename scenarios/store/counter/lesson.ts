@@ -26,7 +26,7 @@ function retryBeat(node: string): Beat {
   const swap = { kind: 'end', node, type: 'compare_and_swap' } as const;
   return {
     when: { ...swap, why: 'ok', after: { ...swap, why: 'fail' } },
-    text: `${node} retries with the returned value and succeeds. Nothing is lost.`,
+    text: `${node} retries with the returned value and succeeds. Its increment is not lost.`,
     label: `${node} retries and succeeds`,
   };
 }
@@ -146,8 +146,8 @@ export const lesson: Lesson = {
         ...bothRead,
         {
           when: { kind: 'fact', type: 'noticed' },
-          text: prose`\`get_update\` returns the value it replaced, 11, but this client had read 10.
-            The other client’s increment is lost, and this client can detect the loss.`,
+          text: prose`\`get_update\` returns the value it replaced, {value}, but {node} had read 10.
+            The other client’s increment is lost, and {node} can detect the loss.`,
           label: 'Replaced 11, but had read 10',
         },
       ],
@@ -172,7 +172,8 @@ export const lesson: Lesson = {
         ...bothRead,
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: 'The swap is rejected, because the counter has changed. The reply says it is 11.',
+          text: prose`{node}’s swap is rejected, because the counter has changed. The reply says it
+            is {value}.`,
           label: 'The late CAS is rejected',
         },
         ...['A', 'B'].map(retryBeat),

@@ -126,6 +126,7 @@ export const lesson: Lesson = {
           text: prose`${client} also books, relying on its earlier read. It gets ok too, because
             \`update\` always succeeds. The seat is booked twice, and ${other} is not notified.`,
           label: `${client} books the same seat`,
+          looksBeyond: true,
         })),
       ],
       otherwise: ONE_SAW,
@@ -189,12 +190,14 @@ export const lesson: Lesson = {
           unless: hasSeat(client),
           text: `${client} has booked the seat, but the reply is lost.`,
           label: `${client}’s confirmation is lost`,
+          looksBeyond: true,
         })),
         {
           when: { violated: 'refused-by-own-booking' },
-          text: prose`The client that booked the seat retries, and the store replies that the seat
-            is taken. If the other client got the same reply, the seat stays empty.`,
+          text: prose`{node}, which booked the seat, retries, and the store replies that the seat is
+            taken. If the other client got the same reply, the seat stays empty.`,
           label: 'Rejected by its own booking',
+          looksBeyond: true,
         },
       ],
       otherwise: 'In this run the client that booked the seat got its reply.',

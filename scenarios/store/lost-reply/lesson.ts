@@ -26,12 +26,14 @@ function timeoutBeats(type: 'put' | 'update'): readonly Beat[] {
       when: { kind: 'lose', node: 'server', type },
       text: `The connection breaks while A’s \`${type}\` is in flight. The store never receives it.`,
       label: `A’s ${type} is lost`,
+      looksBeyond: true,
     },
     {
       when: { kind: 'lose', node: 'A', type: 'reply' },
       text: prose`The connection breaks while the reply is in flight. The store has already executed
         the call.`,
       label: 'Done, but the reply is lost',
+      looksBeyond: true,
     },
     {
       when: gaveUp,
@@ -200,6 +202,7 @@ export const lesson: Lesson = {
           text: prose`A’s \`update\` is executed a second time. B changed the entry in between. B’s
             *sedan* is overwritten, and B is not notified.`,
           label: 'A’s retry undoes B’s write',
+          looksBeyond: true,
         },
       ],
       otherwise: NO_HARM,

@@ -23,6 +23,7 @@ const joins: Beat = {
   when: { kind: 'step', node: 'N3', enters: 'migrating' },
   text: prose`N3 has joined the store. It now owns \`car\`, and lookups of \`car\` lead to N3.`,
   label: 'N3 joins and now owns car',
+  looksBeyond: true,
 };
 
 const copies: readonly Beat[] = [
@@ -30,18 +31,20 @@ const copies: readonly Beat[] = [
     when: { kind: 'step', node: 'N3', enters: 'copying' },
     text: 'N3 fetches its entries before it joins. Until then N1 keeps serving them.',
     label: 'N3 copies before it joins',
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', node: 'N1', type: 'committed', after: carArrives },
     text: 'N1 executes a write after N3 has copied `car`. N3’s copy is now stale.',
     label: 'N3’s copy is now stale',
+    looksBeyond: true,
   },
 ];
 
 const retries: Beat = {
   when: { kind: 'deliver', type: 'reply', data: { error: 'try_again' } },
-  text: prose`N3 replies \`try_again\` because it cannot yet know whether \`car\` exists. The client
-    retries a little later.`,
+  text: prose`{peer} replies \`try_again\` because it cannot yet know whether \`car\` exists. {node}
+    has to retry a little later.`,
   label: 'N3 cannot answer yet',
 };
 
@@ -156,12 +159,14 @@ export const lesson: Lesson = {
           text: prose`N3 is the right node to ask, but it replies “not found”. \`car\` is still on
             N1, because entries are sent one by one and \`car\` is the last.`,
           label: 'N3 does not have car yet',
+          looksBeyond: true,
         },
         {
           when: { violated: 'never-two-successful-puts' },
           text: prose`B’s put of \`car\` succeeds because N3 does not have the entry yet. Two nodes
             now each have a \`car\`.`,
           label: 'B creates a second car',
+          looksBeyond: true,
         },
         {
           when: carArrives,
@@ -177,9 +182,10 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'acknowledged-update-lost' },
-          text: prose`A client reads the old value. A newer write was acknowledged and has been
-            lost.`,
+          text: prose`{node} reads the old value, *{value}*. A newer write was acknowledged and has
+            been lost.`,
           label: 'The newer write is lost',
+          looksBeyond: true,
         },
       ],
       otherwise: 'No client got a wrong result for `car` in this run.',
@@ -225,6 +231,7 @@ export const lesson: Lesson = {
           text: prose`N3 tells N1 which versions it has copied. N1 sends only the entries that have
             changed since, and N3 rejects requests until those entries arrive.`,
           label: 'N3 asks for the changes',
+          looksBeyond: true,
         },
         retries,
         complete,

@@ -37,12 +37,14 @@ const gone: Beat = {
   text: prose`A is told that \`car\` does not exist. The ring has repaired itself and A asked the
     right node, but that node has no copy of \`car\`.`,
   label: 'The acknowledged car is gone',
+  looksBeyond: true,
 };
 
 const survives: Beat = {
   when: { kind: 'end', node: 'A', type: 'get', why: 'ok' },
   text: 'A reads *sedan*. Two nodes have crashed, and nothing is lost.',
   label: 'A still reads sedan',
+  looksBeyond: true,
 };
 
 const safe = {
@@ -134,10 +136,11 @@ export const lesson: Lesson = {
           when: firstCrash,
           text: 'N1 crashes. It owned `car`, and the only other copy is on its successor, N2.',
           label: 'N1 crashes: one copy is left',
+          looksBeyond: true,
         },
         {
           when: repairSent,
-          text: 'N2 has detected the crash and taken over. It now copies `car` to N3.',
+          text: 'N2 has detected the crash and taken over. It now sends N3 a copy of `car`.',
           label: 'N2 starts to copy car to N3',
           messages: [repairSent],
         },
@@ -145,14 +148,21 @@ export const lesson: Lesson = {
           when: repaired,
           text: 'N3 has `car`, so there are two copies again.',
           label: 'Two copies again',
+          looksBeyond: true,
         },
         {
           when: secondCrash,
           unless: repaired,
           text: 'N2 crashes before N3 has a copy.',
           label: 'N2 crashes: no copy is left',
+          looksBeyond: true,
         },
-        { when: { ...secondCrash, after: repaired }, text: 'N2 crashes.', label: 'N2 crashes too' },
+        {
+          when: { ...secondCrash, after: repaired },
+          text: 'N2 crashes.',
+          label: 'N2 crashes too',
+          looksBeyond: true,
+        },
         gone,
         survives,
       ],
@@ -170,6 +180,7 @@ export const lesson: Lesson = {
           when: firstCrash,
           text: 'N1 crashes, and no other node has `car`.',
           label: 'N1 crashes with the one copy',
+          looksBeyond: true,
         },
         gone,
       ],
@@ -197,6 +208,7 @@ export const lesson: Lesson = {
           when: secondCrash,
           text: 'N2 also crashes. N3 and N4 still have `car`.',
           label: 'N2 crashes: two copies left',
+          looksBeyond: true,
         },
         survives,
       ],
@@ -213,6 +225,7 @@ export const lesson: Lesson = {
           when: secondCrash,
           text: 'N2, which has the replica, crashes. The other nodes have not noticed yet.',
           label: 'The replica, N2, crashes',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', node: 'N1', type: 'committed' },
@@ -220,6 +233,7 @@ export const lesson: Lesson = {
             wait.`,
           label: 'N1 waits for N2’s copy',
           messages: [updateCopy],
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'N3', peer: 'N1', type: 'replicate', after: secondCrash },
@@ -230,6 +244,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
           text: 'There are two copies now, so A’s write is acknowledged.',
           label: 'A’s write returns at last',
+          looksBeyond: true,
         },
       ],
     },

@@ -177,6 +177,7 @@ export const lesson: Lesson = {
           when: { kind: 'lose', node: client, type: 'reply' },
           text: `The new price of ${getProduct(client)} is stored, but the reply is lost.`,
           label: `${client}’s reply is lost`,
+          looksBeyond: true,
         })),
         ...forEachClient((client) => ({
           when: { kind: 'fact', type: 'committed', data: { key: getProduct(client), version: 3 } },

@@ -66,12 +66,14 @@ const expired: readonly Beat[] = [
     when: { ...holdsLock(other), after: { ...expires, after: crashesWithLock(owner) } },
     text: `${owner} has crashed, and ${other} gets the lock. This is the purpose of the expiry.`,
     label: `${other} takes over after the crash`,
+    looksBeyond: true,
   })),
   {
     when: { violated: 'two-holders' },
-    text: prose`The first owner is still working, so two clients now hold the lock. Both puts
-      succeeded, and neither client knows about the other.`,
+    text: prose`The first owner is still working, so two clients hold the lock now that {node} has
+      it too. Both puts succeeded, and neither client knows about the other.`,
     label: 'Both clients hold the lock',
+    looksBeyond: true,
   },
 ];
 
@@ -175,6 +177,7 @@ export const lesson: Lesson = {
           text: prose`${owner} crashes. The entry remains, because the store treats it like any
             other entry.`,
           label: `${owner} crashes, never unlocks`,
+          looksBeyond: true,
         })),
         ...forEachClient((owner, other) => ({
           when: { kind: 'step', node: other, enters: 'gaveUp', after: crashesWithLock(owner) },
@@ -182,6 +185,7 @@ export const lesson: Lesson = {
           text: prose`${other} gives up after many attempts. No client is left to remove the
             entry.`,
           label: `${other} gives up: still locked`,
+          looksBeyond: true,
         })),
         ...handedOver,
       ],
@@ -198,7 +202,8 @@ export const lesson: Lesson = {
         ...taken,
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
-          text: 'The `put` fails with `alias_already_exists` because the other client holds the lock. This client will retry.',
+          text: prose`{node}’s \`put\` fails with \`alias_already_exists\` because the other client
+            holds the lock. {node} has to retry.`,
           label: 'Rejected: the lock is taken',
         },
         ...handedOver,
@@ -224,6 +229,7 @@ export const lesson: Lesson = {
           text: prose`The first owner finishes and removes the lock, which now belongs to the other
             client. A third client could take it.`,
           label: 'Removes the other’s lock',
+          looksBeyond: true,
         },
       ],
       otherwise: NO_OVERLAP,
@@ -264,13 +270,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: replyLost,
-          text: 'A reply is lost. The client cannot know whether its call was executed.',
-          label: 'The server’s reply is lost',
+          text: 'The reply to {node} is lost. {node} cannot know whether its call was executed.',
+          label: 'The reply to {node} is lost',
+          looksBeyond: true,
         },
         {
           when: { violated: 'refused-by-own-put' },
-          text: prose`A client that got no reply retries its \`put\`, and is rejected because of its
-            own lock. The client does not know that it holds the lock.`,
+          text: prose`{node} got no reply and retries its \`put\`, which is rejected because of its
+            own lock. {node} does not know that it holds the lock.`,
           label: 'Rejected by its own lock',
         },
         {
@@ -278,11 +285,13 @@ export const lesson: Lesson = {
           text: prose`A client that got no reply retries its \`remove\`. The first \`remove\` had
             succeeded, and the lock now belongs to the other client.`,
           label: 'Retry frees the other’s lock',
+          looksBeyond: true,
         },
         {
           when: { violated: 'two-holders' },
-          text: 'The next `put` therefore succeeds, and the lock has two owners.',
+          text: '{node}’s `put` therefore succeeds, and the lock has two owners.',
           label: 'Both clients hold the lock',
+          looksBeyond: true,
         },
       ],
       otherwise: 'No lost reply did any harm in this run.',
@@ -298,8 +307,9 @@ export const lesson: Lesson = {
       story: [
         {
           when: replyLost,
-          text: 'A reply is lost. The client cannot know whether its call was executed.',
-          label: 'The server’s reply is lost',
+          text: 'The reply to {node} is lost. {node} cannot know whether its call was executed.',
+          label: 'The reply to {node} is lost',
+          looksBeyond: true,
         },
         ...[1, 2].flatMap((turn) =>
           forEachClient((client) => ({
@@ -320,6 +330,7 @@ export const lesson: Lesson = {
           text: prose`${client} had already released the lock. Its second \`remove_if\` does not
             remove the other client’s lock.`,
           label: `${client}’s retry removes nothing`,
+          looksBeyond: true,
         })),
       ],
     },

@@ -101,8 +101,8 @@ function mixedVariant({ putter, updater, updated, surprise, ...names }: MixedCon
       },
       {
         when: returns(putter, 'put', 'fail'),
-        text: prose`The entry exists, so this \`put\` is rejected with \`alias_already_exists\`. The
-          client knows that it was too late.`,
+        text: prose`The entry exists, so ${putter}’s \`put\` is rejected with
+          \`alias_already_exists\`. ${putter} knows that it was too late.`,
         label: `${putter}’s put is rejected`,
       },
       {
@@ -250,19 +250,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'put', why: 'ok' },
-          text: prose`The first \`put\` creates the entry and succeeds. This client owns the car.`,
-          label: 'The first put wins',
+          text: prose`{node}’s \`put\` is the first, so it creates the entry and succeeds. {node}
+            owns the car.`,
+          label: '{node}’s put wins',
         },
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
-          text: prose`A \`put\` is rejected, because the key exists. This client knows that
-            the other was first.`,
-          label: 'The second put is rejected',
+          text: prose`{node}’s \`put\` is rejected, because the key exists. {node} knows that
+            another \`put\` was first.`,
+          label: '{node}’s put is rejected',
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
-          text: prose`A \`put\` times out after a minute. The client cannot know whether the \`put\`
-            was executed.`,
+          text: prose`{node}’s \`put\` times out after a minute. {node} cannot know whether it was
+            executed.`,
           label: 'Timeout: outcome unknown',
         },
         {
@@ -293,20 +294,21 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok' },
-          text: prose`The entry was *free*, as this client expected, so the client now owns it.
+          text: prose`The entry was *free*, as {node} expected, so {node} now owns it.
             \`compare_and_swap\` needs an existing entry, so *free* was stored before the run.`,
-          label: 'The first CAS wins',
+          label: '{node}’s CAS wins',
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: prose`The other client’s swap is rejected with \`unmatched_content\`. The reply
-            contains the current value.`,
-          label: 'The second CAS is rejected',
+          text: prose`{node}’s swap is rejected with \`unmatched_content\`. The reply contains the
+            current value, *{value}*.`,
+          label: '{node}’s CAS is rejected',
         },
         {
           when: { kind: 'end', type: 'get' },
-          text: 'A client reads the owner’s value.',
+          text: '{node} reads the owner’s value, *{value}*.',
           label: 'The winner’s value is read',
+          looksBeyond: true,
         },
       ],
     },
@@ -326,14 +328,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'This client reads the current value before it swaps.',
+          text: '{node} reads the current value, *{value}*, before it swaps.',
           label: 'The value is read before CAS',
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok', nth: 2 },
-          text: prose`The second swap also succeeds. It replaced exactly the value that its client
-            had read, which was the other client’s value.`,
-          label: 'The second CAS succeeds too',
+          text: prose`{node}’s swap also succeeds. It replaced exactly the value that {node} had
+            read, which was the other client’s *{value}*.`,
+          label: '{node}’s CAS succeeds too',
+          looksBeyond: true,
         },
         ...readsOtherValue('compare_and_swap', 'compare_and_swap'),
       ],

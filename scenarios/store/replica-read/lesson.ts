@@ -138,6 +138,7 @@ export const lesson: Lesson = {
           text: prose`This time B asks N2 and reads *roadster*. The update was acknowledged before
             this read began.`,
           label: 'B reads N2’s stale roadster',
+          looksBeyond: true,
         },
       ],
       otherwise: 'In this run B did not read from N2 until N2 was up to date.',
@@ -154,9 +155,10 @@ export const lesson: Lesson = {
         ...outage,
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'wrong_peer' } },
-          text: prose`N2 replies “wrong node”. It has a replica, but does not yet know whether the
-            replica is up to date. B asks N1 instead.`,
+          text: prose`N2 replies “wrong node”. It has a replica, but did not yet know whether the
+            replica was up to date. B asks N1 instead.`,
           label: 'N2 refuses the read',
+          looksBeyond: true,
         },
         caughtUp,
       ],

@@ -13,8 +13,8 @@ import { forEachClient } from '../two-clients.ts';
 
 const acknowledged: Beat = {
   when: { kind: 'end', type: 'put', why: 'ok' },
-  text: 'A client gets ok. As far as it knows, its entry is stored.',
-  label: 'The write is acknowledged',
+  text: '{node} gets ok. As far as it knows, its entry is stored.',
+  label: '{node} gets ok',
 };
 
 const rejected = { kind: 'end', type: 'put', why: 'fail' } as const;
@@ -139,13 +139,14 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'acknowledged-write-lost' },
-          text: 'A client reads its entry and does not find it, although the write was acknowledged.',
+          text: 'The read of *{key}* finds no entry, although its write was acknowledged.',
           label: 'Acknowledged entry is gone',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
           unless: { kind: 'end', type: 'put', why: 'ok' },
-          text: 'A client gets no reply, so the server has promised it nothing.',
+          text: '{node} gets no reply, so the server has promised it nothing.',
           label: 'No reply, so no promise',
         },
       ],
@@ -171,7 +172,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
-          text: 'A client never got a reply. Its entry may or may not exist, so the client has to read the entry to find out.',
+          text: prose`{node} got no reply. Its entry may or may not exist, so {node} has to read the
+            entry to find out.`,
           label: 'No reply: outcome unknown',
         },
       ],
@@ -194,7 +196,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'A client reads its entry and finds it. The daemon is the same as in the variant *write cache*, and only the failure differs.',
+          text: prose`{node} reads its entry and finds *{value}*. The daemon is the same as in the
+            variant *write cache*, and only the failure differs.`,
           label: 'The entry has survived',
         },
       ],
@@ -232,13 +235,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: secondWrite,
-          text: prose`A second entry is written, but only one fits in memory. The other is evicted
-            and now exists only on disk.`,
+          text: prose`A second entry, *{key}*, is written, but only one fits in memory. The other is
+            evicted and now exists only on disk.`,
           label: 'One entry is evicted to disk',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok', after: secondWrite },
-          text: 'A client reads its entry. If the entry is not in memory, the daemon loads it from disk.',
+          text: prose`{node} reads its entry, *{value}*. If an entry is not in memory, the daemon
+            loads it from disk.`,
           label: 'The entry is still readable',
         },
       ],
@@ -261,14 +265,15 @@ export const lesson: Lesson = {
         acknowledged,
         {
           when: secondWrite,
-          text: prose`The second entry is written, but only one fits in memory. The first is
-            evicted, and there is no disk to keep it.`,
+          text: prose`The second entry, *{key}*, is written, but only one fits in memory. The first
+            is evicted, and there is no disk to keep it.`,
           label: 'The first entry is evicted',
         },
         {
           when: { violated: 'acknowledged-write-lost' },
-          text: 'A client reads its entry and does not find it, although the power never failed.',
+          text: 'The read of *{key}* finds no entry, although the power never failed.',
           label: 'Acknowledged entry is gone',
+          looksBeyond: true,
         },
       ],
     },

@@ -44,21 +44,23 @@ const lookup: Beat = {
 const rejections: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'wrong_peer' } },
-    text: prose`A gets the error *wrong node*. While the request was in flight, a node joined
-      between \`car\` and its previous owner. A repeats the lookup.`,
+    text: prose`A gets the error *wrong node* from {peer}. While the request was in flight, a node
+      joined between \`car\` and its previous owner. A repeats the lookup.`,
     label: 'The lookup is already stale',
     messages: [...lookupMessages(2), forwardedLookup],
+    looksBeyond: true,
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'unstable_hive' } },
-    text: prose`A gets \`unstable_hive\`. This node is still joining and does not serve requests
-      yet. A repeats the lookup.`,
-    label: 'The node is still joining',
+    text: prose`A gets \`unstable_hive\`: {peer} was still joining and did not serve requests yet. A
+      repeats the lookup.`,
+    label: '{peer} is still joining',
+    looksBeyond: true,
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'try_again' } },
-    text: prose`A gets \`try_again\`. This is the right node, but \`car\` is still in flight from
-      its previous owner.`,
+    text: prose`A gets \`try_again\`. {peer} is the right node, but \`car\` had not arrived from its
+      previous owner.`,
     label: 'car is still in transit',
   },
 ];
@@ -155,6 +157,7 @@ export const lesson: Lesson = {
             error, although \`car\` existed all along.`,
           label: 'A gives up after three tries',
           messages: lookupMessages(3),
+          looksBeyond: true,
         },
       ],
       otherwise: 'In this run A was rejected at most twice in a row, and found the entry.',

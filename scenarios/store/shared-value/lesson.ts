@@ -18,7 +18,7 @@ const story: readonly Beat[] = [
   ...forEachClient((client, other) => ({
     when: acknowledged(client),
     unless: acknowledged(other),
-    text: 'A client writes its price for `stock3`, and the write succeeds.',
+    text: `${client} writes its price for \`stock3\`, and the write succeeds.`,
     label: `${client}’s price is acknowledged`,
   })),
   {
@@ -151,8 +151,9 @@ export const lesson: Lesson = {
         ...story,
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'A client reads the newest price, whichever client wrote it. That is what it wanted.',
-          label: 'The newest price is read',
+          text: prose`{node} reads the newest price, {value}, whichever client wrote it. That is
+            what it wanted.`,
+          label: '{node} reads {value}',
         },
       ],
     },

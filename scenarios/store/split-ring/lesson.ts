@@ -19,6 +19,7 @@ const partitionBeat: Beat = {
   text: prose`A partition starts. N1, N2 and client A are on one side, and N3 and client B are on
     the other. N3 owns the entry \`lock\`.`,
   label: 'N3 and B are cut off',
+  looksBeyond: true,
 };
 
 const healBeat: Beat = { when: healed, text: 'The partition heals.', label: 'The partition heals' };
@@ -38,6 +39,7 @@ const byMajority: Pick<Variant, 'ends' | 'expect' | 'story'> = {
       text: prose`N3 is only one of three nodes, so it rejects the put. B keeps retrying while
         the partition lasts.`,
       label: 'N3 has no majority',
+      looksBeyond: true,
     },
     {
       when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
@@ -152,6 +154,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', type: 'put', why: 'ok', after: partitioned },
           text: 'B’s put of `lock` succeeds on N3, which owns the entry.',
           label: 'B gets the lock from N3',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
@@ -159,6 +162,7 @@ export const lesson: Lesson = {
           text: prose`A’s put of \`lock\` succeeds. N1 and N2 have given up on N3, and N1 has taken
             over its range.`,
           label: 'A gets the lock from N1',
+          looksBeyond: true,
         },
         healBeat,
         {
@@ -166,16 +170,18 @@ export const lesson: Lesson = {
           text: prose`The two rings have merged. N1 sends N3 the entries in N3’s range, and N1’s
             \`lock\` overwrites N3’s.`,
           label: 'N1’s lock replaces N3’s',
+          looksBeyond: true,
         },
         {
           when: { violated: 'acknowledged-put-overwritten' },
           text: 'Two clients have been granted the lock.',
           label: 'Both were granted the lock',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
-          text: 'This `put` has reached a node that already has `lock`, and is rejected.',
-          label: 'The later put is rejected',
+          text: '{node}’s `put` has reached a node that already has `lock`, and is rejected.',
+          label: '{node}’s put is rejected',
         },
       ],
       otherwise: prose`Only one client got the lock in this run. The other client’s put reached the

@@ -28,6 +28,7 @@ const interrupted: readonly Beat[] = [
     when: { kind: 'end', type: 'get_stream', why: 'ok' },
     text: 'A shows the first scene. The other scenes are still in the store.',
     label: 'A plays the first scene',
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'committed' },
@@ -149,6 +150,7 @@ export const lesson: Lesson = {
           when: conflict,
           text: 'A gets `conflict`. It opens a new stream and seeks to the scene that it was waiting for.',
           label: 'A resumes despite conflict',
+          looksBeyond: true,
         },
         {
           when: { violated: 'mixed-content-accepted' },

@@ -17,9 +17,9 @@ const lost: Pattern = { kind: 'lose', node: 'A', type: 'reply' };
 
 const posted: Beat = {
   when: { kind: 'fact', type: 'believes' },
-  text: prose`A sender’s write succeeds. The sender added its letter with \`compare_and_swap\`,
-    which cannot overwrite another letter.`,
-  label: 'One letter is posted',
+  text: prose`{node}’s write succeeds. It added its letter with \`compare_and_swap\`, which cannot
+    overwrite another letter.`,
+  label: '{node} posts a letter',
 };
 
 export const lesson: Lesson = {
@@ -128,6 +128,7 @@ export const lesson: Lesson = {
           text: prose`A empties the box. A letter that arrived after A’s read is lost, although both
             the sender and A got ok.`,
           label: 'A wipes an unread letter',
+          looksBeyond: true,
         },
       ],
       otherwise: 'In this run no letter arrived while A was reading.',
@@ -155,6 +156,7 @@ export const lesson: Lesson = {
           },
           text: 'C’s letter arrives after the exchange, and stays in the box for next time.',
           label: 'A later letter stays',
+          looksBeyond: true,
         },
       ],
     },
@@ -190,11 +192,13 @@ export const lesson: Lesson = {
           text: prose`The letters had left the box and were in flight to A when the connection
             broke. They are lost.`,
           label: 'The letters are lost',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'A', type: 'get_remove', after: lost },
           text: 'A got no reply and retries. It only gets letters that have arrived since.',
           label: 'A’s retry cannot get them',
+          looksBeyond: true,
         },
       ],
       otherwise: 'In this run the reply with the letters arrived.',
@@ -213,12 +217,14 @@ export const lesson: Lesson = {
           when: reads,
           text: 'A gets a copy. The letters stay in the box while A reads them.',
           label: 'A reads, the letters stay',
+          looksBeyond: true,
         },
         {
           when: lost,
           text: prose`A reply is lost. That is harmless, because A can retry and no unread letter
             was removed.`,
           label: 'Only the reply is lost',
+          looksBeyond: true,
         },
         {
           when: {

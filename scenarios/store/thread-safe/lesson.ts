@@ -21,8 +21,9 @@ const reads10 = { kind: 'end', node: 'A', type: 'get', data: { value: '10' } } a
 
 const locked: Beat = {
   when: { kind: 'fact', node: 'A', type: 'holds' },
-  text: 'One of A’s threads holds the mutex. The other has to wait until both calls have returned.',
-  label: 'One thread locks A’s mutex',
+  text: prose`A’s thread {by} holds the mutex. No other thread of A can take it until both calls
+    have returned.`,
+  label: '{by} locks A’s mutex',
 };
 
 export const lesson: Lesson = {
@@ -100,7 +101,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: reads10,
-          text: 'A thread reads 10 and computes 11.',
+          text: 'One of A’s threads reads 10 and computes 11.',
           label: 'One thread reads 10, adds 1',
         },
         {
@@ -156,8 +157,9 @@ export const lesson: Lesson = {
         locked,
         {
           when: { kind: 'fact', node: 'B', type: 'holds' },
-          text: 'One of B’s threads also holds a mutex, but it is B’s own. A has a different mutex.',
+          text: 'B’s thread {by} also holds a mutex, but it is B’s own. A has a different mutex.',
           label: 'B locks a different mutex',
+          looksBeyond: true,
         },
         {
           when: { violated: 'increment-lost' },
@@ -183,7 +185,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: 'The swap is rejected because the counter changed after this thread read it. The thread retries.',
+          text: prose`A swap from {node} is rejected, because the counter changed to {value} after
+            its thread read it. The thread retries.`,
           label: 'The late CAS is rejected',
         },
         {

@@ -119,6 +119,7 @@ export const lesson: Lesson = {
           },
           text: 'B’s read of the motorbike arrives before A’s second `update`, and finds a *tourer*.',
           label: 'B reads the old motorbike',
+          looksBeyond: true,
         },
         {
           when: { violated: 'torn-pair-accepted' },
@@ -131,6 +132,7 @@ export const lesson: Lesson = {
           unless: committed('car', 'roadster'),
           text: 'Both of B’s reads arrive before A’s first `update`, and find a *tourer*.',
           label: 'B reads both old values',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'read', data: { key: 'motorbike', version: 2 } },
@@ -153,7 +155,7 @@ export const lesson: Lesson = {
         {
           when: noticesMismatch,
           text: prose`The two halves do not match. B can detect that, because it knows what a valid
-            pair looks like. It will read again a little later.`,
+            pair looks like. It waits before it reads again.`,
           label: 'B sees the mismatch',
         },
         {
@@ -184,6 +186,7 @@ export const lesson: Lesson = {
           text: prose`The version was 0 before and after, so B trusts what it read in between. But A
             writes the version last and has not written it yet.`,
           label: 'Same version, torn pair',
+          looksBeyond: true,
         },
         {
           when: noticesMismatch,
@@ -240,6 +243,7 @@ export const lesson: Lesson = {
           text: prose`A puts the new halves into new entries, which B does not read yet. The old
             entries are unchanged.`,
           label: 'A writes to new keys',
+          looksBeyond: true,
         },
         {
           when: committed('newest', '1'),

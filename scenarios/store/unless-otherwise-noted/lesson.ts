@@ -93,16 +93,19 @@ export const lesson: Lesson = {
           text: prose`N3 goes down for a restart. It will be back shortly, with everything on its
             disk.`,
           label: 'N3 goes down',
+          looksBeyond: true,
         },
         {
           when: { kind: 'lose', node: 'N3', type: 'remove_all' },
           text: '`remove_all` cannot reach N3 and skips it.',
           label: 'remove_all skips N3',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'A', type: 'remove_all', why: 'ok' },
           text: '`remove_all` returns ok. Every reachable node has removed its entries.',
           label: 'remove_all reports success',
+          looksBeyond: true,
         },
         {
           when: { kind: 'restart', node: 'N3' },
@@ -114,6 +117,7 @@ export const lesson: Lesson = {
           text: prose`B finds the \`bike\`. The call never reached N3, yet A got ok. No other call
             will remove this entry.`,
           label: 'bike has survived remove_all',
+          looksBeyond: true,
         },
       ],
       otherwise: 'In this run N3 was up when the call arrived, and removed its entries too.',
@@ -132,13 +136,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', node: 'A', type: 'run_batch' },
-          text: 'A paints the whole fleet blue, with one call of four operations.',
+          text: 'A asks to paint the whole fleet blue, with one call of four operations.',
           label: 'A starts a batch of four',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { key: 'car' } },
           text: 'The `car` is blue. The other three are not blue yet.',
           label: 'Only car is blue so far',
+          looksBeyond: true,
         },
         half,
         {
@@ -171,6 +176,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', type: 'get', data: { value: 'all red' } },
           text: 'B reads before the swap, and sees an all-red fleet.',
           label: 'B sees all red',
+          looksBeyond: true,
         },
       ],
     },

@@ -39,6 +39,7 @@ function priceBeats(price: number): readonly Beat[] {
       unless: { kind: 'deliver', peer: 'A', type: 'update' },
       text: `B raises the price to ${price + 1}. A is not notified.`,
       label: `B raises the price to ${price + 1}`,
+      looksBeyond: true,
     },
   ];
 }
@@ -48,6 +49,7 @@ const boughtAtAnOldPrice: Beat = {
   text: prose`A buys at the price that it saw, although B has since changed the price. A’s order is
     accepted because \`update\` always succeeds. Neither client is notified.`,
   label: 'A buys at a stale price',
+  looksBeyond: true,
 };
 
 const STILL_THE_PRICE = 'In this run the price had not changed since A read it.';
@@ -180,6 +182,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'get', nth: 3 },
           text: 'A polls repeatedly, and mostly gets the price that it already knows.',
           label: 'A polls again',
+          looksBeyond: true,
         },
         boughtAtAnOldPrice,
       ],
@@ -199,6 +202,7 @@ export const lesson: Lesson = {
           when: { kind: 'step', node: 'A', enters: 'checking' },
           text: 'A decides to buy and reads the price again. Then it buys immediately.',
           label: 'A reads again before buying',
+          looksBeyond: true,
         },
         boughtAtAnOldPrice,
       ],
@@ -221,7 +225,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok' },
-          text: 'A has bought at the current price.',
+          text: 'A has bought at {value}, which was the current price.',
           label: 'A buys at the current price',
         },
       ],
