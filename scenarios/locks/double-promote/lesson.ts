@@ -98,7 +98,8 @@ export const lesson: Lesson = {
         ...reads,
         {
           when: { kind: 'fact', type: 'wants', data: { mode: 'exclusive' } },
-          text: 'A thread has to wait for the write lock. `promote` has already released its read lock.',
+          text: prose`{by} has to wait for the write lock. \`promote\` has already released its read
+            lock.`,
           label: 'Waits without its read lock',
         },
         firstWrite,
@@ -151,6 +152,7 @@ export const lesson: Lesson = {
             it releases its lock and will read again.`,
           label: 'Rejected: must read again',
           messages: [{ kind: 'call', type: 'result', data: { acquired: false } }],
+          looksBeyond: true,
         },
         {
           when: {

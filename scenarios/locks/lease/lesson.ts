@@ -30,8 +30,8 @@ const rejection = { kind: 'send', node: 'file', data: { error: 'number too low' 
 
 const rejected: Beat = {
   when: { kind: 'end', type: 'add', why: 'fail' },
-  text: prose`The file has seen a higher token and rejects this process. The process now knows that
-    its lease has expired.`,
+  text: prose`The file has seen a higher token and rejects {node}, which now knows that its lease
+    has expired.`,
   label: 'The stale token is rejected',
   messages: [rejection],
 };
@@ -177,10 +177,11 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash' },
-          text: prose`The lock holder crashes, and its key remains. The other process keeps retrying
-            and is always rejected.`,
+          text: prose`{node} crashes with the lock, and its key remains. The other process keeps
+            retrying and is always rejected.`,
           label: 'Crashes with the lock',
           messages: [retry, { kind: 'send', node: 'Redis', after: retry }],
+          looksBeyond: true,
         },
       ],
     },
@@ -200,13 +201,14 @@ export const lesson: Lesson = {
         ...forEitherHolder(pauses, expires, getsToken(1)),
         {
           when: { violated: 'token-grows' },
-          text: prose`The process fetches its token only now, and gets a higher one than the current
-            lock holder.`,
+          text: prose`{node} fetches its token only now, and gets {value}, which is higher than the
+            current lock holder’s.`,
           label: 'Old holder, higher token',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'add', why: 'fail' },
-          text: 'The file has seen a higher token and rejects this process.',
+          text: 'The file has seen a higher token and rejects {node}.',
           label: 'The lower token is rejected',
           messages: [rejection],
         },
@@ -230,10 +232,11 @@ export const lesson: Lesson = {
         ...forEitherHolder(pauses, expires, getsToken(2), writes),
         {
           when: { violated: 'update-lost' },
-          text: prose`The next owner had read the file but not yet written. The file had seen no
-            higher token, so it accepted the old owner’s late write. The next owner then overwrote
-            that update.`,
+          text: prose`The next owner had read the file but not written, so the file had seen no
+            higher token and accepted the old owner’s late write. The next owner then overwrote
+            it.`,
           label: 'The stale write was accepted',
+          looksBeyond: true,
         },
         rejected,
       ],

@@ -14,10 +14,11 @@ type Step = (holder: string, next: string) => Beat;
 
 export const pauses: Step = (holder) => ({
   when: paused(holder),
-  text: prose`The lock holder is paused, by garbage collection or a busy machine. It does not notice
-    the pause.`,
+  text: prose`{node}, which holds the lock, is paused by garbage collection or a busy machine. It
+    does not notice the pause.`,
   label: `${holder} is paused with the lock`,
   messages: [{ kind: 'send', node: holder }, replyTo(holder, 'Redis'), replyTo(holder, 'file')],
+  looksBeyond: true,
 });
 
 export const expires: Step = (holder) => ({
@@ -25,6 +26,7 @@ export const expires: Step = (holder) => ({
   unless: RESUMED,
   text: `${holder}’s lease expires during the pause. Redis deletes the key and notifies nobody.`,
   label: `${holder}’s lease expires`,
+  looksBeyond: true,
 });
 
 export const takesOver: Step = (holder, next) => ({
@@ -56,6 +58,7 @@ export const writes: Step = (holder, next) => ({
   text: `${next} has read the file, and writes its update while ${holder} is still paused.`,
   label: `${next}’s update is stored`,
   messages: [replyTo(next, 'file')],
+  looksBeyond: true,
 });
 
 export const resumes: Step = (holder) => ({
@@ -63,6 +66,7 @@ export const resumes: Step = (holder) => ({
   text: `${holder} resumes and continues as if it still held the lock.`,
   label: `${holder} thinks it has the lock`,
   messages: [{ ...replyTo(holder, 'file'), nth: 2 }],
+  looksBeyond: true,
 });
 
 /** Steps of a run in which both updates are applied. */
@@ -72,6 +76,7 @@ export const takeTurns: readonly Beat[] = [
     unless: { kind: 'pause' },
     text: 'No process has been paused, and the first update is stored.',
     label: 'No pause: the count is 1',
+    looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'committed', node: 'file', data: { value: 2 } },

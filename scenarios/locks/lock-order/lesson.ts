@@ -122,6 +122,7 @@ export const lesson: Lesson = {
           text: prose`Each thread holds one lock and waits for the other. Neither will release the
             lock that it holds.`,
           label: 'Each waits for the other',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'move', why: 'ok', nth: 10 },
@@ -141,14 +142,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'holds', data: { resource: 'lock1' } },
-          text: 'A thread takes `lock1` first, whichever way it transfers the money.',
-          label: 'Takes lock1 first',
+          text: '{by} takes `lock1` first, whichever way it transfers the money.',
+          label: '{by} takes lock1 first',
           isContext: true,
         },
         {
           when: { kind: 'fact', type: 'wants' },
-          text: 'The second thread blocks, but holds no lock while it waits.',
-          label: 'Waits, but holds no lock',
+          text: '{by} blocks on {resource}, but holds no lock while it waits.',
+          label: '{by} waits, holding no lock',
         },
         {
           when: {
@@ -157,8 +158,8 @@ export const lesson: Lesson = {
             data: { resource: 'lock1' },
             after: { kind: 'fact', type: 'wants' },
           },
-          text: 'The other thread has finished its transfer and released `lock1`.',
-          label: 'Gets lock1 in its turn',
+          text: 'The other thread has finished its transfer and released `lock1`, so {by} gets it.',
+          label: '{by} gets lock1 in its turn',
         },
       ],
       otherwise: 'Neither of them had to wait.',
@@ -177,6 +178,7 @@ export const lesson: Lesson = {
           text: prose`The other thread holds the second lock. This thread releases its first lock
             and retries later.`,
           label: 'Gives up its first lock',
+          looksBeyond: true,
         },
       ],
       otherwise: 'The second lock was free each time.',

@@ -125,25 +125,27 @@ export const lesson: Lesson = {
       story: [
         {
           when: WRITES_FIRST,
-          text: 'A writer writes line 1. The file is now half new and half old.',
+          text: 'A writer writes *{value}* to line 1. The file is now half new and half old.',
           label: 'Writes line 1 of 2',
         },
         {
           when: { ...WRITES_FIRST, nth: 2 },
           unless: WRITES_SECOND,
-          text: 'The other writer overwrites line 1 before the first has written line 2.',
+          text: prose`The other writer overwrites line 1 with *{value}* before the first has written
+            line 2.`,
           label: 'Overwrites line 1',
         },
         {
           when: { kind: 'call', type: 'result', after: READS_FIRST },
           unless: WRITES_SECOND,
-          text: 'Nothing makes a reader wait, so it reads line 1 of the unfinished file.',
+          text: prose`Nothing makes a reader wait, so it reads *{value}* from line 1 of the
+            unfinished file.`,
           label: 'Reads in mid-write',
           messages: [READS_FIRST],
         },
         {
           when: { violated: 'half-a-file-read' },
-          text: prose`The reader gets lines from two different writes, and no error.`,
+          text: 'A reader gets *{value}*: lines from two different writes, and no error.',
           label: 'Lines from different writes',
           messages: [WRITES_SECOND],
         },
@@ -161,7 +163,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'writer-starves' },
-          text: 'Later requests have overtaken this writer three times.',
+          text: prose`{by} gets the lock. Later requests have now overtaken a waiting writer three
+            times.`,
           label: 'Writer overtaken three times',
         },
       ],
@@ -177,7 +180,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'reader-starves' },
-          text: 'Later writers have overtaken this reader three times.',
+          text: prose`{by} gets the lock. Later writers have now overtaken a waiting reader three
+            times.`,
           label: 'Reader overtaken three times',
         },
       ],
@@ -194,19 +198,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: READER_WAITS,
-          text: 'A reader has to wait, because a writer holds the lock or is ahead in the queue.',
-          label: 'A reader waits for a writer',
+          text: prose`Reader {by} has to wait, because a writer holds the lock or is ahead in the
+            queue.`,
+          label: '{by} waits for a writer',
         },
         {
           when: { ...READER_WAITS, type: 'holds', after: READER_WAITS },
-          text: 'No writer is active now, so the reader gets the lock and reads a whole file.',
-          label: 'The reader gets its turn',
+          text: 'No writer is active now, so reader {by} gets the lock and can read a whole file.',
+          label: '{by} gets its turn',
         },
         {
           when: { kind: 'fact', type: 'holds', data: { mode: 'exclusive' }, nth: 2 },
-          text: prose`All threads share one queue. A writer gets the lock as soon as the threads
+          text: prose`All threads share one queue. Writer {by} gets the lock as soon as the threads
             ahead of it finish.`,
-          label: 'A writer gets its turn',
+          label: '{by} gets its turn',
         },
       ],
     },

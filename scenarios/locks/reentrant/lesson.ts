@@ -85,6 +85,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'wants', data: { by: 'B' } },
           text: 'B also requests the lock and blocks.',
           label: 'B waits forever too',
+          looksBeyond: true,
         },
       ],
     },
@@ -124,12 +125,14 @@ export const lesson: Lesson = {
           when: { violated: 'others-wait-for-ever' },
           text: 'B requests the lock and blocks.',
           label: 'B waits forever',
+          looksBeyond: true,
         },
         {
           when: { kind: 'step', node: 'process', part: 'A', enters: 'done' },
           text: prose`A has finished. It acquired the lock twice and released it once, so the count
             is still 1. The lock will never be free.`,
           label: 'A ends with one release',
+          looksBeyond: true,
         },
       ],
     },
