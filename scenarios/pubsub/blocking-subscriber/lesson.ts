@@ -20,6 +20,7 @@ const silence: Beat = {
   when: { ...heartbeat, nth: 6 },
   text: prose`One thread of B waits for the next message. The other keeps sending heartbeats.`,
   label: 'Heartbeats continue',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -114,12 +115,14 @@ export const lesson: Lesson = {
           text: prose`M has had no heartbeat for 300 ms, and declares B dead. B is alive, but its
             only thread is blocked waiting for a message.`,
           label: 'No heartbeat: B is “dead”',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'B', type: 'stop' },
           text: prose`M asks B to stop. The request has arrived, but B’s only thread is waiting for
             a message from P and does not read it yet.`,
           label: 'Blocked B does not read it',
+          looksBeyond: true,
         },
         {
           when: { violated: 'shutdown-hangs' },
@@ -141,7 +144,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'step', node: 'B', enters: 'joining' },
           text: prose`B is asked to stop. Its main thread sets a flag and waits for the other thread
-            to exit. That thread will check the flag after the next message.`,
+            to exit. That thread checks the flag only after a message.`,
           label: 'Main thread waits in join',
         },
         {
@@ -149,6 +152,7 @@ export const lesson: Lesson = {
           text: prose`No more messages arrive, so the thread never exits. The main thread is now
             blocked too, and stops sending heartbeats.`,
           label: 'M gives up: B never exits',
+          looksBeyond: true,
         },
       ],
     },

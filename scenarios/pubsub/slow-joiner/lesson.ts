@@ -21,16 +21,15 @@ const first = { kind: 'begin', type: 'publish', data: { value: 1 } } as const;
 
 const missed: Beat = {
   when: { violated: 'first-messages-missed' },
-  text: prose`A subscriber has missed the first number. Nothing reports an error: all of P’s calls
-    returned ok, and the subscriber cannot know what was sent earlier.`,
+  text: prose`{node} receives {value}, and has missed the first number. Nothing reports an error:
+    P’s calls returned ok, and {node} cannot know what was sent earlier.`,
   label: 'Missed the first messages',
 };
 
 const tooLate: Beat = {
   when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', after: first },
-  text: prose`The subscription reaches P only now. P did not keep its earlier messages for this
-    subscriber.`,
-  label: 'Subscription arrives late',
+  text: '{peer}’s subscription reaches P only now. P did not keep its earlier messages for {peer}.',
+  label: '{peer} subscribes too late',
 };
 
 export const lesson: Lesson = {
@@ -137,13 +136,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', type: 'zmtp.error' },
-          text: prose`P was not running yet, so this connection was refused. The socket will retry
-            in 100 to 200 ms. Each connection picks its own random delay.`,
+          text: prose`P was not running yet, so {node}’s connection was refused. A socket retries
+            after 100 to 200 ms, and each connection picks its own random delay.`,
           label: 'Refused: P is not up yet',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
-          text: prose`The second request has arrived, so A and B are running, and P starts. It does
+          text: prose`The second request has arrived, so A and B have started, and P starts. It does
             not know whether they have subscribed.`,
           label: 'Both are ready: P starts',
         },
@@ -170,14 +169,14 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'deliver', type: 'hello' },
-          text: prose`A hello reaches a subscriber, which proves that P has its subscription. The
-            subscriber replies.`,
+          text: 'A hello reaches {node}, which proves that P has its subscription. {node} replies.',
           label: 'Hello proves subscription',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
           text: 'Both have replied. They will receive everything that P publishes from now on.',
           label: 'Both replied: P starts',
+          looksBeyond: true,
         },
       ],
     },
@@ -191,19 +190,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe' },
-          text: prose`A subscription arrives. P’s program reads it like any other message, and
-            counts one of two.`,
+          text: prose`{peer}’s subscription arrives. P’s program reads it like any other message,
+            and counts one of two.`,
           label: 'Subscription 1 of 2',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', nth: 2 },
-          text: 'The second subscription arrives. P can start.',
+          text: 'The second subscription arrives, from {peer}. P can start.',
           label: 'Subscription 2 of 2',
         },
         {
           when: first,
           text: 'P publishes 1, and both subscribers will receive it.',
           label: 'Only now P publishes',
+          looksBeyond: true,
         },
       ],
     },

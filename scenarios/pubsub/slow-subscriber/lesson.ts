@@ -130,6 +130,7 @@ export const lesson: Lesson = {
           text: prose`B’s queue is full. P’s socket drops this number for B, but P’s call still
             returns ok. A receives the number normally.`,
           label: 'B’s queue is full: P drops',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'tcp.window', after: drops('B') },
@@ -138,8 +139,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'slow-reader-has-gaps' },
-          text: prose`B sees that a number is missing. It can tell only because these messages are
-            numbered, which most messages are not.`,
+          text: prose`B receives {value}, and sees that a number is missing. It can tell only
+            because these messages are numbered, which most messages are not.`,
           label: 'Slow B misses a number',
         },
       ],
@@ -161,14 +162,15 @@ export const lesson: Lesson = {
         },
         {
           when: drops('A'),
-          text: prose`A’s queue is full too. A is fast, but it has not had time to read anything
-            yet.`,
+          text: 'A’s queue is full too. A is fast, but it has not had time to read anything yet.',
           label: 'Even A’s queue is full',
+          looksBeyond: true,
         },
         {
           when: { violated: 'fast-reader-has-gaps' },
           text: 'This is the last number that A receives. The rest were dropped.',
           label: 'A gets nothing after this',
+          looksBeyond: true,
         },
       ],
     },
@@ -185,6 +187,7 @@ export const lesson: Lesson = {
           text: prose`B has read half of its queue, and P’s call finally returns. A was idle in the
             meantime.`,
           label: 'P was blocked by slow B',
+          looksBeyond: true,
         },
         {
           when: hasAll('B'),
@@ -204,14 +207,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'more' },
-          text: prose`B says how many messages it will accept. It will ask for one more each time it
-            reads one.`,
+          text: prose`B says how many messages it can accept: {body}. Its rule is to ask for one
+            more each time it reads one.`,
           label: 'B grants credit',
         },
         {
           when: hasAll('A'),
           text: 'A has all the numbers. It did not have to wait for B.',
           label: 'A has all 20, without delay',
+          looksBeyond: true,
         },
         {
           when: hasAll('B'),
