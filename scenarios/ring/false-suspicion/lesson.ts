@@ -23,6 +23,7 @@ const partitioned: Beat = {
   when: { kind: 'partition' },
   text: 'A partition cuts A off from the Master, but not from Record. A is not notified.',
   label: 'A is cut off from the Master',
+  looksBeyond: true,
 };
 
 const suspected = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as const;
@@ -49,6 +50,7 @@ const rejoins: Beat = {
   },
   text: 'The partition has healed, and A works with the others again.',
   label: 'A rejoins',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -145,6 +147,7 @@ export const lesson: Lesson = {
           messages: [{ ...reports, nth: 2 }],
           text: 'A does not know that it was dropped, and reports another result.',
           label: 'A keeps running jobs',
+          looksBeyond: true,
         },
         {
           when: { violated: 'two-member-lists-at-work' },
@@ -152,10 +155,11 @@ export const lesson: Lesson = {
             list.`,
           label: 'Others resume without A',
           messages: syncsTo(OTHERS, 3, suspected),
+          looksBeyond: true,
         },
         {
           when: { violated: 'result-recorded-twice' },
-          text: 'Two members have run the same job, and both results are recorded.',
+          text: 'Two members have run {key}, and both results are recorded.',
           label: 'Same job is recorded twice',
         },
       ],
@@ -186,8 +190,9 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'executed-twice' },
-          text: 'Another member has run this job again.',
+          text: '{node} has run {request} again.',
           label: 'A’s job runs again',
+          looksBeyond: true,
         },
         rejoins,
       ],
@@ -214,6 +219,7 @@ export const lesson: Lesson = {
           text: prose`A has had no confirmation from the Master for 600 ms. It stops after its
             current job.`,
           label: 'A’s lease expires: it stops',
+          looksBeyond: true,
         },
         dropped,
         rejoins,

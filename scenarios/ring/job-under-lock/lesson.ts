@@ -125,6 +125,7 @@ export const lesson: Lesson = {
             therefore never replies, the Master waits for B, and the other members wait for the
             Master.`,
           label: 'Job rereads, behind writer',
+          looksBeyond: true,
         },
         resumes,
       ],

@@ -49,7 +49,7 @@ const allHold = {
 
 const leaves: Beat = {
   when: { kind: 'send', node: 'D', type: 'SYNC', data: { phase: 1 } },
-  text: 'D is leaving. It stops and reports the last job that it has run.',
+  text: 'D is leaving. It stops and reports the last job that it has run, job {data.current_job}.',
   label: 'D stops, and will leave',
 };
 
@@ -149,16 +149,17 @@ export const lesson: Lesson = {
         leaves,
         {
           when: cut,
-          text: prose`The new list starts at the slowest member’s position. All members can resume
-            immediately.`,
+          text: prose`The new list starts at the slowest member’s position, job {value}. No member
+            has to catch up.`,
           label: 'Restart from slowest member',
           messages: [{ ...replyArrives(1), peer: 'B' }],
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`D had already run this job. But D has left, and the new list assigns the job
-            to A.`,
+          text: prose`D had already run {request}. But D has left, and the new list assigns the job
+            to {node}.`,
           label: 'A reruns a job that D ran',
+          looksBeyond: true,
         },
       ],
     },
@@ -174,9 +175,10 @@ export const lesson: Lesson = {
         leaves,
         {
           when: cut,
-          text: prose`The new list starts at the fastest member’s position. B and C must finish
-            their jobs up to there while A stays stopped.`,
+          text: prose`The new list starts at the fastest member’s position, job {value}. B and C
+            must finish their jobs up to there while A stays stopped.`,
           label: 'Restart from fastest member',
+          looksBeyond: true,
         },
         {
           when: { ...RESUMES, node: 'A' },
@@ -197,7 +199,7 @@ export const lesson: Lesson = {
         ...submits,
         {
           when: numbered,
-          text: 'The Master replies with a number for the job.',
+          text: 'The Master replies with a number for the job: {value.job}.',
           label: 'The job gets a number',
         },
         {
@@ -205,6 +207,7 @@ export const lesson: Lesson = {
           text: prose`Both requests were accepted, and each got a number. The same job has therefore
             run twice.`,
           label: 'One job runs twice',
+          looksBeyond: true,
         },
       ],
       otherwise: 'The client’s job ran only once in this run.',
@@ -221,7 +224,7 @@ export const lesson: Lesson = {
         ...submits,
         {
           when: numbered,
-          text: 'The client gets one number for its job, however often it retried.',
+          text: 'The client gets one number for its job, {value.job}, however often it retried.',
           label: 'The job gets one number',
         },
       ],
@@ -244,17 +247,20 @@ export const lesson: Lesson = {
           when: { kind: 'partition' },
           text: prose`A has just run a job. The result is in flight when a partition cuts A off.`,
           label: 'A is cut off',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'noticed', data: { value: 'A' } },
           text: prose`The Master drops A. All of A’s jobs without a recorded result go to B and C.`,
           label: 'Master drops A',
+          looksBeyond: true,
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`This job has therefore run again. When A reconnects and sends its own result,
-            that result is rejected, because the job already has one.`,
+          text: prose`{node} has therefore run {request} again. When A reconnects and sends its own
+            result, that result is rejected, because the job already has one.`,
           label: 'A’s job runs again',
+          looksBeyond: true,
         },
       ],
       otherwise: 'No job ran twice in this run.',

@@ -23,6 +23,7 @@ const before: readonly Beat[] = [
     when: loss,
     text: 'A’s connection breaks, and the *resume* in flight to A is lost.',
     label: '“Resume” to A is lost',
+    looksBeyond: true,
   },
 ];
 
@@ -117,11 +118,13 @@ export const lesson: Lesson = {
           text: prose`A stays stopped. The Master waits for A’s reply and does not resend its
             message, so neither makes progress.`,
           label: 'A stays stopped forever',
+          looksBeyond: true,
         },
         {
           when: { ...replyArrives(3), nth: 3, after: loss },
           text: 'B, C and D have resumed and replied. The fourth reply never comes.',
           label: 'Waits forever for A’s ack',
+          looksBeyond: true,
         },
         {
           when: { ...RESUMES, node: 'A' },
@@ -152,6 +155,7 @@ export const lesson: Lesson = {
           text: prose`The Master has finished. If it had read the replies, it would have seen that
             one of the four is missing.`,
           label: 'Master thinks all is well',
+          looksBeyond: true,
         },
       ],
       otherwise: NOT_LOST,

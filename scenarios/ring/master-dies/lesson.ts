@@ -29,6 +29,7 @@ const partitioned: Beat = {
   text: prose`A partition separates the Master from its standby. The members can reach both. No
     process has crashed.`,
   label: 'Standby cut off from Master',
+  looksBeyond: true,
 };
 
 const allHold = {
@@ -132,6 +133,7 @@ export const lesson: Lesson = {
           when: { violated: 'ring-stopped-for-ever' },
           text: 'All members have stopped, and only the Master could tell them to resume.',
           label: 'No one will send “resume”',
+          looksBeyond: true,
         },
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 3 } },
@@ -156,6 +158,7 @@ export const lesson: Lesson = {
           text: prose`The standby has not heard from the Master for 300 ms. The standby takes over
             and repeats the resize to be safe.`,
           label: 'Standby takes over',
+          looksBeyond: true,
         },
       ],
     },
@@ -179,6 +182,7 @@ export const lesson: Lesson = {
           text: prose`The standby has not heard from the Master for 300 ms. The standby takes over
             although the Master is alive.`,
           label: 'Takes over: two Masters',
+          looksBeyond: true,
         },
         {
           when: { violated: 'sync_to-below-done' },
@@ -186,6 +190,7 @@ export const lesson: Lesson = {
             to resume, and they ran more jobs. The other Master now assigns some of those jobs
             again.`,
           label: 'Finished jobs are reassigned',
+          looksBeyond: true,
         },
       ],
     },
@@ -205,6 +210,7 @@ export const lesson: Lesson = {
           text: prose`The Raft servers have not heard from the Master either. They let the standby
             take over and return the recorded decisions.`,
           label: 'Raft lets standby take over',
+          looksBeyond: true,
         },
         {
           when: { kind: 'send', node: 'Deputy', type: 'SYNC', data: { phase: 3 } },
@@ -237,6 +243,7 @@ export const lesson: Lesson = {
               after: PARTITION,
             },
           ],
+          looksBeyond: true,
         },
       ],
     },

@@ -22,6 +22,7 @@ const crashes: Beat = {
   when: CRASH,
   text: 'A crashes. Its connection is reset, but the Master’s socket does not report that.',
   label: 'A crashes, unnoticed',
+  looksBeyond: true,
 };
 
 const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, after: CRASH };
@@ -46,6 +47,7 @@ const resumes: Beat = {
     again.`,
   label: 'B, C and D resume without A',
   messages: [...syncsTo(OTHERS, 2, noticed), ...syncsTo(OTHERS, 3, noticed)],
+  looksBeyond: true,
 };
 
 const allHold = {
@@ -154,18 +156,21 @@ export const lesson: Lesson = {
           when: { violated: 'ring-stopped-for-ever' },
           text: prose`B, C and D are stopped, and the Master will wait forever for A’s reply.`,
           label: 'B, C, D stay stopped forever',
+          looksBeyond: true,
         },
         {
           when: { ...replyArrives(1), peer: 'C', after: CRASH },
           unless: { ...replyArrives(1), peer: 'A' },
           text: 'C’s reply arrives. A’s never will, and the Master has no timeout.',
           label: 'Waits forever for A’s reply',
+          looksBeyond: true,
         },
         {
           when: { ...RESUMES, node: 'B' },
           text: prose`A replied to *stop* and *new list* before it crashed, so the others are told
             to resume.`,
           label: 'A replied in time: B resumes',
+          looksBeyond: true,
         },
       ],
       otherwise: prose`A sent its last reply before it crashed, so the others keep working. Only A’s
@@ -195,9 +200,10 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'living-member-dropped' },
-          text: prose`This member is alive. It is running a long job and would have replied
-            afterwards. The Master drops it, stops all the others, and reassigns its jobs.`,
-          label: 'A busy member is dropped',
+          text: prose`{value} is alive. It is running a long job and would have replied afterwards.
+            The Master drops it, stops all the others, and reassigns its jobs.`,
+          label: 'Busy {value} is dropped',
+          looksBeyond: true,
         },
         crashes,
         dropped,

@@ -165,6 +165,7 @@ export const lesson: Lesson = {
           when: { ...RESUMES, node: 'A' },
           text: 'A has received all three messages, and resumes with the others.',
           label: 'Nothing lost: all resume',
+          looksBeyond: true,
         },
       ],
       otherwise: nothingLost,
@@ -190,6 +191,7 @@ export const lesson: Lesson = {
           text: prose`The Master does not wait for replies to SYNC 3. It believes that the ring is
             running, but A stays stopped with its jobs.`,
           label: 'Master thinks all is well',
+          looksBeyond: true,
         },
         staysStopped,
         waitsForA,
@@ -218,18 +220,21 @@ export const lesson: Lesson = {
           when: { violated: 'resumed-meets-unsynchronised' },
           text: 'The Master tells all members to resume, although one has not caught up yet.',
           label: '“Resume” is sent too early',
+          looksBeyond: true,
         },
         {
           when: { violated: 'two-member-lists-at-work' },
-          text: prose`A member receives SYNC 3 and resumes with the old list, the only one that it
-            has. The others use the new list.`,
-          label: 'Resumes with the old list',
+          text: prose`{node} resumes with the list {resource}, but another member is at work with a
+            different list. One member never got the new list.`,
+          label: 'Two lists are in use',
+          looksBeyond: true,
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`A’s list assigns this job to A, and the others’ list assigns it to D. Both
+          text: prose`A’s list assigns {request} to A, and the others’ list assigns it to D. Both
             have run it.`,
           label: 'A and D ran the same job',
+          looksBeyond: true,
         },
         staysStopped,
       ],
@@ -252,13 +257,14 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
           text: 'The Master tells only A and D to stop, because jobs move from A to D.',
           label: 'Master stops only A and D',
+          looksBeyond: true,
         },
         ...loses,
         {
           when: { violated: 'member-stands-for-ever' },
-          text: prose`This member also waits forever. But B and C never stopped and are
-            unaffected.`,
+          text: '{node} also waits forever. But B and C never stopped and are unaffected.',
           label: 'Never told to resume',
+          looksBeyond: true,
         },
       ],
       otherwise: nothingLost,
@@ -319,6 +325,7 @@ export const lesson: Lesson = {
           text: prose`The Master sends SYNC 3 while a member is still catching up. This is harmless,
             because the member handles SYNC messages one at a time, in order.`,
           label: '“Resume” is sent too early',
+          looksBeyond: true,
         },
         resumes,
       ],
@@ -346,6 +353,7 @@ export const lesson: Lesson = {
           text: prose`Only A and D are told to stop. B and C keep working, because their jobs do not
             move.`,
           label: 'Only A and D stop',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },

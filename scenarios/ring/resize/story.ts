@@ -5,16 +5,15 @@ import { replyArrives } from '../patterns.ts';
 
 export const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-  text: prose`Phase 1. The Master tells the members to stop. Each has one thread, so it finishes its
-    current job and then reports its progress.`,
+  text: prose`Phase 1. The Master tells the members to stop. A member has one thread, so it finishes
+    its current job before it reports its progress.`,
   label: 'Master stops all members',
 };
 
 export const cuts: Beat = {
   when: { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } },
-  text: prose`Phase 2. All members have stopped. The old list applies up to the fastest member’s
-    last job, and the new list to all later jobs. Slower members catch up while the others stay
-    stopped.`,
+  text: prose`Phase 2. All have stopped. The old list applies up to job {value}, the fastest
+    member’s last, and the new list after it. Slower members must catch up first.`,
   label: 'Master sends the new list',
 };
 
@@ -22,6 +21,7 @@ export const resumes: Beat = {
   when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
   text: 'Phase 3. All members resume, and D gets some of A’s jobs.',
   label: 'D joins; all resume',
+  looksBeyond: true,
 };
 
 function loss(phase: number): Pattern {
@@ -29,7 +29,7 @@ function loss(phase: number): Pattern {
 }
 
 function lost(phase: number, label: string, text: string): Beat {
-  return { when: loss(phase), text, label };
+  return { when: loss(phase), text, label, looksBeyond: true };
 }
 
 /** At most one of these occurs, chosen at random. */
@@ -69,9 +69,10 @@ export const resends: readonly Beat[] = [1, 2, 3].map((phase) => ({
 
 export const staysStopped: Beat = {
   when: { violated: 'member-stands-for-ever' },
-  text: prose`A member has stopped and is never told to resume. Members do not poll, and the Master
+  text: prose`{node} has stopped and is never told to resume. Members do not poll, and the Master
     does not resend its messages.`,
   label: 'Never told to resume',
+  looksBeyond: true,
 };
 
 /** For variants in which the Master waits for all four replies in phase 2. */
@@ -79,12 +80,14 @@ export const waitsForA: Beat = {
   when: { ...replyArrives(2), nth: 3, after: loss(2) },
   text: 'B, C and D have replied. The Master waits forever for A’s reply.',
   label: 'Waits forever for A’s ack',
+  looksBeyond: true,
 };
 
 /** Occurs only if the user crashes a member. */
 export const dropped: Beat = {
   when: { kind: 'fact', type: 'noticed', after: { kind: 'crash' } },
-  text: prose`A member has not replied for a second. The Master drops that member and starts a new
-    round. The others take over the dropped member’s jobs.`,
-  label: 'Master drops a member',
+  text: prose`{value} has not replied for a second. The Master drops {value} and starts a new round.
+    The other members take over its jobs.`,
+  label: 'Master drops {value}',
+  looksBeyond: true,
 };

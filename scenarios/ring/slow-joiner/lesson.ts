@@ -17,6 +17,7 @@ const subscribes: Beat = {
   when: subscription,
   text: 'D’s subscription arrives. From now on, D receives the Master’s messages.',
   label: 'D’s subscription arrives',
+  looksBeyond: true,
 };
 
 const begins = { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } } as const;
@@ -113,12 +114,14 @@ export const lesson: Lesson = {
           text: prose`D’s subscription arrives only now. D has missed *stop*, and no one resends
             it.`,
           label: 'Too late: D missed “stop”',
+          looksBeyond: true,
         },
         {
           when: { violated: 'ring-stopped-for-ever' },
           text: prose`Three members have stopped. The Master waits for D’s reply, D waits for
             *stop*, and the others wait for the Master.`,
           label: 'All wait forever for D',
+          looksBeyond: true,
         },
       ],
       otherwise: 'D subscribed in time.',
@@ -141,6 +144,7 @@ export const lesson: Lesson = {
           when: { ...replyArrives(1), peer: 'D' },
           text: 'D has received *stop* like the others, and its reply reaches the Master.',
           label: 'D got “stop” and replies',
+          looksBeyond: true,
         },
       ],
     },

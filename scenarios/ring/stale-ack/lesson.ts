@@ -29,11 +29,13 @@ const halfInstalled: readonly Beat[] = [
     when: { kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 2 } },
     text: prose`The new list for A is lost. A keeps the old list, and the others get the new one.`,
     label: 'A’s new list is lost',
+    looksBeyond: true,
   },
   {
     when: { violated: 'two-member-lists-at-work' },
     text: 'The Master timed out and told all members to resume. Each uses its own list.',
     label: 'Two lists are in use',
+    looksBeyond: true,
   },
 ];
 
@@ -156,7 +158,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } },
-          text: 'A has stopped and reports its progress.',
+          text: 'A has stopped and reports its progress: job {data.current_job}.',
           label: 'A reports that it stopped',
         },
         {
@@ -167,14 +169,14 @@ export const lesson: Lesson = {
         },
         {
           when: givesUp,
-          text: prose`After a second, a reply is still missing. The Master aborts the round, tells
-            all members to resume, and will retry soon.`,
+          text: prose`After a second, a reply is still missing. The Master aborts the round and
+            tells all members to resume, so that it can retry.`,
           label: 'Timeout: round aborted',
           messages: syncsTo(['A'], 3, givesUp),
         },
         {
           when: { kind: 'fact', node: 'A', type: 'executed', after: givesUp },
-          text: 'A has resumed, and completes another job.',
+          text: 'A has resumed, and completes {request}.',
           label: 'A runs another job',
         },
         {
@@ -183,17 +185,21 @@ export const lesson: Lesson = {
             reply in, it believes that all members have stopped, but A is working.`,
           label: 'A’s old reply counted as new',
           messages: syncsTo(['A'], 1, givesUp),
+          looksBeyond: true,
         },
         {
           when: { violated: 'sync_to-below-done' },
           text: 'The new list covers jobs that A has completed since its old reply.',
           label: 'Finished jobs are reassigned',
+          looksBeyond: true,
         },
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
-          text: 'Two members have run the same job. Neither could know about the other.',
+          text: prose`{node} runs {request}, which another member has run too. Neither could know
+            about the other.`,
           label: 'The same job runs again',
+          looksBeyond: true,
         },
       ],
       otherwise: prose`No old reply arrived at the wrong moment in this run, and no member kept an
@@ -223,12 +229,14 @@ export const lesson: Lesson = {
           text: prose`The Master has counted four replies and believes that all members have
             stopped. But two of the replies are from A.`,
           label: 'A is counted twice',
+          looksBeyond: true,
         },
         {
           when: { violated: 'resumed-meets-unsynchronised' },
           text: prose`The same happens in the next phase: the Master tells all members to resume
             before one has caught up.`,
           label: '“Resume” is sent too early',
+          looksBeyond: true,
         },
       ],
       otherwise: 'No duplicated reply did any harm in this run.',
@@ -250,8 +258,9 @@ export const lesson: Lesson = {
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
-          text: 'A’s list assigns this job to A, and D’s list assigns it to D. Both have run it.',
+          text: 'A’s list assigns {request} to A, and D’s list assigns it to D. Both have run it.',
           label: 'A and D ran the same job',
+          looksBeyond: true,
         },
       ],
       otherwise: 'A got the new list in time.',
@@ -270,11 +279,13 @@ export const lesson: Lesson = {
           text: prose`A has stopped for round 1, in which D joins. This reply takes more than a
             second, so the Master resends its request and A replies again.`,
           label: 'A’s epoch 1 reply is slow',
+          looksBeyond: true,
         },
         {
           when: secondRound,
           text: 'D leaves again, so the Master starts round 2. Its “stop” to A is delayed.',
           label: 'Master starts epoch 2',
+          looksBeyond: true,
         },
         {
           when: { ...replyArrives, data: { phase: 1, epoch: 1 }, after: secondRound },
@@ -309,6 +320,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
           text: 'All members have the new list and resume.',
           label: 'All resume with the new list',
+          looksBeyond: true,
         },
       ],
     },
