@@ -22,6 +22,7 @@ const crashBeats: readonly Beat[] = [
     text: prose`The server crashes, and C’s request is lost. C’s socket has already sent the request
       and has no copy.`,
     label: 'Crash: C’s request is lost',
+    looksBeyond: true,
   },
 ];
 
@@ -131,6 +132,7 @@ export const lesson: Lesson = {
           unless: { kind: 'send', node: 'C', type: 'request' },
           text: 'The server crashes before C has sent its request.',
           label: 'S crashes before the request',
+          looksBeyond: true,
         },
         ...crashBeats,
         {
@@ -138,6 +140,7 @@ export const lesson: Lesson = {
           unless: reply,
           text: 'The server is running again, and replies to D. C is still waiting.',
           label: 'D is served; C still waits',
+          looksBeyond: true,
         },
         answered,
       ],
@@ -158,9 +161,9 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'S', type: 'request' },
-          text: prose`C uses a \`DEALER\` socket, which adds no frame in front of a message. The
-            server’s \`REP\` socket expects an empty delimiter frame there, and drops the request
-            without an error.`,
+          text: prose`C’s \`DEALER\` socket adds no frame in front of a message. The server’s
+            \`REP\` socket expects an empty delimiter frame there, and drops the request without an
+            error.`,
           label: 'No delimiter: S drops it',
         },
         {
@@ -168,6 +171,7 @@ export const lesson: Lesson = {
           text: prose`D’s \`REQ\` socket adds the empty frame automatically, so D gets a reply. No
             process crashed in this run.`,
           label: 'D is served; C still waits',
+          looksBeyond: true,
         },
       ],
     },

@@ -13,6 +13,7 @@ const both: Beat = {
   text: prose`Each service has now called the other’s \`g\`. Each has only one thread, which reads
     no requests while it waits.`,
   label: 'Both have called, and block',
+  looksBeyond: true,
 };
 
 function calls(caller: string, callee: string): Beat {
@@ -30,6 +31,7 @@ const finished: Beat = {
   when: { kind: 'end', why: 'ok', nth: 2 },
   text: 'Both services have their replies, and finish their tasks.',
   label: 'Both tasks finish',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -107,6 +109,7 @@ export const lesson: Lesson = {
           when: { violated: 'deadlock' },
           text: 'Each waits for the other’s reply. Neither will read the other’s request.',
           label: 'Each waits for the other',
+          looksBeyond: true,
         },
         finished,
       ],
@@ -129,14 +132,16 @@ export const lesson: Lesson = {
         both,
         {
           when: { violated: 'client-gives-up' },
-          text: prose`After 7.5 s one of them gives up. Only now does it read the other’s requests:
-            three copies of the same one.`,
+          text: prose`After 7.5 s {node} gives up. Only now does it read the other’s requests: three
+            copies of the same one.`,
           label: 'Gives up after 7.5 s',
+          looksBeyond: true,
         },
         {
           when: { violated: 'gives-up-again' },
           text: 'Both have retried, and have blocked each other again.',
           label: 'Blocked again: gives up',
+          looksBeyond: true,
         },
       ],
       otherwise: NO_VIOLATION,
@@ -158,11 +163,11 @@ export const lesson: Lesson = {
           ...both,
           text: 'Each service has now called the other’s `g`.',
           label: 'Both have called',
+          looksBeyond: true,
         },
         {
           when: { kind: 'send', type: 'answer' },
-          text: prose`One service reads the other’s request and replies. It can do that even while
-            it waits.`,
+          text: '{node} reads {peer}’s request and replies. It can do that even while it waits.',
           label: 'Replies while it waits',
         },
         finished,

@@ -148,6 +148,7 @@ export const lesson: Lesson = {
           unless: { kind: 'fact', type: 'executed', nth: 4 },
           text: 'C has all three replies, and the server has executed three jobs.',
           label: 'Three jobs, three executions',
+          looksBeyond: true,
         },
       ],
       otherwise: NO_VIOLATION,
@@ -201,6 +202,7 @@ export const lesson: Lesson = {
           text: prose`C has retried. The server recognises the request and will not execute it a
             second time. So C never learns whether the request was executed.`,
           label: 'C never learns the outcome',
+          looksBeyond: true,
         },
       ],
       otherwise: 'The server did not crash in the middle of a request.',
@@ -225,6 +227,7 @@ export const lesson: Lesson = {
           text: prose`The work takes longer than C’s timeout. C retries, and another thread looks up
             the key, which is not there yet.`,
           label: 'C retries; no key yet',
+          looksBeyond: true,
         },
         twice,
       ],

@@ -112,6 +112,7 @@ export const lesson: Lesson = {
           unless: longRequest,
           text: 'B has all four replies before A’s request arrives.',
           label: 'B is done before A calls',
+          looksBeyond: true,
         },
         {
           when: longRequest,
@@ -136,6 +137,7 @@ export const lesson: Lesson = {
           unless: { kind: 'deliver', node: 'S', peer: 'B', type: 'request', after: longRequest },
           text: 'A gets its reply. No request arrived while the server was working on A’s.',
           label: 'A’s request delayed no one',
+          looksBeyond: true,
         },
       ],
       otherwise: NO_VIOLATION,
@@ -183,11 +185,13 @@ export const lesson: Lesson = {
           unless: { kind: 'fact', type: 'executed', data: { request: 'A#1' } },
           text: 'B gets a reply while A’s request is still running.',
           label: 'Another worker serves B',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'B', nth: 4 },
           text: 'B has all its replies. Each of its requests went to an idle worker.',
           label: 'B never waited for A',
+          looksBeyond: true,
         },
       ],
     },
@@ -208,6 +212,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'B', nth: 4 },
           text: 'B has all its replies, and never had to wait for A.',
           label: 'B never waited for A',
+          looksBeyond: true,
         },
       ],
     },
@@ -228,10 +233,10 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'answer-for-another' },
-          text: prose`Two threads have written to the socket at the same time. ZeroMQ treated one
-            thread’s result as the next frame of the other’s message, and sent it to the wrong
-            client. The right client gets nothing, and will retry after 2.5 s.`,
+          text: prose`Two threads wrote to the socket at once. ZeroMQ took one thread’s result for
+            the next frame of the other’s message, and sent it to {node}, the wrong client.`,
           label: 'Gets another client’s reply',
+          looksBeyond: true,
         },
       ],
       otherwise: 'No two threads wrote a reply at the same time.',

@@ -23,6 +23,7 @@ const answered: Beat = {
   when: { violated: 'stranger-is-served' },
   text: 'The stranger gets a reply, just as FlowAPI does. The server did not check who sent the request.',
   label: 'Stranger gets a reply',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -144,6 +145,7 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'FlowMachine', type: 'zmtp.error' },
           text: 'The stranger’s key is not on the list. Its request is never sent.',
           label: 'Stranger’s key is not listed',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'FlowAPI' },
@@ -170,11 +172,13 @@ export const lesson: Lesson = {
           text: prose`A second FlowAPI was configured with one wrong character in the server’s key.
             Its connection is refused, and its socket keeps retrying.`,
           label: 'Wrong server key: refused',
+          looksBeyond: true,
         },
         {
           when: { violated: 'waits-for-ever' },
           text: 'Its program gets no error. It waits, just as it would for a dead server.',
           label: 'No error: waits forever',
+          looksBeyond: true,
         },
       ],
     },

@@ -30,26 +30,28 @@ const silence: readonly Beat[] = [
     when: queueCrash,
     text: 'The queue crashes. Both workers were on its list.',
     label: 'Queue crashes',
+    looksBeyond: true,
   },
   {
     when: { kind: 'step', enters: 'asleep', after: queueCrash },
-    text: prose`A worker has received nothing for three seconds. It declares the queue dead, and
+    text: prose`{node} has received nothing for three seconds. It declares the queue dead, and
       sleeps for a second before it tries again. Its old socket stays open.`,
-    label: 'Worker gives up on the queue',
+    label: '{node} gives up on the queue',
   },
   {
     when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT', after: queueRestart },
-    text: prose`The queue restarts with an empty list. The worker’s socket has reconnected by
-      itself, and a heartbeat arrives. So the queue adds that socket to its list.`,
+    text: prose`The queue restarts with an empty list. {peer}’s socket has reconnected by itself,
+      and a heartbeat arrives. So the queue adds that socket to its list.`,
     label: 'Old socket is listed again',
   },
 ];
 
 const slowWorker: Beat = {
   when: { kind: 'timerFired', type: 'patience' },
-  text: prose`A client has had no reply for 2.5 s. It opens a new socket and retries. Its worker is
+  text: prose`{node} has had no reply for 2.5 s. It opens a new socket and retries. Its worker is
     slow, not dead.`,
-  label: 'Client times out and retries',
+  label: '{node} times out and retries',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -145,18 +147,21 @@ export const lesson: Lesson = {
           when: queueCrash,
           text: 'A has its reply, and the queue crashes. Both workers are waiting for a job.',
           label: 'Queue crashes, loses list',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'Q', type: 'request', after: queueRestart },
-          text: prose`The queue has restarted, and B sends a request. But the queue’s list is empty,
-            because the workers registered before the crash. They are connected and idle, and will
-            wait forever.`,
+          text: prose`The restarted queue gets B’s request, but its list is empty, because the
+            workers registered before the crash. They are connected and idle, and will wait
+            forever.`,
           label: 'No worker is on the list',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'B', why: 'info' },
           text: 'B gives up after three attempts.',
           label: 'B gives up; workers are idle',
+          looksBeyond: true,
         },
       ],
     },
@@ -172,10 +177,10 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { violated: 'job-given-to-a-ghost' },
-          text: prose`The queue gives B’s job to an old socket, which has been on the list longest.
-            The worker has closed that socket, or will close it on waking up. The job is never read,
-            and B gets no reply for 2.5 s.`,
+          text: prose`B’s job goes to an old socket, which has been on the list longest. Its worker
+            has closed it, or will on waking up. The job is never read, and B waits for 2.5 s.`,
           label: 'Job goes to a dead socket',
+          looksBeyond: true,
         },
       ],
       otherwise: prose`B’s job went to a socket that its worker still reads.`,
@@ -192,10 +197,11 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { violated: 'job-given-to-a-ghost' },
-          text: prose`With \`ROUTER_MANDATORY\`, the queue gets an error if a socket is gone. This
-            socket still exists, because its worker is asleep. On waking up, the worker will close
-            the socket, and the job will be lost.`,
+          text: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails. But {peer} is
+            asleep, so its socket still exists. On waking up, {peer} will close it and lose the
+            job.`,
           label: 'Job goes to sleeping worker',
+          looksBeyond: true,
         },
       ],
       otherwise: prose`A worker has executed B’s job. The queue either got an error for the old
@@ -213,7 +219,7 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { kind: 'end', node: 'B', why: 'ok' },
-          text: prose`The worker has kept its socket, so it finds B’s job there and replies.`,
+          text: '{value.result} has kept its socket, so it finds B’s job there and replies.',
           label: 'B gets its reply',
         },
       ],
@@ -229,11 +235,10 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'job-given-to-a-busy-worker' },
-          text: prose`This worker already has a job. It sent a heartbeat before it got that job. The
-            queue read the heartbeat later, and took it to mean *ready*. A second job now waits
-            behind the first, even if the other worker is idle. If this worker crashes, both jobs
-            are lost.`,
+          text: prose`{peer} already has a job, but the queue took its older heartbeat to mean
+            *ready*. A second job now waits behind the first, even if the other worker is idle.`,
           label: 'Job goes to a busy worker',
+          looksBeyond: true,
         },
       ],
       otherwise: prose`No worker got a job while its heartbeat was in flight, or no other request
@@ -250,7 +255,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT' },
-          text: prose`A heartbeat only keeps a worker on the list for longer. A worker is added to
+          text: prose`{peer}’s heartbeat only keeps it on the list for longer. A worker is added to
             the list only by its first message, READY, or by a reply.`,
           label: 'Heartbeat only means alive',
         },
@@ -268,9 +273,10 @@ export const lesson: Lesson = {
         slowWorker,
         {
           when: { violated: 'executed-twice' },
-          text: prose`The same job has been executed twice. The client has closed the socket of its
-            first attempt, so the reply to that socket is dropped.`,
+          text: prose`{node} executes job {request} a second time. The client has closed the socket
+            of its first attempt, so the reply to that socket is dropped.`,
           label: 'The job runs a second time',
+          looksBeyond: true,
         },
       ],
       otherwise: 'All workers were fast this time. One job in thirty takes three seconds.',
@@ -291,10 +297,10 @@ export const lesson: Lesson = {
             why: 'ok',
             after: { kind: 'timerFired', type: 'patience' },
           },
-          text: prose`The queue recognised the request by its client and number, and did not give it
-            to a second worker. When the slow worker replies, the queue forwards the reply to the
-            client’s new socket.`,
+          text: prose`The queue recognised {node}’s retry by its client and number, and gave it to
+            no second worker. It forwards the slow worker’s reply to {node}’s new socket.`,
           label: 'Job ran once; reply arrives',
+          looksBeyond: true,
         },
       ],
       otherwise: 'All workers were fast this time. One job in thirty takes three seconds.',

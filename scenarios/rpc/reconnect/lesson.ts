@@ -15,6 +15,7 @@ const outage: readonly Beat[] = [
     when: { kind: 'crash', node: 'S' },
     text: prose`The server crashes. C does not notice, and keeps sending requests.`,
     label: 'S crashes',
+    looksBeyond: true,
   },
   {
     when: { kind: 'end', node: 'C', why: 'info' },
@@ -116,7 +117,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'late-reply-taken-for-the-new-one' },
-          text: 'C gets a reply, but it belongs to an earlier request. C does not notice.',
+          text: prose`C gets a reply, but it belongs to an earlier request, number {value.number}. C
+            does not notice.`,
           label: 'C takes the old reply as new',
         },
       ],
@@ -185,6 +187,7 @@ export const lesson: Lesson = {
           text: prose`The server has restarted, and receives a request from a socket that C has
             closed. It will do the work, but no client will read the reply.`,
           label: 'Abandoned request arrives',
+          looksBeyond: true,
         },
       ],
       otherwise: NO_VIOLATION,

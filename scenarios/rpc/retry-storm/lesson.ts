@@ -25,22 +25,25 @@ const firstRequests: readonly Pattern[] = [1, 2, 3, 4, 5, 6].map((nth) => {
 
 const retries: Beat = {
   when: timeout,
-  text: prose`A client times out while its request is still at the server. The client closes its
-    socket and retries, which adds another request to the queue.`,
-  label: 'Still queued: client retries',
+  text: prose`{node} times out while its request is still at the server. It closes its socket and
+    retries, which adds another request to the queue.`,
+  label: 'Still queued: {node} retries',
   messages: firstRequests,
+  looksBeyond: true,
 };
 
 const wasted: Beat = {
   when: { kind: 'fact', node: 'S', type: 'dropped', after: timeout },
   text: 'The server finishes a request whose client has retried. The reply is dropped.',
   label: 'Too late: reply is dropped',
+  looksBeyond: true,
 };
 
 const served: Beat = {
   when: { kind: 'end', why: 'ok', after: { kind: 'fact', node: 'S', type: 'dropped' } },
-  text: 'This client waited longer for its retry, so the reply arrives in time.',
+  text: '{node} waited longer for its retry, so the reply arrives in time.',
   label: 'Longer wait: reply in time',
+  looksBeyond: true,
 };
 
 const storm: readonly Beat[] = [
@@ -48,13 +51,15 @@ const storm: readonly Beat[] = [
   wasted,
   {
     when: { violated: 'client-gives-up' },
-    text: 'A client gives up after three attempts.',
+    text: '{node} gives up after three attempts.',
     label: 'Gives up after 3 tries',
   },
   {
     when: { violated: 'done-too-late' },
-    text: 'The server has executed a request that the client had abandoned. The server had no way of knowing.',
+    text: prose`The server has executed request {request}, which its client had abandoned. The
+      server had no way of knowing.`,
     label: 'S runs abandoned requests',
+    looksBeyond: true,
   },
 ];
 
@@ -194,9 +199,8 @@ export const lesson: Lesson = {
         retries,
         {
           when: { kind: 'fact', node: 'S', type: 'noticed' },
-          text: prose`The server reaches a request that would finish after its deadline. It skips
-            the request and notifies the client. This leaves time for requests whose replies are
-            still wanted.`,
+          text: prose`Request {about} would finish after its deadline, so the server skips it and
+            notifies the client. This leaves time for requests whose replies are still wanted.`,
           label: 'Skips a request: too late',
         },
       ],

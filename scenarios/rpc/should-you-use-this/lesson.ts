@@ -18,6 +18,7 @@ const restarts: Beat = {
   when: { kind: 'crash', node: 'S' },
   text: 'Six clients have sent their requests, and the server crashes. It restarts 0.3 s later.',
   label: 'S crashes',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -101,14 +102,16 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', type: 'request', nth: 6 },
-          text: 'This request is the sixth to be sent. Its client has no timeout.',
+          text: '{node}’s request is the sixth to be sent. {node} has no timeout.',
           label: 'Calls without a timeout',
+          looksBeyond: true,
         },
         restarts,
         {
           when: { violated: 'waits-for-ever' },
           text: 'The server loses a request that it had received. Its client will wait forever.',
           label: 'A lost call waits forever',
+          looksBeyond: true,
         },
       ],
     },
@@ -128,7 +131,7 @@ export const lesson: Lesson = {
         restarts,
         {
           when: { violated: 'executed-twice' },
-          text: 'A client had to retry, and its job is executed a second time.',
+          text: 'A client had to retry, and its job, {request}, is executed a second time.',
           label: 'A retried job runs again',
         },
       ],
@@ -150,9 +153,9 @@ export const lesson: Lesson = {
         restarts,
         {
           when: { kind: 'step', type: 'link.down', enters: 'refused' },
-          text: prose`A client learns immediately that its connection is broken. Its program can
+          text: prose`{node} learns immediately that its connection is broken. Its program can
             decide what to do.`,
-          label: 'Client gets an error at once',
+          label: '{node} gets an error at once',
         },
       ],
       otherwise: 'No job was executed twice this time.',
@@ -168,18 +171,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'S' },
-          text: 'One of the three servers crashes. It restarts 0.3 s later.',
+          text: '{node}, one of the three servers, crashes. It restarts 0.3 s later.',
           label: 'One of three servers crashes',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'leads', after: { kind: 'crash' } },
-          text: 'Another server is now the leader. Its log contains every committed entry.',
+          text: '{node} is now the leader, in term {term}. Its log contains every committed entry.',
           label: 'A new leader has every entry',
         },
         {
           when: { kind: 'fact', type: 'recalled' },
-          text: prose`A client has retried. The leader finds the request in that client’s session,
-            and resends the stored reply without executing the job again.`,
+          text: prose`A client has retried request {request}. {node} finds it in that client’s
+            session, and uses the stored reply without executing the job again.`,
           label: 'Retry gets the stored reply',
         },
       ],
