@@ -91,6 +91,7 @@ export const lesson: Lesson = {
           when: { violated: 'acknowledgement-taken-for-the-result' },
           text: 'The master’s call returns with the acknowledgement. The work has barely started.',
           label: 'Takes the ack for the result',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'done' },

@@ -97,6 +97,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'noticed', nth: 5 },
           text: 'The check fails in the same way for every message.',
           label: 'The valid rules never fire',
+          looksBeyond: true,
         },
       ],
     },

@@ -94,22 +94,26 @@ export const lesson: Lesson = {
           when: { violated: 'deadlock' },
           text: 'Both have sent a request. Each waits for the other’s reply.',
           label: 'Both are blocked in send()',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'dropped', nth: 2 },
           text: prose`Both requests have arrived. But \`send\` accepts only its own reply, so
             neither request will ever be served.`,
           label: 'Neither request is served',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'send', why: 'ok' },
-          text: 'The first request was served before the second was sent. Its sender is free again.',
+          text: '{node}’s request was served before the second was sent. {node} is free again.',
           label: 'First reply ends the wait',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'send', why: 'ok', nth: 2 },
-          text: 'The second request has been served too.',
+          text: '{node}’s request has been served too.',
           label: 'Both have their replies',
+          looksBeyond: true,
         },
       ],
       otherwise: 'One of them replied before sending its own request.',
@@ -125,13 +129,16 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', type: 'answer' },
-          text: 'A reply arrives. The loop reads it like any other message and continues.',
+          text: prose`{peer}’s reply arrives. {node}’s loop reads it like any other message and
+            continues.`,
           label: 'The loop discards a reply',
         },
         {
           when: { violated: 'waits-for-ever' },
-          text: 'The program now tries to fetch its reply, but the loop has already consumed it.',
+          text: prose`{node}’s program now tries to fetch its reply, but the loop has already
+            consumed it.`,
           label: 'Waits for a consumed reply',
+          looksBeyond: true,
         },
       ],
     },
@@ -147,17 +154,19 @@ export const lesson: Lesson = {
           when: { kind: 'send', type: 'question', nth: 2 },
           text: 'Both have sent a request, but neither is blocked on its reply.',
           label: 'Both send without blocking',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', type: 'answer' },
-          text: prose`The first reply arrives. Its sender served the request before waiting for
-            its own reply.`,
+          text: prose`The first reply arrives at {node}. {peer} served the request before waiting
+            for its own reply.`,
           label: 'A reply arrives',
         },
         {
           when: { kind: 'end', type: 'receive_by_id', nth: 2 },
           text: 'Both have their replies.',
           label: 'Both have their replies',
+          looksBeyond: true,
         },
       ],
     },

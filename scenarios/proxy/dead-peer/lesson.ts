@@ -13,6 +13,7 @@ const killed: Beat = {
   text: 'worker_1 is killed. Its entry stays in Redis.',
   label: 'Killed, but stays registered',
   messages: [{ kind: 'send', node: 'worker_1', type: 'HSET' }],
+  looksBeyond: true,
 };
 
 const stale: Beat = {
@@ -24,6 +25,7 @@ const stale: Beat = {
   },
   text: 'The master reads the list of workers. worker_1 is still on it.',
   label: 'worker_1 is still listed',
+  looksBeyond: true,
 };
 
 const listed: Beat = {
@@ -31,6 +33,7 @@ const listed: Beat = {
   text: prose`The master needs two workers and takes the first two on the list. One of them is dead.
     worker_3 is alive but is not chosen.`,
   label: 'Master picks dead worker_1',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -104,6 +107,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'master', type: 'done' },
           text: 'worker_2 has replied. The call needs both results, so it waits forever.',
           label: 'Still waits for worker_1',
+          looksBeyond: true,
         },
       ],
     },
@@ -123,6 +127,7 @@ export const lesson: Lesson = {
           text: prose`After a second, the call returns with one result. The master now tries to
             exit, but a message for worker_1 is unsent and always will be.`,
           label: 'Times out, but cannot exit',
+          looksBeyond: true,
         },
       ],
     },
@@ -138,6 +143,7 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'worker_1' },
           text: 'worker_1 is killed. It no longer renews its entry.',
           label: 'Killed, so its entry expires',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'scatter' },

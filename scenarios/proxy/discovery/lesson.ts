@@ -121,17 +121,20 @@ export const lesson: Lesson = {
           text: prose`worker_2 starts. The master made its last check after 1.5 s and is asleep.`,
           label: 'worker_2 starts after that',
           messages: [{ kind: 'send', node: 'worker_2', type: 'HSET' }],
+          looksBeyond: true,
         },
         {
           when: { violated: 'gives-up' },
           text: prose`The master wakes up and gives up without checking again. Both workers are in
             Redis.`,
           label: 'Gives up without rechecking',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'Proxy', node: 'worker_2', after: givesUp },
           text: 'worker_2 has found the master’s entry and assumes that all is well.',
           label: 'Joins a master that is gone',
+          looksBeyond: true,
         },
       ],
       otherwise: 'worker_2 registered before the master’s last check.',
@@ -150,6 +153,7 @@ export const lesson: Lesson = {
           text: prose`worker_3 has connected to the master. worker_3 does not know that the master
             has connected only to the other two workers.`,
           label: 'Master does not know it',
+          looksBeyond: true,
         },
         {
           when: { violated: 'master-exits' },
@@ -172,6 +176,7 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'worker_2' },
           text: 'worker_2 is shut down and removes its entry from Redis.',
           label: 'worker_2 leaves',
+          looksBeyond: true,
         },
         {
           when: { violated: 'starts-with-fewer' },
@@ -199,6 +204,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'Proxy', node: 'master' },
           text: 'The master needs two workers, and both are there. All have slept for 3 s.',
           label: 'Both workers are found',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'on_check_in', nth: 2 },

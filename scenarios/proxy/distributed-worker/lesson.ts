@@ -12,6 +12,7 @@ const waits: Beat = {
   when: { violated: 'waits-for-ever' },
   text: 'The master waits for two results and will get neither.',
   label: 'Waits for results forever',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {

@@ -91,21 +91,24 @@ export const lesson: Lesson = {
           when: { kind: 'partition' },
           text: 'worker_1 becomes unreachable.',
           label: 'worker_1 is cut off',
+          looksBeyond: true,
         },
         {
           when: { kind: 'lose', type: 'task', why: 'partition' },
           text: 'A task is lost. Its datagram is sent only once, and the master gets no error.',
           label: 'Datagram lost, no error',
+          looksBeyond: true,
         },
         {
           when: { violated: 'task-lost' },
           text: prose`Some tasks never arrived. The master does not know this and does not resend
             them.`,
           label: 'Lost tasks are never resent',
+          looksBeyond: true,
         },
         {
           when: { violated: 'out-of-order' },
-          text: prose`worker_1 starts a task that was overtaken by a later one. Each datagram has
+          text: prose`worker_1 starts {key}, which was overtaken by a later task. Each datagram has
             its own delay.`,
           label: 'An earlier task comes later',
         },
@@ -124,12 +127,14 @@ export const lesson: Lesson = {
           when: { kind: 'partition' },
           text: prose`worker_1 is unreachable. Tasks sent to it now wait in the master’s socket.`,
           label: 'Tasks queue at the master',
+          looksBeyond: true,
         },
         {
           when: { kind: 'heal' },
           text: 'worker_1 is reachable again, and the queued tasks arrive in order.',
           label: 'Queued tasks are now sent',
           messages: [{ kind: 'deliver', node: 'worker_1', type: 'task', nth: 6 }],
+          looksBeyond: true,
         },
       ],
     },

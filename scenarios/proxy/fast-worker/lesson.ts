@@ -96,6 +96,7 @@ export const lesson: Lesson = {
           text: prose`The master has three updates and calls its handler. The fast worker sent
             more than one of them, so at least one worker is missing.`,
           label: 'Acts without every worker',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'on_update' },
@@ -130,6 +131,7 @@ export const lesson: Lesson = {
           text: prose`The master acts on one update from each worker. Further updates from the
             fast one wait for the next batch.`,
           label: 'One update from each worker',
+          looksBeyond: true,
         },
       ],
     },

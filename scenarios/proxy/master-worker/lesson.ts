@@ -14,6 +14,7 @@ const together: Beat = {
   when: { kind: 'begin', type: 'work', node: 'worker_3' },
   text: 'worker_3 starts without waiting for the others, so all three work in parallel.',
   label: 'All three work in parallel',
+  looksBeyond: true,
 };
 
 const meanwhile: Beat = {
@@ -123,11 +124,13 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
           text: prose`worker_1 is working. The master waits for it, and the other two are idle.`,
           label: 'The other two are idle',
+          looksBeyond: true,
         },
         {
           when: { violated: 'waits-for-its-turn' },
           text: 'worker_2 only now gets its task. It could have finished by now.',
           label: 'Only now is worker_2 asked',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_3' },
@@ -196,6 +199,7 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'worker_2' },
           text: 'worker_2 crashes. It is still on the master’s list.',
           label: 'worker_2 crashes',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'broadcast' },
@@ -207,6 +211,7 @@ export const lesson: Lesson = {
           text: prose`Two replies have arrived, and the third never will. There is no error, because
             the sender of a broadcast does not know who receives it.`,
           label: 'The third reply never comes',
+          looksBeyond: true,
         },
       ],
     },

@@ -79,6 +79,7 @@ export const lesson: Lesson = {
           when: { violated: 'waits-for-ever' },
           text: 'The master sends its message, and the call waits for a reply.',
           label: 'send() waits for a reply',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
@@ -90,6 +91,7 @@ export const lesson: Lesson = {
           text: prose`worker_1 has read the message. It is a notification, so worker_1 does not
             reply. The master never starts its own work.`,
           label: 'No reply: master is stuck',
+          looksBeyond: true,
         },
       ],
     },
@@ -110,11 +112,13 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'work', node: 'master' },
           text: 'The call returned immediately. The message is still in flight.',
           label: 'The master continues',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
           text: 'The message has arrived. The master will never know.',
           label: 'The master is not told',
+          looksBeyond: true,
         },
       ],
     },
@@ -161,6 +165,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'work', node: 'worker_2' },
           text: 'worker_2 has the message, too.',
           label: 'worker_2 gets it too',
+          looksBeyond: true,
         },
       ],
     },

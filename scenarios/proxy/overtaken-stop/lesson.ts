@@ -88,6 +88,7 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'master', type: 'stop' },
           text: 'The master broadcasts the stop message, and then sends worker_1 one more task.',
           label: 'Sends stop, then task 3',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
@@ -117,12 +118,14 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'master', type: 'stop' },
           text: 'The master sends each worker “stop”, and then sends worker_1 one more task.',
           label: 'Sends stop, then task 3',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
           text: prose`The stop message goes through the same queue as the later task, so it is read
             first.`,
           label: 'Stop is ahead of task 3',
+          looksBeyond: true,
         },
         stops,
       ],

@@ -18,12 +18,14 @@ const leaves: Beat = {
   when: { kind: 'crash', node: 'worker_1' },
   text: 'worker_1 has removed its entry from Redis, and shuts down.',
   label: 'worker_1 shuts down',
+  looksBeyond: true,
 };
 
 const waits: Beat = {
   when: { violated: 'waits-for-ever' },
   text: 'The master sends a task to the old address and waits for the result.',
   label: 'Sends to the old address',
+  looksBeyond: true,
 };
 
 export const lesson: Lesson = {
@@ -108,11 +110,13 @@ export const lesson: Lesson = {
           text: prose`worker_1 restarts and registers a new address. The network link is up again,
             but the master never rereads the list and keeps the old address.`,
           label: 'New address, master unaware',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'worker_1', type: 'Proxy', after: restarts },
           text: 'worker_1 is ready again, but the task never reaches it.',
           label: 'Ready, but gets no task',
+          looksBeyond: true,
         },
       ],
     },
@@ -136,6 +140,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'send', nth: 4 },
           text: 'worker_1 is on the list again and does this task. The other two are lost.',
           label: 'Tasks 2 and 3 stay lost',
+          looksBeyond: true,
         },
       ],
     },
@@ -153,6 +158,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'send', nth: 2 },
           text: 'worker_1 is not on the list. The master keeps the task until worker_1 is back.',
           label: 'Task 2 is buffered',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'send', nth: 4 },
@@ -174,12 +180,14 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'worker_1' },
           text: 'worker_1 is killed. Its entry stays in Redis.',
           label: 'Killed, but stays registered',
+          looksBeyond: true,
         },
         {
           when: { violated: 'waits-for-ever' },
           text: prose`The master reads the list, and worker_1 is still on it. So the master sends
             the task to a dead process and waits.`,
           label: 'Sends to a dead process',
+          looksBeyond: true,
         },
       ],
     },
@@ -196,6 +204,7 @@ export const lesson: Lesson = {
           when: { kind: 'crash', node: 'worker_1' },
           text: 'worker_1 is killed. The master has no reply yet.',
           label: 'Killed before the reply',
+          looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'send' },
@@ -206,6 +215,7 @@ export const lesson: Lesson = {
           when: { violated: 'executed-twice' },
           text: 'The task had already been done. Only the reply was lost.',
           label: 'Task 1 is done twice',
+          looksBeyond: true,
         },
       ],
       otherwise: 'worker_1 was killed before finishing the work or after sending the reply.',

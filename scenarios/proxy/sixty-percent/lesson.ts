@@ -91,6 +91,7 @@ export const lesson: Lesson = {
           text: prose`Fewer than 60% of the workers have replied, but the handler is called because
             the number is rounded down.`,
           label: '60% is rounded down: too few',
+          looksBeyond: true,
         },
         {
           when: {
@@ -101,7 +102,7 @@ export const lesson: Lesson = {
           },
           // With five or more workers, the first call may have been correct.
           unless: { kind: 'send', node: 'worker_5' },
-          text: 'Another update arrives, but the handler has already been called without it.',
+          text: '{peer}’s update arrives, but the handler has already been called without it.',
           label: 'This update missed the batch',
         },
         {
@@ -126,6 +127,7 @@ export const lesson: Lesson = {
           text: prose`The only worker has replied. 60% of one rounds down to 0, and the handler is
             never called with 0 messages.`,
           label: '60% of 1 rounds down to 0',
+          looksBeyond: true,
         },
       ],
     },
@@ -140,7 +142,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 2 },
           unless: { kind: 'begin', type: 'on_update' },
-          text: 'Two workers have replied. The master acts only if that is at least 60%.',
+          text: prose`{peer}’s reply is the second. The master acts only if two workers are at least
+            60%.`,
           label: 'Second reply is queued',
         },
         {
@@ -155,8 +158,9 @@ export const lesson: Lesson = {
             type: 'update',
             after: { kind: 'begin', type: 'on_update' },
           },
-          text: 'Another reply arrives. Too few workers remain to form a second quorum.',
+          text: '{peer}’s reply arrives. Too few workers remain to form a second quorum.',
           label: 'Too few for a second quorum',
+          looksBeyond: true,
         },
       ],
     },
@@ -199,6 +203,7 @@ export const lesson: Lesson = {
           text: prose`All workers have sent their updates. But the master uses only the first part
             that is met. That is the alarm part, which needs 0 messages.`,
           label: 'All replied, but no handler',
+          looksBeyond: true,
         },
       ],
     },

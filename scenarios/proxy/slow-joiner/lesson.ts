@@ -9,10 +9,10 @@ const allHold = { 'broadcast-is-missed': holds, 'waits-for-ever': holds, 'all-as
 
 const early: Beat = {
   when: { violated: 'broadcast-is-missed' },
-  text: prose`The master wakes up and broadcasts. A worker that is still asleep is connected but has
-    not subscribed yet, so it misses the message. The master’s call needs a reply from every worker,
-    so it waits forever.`,
+  text: prose`The master wakes up and broadcasts. A worker that is still asleep has not subscribed,
+    and misses the message. The call needs every reply, so it waits forever.`,
   label: 'Broadcasts too early',
+  looksBeyond: true,
 };
 
 const masterSleeps: Pattern = { kind: 'step', node: 'master', enters: 'sleeping' };
@@ -25,8 +25,9 @@ const story: readonly Beat[] = [
   },
   {
     when: { kind: 'step', enters: 'sleeping', after: masterSleeps },
-    text: 'A worker finds the master only now, so its sleep will end later.',
+    text: '{node} finds the master only now, so its sleep will end later.',
     label: 'The same sleep starts later',
+    looksBeyond: true,
   },
   early,
   {
@@ -36,8 +37,9 @@ const story: readonly Beat[] = [
       type: 'zmtp.subscribe',
       after: { kind: 'begin', type: 'broadcast' },
     },
-    text: 'A worker’s subscription arrives after the broadcast, which is not repeated.',
+    text: '{peer}’s subscription arrives after the broadcast, which is not repeated.',
     label: 'Subscription comes too late',
+    looksBeyond: true,
   },
   {
     when: { kind: 'deliver', node: 'master', type: 'zmtp.subscribe', nth: 2 },
@@ -153,8 +155,9 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'here' },
-          text: 'A worker replies. It received a hello, so it will also receive later messages.',
-          label: 'A worker has subscribed',
+          text: '{peer} replies. It received a hello, so it will also receive later messages.',
+          label: '{peer} has subscribed',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'broadcast' },

@@ -103,11 +103,13 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'on_update' },
           text: 'Two workers have replied. The master has finished round 1 and starts round 2.',
           label: '2 of 3 replies end round 1',
+          looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },
           unless: { kind: 'end', type: 'work', after: { kind: 'begin', data: { key: 'train 2' } } },
-          text: 'The straggler’s reply to round 1 arrives. It stays in the master’s queue.',
+          text: prose`The reply to round 1 from the straggler, {peer}, arrives. It stays in the
+            master’s queue.`,
           label: 'Late round 1 update is kept',
         },
         {
@@ -155,8 +157,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update.1', nth: 3 },
-          text: prose`The straggler’s reply arrives. Its tag puts it in the queue for round 1,
-            which is over.`,
+          text: prose`The reply from the straggler, {peer}, arrives. Its tag puts it in the queue
+            for round 1, which is over.`,
           label: 'Late reply is tagged round 1',
         },
         {
@@ -164,6 +166,7 @@ export const lesson: Lesson = {
           text: prose`The master takes two replies from round 2. The late reply from round 1 is kept
             separately and does not count here.`,
           label: 'Only round 2 counts',
+          looksBeyond: true,
         },
       ],
     },

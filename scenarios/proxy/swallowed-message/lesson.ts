@@ -107,6 +107,7 @@ export const lesson: Lesson = {
           text: prose`worker_2’s request is not the reply, so it goes into the cache. Nothing reads
             it there, so it is in effect dropped.`,
           label: 'Not the reply: set aside',
+          looksBeyond: true,
         },
         {
           when: {
@@ -118,6 +119,7 @@ export const lesson: Lesson = {
           text: prose`The reply has arrived, and the loop continues. The loop never checks the
             cache, so worker_2 waits forever.`,
           label: 'check_in is never handled',
+          looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'master', type: 'on_check_in' },
