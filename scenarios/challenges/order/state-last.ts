@@ -64,6 +64,7 @@ export function trial(tiles: readonly string[]): Trial {
       {
         when: { violated: 'accepted-and-never-run' },
         text: 'The query is reported as accepted, but no process will ever run it.',
+        looksBeyond: true,
       },
     ],
     build: (mode) => {

@@ -51,10 +51,11 @@ export function trial(does: string): Trial {
       {
         when: { kind: 'crash', node: 'S' },
         text: 'The server crashes, and C keeps sending requests.',
+        looksBeyond: true,
       },
       {
         when: { kind: 'end', node: 'C', why: 'info' },
-        text: 'C times out. It abandons this request and will send the next one.',
+        text: 'C times out. It abandons this request and goes on to the next one.',
       },
       {
         when: { violated: 'late-reply-taken-for-the-new-one' },
@@ -63,6 +64,7 @@ export function trial(does: string): Trial {
       {
         when: { violated: 'sent-after-giving-up' },
         text: 'The server receives a request that C has abandoned. Its work will be wasted.',
+        looksBeyond: true,
       },
     ],
     build: (mode) => ({

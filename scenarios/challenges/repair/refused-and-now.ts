@@ -82,7 +82,7 @@ export function trial(does: string): Trial {
       ...countingStory,
       {
         when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-        text: 'Rejected. The reply contains the current value, 11.',
+        text: '{node}’s swap is rejected. The reply contains the current value, {value}.',
       },
     ],
     build: () => ({

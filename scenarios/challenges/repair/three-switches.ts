@@ -83,13 +83,12 @@ const story: readonly Beat[] = [
   })),
   {
     when: { kind: 'lose', type: 'reply' },
-    text: 'A reply is lost. The client cannot know whether its call was executed.',
+    text: 'The reply to {node} is lost. {node} cannot know whether its call was executed.',
+    looksBeyond: true,
   },
   {
     when: { violated: 'refused-by-own-put' },
-    text:
-      'This client is rejected because of its own lock. It does not know that it holds the ' +
-      'lock.',
+    text: '{node} is rejected because of its own lock. It does not know that it holds the lock.',
   },
   {
     when: { violated: 'removed-anothers-lock' },
@@ -99,6 +98,7 @@ const story: readonly Beat[] = [
   {
     when: { violated: 'lock-never-free' },
     text: 'From here on, every attempt by this client to get the lock fails.',
+    looksBeyond: true,
   },
 ];
 
