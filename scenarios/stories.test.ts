@@ -60,7 +60,7 @@ describe('a story does not say', () => {
   it.each([
     ['store/one-copy', 'two-copies', 1, {}, 'there are two copies again'],
     ['store/aba', 'value-only', 6, {}, 'A reads *roadster* and starts'],
-    ['raft/replication', 'after-one', 3, crashAt('A', 330), 'The leader crashes'],
+    ['raft/replication', 'after-one', 3, crashAt('A', 330), 'Leader {node} crashes'],
     ['raft/leader-in-the-minority', 'keeps-on', 1, crashAt('A', 420), 'S1 appends'],
     ['raft/leader-in-the-minority', 'keeps-on', 26, { parameters: { wall: 250 } }, 'they elect'],
   ])('%s, %s, seed %i, %o: %s', (id, variant, seed, change: Change, words) => {
