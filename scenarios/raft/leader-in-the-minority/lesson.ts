@@ -190,7 +190,7 @@ export const lesson: Lesson = {
         ...before,
         stepsDown,
         ...after,
-        ...['S3', 'S4', 'S5'].map((node) => ({
+        ...['S3', 'S4', 'S5'].map((node): Beat => ({
           when: { ...deposed, node },
           text: prose`${node} steps down as the majority’s leader although it was healthy. It has
             seen a higher term from a server that was in the minority.`,
