@@ -94,7 +94,7 @@ function describeStep(
   const copy = step.fate === 'duplicate' ? ', and a duplicate is in flight' : '';
   return actions.length === 0
     ? `${cause}${copy}`
-    : `${cause}${copy}: ${node} ${formatList(actions)}`;
+    : `${cause}${copy}${completed ? ', and' : ':'} ${node} ${formatList(actions)}`;
 }
 
 /** Returns the event's thread if threads are shown separately, and otherwise its node. */
@@ -224,7 +224,7 @@ const ACTIONS: Readonly<Record<string, (data: Fields, event: DisplayEvent) => st
   holds: ({ by, resource }, { node }) =>
     by === undefined || by === node
       ? `acquires ${formatValue(resource)}`
-      : `grants ${formatValue(resource)} to ${formatValue(by)}`,
+      : `assigns ${formatValue(resource)} to ${nameParty(by, node)}`,
   observed: ({ key, value = null }) =>
     `sees that ${formatValue(key)} is ${formatValue(value) || 'gone'}`,
   end: (_, { type, why }) => `${why === 'ok' ? 'completes' : 'abandons'} its ${type}`,
@@ -232,11 +232,17 @@ const ACTIONS: Readonly<Record<string, (data: Fields, event: DisplayEvent) => st
   wants: ({ by, resource }, { node }) =>
     by === undefined || by === node
       ? `requests ${formatValue(resource)}`
-      : `makes ${formatValue(by)} wait`,
+      : `makes ${nameParty(by, node)} wait for ${formatValue(resource)}`,
   awaits: ({ of }) => `waits for ${formatValue(of)}`,
   recalled: () => 'sends a cached reply',
   adopted: ({ version }) => `adopts version ${formatValue(version)}`,
 };
+
+/** A job or a session may be named after its node, as in "A: Q". */
+export function nameParty(party: Json, node: string): string {
+  const name = formatValue(party);
+  return name.startsWith(`${node}: `) ? name.slice(node.length + 2) : name;
+}
 
 /** "add 1 at 3" */
 export function describeEntry({ command = null, index }: Fields): string {
@@ -248,7 +254,9 @@ const MAX_VALUE_LENGTH = 40;
 
 export function formatValue(value: Json | undefined): string {
   const isPlain = !isObject(value) || 'op' in value;
-  const words = isPlain ? shortHash(formatBriefly(value)) : formatFields(value);
+  const brief = isPlain ? shortHash(formatBriefly(value)) : formatFields(value);
+  const hasObjects = Array.isArray(value) && value.some(isObject);
+  const words = hasObjects ? value.map(formatValue).join('; ') : brief;
   return words.length > MAX_VALUE_LENGTH ? `${words.slice(0, MAX_VALUE_LENGTH - 1)}…` : words;
 }
 

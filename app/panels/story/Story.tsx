@@ -91,6 +91,7 @@ function LessonStory({ run }: { readonly run: OpenRun }) {
       )}
       {setting !== '' && (
         <p>
+          {run.spec.interventions.length > 0 && 'The setting before any edit: '}
           <Prose text={setting} />
         </p>
       )}

@@ -19,6 +19,7 @@ import { checkQuestion } from './question.ts';
 import { checkSearch } from './search.ts';
 import { checkShrinking } from './shrinking.ts';
 import { checkSteppers } from './steppers.ts';
+import { checkStory } from './story.ts';
 import { checkToleratedEdits } from './tolerated-edits.ts';
 
 const CHECKS: readonly ((scenario: Scenario, runs: LessonRuns) => void)[] = [
@@ -28,6 +29,7 @@ const CHECKS: readonly ((scenario: Scenario, runs: LessonRuns) => void)[] = [
   checkQuestion,
   checkGoal,
   checkDiagram,
+  checkStory,
   checkParameters,
   checkToleratedEdits,
   checkEventKinds,

@@ -1,6 +1,5 @@
 /** Beats: the steps of a run's story, and the drafts from which they are chosen. */
 import { capitalise } from '../../base/format.ts';
-import { shorten } from '../../base/packed.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import type { StoryWatcher } from '../../lesson/story.ts';
 import type { Trace } from '../../trace/trace.ts';
@@ -33,16 +32,18 @@ export interface Wording {
   readonly label: string;
 }
 
-const MAX_LABEL_LENGTH = 34;
+const MAX_LABEL_LENGTH = 40;
 
 export function toBeat(event: number, { sentence, label }: Wording): LocatedBeat {
   return { event, text: `${sentence}.`, label: toLabel(label) };
 }
 
-/** Shortens a caption, first by leaving out what it has in parentheses. */
+/** Shortens a caption, first by leaving out parentheses. It never cuts a word or a number. */
 export function toLabel(words: string): string {
   const brief = words.length > MAX_LABEL_LENGTH ? words.replace(/ \(.*\)/, '') : words;
-  return shorten(brief, MAX_LABEL_LENGTH);
+  if (brief.length <= MAX_LABEL_LENGTH) return brief;
+  const space = brief.lastIndexOf(' ', MAX_LABEL_LENGTH - 2);
+  return `${brief.slice(0, space > 0 ? space : MAX_LABEL_LENGTH - 2)} …`;
 }
 
 /** A lane names the actor, so the caption has only the action. */
@@ -60,7 +61,9 @@ const TRIGGERS: ReadonlySet<string> = new Set(
 
 /** Returns the input or fault whose handling includes this event. */
 export function findTrigger(trace: Trace, event: number): number {
-  let first = event;
+  // Both ends see a connection break because of one loss or crash.
+  const isBreak = trace.kind(event) === 'linkDown' && trace.cause(event) >= 0;
+  let first = isBreak ? trace.cause(event) : event;
   while (first > 0 && continuesHandler(trace, first)) first--;
   return first;
 }

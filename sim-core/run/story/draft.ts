@@ -1,18 +1,21 @@
 /** A story while it is put together. The most important beats are added first. */
 import type { Trace } from '../../trace/trace.ts';
-import { addSentence, findTrigger, toBeat, type LocatedBeat } from './beat.ts';
+import { addSentence, continuesHandler, findTrigger, toBeat, type LocatedBeat } from './beat.ts';
 import { describeEvent } from './event-sentences.ts';
 
 /** A figure has a frame for this many steps. Further steps share frames. */
 export const MAX_STEPS = 11;
 
+const MESSAGE_KINDS: readonly string[] = ['send', 'deliver', 'step'];
+
 export class StoryDraft {
   private readonly beats: LocatedBeat[] = [];
+  private readonly closing: string[] = [];
 
   constructor(private readonly trace: Trace) {}
 
   get length(): number {
-    return this.beats.length;
+    return this.beats.length + Math.min(1, this.closing.length);
   }
 
   /** Adds a beat that the story must have. */
@@ -27,10 +30,27 @@ export class StoryDraft {
     else if (rival && beat.showsRace) this.replace(rival, { ...rival, showsRace: true });
   }
 
-  /** Offers a generated sentence for an event, if it has one. */
+  /** Offers a generated sentence for an event, if it has one that the story does not have yet. */
   offerEvent(place: Pick<LocatedBeat, 'event' | 'showsRace'>, limit = MAX_STEPS): void {
     const wording = describeEvent(this.trace, place.event);
-    if (wording) this.offer({ ...toBeat(place.event, wording), ...place }, limit);
+    if (!wording) return;
+    const beat = { ...toBeat(place.event, wording), ...place };
+    const isVague = MESSAGE_KINDS.includes(this.trace.kind(place.event));
+    this.offer(beat, isVague && this.beats.some(({ text }) => text === beat.text) ? 0 : limit);
+  }
+
+  /** Like `offerEvent`, but prefers a result of the same handler to a message or a state. */
+  offerHandler(place: Pick<LocatedBeat, 'event' | 'showsRace'>): void {
+    const { trace } = this;
+    let end = place.event;
+    while (trace.kind(end) !== 'end' && continuesHandler(trace, end + 1)) end++;
+    const isBetter = trace.kind(end) === 'end' && MESSAGE_KINDS.includes(trace.kind(place.event));
+    this.offerEvent(isBetter ? { ...place, event: end } : place);
+  }
+
+  /** Adds a sentence about the whole run, which has no event of its own, to the last step. */
+  close(sentence: string): void {
+    this.closing.push(sentence);
   }
 
   /** Continues the generated beat at an event with a sentence. Returns false if there is none. */
@@ -47,7 +67,12 @@ export class StoryDraft {
   }
 
   finish(): LocatedBeat[] {
-    return this.beats.toSorted((a, b) => a.event - b.event);
+    const beats = this.beats.toSorted((a, b) => a.event - b.event);
+    const [last, text] = [beats.at(-1), this.closing.join(' ')];
+    if (text === '' || this.trace.length === 0) return beats;
+    if (last && last.authored === undefined && !last.isAboutClaim)
+      return beats.with(-1, addSentence(last, text));
+    return [...beats, { event: last?.event ?? this.trace.length - 1, text }];
   }
 
   private replace(beat: LocatedBeat, other: LocatedBeat): void {

@@ -7,9 +7,8 @@ import { displayTimer } from '../../trace/display-message.ts';
 import { isInTransit, readCrash, type TraceEvent } from '../../trace/event.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { getMessageName } from '../describe-steps.ts';
 import { toBeat, toWording, type LocatedBeat, type Wording } from './beat.ts';
-import { describeEvent } from './event-sentences.ts';
+import { describeEvent, nameMessage } from './event-sentences.ts';
 import { describeFaultEdit } from './fault-sentences.ts';
 import { isSameEvent } from './unchanged.ts';
 
@@ -70,7 +69,7 @@ export function tellRetry(trace: Trace, { edit, event }: LocatedEdit): LocatedBe
     const { node, peer, request, text } = trace.event(index);
     if (node !== lost.node || request !== lost.request || text !== lost.text) continue;
     if (peer === lost.peer)
-      return [toBeat(index, toWording(node, `sends ${getMessageName(lost)} again`))];
+      return [toBeat(index, toWording(node, `sends ${nameMessage(lost)} again`))];
   }
   return [];
 }
@@ -209,7 +208,7 @@ type MessageEdit = Extract<Intervention, { readonly from: unknown }>;
 
 function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent): Wording {
   const send = trace.event(findSend(trace, event.index));
-  const name = getMessageName(send);
+  const name = nameMessage(send);
   const isCopy = edit.do !== 'loseReplies' && edit.copy > 0;
   const message = `${isCopy ? 'a duplicate of ' : ''}${send.node}’s ${name} to ${send.peer}`;
   const say = (verb: string, rest = ''): Wording => ({

@@ -20,7 +20,11 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
   switch (kind) {
     case 'fact': {
       const phrase = describeFact(trace, event);
-      return phrase && toWording(phrase.actor, phrase.action);
+      if (!phrase) return null;
+      const wording = toWording(phrase.actor, phrase.action);
+      // The lane does not name a job or a watcher.
+      const label = wording.sentence.replace(`At ${event.node}, `, '');
+      return phrase.actor === actor ? wording : { ...wording, label };
     }
     case 'begin':
       return describeCall(trace, index);
@@ -32,7 +36,7 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
     case 'lose':
     case 'delay':
     case 'duplicate': {
-      const name = getMessageName(cause >= 0 ? trace.event(cause) : event);
+      const name = nameMessage(cause >= 0 ? trace.event(cause) : event);
       const fate = describeFate(event);
       const sentence = `${event.peer}’s ${name} to ${event.node} is ${fate}`;
       return { sentence, label: `${name} is ${fate.split(' ')[0]}` };
@@ -61,12 +65,18 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
   }
 }
 
+/** A qualified type such as `kvs.setroot` adds nothing to its summary. */
+export function nameMessage(event: DisplayEvent): string {
+  const { type = '', short = '' } = event.said ?? {};
+  return type.includes('.') && short !== '' ? short : getMessageName(event);
+}
+
 function describeTransfer(trace: Trace, event: DisplayEvent): Wording {
   const { sends, gets } = trace.data.guide?.steps ?? {};
   const [actor, isSend] = [getActor(event), event.kind === 'send'];
   const phrase = findGuidePhrase(isSend ? sends : gets, event);
   if (phrase !== null) return toWording(actor, phrase);
-  const message = `${event.copy > 0 ? 'a duplicate ' : ''}${getMessageName(event)}`;
+  const message = `${event.copy > 0 ? 'a duplicate ' : ''}${nameMessage(event)}`;
   const action = `${isSend ? 'sends' : 'receives'} ${message}`;
   const peer = event.threads?.other || event.peer;
   const route = peer === actor ? '' : ` ${isSend ? 'to' : 'from'} ${peer}`;
@@ -80,7 +90,7 @@ function listValues({ said, data }: DisplayEvent): string {
   if (said?.isLiteral || said?.short !== undefined) return '';
   const values = Object.entries(getFields(said?.data ?? data))
     .filter(([, value]) => !isObject(value) && formatValue(value) !== '')
-    .map(([field, value]) => `${field}: ${formatValue(value)}`);
+    .map(([field, value]) => `${field === 'value' ? '' : `${field}: `}${formatValue(value)}`);
   return values.length === 0 ? '' : ` (${values.slice(0, MAX_VALUES).join(', ')})`;
 }
 

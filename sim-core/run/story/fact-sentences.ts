@@ -4,7 +4,7 @@ import type { Json } from '../../base/json.ts';
 import { displayValues } from '../../trace/display-message.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { describeUserFact } from '../../trace/user-events.ts';
-import { describeEntry, formatValue, getActor } from '../describe-steps.ts';
+import { describeEntry, formatValue, getActor, nameParty } from '../describe-steps.ts';
 
 export interface FactPhrase {
   readonly actor: string;
@@ -21,13 +21,14 @@ export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | nu
   const fields = getFields(displayValues(data, words));
   const action = getOwn(ACTIONS, type)?.(fields, words?.term ?? 'term');
   if (action === undefined) return null;
-  const party = fields['by'] ?? fields['watcher'];
-  return { actor: typeof party === 'string' ? nameParty(event, party) : getActor(event), action };
+  const { by: party, watcher } = fields;
+  if (typeof watcher === 'string') return { actor: watcher, action };
+  return { actor: typeof party === 'string' ? nameSubject(event, party) : getActor(event), action };
 }
 
 /** A fact may be about a thread, a session or a job, which the reader knows only by its node. */
-function nameParty({ node, threads }: DisplayEvent, party: string): string {
-  return threads || party.startsWith(node) ? party : `At ${node}, ${party}`;
+function nameSubject({ node, threads }: DisplayEvent, party: string): string {
+  return threads || party === node ? party : `At ${node}, ${nameParty(party, node)}`;
 }
 
 const ACTIONS: Readonly<Record<string, (fact: Fields, term: string) => string>> = {
@@ -44,7 +45,7 @@ const ACTIONS: Readonly<Record<string, (fact: Fields, term: string) => string>> 
   applied: (entry) => `applies ${nameEntry(entry)}`,
   truncated: ({ index }) => `truncates its log from entry ${show(index)}`,
   installed: ({ index }) => `installs a snapshot up to entry ${show(index)}`,
-  dropped: ({ to }) => (to === '' ? 'drops a message' : `drops a message for ${show(to)}`),
+  dropped: ({ to, why }) => `drops a message${to === '' ? '' : ` for ${show(to)}`} (${show(why)})`,
   wants: (access) => `requests ${nameResource(access)}`,
   holds: (access) => `acquires ${nameResource(access)}`,
   releases: ({ resource }) => `gives up “${show(resource)}”`,
@@ -52,12 +53,18 @@ const ACTIONS: Readonly<Record<string, (fact: Fields, term: string) => string>> 
   resumes: () => 'stops waiting',
   observed: ({ key, value = null }) =>
     `is notified that ${show(key)} is ${value === null ? 'gone' : show(value)}`,
-  believes: ({ about, value }) => `now believes ${show(about)} = ${show(value)}`,
+  believes: ({ about, value = null }) => `believes that ${show(about)} ${toPredicate(value)}`,
   noticed: ({ about, value = null }) =>
     value === null
       ? `notices that its view of “${show(about)}” is out of date`
       : `notices ${show(about)}: ${show(value)}`,
 };
+
+/** A belief's value is a value, or a phrase such as "has stopped". */
+function toPredicate(value: Json): string {
+  const words = value === null ? 'gone' : show(value);
+  return /^(?:is|has) /.test(words) ? words : `is ${words}`;
+}
 
 function nameEntry(entry: Fields): string {
   return entry['command'] ? describeEntry(entry) : `entry ${show(entry['index'])}`;

@@ -4,7 +4,7 @@
  */
 import { getFields, isObject } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { formatShortData } from '../../base/packed.ts';
+import { formatShortData, shorten } from '../../base/packed.ts';
 import { formatOrdinal } from '../../lesson/describe-pattern.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
@@ -20,6 +20,8 @@ export interface NamedOperation {
   /** True if the actor makes several such calls. */
   isRepeated: boolean;
 }
+
+const MAX_ERROR_LENGTH = 80;
 
 const cache = new WeakMap<Trace, ReadonlyMap<number, NamedOperation>>();
 
@@ -66,7 +68,8 @@ export function describeResult(trace: Trace, end: number): Wording | null {
   if (!operation) return null;
   const event = trace.event(end);
   const outcome = describeOutcome(event);
-  const label = `${event.type} ${isLeftOpen(event) ? 'is still open' : outcome}`;
+  const brief = isLeftOpen(event) ? 'is still open' : outcome.replace(/^returns \(.*/, 'completes');
+  const label = `${event.type} ${brief.replace('ends with an unknown outcome', 'is unresolved')}`;
   return { sentence: `${formatOperation(operation)} ${outcome}`, label };
 }
 
@@ -74,7 +77,7 @@ export function describeResult(trace: Trace, end: number): Wording | null {
 export function describeOutcome(end: DisplayEvent): string {
   if (isLeftOpen(end)) return 'is still open when the run ends';
   const { value = null, error = null } = getFields(end.said?.data ?? end.data);
-  const reason = error === null ? '' : ` (${formatValue(error)})`;
+  const reason = error === null ? '' : ` (${formatError(error)})`;
   if (end.why === 'fail') return `fails${reason}`;
   if (end.why !== 'ok') {
     return error === 'crashed' ? 'is cut off by a crash' : `ends with an unknown outcome${reason}`;
@@ -92,10 +95,14 @@ function formatCall({ call, nth, isRepeated }: NamedOperation): string {
   return isRepeated ? `${formatPosition(nth)} ${call}` : call;
 }
 
+function formatError(error: Json): string {
+  return typeof error === 'string' ? shorten(error, MAX_ERROR_LENGTH) : formatValue(error);
+}
+
 function formatResult(value: Json): string {
   const words = formatValue(value);
   if (words === '') return 'an empty result';
-  if (isObject(value)) return `(${words})`;
+  if ([value].flat().some(isObject)) return `(${words})`;
   return words.includes(' ') ? `“${words}”` : words;
 }
 

@@ -3,11 +3,14 @@ import { getFields } from '../../base/fields.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import { isFaultEvent } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { listMilestones, MILESTONE_KINDS } from './milestones.ts';
+import { listMilestones, type Milestone } from './milestones.ts';
 
-/** A second event of one class is worth as much as a first one that is this many kinds lower. */
+/** An event's cost is 0 for a fault, 1 for most milestones, and more for each repeat of its class. */
 const REPEAT_COST = 2;
+const FACT_COST = 4;
 const MESSAGE_COST = 7;
+/** The last of these facts matters most, because the run ends with its value. */
+const VALUE_FACTS: readonly string[] = ['believes', 'committed', 'observed'];
 
 /**
  * Returns events, the most telling first. The first event of each class, such as a crash or a mark
@@ -27,10 +30,12 @@ export function listOutline(trace: Trace): number[] {
     if (isFault(trace, event)) add(event, kind, 0);
     if (kind === 'deliver' && !transport.includes(type)) add(event, type, MESSAGE_COST);
   }
-  for (const { kind, event } of listMilestones(trace)) {
-    if (isLeftOpen(event)) continue;
+  const milestones = listMilestones(trace).filter(({ event }) => !isLeftOpen(event));
+  const isValue = ({ event }: Milestone): boolean => VALUE_FACTS.includes(event.type);
+  const values = milestones.filter(isValue).reverse();
+  for (const { kind, event } of [...milestones.filter((one) => !isValue(one)), ...values]) {
     const { label, shape } = getFields(event.data);
-    const cost = kind === 'fact' ? MILESTONE_KINDS.length : 1;
+    const cost = kind === 'fact' && event.type !== 'believes' ? FACT_COST : 1;
     add(event.index, [kind, event.type, event.why, label, shape].join(), cost);
   }
   return scored.sort((a, b) => a.cost - b.cost || a.event - b.event).map(({ event }) => event);

@@ -10,10 +10,12 @@ import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
+import { describeStepUntil } from '../describe-steps.ts';
+import { extractSteps } from '../extract-steps.ts';
 import { findSteps } from '../steps.ts';
 import { describeWitnessSteps } from '../witness-steps.ts';
 import { matchBeats, trustUnchangedBeats, type MatchedBeat } from './authored.ts';
-import { toBeat, toLabel, type LocatedBeat, type WatchedRun } from './beat.ts';
+import { addSentence, toBeat, type LocatedBeat, type WatchedRun } from './beat.ts';
 import { describeAbsence, findFirstChange, isUnchanged, tellChange } from './consequences.ts';
 import type { Change, Differences } from './consequences.ts';
 import { tellSteps } from './counterexample.ts';
@@ -23,7 +25,7 @@ import { describeEvent } from './event-sentences.ts';
 import { MILESTONE_KINDS } from './milestones.ts';
 import { listOutline } from './outline.ts';
 import { findTurningPoints } from './turning-points.ts';
-import { describeFormerVerdict, isNotable, labelVerdict, rankVerdicts } from './verdicts.ts';
+import { describeTurn, isNotable, labelVerdict, rankVerdicts } from './verdicts.ts';
 import { stateVerdict, type TonedVerdict } from './verdicts.ts';
 
 export interface StorySource {
@@ -61,9 +63,9 @@ interface Telling extends StorySource {
 }
 
 /** The outline fills a story up to this many steps. */
-const OUTLINE_STEPS = { lesson: 5, protocol: 8 } as const;
+const OUTLINE_STEPS = { lesson: 5, protocol: 8, witness: 3 } as const;
 /** The number of a witness's last events that a lesson's generated story tells. */
-const WITNESS_STEPS = 4;
+const WITNESS_STEPS = 6;
 
 function tellUneditedRun(telling: Telling): void {
   const { story, run, draft, isLesson } = telling;
@@ -75,52 +77,51 @@ function tellUneditedRun(telling: Telling): void {
   const end = worst?.witness.at(-1);
   const rival = end === undefined ? undefined : draft.findInHandler(end);
   const isStated = rival?.authored !== undefined || (end === undefined && !isSparse);
-  if (worst && !isStated && !isAuthored(matched, worst)) tellVerdict(telling, worst, '');
+  if (worst && !isStated && !isAuthored(matched, worst)) tellVerdict(telling, worst);
   replaceBeats(telling, matched);
   if (!isSparse) return;
   if (isLesson) tellWitness(telling, worst);
-  fillOutline(telling);
+  fillOutline(telling, worst);
 }
 
 function tellEditedRun(telling: Telling): void {
   const { scenario, spec, story, run, trace, verdicts, draft } = telling;
   const unedited = telling.runUnedited();
-  const points = findTurningPoints(trace, telling.edits, unedited.trace);
-  const { edits, differences } = points;
+  const { edits, firstChanges, differences } = findTurningPoints(
+    trace,
+    telling.edits,
+    unedited.trace,
+  );
   const yours = edits.length === 1 ? 'your edit' : 'your edits';
   const former = rankVerdicts(unedited, scenario.lesson, spec.variant);
-  const findFormer = ({ claim }: TonedVerdict) => former.find((one) => one.claim === claim);
   const matched = matchBeats(story, run, trustUnchangedBeats(scenario, story, run, unedited));
   const tell = (change: Change): LocatedBeat => tellChange(differences, change, yours);
 
   for (const edit of edits) draft.add(tellEdit(trace, edit));
-  const isSame = verdicts.length === former.length && verdicts.every(isAsBefore);
-  const remark = describeRest(differences, isSame, yours);
+  const remark =
+    describeAbsences(differences, yours) ?? describeNoChange(differences, verdicts, former, yours);
   if (remark !== null) draft.extend(edits.at(-1)?.event ?? -1, remark);
-  for (const change of points.firstChanges) draft.add(tell(change));
+  for (const change of firstChanges) draft.add(tell(change));
   for (const change of listKeyChanges(differences)) draft.offer(tell(change), MAX_STEPS - 2);
 
   const worst = findWorst(telling);
-  const turned = verdicts.filter(
-    (one) => one !== worst && one.outcome !== findFormer(one)?.outcome,
-  );
-  const stated = [...(worst && !isAuthored(matched, worst) ? [worst] : []), ...turned.slice(0, 1)];
-  for (const verdict of stated) {
-    const was = isAsBefore(verdict) ? undefined : findFormer(verdict);
-    if (verdict !== worst && draft.length >= MAX_STEPS) break;
-    const contrast = was ? ` ${describeContrast(trace, verdict, was, yours)}` : '';
-    tellVerdict(telling, verdict, contrast, isAsBefore(verdict) ? 0 : edits[0]?.event);
-  }
+  const findFormer = (now: TonedVerdict): TonedVerdict | undefined =>
+    former.find(({ claim, outcome }) => claim === now.claim && outcome !== now.outcome);
+  const state = (now: TonedVerdict): void => {
+    const was = findFormer(now);
+    const turn = was ? describeTurn(trace, now, was, yours) : '';
+    if (was && now.outcome === 'holds' && !isNotable(now)) draft.close(turn);
+    else tellVerdict(telling, now, turn, was ? edits[0]?.event : 0);
+  };
+  if (worst && !isAuthored(matched, worst)) state(worst);
+  const turned = verdicts.find((one) => one !== worst && findFormer(one));
+  if (turned && draft.length < MAX_STEPS - 1) state(turned);
 
   for (const { told } of matched) if (told && draft.length < MAX_STEPS) draft.add(told);
   tellWitness(telling, worst);
   for (const beat of edits.flatMap((edit) => tellRetry(trace, edit))) draft.offer(beat);
   replaceBeats(telling, matched);
-  fillOutline(telling);
-
-  function isAsBefore(verdict: TonedVerdict): boolean {
-    return verdict.tone === findFormer(verdict)?.tone;
-  }
+  fillOutline(telling, worst);
 }
 
 /** A protocol without a violation tells the first possibility that occurred. */
@@ -134,8 +135,8 @@ function isAuthored(matched: readonly MatchedBeat[], { claim }: TonedVerdict): b
 
 /** Returns the changes that follow the first ones: a new leader, an open operation, and so on. */
 function listKeyChanges(differences: Differences): Change[] {
-  const { changed } = differences;
-  const hasMajorChange = changed.some(({ now }) => now.kind !== 'fact');
+  const { changed, moved } = differences;
+  const hasMajorChange = [...changed, ...moved].some(({ now }) => now.kind !== 'fact');
   const marks = changed.filter(({ now }) => now.kind === 'mark');
   return [
     changed.find(({ now }) => now.event.type === 'leads'),
@@ -146,51 +147,62 @@ function listKeyChanges(differences: Differences): Change[] {
   ].filter((change) => change !== undefined);
 }
 
-/** Says what no step can show: that something no longer happens, or that nothing changes. */
-function describeRest(differences: Differences, hasSameVerdicts: boolean, yours: string) {
-  const major = MILESTONE_KINDS.filter((kind) => kind !== 'fact');
-  for (const kind of major) {
-    const isTold = differences.changed.some(({ now }) => now.kind === kind);
-    const absence = isTold ? null : describeAbsence(differences, kind, yours);
-    if (absence !== null) return absence;
-  }
-  if (!major.every((kind) => isUnchanged(differences, kind))) return null;
-  const nouns = [
-    ...major.filter((kind) => kind !== 'mark' && differences.kinds.has(kind)),
-    ...(hasSameVerdicts ? ['verdict'] : []),
-  ];
-  if (nouns.length === 0) return null;
-  const list = formatList(nouns.map((noun) => `${noun}s`));
-  return `The ${list.replace('roles', 'role changes')} are the same as without ${yours}.`;
+const MAJOR_KINDS = MILESTONE_KINDS.filter((kind) => kind !== 'fact');
+
+/** Tells something that no longer happens, unless a step tells what happens instead. */
+function describeAbsences(differences: Differences, yours: string): string | null {
+  const untold = MAJOR_KINDS.filter(
+    (kind) => !differences.changed.some(({ now }) => now.kind === kind),
+  );
+  return untold.flatMap((kind) => describeAbsence(differences, kind, yours) ?? [])[0] ?? null;
 }
 
-function describeContrast(trace: Trace, now: TonedVerdict, was: TonedVerdict, yours: string) {
-  if (now.outcome === 'holds' || was.outcome !== 'holds')
-    return describeFormerVerdict(trace, was, yours);
-  const isEvent = now.outcome === 'violated' && now.kind === 'never';
-  if (isEvent) return `Without ${yours}, that does not happen.`;
-  return `Without ${yours}, the claim ${was.premises > 0 ? 'holds' : 'is not exercised'}.`;
+/** Says that the edits change no role, result or verdict, or returns null if they do. */
+function describeNoChange(
+  differences: Differences,
+  verdicts: readonly TonedVerdict[],
+  former: readonly TonedVerdict[],
+  yours: string,
+): string | null {
+  const list = (all: readonly TonedVerdict[], hasDetails: boolean): string =>
+    all.map((one) => [one.claim, one.tone, hasDetails && isNotable(one) && one.sentence]).join();
+  const isSame = MAJOR_KINDS.every((kind) => isUnchanged(differences, kind));
+  if (!isSame || list(verdicts, false) !== list(former, false)) return null;
+  const nouns = [
+    ...(differences.kinds.has('role') ? ['role changes'] : []),
+    ...(differences.kinds.has('result') ? ['results'] : []),
+    ...(list(verdicts, true) === list(former, true) ? ['verdicts'] : []),
+  ];
+  if (nouns.length === 0) return `The same claims hold as without ${yours}.`;
+  const hasMoved = differences.moved.some(
+    ({ now }) => now.kind === 'role' || now.kind === 'result',
+  );
+  const subject = `${hasMoved ? 'Apart from their timing, the' : 'The'} ${formatList(nouns)}`;
+  return `${subject} are the same as without ${yours}.`;
 }
 
 /**
  * States a verdict at the end of its witness. A verdict without a witness, or with one that ends
  * before the edit that changed the verdict, closes the story instead.
  */
-function tellVerdict(telling: Telling, verdict: TonedVerdict, contrast: string, since = 0): void {
+function tellVerdict(telling: Telling, verdict: TonedVerdict, turn = '', since = 0): void {
   const { trace, draft } = telling;
-  const end = verdict.witness.at(-1) ?? -1;
-  const event = end >= since ? end : (draft.finish().at(-1)?.event ?? trace.length - 1);
-  if (event < 0) return;
-  const text = `${stateVerdict(trace, verdict)}${contrast}`;
+  const event = verdict.witness.at(-1) ?? -1;
+  const text = `${stateVerdict(trace, verdict)} ${turn}`.trimEnd();
+  if (event < since) {
+    if (event >= 0) draft.offerEvent({ event }, Infinity);
+    draft.close(text);
+    return;
+  }
   const fields = { isAboutClaim: true };
-  if (end >= since && draft.extend(event, text, fields)) return;
-  if (end >= 0 && end < since) draft.offerEvent({ event: end }, Infinity);
-  const isTold = draft.finish().some((beat) => beat.event === event);
-  const wording = isTold ? null : describeEvent(trace, event);
-  if (wording)
-    draft.add({ ...toBeat(event, wording), ...fields, text: `${wording.sentence}. ${text}` });
-  else
-    draft.add({ event, text, ...fields, ...(!isTold && { label: labelVerdict(trace, verdict) }) });
+  if (draft.extend(event, text, fields)) return;
+  // The witness of an event that never happens is wherever the run ends.
+  const isArbitrary = verdict.kind === 'eventually' && verdict.outcome !== 'holds';
+  const wording = isArbitrary ? null : describeEvent(trace, event);
+  const beat = wording
+    ? addSentence(toBeat(event, wording), text)
+    : { event, text, label: labelVerdict(trace, verdict) };
+  draft.add({ ...beat, ...fields });
 }
 
 /** A protocol's step shows the changes of state, because those are what its claims read. */
@@ -200,24 +212,33 @@ function tellWitness({ trace, draft, isLesson }: Telling, verdict?: TonedVerdict
     for (const event of witness.slice(-WITNESS_STEPS).reverse()) draft.offerEvent({ event });
   } else if (witness.length > 0) {
     for (const { sentence, event } of describeWitnessSteps(trace, witness).reverse()) {
-      const label = describeEvent(trace, event)?.label;
-      draft.offer({ event, text: `${sentence}.`, ...(label && { label: toLabel(label) }) });
+      draft.offer(tellStep(trace, event, sentence));
     }
   }
 }
 
 /** Generates sentences for the story's events whose authored sentences cannot be trusted. */
 function replaceBeats({ draft }: Telling, matched: readonly MatchedBeat[]): void {
-  for (const { place, told } of matched) if (!told) draft.offerEvent(place);
+  for (const { place, told } of matched) if (!told) draft.offerHandler(place);
 }
 
-function fillOutline({ trace, draft, isLesson }: Telling): void {
-  const limit = OUTLINE_STEPS[isLesson ? 'lesson' : 'protocol'];
+/** A protocol's witness tells enough, unless it is very short. */
+function fillOutline({ trace, draft, isLesson }: Telling, verdict?: TonedVerdict): void {
+  const hasWitness = verdict !== undefined && verdict.witness.length > 0;
+  const limit = OUTLINE_STEPS[isLesson ? 'lesson' : hasWitness ? 'witness' : 'protocol'];
   if (draft.length >= limit) return;
+  const steps = trace.data.guide?.words?.isLiteral ? extractSteps(trace) : [];
   for (const event of listOutline(trace)) {
     if (draft.length >= limit) return;
-    draft.offerEvent({ event }, limit);
+    const position = steps.findIndex((step) => step.event === event);
+    const step = trace.kind(event) === 'deliver' ? steps[position] : undefined;
+    if (!step) draft.offerEvent({ event }, limit);
+    else draft.offer(tellStep(trace, event, describeStepUntil(trace, step, steps[position + 1])));
   }
+}
+
+function tellStep(trace: Trace, event: number, sentence: string): LocatedBeat {
+  return toBeat(event, { sentence, label: describeEvent(trace, event)?.label ?? sentence });
 }
 
 /** A lesson's sentences are read as markup, but the values in a generated one are not. */

@@ -54,7 +54,7 @@ export function createUnchangedTest(trace: Trace, unedited: Trace) {
     // A network event has no causal past, but its sentence is about the nodes' states.
     const past = own.node === '' ? laneLimits.map(() => event) : lightCone(trace, event).past;
     if (past.some((last, lane) => last >= (laneLimits[lane] ?? 0))) return false;
-    let one = findTrigger(trace, event);
+    let one = own.kind === 'linkDown' ? event : findTrigger(trace, event);
     while (hasSameFate(one)) if (!continuesHandler(trace, ++one)) return true;
     return false;
   };

@@ -36,16 +36,21 @@ export function stateVerdict(trace: Trace, verdict: TonedVerdict): string {
   return headline === null || sentence.includes(headline) ? sentence : `${headline}. ${sentence}`;
 }
 
-/** Says in one sentence that the unedited run has this other verdict. */
-export function describeFormerVerdict(trace: Trace, was: TonedVerdict, edits: string): string {
-  const happened = getOwn(trace.data.guide?.happened ?? {}, was.claim);
-  if (was.outcome === 'violated' && happened !== undefined) {
-    const words = happened.replace(/^(?:The|An?|No|Two|Both) (?=[a-z])/, (one) =>
-      one.toLowerCase(),
-    );
-    return `Without ${edits}${/^[a-z]/.test(happened) ? ', the run shows' : ':'} ${words}.`;
+/** Says how a verdict differs from that of the unedited run. */
+export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict, yours: string) {
+  const name = nameClaim(trace, now.claim);
+  if (now.outcome !== 'holds' && was.outcome === 'holds') {
+    const isEvent = now.outcome === 'violated' && now.kind === 'never';
+    const former = was.premises > 0 ? 'the claim holds' : 'the claim is not exercised';
+    return `Without ${yours}, ${isEvent ? 'that does not happen' : former}.`;
   }
-  return `Without ${edits}: ${stateVerdict(trace, was)}`;
+  if (was.outcome !== 'violated' || now.outcome === 'violated')
+    return `Without ${yours}, the verdict on “${name}” is different.`;
+  if (now.outcome === 'unknown') return `Without ${yours}, the claim is violated.`;
+  const happened = getOwn(trace.data.guide?.happened ?? {}, was.claim);
+  return happened !== undefined || was.kind === 'never'
+    ? `Only the run without ${yours} has the verdict “${happened ?? name}”.`
+    : `Only the run without ${yours} violates the claim “${name}”.`;
 }
 
 export function labelVerdict(trace: Trace, verdict: TonedVerdict): string {
@@ -55,10 +60,16 @@ export function labelVerdict(trace: Trace, verdict: TonedVerdict): string {
   return verdict.tone === 'violated' ? 'The claim is violated' : 'The verdict';
 }
 
-function findHeadline({ data: { guide } }: Trace, verdict: TonedVerdict): string | null {
+function nameClaim({ data: { guide } }: Trace, claim: string): string {
+  const isLiteral = guide?.words?.isLiteral;
+  return getOwn(guide?.claims ?? {}, claim) ?? (isLiteral ? claim : claim.replaceAll('-', ' '));
+}
+
+function findHeadline(trace: Trace, verdict: TonedVerdict): string | null {
+  const { guide } = trace.data;
   const { claim, kind, outcome, tone, sentence, lasso } = verdict;
   if (outcome === 'holds' || lasso || guide?.words?.isLiteral) return null;
-  const name = getOwn(guide?.claims ?? {}, claim) ?? claim.replaceAll('-', ' ');
+  const name = nameClaim(trace, claim);
   if (outcome === 'unknown') return `The claim “${name}” is undecided`;
   const happened = getOwn(guide?.happened ?? {}, claim);
   if (happened !== undefined) return /^[a-z]/.test(happened) ? `This is ${happened}` : happened;

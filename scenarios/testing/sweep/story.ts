@@ -1,0 +1,37 @@
+/** Stories. Every variant's run has steps, and the story of an edited run tells the edit. */
+import { expect, it } from 'vitest';
+import { assert } from '../../../sim-core/base/assert.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { runForDisplay, type RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { Intervention } from '../../../sim-core/spec/spec.ts';
+import { openTrace } from '../../../sim-core/trace/trace.ts';
+
+export function checkStory(scenario: Scenario): void {
+  const { id, seed, variants } = scenario.lesson;
+  const show = (variant: string, interventions: readonly Intervention[]): RunPayload => {
+    const spec = { scenario: id, variant, seed, parameters: {}, interventions };
+    const shown = runForDisplay([scenario], spec, { asks: false, isFrozen: false });
+    assert(shown.ok, 'the run is valid');
+    return shown.value;
+  };
+
+  it('story: tells every variant, and a crash in the middle of its steps', () => {
+    for (const variant of variants) {
+      const { beats, trace: data } = show(variant.id, []);
+      expect(beats.length, variant.id).toBeGreaterThan(0);
+      const trace = openTrace(data);
+      const middle = beats[beats.length >> 1]?.event ?? 0;
+      const node = trace.event(middle).node || (trace.nodes[0]?.name ?? '');
+      const at = Math.max(1, trace.at(middle) - 1);
+      const edited = show(variant.id, [{ do: 'fault', at, fault: { type: 'crash', node } }]);
+      const texts = edited.beats.map(({ text }) => text);
+      const crashes = texts.filter((text) => text.startsWith(`You crash ${node}`));
+      expect(crashes, variant.id).toHaveLength(1 - edited.notApplied.length);
+      if (crashes.length > 0) expect(texts.length, variant.id).toBeLessThanOrEqual(11);
+      for (const { text, label = '' } of [...beats, ...edited.beats]) {
+        const words = `${text} ${label}`.replace(/`[^`]*`/g, '');
+        expect(words, variant.id).not.toMatch(/\{[a-z][\w.]*\}|undefined|\[object|NaN/);
+      }
+    }
+  });
+}

@@ -1,0 +1,166 @@
+/** The stories that `sim-core/run/story/` tells of real runs, edited and unedited. */
+import { describe, expect, it } from 'vitest';
+import { assert } from '../sim-core/base/assert.ts';
+import { ms } from '../sim-core/base/time.ts';
+import type { Beat } from '../sim-core/lesson/lesson.ts';
+import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { crash, heal, isolate, pause } from '../sim-core/network/faults.ts';
+import { runForDisplay } from '../sim-core/run/display-run.ts';
+import { extractSteps } from '../sim-core/run/extract-steps.ts';
+import type { Intervention } from '../sim-core/spec/spec.ts';
+import { openTrace } from '../sim-core/trace/trace.ts';
+import { scenario as election } from './raft/election/scenario.ts';
+import { scenario as counter } from './store/counter/scenario.ts';
+import { withCachedBuilds } from './testing/cached-builds.ts';
+import { drop, faultAt } from './testing/run-edited.ts';
+
+const RAFT = { scenario: withCachedBuilds(election), variant: 'five', seed: 3 };
+const STORE = { scenario: withCachedBuilds(counter), variant: counter.lesson.variants[0]!.id, seed: 7 };
+const GET = { from: 'A', to: 'server', type: 'get', n: 0, copy: 0 };
+const LEADER_CRASHES = faultAt(600, crash('S4'));
+
+function show({ scenario, variant, seed }: typeof RAFT, ...interventions: Intervention[]) {
+  const spec = { scenario: scenario.lesson.id, variant, seed, parameters: {}, interventions };
+  const shown = runForDisplay([scenario], spec, { asks: false, isFrozen: false });
+  assert(shown.ok, 'the run is valid');
+  const { beats, trace, verdicts } = shown.value;
+  return { beats, verdicts, trace: openTrace(trace), texts: beats.map(({ text }) => text) };
+}
+
+/** Replaces the story, in a lesson that belongs to no family's list. */
+function withStory(run: typeof RAFT, story: readonly Beat[]): typeof RAFT {
+  const { lesson } = run.scenario;
+  const variants = lesson.variants.map((variant) => ({ ...variant, story }));
+  const scenario: Scenario = { ...run.scenario, lesson: { ...lesson, id: 'my/lesson', variants } };
+  return { ...run, scenario };
+}
+
+describe('an edit', () => {
+  it.each<readonly [Intervention, string, string]>([
+    [{ do: 'drop', ...GET }, 'lose', 'You drop A’s get to server'],
+    [{ do: 'delay', by: ms(10), ...GET }, 'delay', 'You delay A’s get to server by 10 ms.'],
+    [{ do: 'duplicate', ...GET }, 'duplicate', 'You duplicate A’s get to server.'],
+    [{ do: 'loseReplies', from: 0, until: ms(900) }, 'lose', 'You drop every reply until 900 ms'],
+    [faultAt(1, pause('B')), 'pause', 'You pause B.'],
+    [faultAt(1, isolate('B')), 'partition', 'You separate B from all other nodes.'],
+    [faultAt(1, { type: 'clockStep', node: 'A', by: -ms(5) }), 'clock', 'You move A’s clock back'],
+    [
+      { do: 'when', when: { kind: 'deliver', type: 'get' }, fault: crash('$node') },
+      'crash',
+      'You crash server.',
+    ],
+  ])('is a step at its event: %o', (edit, kind, words) => {
+    const { beats, trace } = show(STORE, edit);
+    const told = beats.filter(({ text }) => text.startsWith(words));
+    expect(told.map(({ event }) => trace.kind(event))).toEqual([kind]);
+    expect(told[0]?.label).toMatch(/^You /);
+  });
+
+  it('is a step where the timer that it hurries fires', () => {
+    const plain = show(RAFT).trace;
+    const events = Array.from({ length: 40 }, (_, index) => plain.event(index));
+    const { node, part, type, peerPart, n } = events.find(({ kind }) => kind === 'timerSet')!;
+    const timer = { node, part, timer: type, key: peerPart, n };
+    const { beats, trace } = show(RAFT, { do: 'hurry', at: ms(20), ...timer });
+    expect(trace.event(beats[0]!.event)).toMatchObject({ kind: 'timerFired', node, at: ms(20) });
+    expect(beats[1]?.text).toBe(`${node} becomes a candidate in term 1.`);
+  });
+
+  it('is not a step if it matched nothing', () => {
+    expect(show(STORE, drop('A', 'server', 'get', 99)).beats).toEqual(show(STORE).beats);
+  });
+
+  it('is never left out of a long story', () => {
+    const edits = Array.from({ length: 14 }, (_, n) => faultAt(n + 1, n % 2 ? heal() : isolate('B')));
+    expect(show(STORE, ...edits).texts.filter((text) => text.startsWith('You '))).toHaveLength(14);
+  });
+});
+
+describe('the consequences', () => {
+  it('of a crashed leader are the next election', () => {
+    expect(show(RAFT, LEADER_CRASHES).texts.slice(-3)).toEqual([
+      'You crash S4, the leader in term 1.',
+      'S5 becomes a candidate in term 2.',
+      'S5 becomes leader in term 2.',
+    ]);
+  });
+
+  it('include an operation that no longer ends', () => {
+    expect(show(STORE, faultAt(0.001, pause('server'))).texts.join(' ')).toMatch(
+      /get of \w+ is still open when the run ends; without your edit it returns \d+\./,
+    );
+  });
+
+  it('include an operation that is no longer called', () => {
+    expect(show(STORE, faultAt(0.001, crash('B'))).texts.join(' ')).toMatch(
+      /without your edit/i,
+    );
+  });
+
+  it('are said to be none only if no role, result or verdict changes', () => {
+    const none = /are the same as without your edit/;
+    expect(show(RAFT, faultAt(600, crash('S1'))).texts.join(' ')).toMatch(none);
+    expect(show(RAFT, LEADER_CRASHES).texts.join(' ')).not.toMatch(none);
+  });
+});
+
+describe('an authored sentence', () => {
+  const stands: Beat = { when: { kind: 'fact', type: 'stands' }, text: '{node} asks for votes.' };
+  const leads: Beat = { when: { kind: 'fact', type: 'leads' }, text: 'Somebody wins.' };
+  const forever: Beat = { ...leads, text: '{node} leads for ever.', looksBeyond: true };
+  const flagged = withStory(RAFT, [stands, leads, forever]);
+  const listAuthored = (run: typeof RAFT, ...edits: Intervention[]) =>
+    show(run, ...edits).beats.flatMap(({ text, authored }) => (authored === undefined ? [] : text));
+
+  it('stays before an edit, unless it looks beyond its event', () => {
+    expect(listAuthored(flagged)).toHaveLength(3);
+    expect(listAuthored(flagged, LEADER_CRASHES)).toEqual(['S4 asks for votes.', 'Somebody wins.']);
+  });
+
+  it('is replaced if a message in its causal past is delayed', () => {
+    const vote = { from: 'S3', to: 'S4', type: 'RequestVoteReply', n: 0, copy: 0 };
+    const edit: Intervention = { do: 'delay', by: 1, ...vote };
+    expect(listAuthored(flagged, edit)).toEqual(['S4 asks for votes.']);
+    expect(show(flagged, edit).texts.join(' ')).toContain('S4 becomes leader in term 1');
+  });
+
+  it('is replaced after a concurrent fault, and if a message that it sends is dropped', () => {
+    expect(listAuthored(flagged, faultAt(1, crash('S1')))).toEqual([]);
+    expect(listAuthored(flagged, drop('S4', 'S1', 'RequestVote'))).toEqual([]);
+  });
+
+  it('is replaced in any edited run if its lesson flags no sentence', () => {
+    expect(listAuthored(withStory(RAFT, [stands, leads]), LEADER_CRASHES)).toEqual([]);
+  });
+
+  it('is replaced if a placeholder has no value', () => {
+    const { texts } = show(withStory(RAFT, [{ ...leads, text: '{node} has {nothing}.' }]));
+    expect(texts).toContain('S4 becomes leader in term 1.');
+    expect(texts.join()).not.toContain('{');
+  });
+});
+
+describe('a violation', () => {
+  const untold = withStory(STORE, []);
+  const { verdicts, beats, trace } = show(untold);
+  const { sentence, witness } = verdicts.find(({ outcome }) => outcome === 'violated')!;
+
+  it('is stated at the end of its witness if no authored sentence does that', () => {
+    expect(beats.find(({ isAboutClaim }) => isAboutClaim)).toMatchObject({
+      event: witness.at(-1),
+      text: expect.stringContaining(sentence),
+    });
+    expect(show(STORE).beats.every(({ authored }) => authored !== undefined)).toBe(true);
+  });
+
+  it('is stated by the last step of a counterexample, which has one beat per step', () => {
+    const steps = extractSteps(trace).map(({ step }) => step);
+    const replay = show(STORE, { do: 'steps', steps });
+    const stated = replay.verdicts.find(({ outcome }) => outcome === 'violated')!;
+    expect(replay.beats).toHaveLength(steps.length);
+    expect(replay.texts.at(-1)).toContain(stated.sentence);
+    const captions = replay.beats.filter(({ label }) => label !== undefined);
+    expect(captions.length).toBeGreaterThan(1);
+    expect(captions.length).toBeLessThanOrEqual(6);
+  });
+});
