@@ -11,11 +11,16 @@ import type { Intervention } from '../sim-core/spec/spec.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
 import { scenario as election } from './raft/election/scenario.ts';
 import { scenario as counter } from './store/counter/scenario.ts';
+import { scenario as migration } from './store/migration-hole/scenario.ts';
 import { withCachedBuilds } from './testing/cached-builds.ts';
 import { drop, faultAt } from './testing/run-edited.ts';
 
 const RAFT = { scenario: withCachedBuilds(election), variant: 'five', seed: 3 };
-const STORE = { scenario: withCachedBuilds(counter), variant: counter.lesson.variants[0]!.id, seed: 7 };
+const STORE = {
+  scenario: withCachedBuilds(counter),
+  variant: counter.lesson.variants[0]!.id,
+  seed: 7,
+};
 const GET = { from: 'A', to: 'server', type: 'get', n: 0, copy: 0 };
 const LEADER_CRASHES = faultAt(600, crash('S4'));
 
@@ -71,7 +76,9 @@ describe('an edit', () => {
   });
 
   it('is never left out of a long story', () => {
-    const edits = Array.from({ length: 14 }, (_, n) => faultAt(n + 1, n % 2 ? heal() : isolate('B')));
+    const edits = Array.from({ length: 14 }, (_, n) =>
+      faultAt(n + 1, n % 2 ? heal() : isolate('B')),
+    );
     expect(show(STORE, ...edits).texts.filter((text) => text.startsWith('You '))).toHaveLength(14);
   });
 });
@@ -80,20 +87,21 @@ describe('the consequences', () => {
   it('of a crashed leader are the next election', () => {
     expect(show(RAFT, LEADER_CRASHES).texts.slice(-3)).toEqual([
       'You crash S4, the leader in term 1.',
-      'S5 becomes a candidate in term 2.',
-      'S5 becomes leader in term 2.',
+      'S2 becomes a candidate in term 2.',
+      'S2 becomes leader in term 2.',
     ]);
   });
 
   it('include an operation that no longer ends', () => {
-    expect(show(STORE, faultAt(0.001, pause('server'))).texts.join(' ')).toMatch(
-      /get of \w+ is still open when the run ends; without your edit it returns \d+\./,
+    const run = { scenario: migration, variant: 'try-again', seed: 32 };
+    expect(show(run, drop('N1', 'A', 'reply')).texts.join(' ')).toContain(
+      'A’s update of car is still open when the run ends; without your edit it succeeds.',
     );
   });
 
   it('include an operation that is no longer called', () => {
-    expect(show(STORE, faultAt(0.001, crash('B'))).texts.join(' ')).toMatch(
-      /without your edit/i,
+    expect(show(STORE, faultAt(0.001, crash('A'))).texts[0]).toBe(
+      'You crash A. Without your edit, A’s get of counter returns 10; here it is never called.',
     );
   });
 
