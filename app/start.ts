@@ -24,7 +24,7 @@ startWorker(
 // Preloads the route before the router has started.
 void ROUTES[isLink ? 'lab' : 'gallery']();
 // A bare lesson link starts with its question.
-if (isLink && /^[^?]*$|[?&]ask\b/.test(location.hash))
+if (isLink && /^[^?]*$|[?&](?:ask|story\.stage)\b/.test(location.hash))
   void import('./routes/ask/PredictionView.tsx');
 // A link with edits, code or a comparison needs the schemas (`model/run/link-parser.ts`).
 if (/[?&](?:x=|code=|with-)/.test(location.hash)) void import('../sim-core/spec/schema.ts');

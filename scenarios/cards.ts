@@ -3,6 +3,7 @@
  * these lists and inlines them (`vite.config.ts`), so the page loads only the open lesson's text.
  */
 import type { Family } from '../sim-core/lesson/family.ts';
+import type { IntroductionCard } from '../sim-core/lesson/introduction.ts';
 import { toLessonCard, type LessonCard, type ThemeInfo } from '../sim-core/lesson/lesson.ts';
 import { MODELS_ID } from '../sim-core/lesson/model-id.ts';
 import { CATALOGUE } from './catalogue.ts';
@@ -28,5 +29,9 @@ export const SYSTEMS: readonly Pick<Family, 'id' | 'title'>[] = FAMILIES.map(({ 
   id,
   title,
 }));
+
+export const INTRODUCTIONS: readonly IntroductionCard[] = FAMILIES.flatMap(
+  ({ introductions = [] }) => introductions.map(({ title, scope }) => ({ title, scope })),
+);
 
 export const STARTERS: readonly string[] = STARTER_IDS;

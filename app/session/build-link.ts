@@ -8,19 +8,22 @@ import { currentEvent, START, type Player } from './player.ts';
 import { getActiveTab } from './tabs.ts';
 import { current } from './current.ts';
 import type { OpenRun } from '../model/run/open-run.ts';
+import type { QuestionState } from '../model/run/question-state.ts';
+import { isOutcomeSecret, writeStage } from '../model/run/stage.ts';
 import { toExploreHash } from './routes.ts';
 import { presenting } from './presenting.ts';
 import { IS_WATCHING } from './watching.ts';
 import { theme } from '../ui/controls/theme.ts';
 import { isDefaultArrangement, writeArrangement } from '../model/run/arrangement.ts';
 
+/** In a lesson, the link names the question's run and the stage, whichever run is on the screen. */
 export function buildLink(run: OpenRun, state: Player, embed = false): Link {
-  const { spec, fingerprint, trace } = run;
+  const { asking } = current.getState();
+  const { spec, fingerprint, trace } = asking?.whole ?? run;
   const { selected, cone, all, claim, speed, axis, lanes, show, find, order } = state;
   const display = displayFields(embed);
   const base = { spec, fingerprint, format: ENGINE_FORMAT };
-  // The URL must not reveal the answer to an open question.
-  if (isAnswerHidden()) return { ...base, view: { ...display, ask: true } };
+  if (asking) return { ...base, view: { ...display, ...writeStage(asking, state.step) } };
   return {
     ...base,
     view: {
@@ -57,11 +60,6 @@ function challengeField(): Pick<LinkView, 'challenge'> {
   return challenge === null ? {} : { challenge };
 }
 
-function isAnswerHidden(): boolean {
-  const { asking } = current.getState();
-  return asking !== null && !asking.isRevealed;
-}
-
 /** Omits the tab if it is the run's default. */
 function tabField(state: Player, trace: Trace): Pick<LinkView, 'tab'> {
   const tab = getActiveTab(state, trace);
@@ -77,20 +75,26 @@ function themeField(): Pick<LinkView, 'theme'> {
 /** Returns the URL fragment, including the `#`. */
 export function buildHash(run: OpenRun, state: Player, embed = false): string {
   const link = buildLink(run, state, embed);
-  return writeLink(link.view.ask ? withoutAnswer(link, run) : link);
+  const { asking } = current.getState();
+  return writeLink(asking && isOutcomeSecret(asking) ? withoutAnswer(link, asking.whole) : link);
+}
+
+/** Returns the fragment that opens “How it works”, and then this question. */
+export function buildIntroductionHash({ whole }: QuestionState, embed: boolean): string {
+  const view = { ...displayFields(embed), stage: 'intro', step: 1 };
+  return writeLink(withoutAnswer({ spec: whole.spec, view }, whole));
 }
 
 /**
  * Returns the fragment for the address bar. If an outdated link opened the run, the fragment
- * preserves that link, so that reload and Back show its notices again. An answered question keeps
- * its own link, so that they return to its answer.
+ * preserves that link, so that reload and Back show its notices again.
  */
 export function buildAddressBarHash(shown: OpenRun, state: Player, embed: boolean): string {
   const { asking } = current.getState();
   const run = asking?.whole ?? shown;
   const outdated = findOutdatedLink(run);
   if (!asking && !outdated) return buildHash(run, state, embed);
-  const view = asking ? { ...displayFields(embed), ask: true } : buildLink(run, state, embed).view;
+  const { view } = buildLink(run, state, embed);
   const link = { ...(outdated ?? { spec: run.spec }), view };
   return writeLink(asking ? { ...link, ...withoutAnswer(link, run) } : link);
 }

@@ -25,6 +25,11 @@ export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<
   return sendRequest<RunPayload>((id) => ({ type: 'run', id, spec, asks: withQuestion }));
 }
 
+/** Requests the run of “How it works” for a lesson's system. */
+export function requestIntroduction(scenario: string): PendingRequest<RunPayload> {
+  return sendRequest<RunPayload>((id) => ({ type: 'introduction', id, scenario }));
+}
+
 /** Loads a user's protocol in the sandbox. */
 export function requestLesson(scenario: string, code: string): PendingRequest<Lesson> {
   return sendRequest<Lesson>((id) => ({ type: 'lesson', id, scenario, code }));

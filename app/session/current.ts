@@ -80,7 +80,7 @@ export interface SessionState {
   readonly comparedSpec: ComparedSpec | null;
   /** True in an embed, which shows only the timeline, playback controls and a link. */
   readonly embed: boolean;
-  /** State of the lesson's question, before or just after the answer. Null if none is shown. */
+  /** The lesson's question and its stage. Null in the lab. */
   readonly asking: QuestionState | null;
   /** Id of the active challenge, such as `make/lost-booking`. */
   readonly challenge: string | null;

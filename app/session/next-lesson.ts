@@ -8,6 +8,7 @@ import { hasSpec } from '../model/run/open-run.ts';
 import { course, findCoursePosition, type CoursePosition } from './course.ts';
 import { current, type SessionState } from './current.ts';
 import { NO_FILTER, writeGallery } from './gallery-filter.ts';
+import { linkToCourseStep, linkToLesson } from './lesson-links.ts';
 import { groupByTheme } from './themes.ts';
 
 export interface LessonPosition extends CoursePosition {
@@ -30,7 +31,7 @@ function findStarterPosition(lesson: string): LessonPosition | null {
   if (!followsStarters.isSet() || !STARTERS.includes(lesson)) return null;
   const list = { title: 'Start here', href: '#/' };
   const position = locate(lesson, STARTERS, list);
-  const next = linkTo(STARTERS[position.number]) ?? position.next;
+  const next = linkTo(STARTERS[position.number], STARTERS) ?? position.next;
   return { ...position, next };
 }
 
@@ -39,7 +40,12 @@ function findStepPosition(lesson: string): LessonPosition | null {
   const position = findCoursePosition(lesson);
   if (!open || !position) return null;
   const list = { title: open.title, href: `#/teach?course=${open.id}` };
-  return { ...position, list, label: `Step ${position.number} of ${position.of}` };
+  const stops = open.stops.map(({ href }) => href);
+  const next = position.next && {
+    ...position.next,
+    href: linkToCourseStep(position.next.href, stops),
+  };
+  return { ...position, next, list, label: `Step ${position.number} of ${position.of}` };
 }
 
 function findTopicPosition(lesson: string): LessonPosition {
@@ -67,9 +73,9 @@ function locate(
   };
 }
 
-function linkTo(lesson: string | undefined): CoursePosition['next'] {
+function linkTo(lesson: string | undefined, list?: readonly string[]): CoursePosition['next'] {
   const card = CARDS.find(({ id }) => id === lesson);
-  return card ? { title: card.title, href: `#/${card.id}` } : null;
+  return card ? { title: card.title, href: linkToLesson(card.id, list) } : null;
 }
 
 const TOPICS = groupByTheme(CARDS);
@@ -82,7 +88,9 @@ current.subscribe((now, before) => {
 });
 
 /** True if the user has just opened the gallery, a course or a lesson that is not a starter. */
-function hasLeftStarters({ place, run }: SessionState, before: SessionState): boolean {
+function hasLeftStarters({ place, run, asking }: SessionState, before: SessionState): boolean {
   if (place === 'gallery' || place === 'teach') return place !== before.place;
+  // “How it works” is a run of another lesson.
+  if (asking) return asking !== before.asking && !STARTERS.includes(asking.whole.lesson.id);
   return run !== before.run && run !== null && hasSpec(run) && !STARTERS.includes(run.lesson.id);
 }

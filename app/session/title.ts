@@ -1,6 +1,7 @@
 /** Document title, for tabs, bookmarks and browser history. */
 import { current, type SessionState } from './current.ts';
 import { hasSpec } from '../model/run/open-run.ts';
+import { isOutcomeSecret } from '../model/run/stage.ts';
 
 export function startTitle(): void {
   current.subscribe((state) => {
@@ -19,6 +20,6 @@ function formatTitle({ run, place, asking }: SessionState): string {
   if (!hasSpec(run)) return `${run.title} · Lightcone`;
   const { lesson, variant, spec } = run;
   // A variant's name may reveal the outcome.
-  if (asking && !asking.isRevealed) return `${lesson.title} · Lightcone`;
+  if (isOutcomeSecret(asking)) return `${lesson.title} · Lightcone`;
   return `${lesson.title}: ${variant.title}, seed ${spec.seed} · Lightcone`;
 }

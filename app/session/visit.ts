@@ -5,7 +5,9 @@
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
-import { startsWithQuestion, type Link, type ParsedLink } from '../../sim-core/spec/link.ts';
+import { startsWithQuestion } from '../../sim-core/spec/link.ts';
+import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
@@ -20,11 +22,16 @@ import { reportPageError, dismissPageError } from '../ui/failures/page-error.ts'
 import { pause, player, type Player } from './player.ts';
 import { fixTheme, theme } from '../ui/controls/theme.ts';
 import { arriveByLink } from './arrive.ts';
-import { arriveAsking, restoreAnswer, skipsQuestions } from './asking.ts';
+import { arriveAtQuestion, arriveAtStep, readEntryAnswer, skipsQuestions } from './asking.ts';
 import { toPageProblem } from './page-problem.ts';
 import { present } from './presenting.ts';
 import { loadComparedRun, toComparedSpec } from './comparison.ts';
-import { requestCorrection, requestRun, type PendingRequest } from './client.ts';
+import {
+  requestCorrection,
+  requestIntroduction,
+  requestRun,
+  type PendingRequest,
+} from './client.ts';
 import { applyCourseHiding } from './course.ts';
 import {
   addNotices,
@@ -40,6 +47,8 @@ import {
 } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
 import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
+import type { ExampleRun, QuestionState } from '../model/run/question-state.ts';
+import { readStage } from '../model/run/stage.ts';
 import { loadLinkParser, tryParseLink } from '../model/run/link-parser.ts';
 import { onReset } from '../ui/page/state.ts';
 
@@ -142,15 +151,15 @@ async function followLink(
   const latest = { spec: link.spec, history: NO_HISTORY };
   if (link.view.ask) skipsQuestions.set(false);
   const hasQuestion = place === 'lab' && parsed.ok && startsWithQuestion(parsed.value);
-  const asks = hasQuestion && !skipsQuestions.isSet();
+  const asks = hasQuestion && (link.view.stage !== undefined || !skipsQuestions.isSet());
   // Only a link that names its seed or its fingerprint can be from an earlier release.
   const mayBeOutdated =
     parsed.ok &&
     link.spec.code === undefined &&
     (parsed.value.spec.seed ?? link.fingerprint) !== undefined;
   const before = current.getState().run?.fingerprint;
-  const arrive = (shown: RunPayload) => {
-    showLinkedRun(shown, link, place);
+  const arrive = (shown: RunPayload, linked: LinkedRun) => {
+    showLinkedRun(linked, link, place);
     if (fromFile?.hash === hash) current.setState(addNotices(fromFile.notices));
     fromFile = null;
     if (hasQuestion && !asks) current.setState(addNotices([QUESTIONS_ARE_OFF]));
@@ -165,7 +174,48 @@ async function followLink(
     if (isSuspect || (mayBeOutdated && link.fingerprint === shown.fingerprint))
       explainLink(outdated, compareReplay(link, shown.fingerprint), hasSkipped);
   };
-  await request(latest, arrive, { hash, asks });
+  let loadingStage: Promise<void> | undefined;
+  const onRun = (shown: RunPayload): void => {
+    loadingStage = loadStage(shown, link.view, (linked) => arrive(shown, linked));
+  };
+  await request(latest, onRun, { hash, asks });
+  await loadingStage;
+}
+
+interface LinkedRun {
+  readonly whole: OpenRun;
+  readonly asking: QuestionState | null;
+  readonly notice: string | undefined;
+}
+
+const NO_STAGES = 'The link names a stage of a lesson, but this run has no question.';
+
+/** Loads the run of the link's stage, so that the question does not appear first. */
+async function loadStage(
+  shown: RunPayload,
+  view: LinkView,
+  arrive: (linked: LinkedRun) => void,
+): Promise<void> {
+  const [whole, { question }] = [openRun(shown), shown];
+  if (!question) return arrive({ whole, asking: null, notice: view.stage && NO_STAGES });
+  const { isRevealed, example: wanted, notice } = readStage(whole, view);
+  const given = isRevealed ? readEntryAnswer(whole) : null;
+  const show = (example: ExampleRun | null): void =>
+    arrive({ whole, asking: { question, whole, given, isRevealed, example }, notice });
+  return wanted ? requestExample(wanted.shows, wanted.spec, show) : show(null);
+}
+
+/** Requests a run that a lesson shows besides its question's. */
+export function requestExample(
+  shows: ExampleRun['shows'],
+  spec: RunSpec,
+  arrive: (example: ExampleRun) => void,
+): Promise<void> {
+  return request(
+    { spec, history: NO_HISTORY },
+    (shown) => arrive({ shows, whole: openRun(shown), question: shown.question }),
+    { hash: '', asks: true, isIntroduction: shows === 'introduction' },
+  );
 }
 
 /** Asks the worker which corrections changed a link's run, and adds them to the link's notice. */
@@ -221,6 +271,8 @@ interface LinkContext {
   readonly hash: string;
   /** True to include the lesson's question. */
   readonly asks: boolean;
+  /** True for “How it works”, in place of the spec's own run. */
+  readonly isIntroduction?: boolean;
 }
 
 const NO_LINK: LinkContext = { hash: '', asks: false };
@@ -229,15 +281,18 @@ const NO_LINK: LinkContext = { hash: '', asks: false };
 export async function request(
   latest: RunRequest,
   arrive: (shown: RunPayload) => void,
-  { hash, asks } = NO_LINK,
+  context = NO_LINK,
 ): Promise<void> {
   cancelRequests();
   dismissPageError();
   current.setState(beginRun(latest));
-  const pending = requestRun(latest.spec, asks);
+  const { spec } = latest;
+  const pending = context.isIntroduction
+    ? requestIntroduction(spec.scenario)
+    : requestRun(spec, context.asks);
   requested = pending;
   try {
-    receive(await pending.answer, arrive, hash);
+    receive(await pending.answer, arrive, context);
   } catch (error) {
     reportRunFailure(error);
   }
@@ -246,14 +301,14 @@ export async function request(
 function receive(
   response: Result<RunPayload>,
   arrive: (run: RunPayload) => void,
-  hash: string,
+  { hash, isIntroduction }: LinkContext,
 ): void {
   requested = null;
   if (!response.ok) {
     current.setState(showProblem({ ...toPageProblem(response.error, hash), line: response.line }));
     return;
   }
-  arrive(applyCourseHiding(response.value));
+  arrive(isIntroduction ? response.value : applyCourseHiding(response.value));
   current.setState(addNotices(response.value.skipped));
 }
 
@@ -265,33 +320,40 @@ export function cancelRequests(): void {
   correctionRequest = null;
 }
 
-function showLinkedRun(shown: RunPayload, link: Link, place: RunRoute): void {
-  const whole = openRun(shown);
-  const requested = shown.question && arriveAsking(whole, shown.question, prefersReducedMotion());
-  const { player: arrived, notices } = requested
-    ? { ...requested, notices: [] }
-    : arriveByLink(whole, link.view, prefersReducedMotion() || place === 'explore');
-  const run = requested?.run ?? whole;
-  const replay = compareReplay(link, run.fingerprint);
+function showLinkedRun({ whole, asking, notice }: LinkedRun, link: Link, place: RunRoute): void {
+  const isStill = prefersReducedMotion() || place === 'explore';
+  const {
+    run,
+    player: arrived,
+    notices,
+  } = !asking
+    ? { run: whole, ...arriveByLink(whole, link.view, isStill) }
+    : asking.isRevealed
+      ? arriveAtStep(asking, link.view.step ?? null)
+      : arriveAtQuestion(asking, isStill);
+  const replay = compareReplay(link, whole.fingerprint);
   current.setState({ comparedSpec: link.view.against ? toComparedSpec(link.view.against) : null });
-  showNewRun(run, arrived, place);
+  showNewRun(run, arrived, place, asking);
   current.setState({
     replay: replay.same === null ? null : replay,
-    notices: [...notices, ...collectNotices(run)],
+    notices: [...(notice ? [notice] : []), ...notices, ...collectNotices(run)],
     history: NO_HISTORY,
     linkView: link.view,
     exploreFields: link.explore ?? {},
     embed: link.view.embed === true,
-    asking: requested?.asking ?? null,
     challenge: link.view.challenge ?? null,
   });
   theme.setState(fixTheme(link.view.embed ? link.view.theme : undefined));
   if (link.view.present) present(true);
-  restoreAnswer();
 }
 
 /** Updates the player first, so that the new run is not drawn with the old run's event numbers. */
-export function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab'): void {
+export function showNewRun(
+  run: OpenRun,
+  arrived: Player,
+  place: RunRoute = 'lab',
+  asking: QuestionState | null = null,
+): void {
   player.setState(arrived);
   current.setState({
     run,
@@ -303,7 +365,7 @@ export function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab
     notices: collectNotices(run),
     previousRun: null,
     before: null,
-    asking: null,
+    asking,
   });
   void loadComparedRun();
 }

@@ -35,6 +35,8 @@ export type WorkerRequest =
       /** True to also return the lesson's question and its answer for this run. */
       readonly asks?: boolean;
     }
+  /** The run of “How it works” for a lesson's system. */
+  | { readonly type: 'introduction'; readonly id: number; readonly scenario: string }
   | JobMessage
   /** The lesson of a user's protocol, which has no card. */
   | {

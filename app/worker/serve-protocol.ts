@@ -19,7 +19,10 @@ function awaitCode(port: MessagePort, load: Loader): void {
   port.onmessage = ({ data }: MessageEvent<string>) => {
     let loading: Promise<Result<Scenario>> | null = null;
     serve(port, async (request) => {
-      assert(request.type !== 'grade', 'a request has a scenario');
+      assert(
+        request.type !== 'grade' && request.type !== 'introduction',
+        'only lessons have these',
+      );
       const scenario = await (loading ??= loadScenario(data, load));
       if (scenario.ok) return createWork(request, [scenario.value]);
       const problem = toProblem(scenario);

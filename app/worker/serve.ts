@@ -24,7 +24,7 @@ export type Responses = Iterator<WorkerResponse | null>;
 export type WorkRequest = Exclude<WorkerRequest, { type: 'stop' }>;
 
 /** A request about a scenario. */
-export type ScenarioRequest = Exclude<WorkRequest, { type: 'grade' }>;
+export type ScenarioRequest = Exclude<WorkRequest, { type: 'grade' | 'introduction' }>;
 
 /** @param loadWork loads the modules that a request needs, and returns its work */
 export function serve(port: Port, loadWork: (request: WorkRequest) => Promise<Responses>): void {

@@ -1,5 +1,6 @@
 /** Family definition: the textbook algorithms, each written with the public API. */
 import type { Family } from '../../sim-core/lesson/family.ts';
+import { INTRODUCTIONS } from './introductions.ts';
 import { LESSONS } from './lessons.ts';
 
 /** A claim's id comes from its name, and its sentence is that name with a full stop. */
@@ -16,6 +17,7 @@ export const FAMILY: Family = {
   hasStrictRates: true,
   documents: [...new Set(LESSONS.map(({ source }) => source.document))],
   lessons: LESSONS,
+  introductions: INTRODUCTIONS,
   themes: [
     {
       theme: 'time',

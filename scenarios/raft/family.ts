@@ -4,6 +4,7 @@ import { DOCUMENT } from '../ring/document.ts';
 import { RAFT_SAYS, RAFT_STEPS, RAFT_TIMERS, RAFT_VALUES } from '../raft-words.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './labels.ts';
+import { introduction } from './introduction.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -21,6 +22,7 @@ export const FAMILY: Family = {
     'etcd, issue 20418 (2025)',
   ],
   lessons: LESSONS,
+  introductions: [introduction],
   faultModel: FAULT_MODEL,
   protocols: ['raft', 'program'],
   guide: {

@@ -4,6 +4,7 @@ import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { DOCUMENT } from './document.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './labels.ts';
+import { introduction } from './introduction.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -15,6 +16,7 @@ export const FAMILY: Family = {
   hasStrictRates: true,
   documents: [DOCUMENT],
   lessons: LESSONS,
+  introductions: [introduction],
   faultModel: FAULT_MODEL,
   protocols: ['ring', 'locks', 'raft', 'program'],
   guide: {

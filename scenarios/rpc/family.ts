@@ -4,6 +4,7 @@ import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './labels.ts';
+import { introduction } from './introduction.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -19,6 +20,7 @@ export const FAMILY: Family = {
     'Interprocess Communication (IPC) Methods - zeromq and redis',
   ],
   lessons: LESSONS,
+  introductions: [introduction],
   faultModel: FAULT_MODEL,
   protocols: ['rpc', 'pirate', 'zeromq', 'raft'],
   guide: {

@@ -2,6 +2,7 @@
 import type { Family } from '../../sim-core/lesson/family.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { LABELS } from './labels.ts';
+import { introduction } from './introduction.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -13,6 +14,7 @@ export const FAMILY: Family = {
   hasStrictRates: true,
   documents: ['wrpme manual'],
   lessons: LESSONS,
+  introductions: [introduction],
   faultModel: FAULT_MODEL,
   protocols: ['store', 'program', 'locks'],
   guide: {

@@ -6,6 +6,7 @@
  */
 import type { Guide } from '../trace/guide.ts';
 import type { FaultModel } from './fault-model.ts';
+import type { Introduction } from './introduction.ts';
 import type { Lesson, ThemeInfo } from './lesson.ts';
 
 /** @public */
@@ -22,6 +23,8 @@ export interface Family {
   readonly documents: readonly string[];
   /** Lessons in teaching order. */
   readonly lessons: readonly Lesson[];
+  /** The fault-free runs that show how the family's systems work. */
+  readonly introductions?: readonly Introduction[];
   /** Themes specific to this family. Shared themes are in `scenarios/themes.ts`. */
   readonly themes?: readonly ThemeInfo[];
   /** Folders of `sim-core/protocols` whose source files are shown to the user. */

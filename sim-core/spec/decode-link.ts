@@ -141,6 +141,8 @@ function parseViewFields(fields: Fields, schemas: Schemas): Result<LinkView> {
       ask,
       optionalField('stage', fields.get(STORY_FIELDS.stage)),
       optionalField('step', asNumber(fields.get(STORY_FIELDS.step))),
+      optionalField('shownVariant', fields.get(STORY_FIELDS.shownVariant)),
+      optionalField('shownSeed', asNumber(fields.get(STORY_FIELDS.shownSeed))),
       optionalField('against', against.value),
     ),
   );

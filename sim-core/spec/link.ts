@@ -77,14 +77,22 @@ export interface LinkView {
   readonly present?: boolean;
   /** Id of the challenge being attempted: `make/lost-booking`. */
   readonly challenge?: string;
-  /** The stage of a lesson with a question: `answer`. */
+  /** The stage of a lesson with a question: `intro`, `answer` or `fix`. */
   readonly stage?: string;
   /** Number of the story step whose frame is shown. Without it, the figure is the overview. */
   readonly step?: number;
+  /** The variant and the seed of the stage's run. The link's own are those of the question. */
+  readonly shownVariant?: string;
+  readonly shownSeed?: number;
 }
 
 /** The names have a dot, because a released link may have a parameter named `step` or `stage`. */
-export const STORY_FIELDS = { stage: 'story.stage', step: 'story.step' } as const;
+export const STORY_FIELDS = {
+  stage: 'story.stage',
+  step: 'story.step',
+  shownVariant: 'story.variant',
+  shownSeed: 'story.seed',
+} as const;
 
 /** A second run of the same scenario, given by its differences from the link's main run. */
 export interface ComparedRun {
@@ -128,9 +136,11 @@ export type ParsedLink = Omit<Link, 'spec'> & { readonly spec: PartialSpec };
 
 /**
  * True if the lesson asks its question before showing the outcome. That is the case if the link
- * sets `ask`, or names only the lesson. A more specific link shows its run directly.
+ * sets `ask`, or names only the lesson. A more specific link shows its run directly. A link to a
+ * stage needs the question too.
  */
 export function startsWithQuestion({ spec, view, fingerprint, format }: ParsedLink): boolean {
+  if (view.stage !== undefined) return true;
   if (view.ask !== undefined) return view.ask;
   const { variant, seed, parameters, interventions } = spec;
   const fields = [variant, seed, fingerprint, format, ...Object.values(parameters)];
@@ -191,6 +201,8 @@ export const RESERVED = [
   'challenge',
   STORY_FIELDS.stage,
   STORY_FIELDS.step,
+  STORY_FIELDS.shownVariant,
+  STORY_FIELDS.shownSeed,
 ] as const;
 
 /** Returns the URL fragment, including the `#`. */
@@ -255,6 +267,8 @@ function writeView(view: LinkView): string[] {
     writeField('present', view.present),
     writeField('challenge', view.challenge),
     writeField(STORY_FIELDS.stage, view.stage),
+    writeField(STORY_FIELDS.shownVariant, view.shownVariant),
+    writeField(STORY_FIELDS.shownSeed, view.shownSeed),
     writeField(STORY_FIELDS.step, view.step),
     ...writeComparison(view.against),
   ];

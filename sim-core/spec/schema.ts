@@ -114,13 +114,15 @@ export const viewSchema = z.strictObject(
     challenge: z.exactOptional(text('The challenge', SCENARIO, 'an id like make/lost-booking')),
     stage: z.exactOptional(text('The stage', PARAMETER, 'a word like answer')),
     step: z.exactOptional(sequenceNumber('The step')),
+    shownVariant: z.exactOptional(word('The shown variant')),
+    shownSeed: z.exactOptional(integer('The shown seed', 0, MAX_SEED)),
     against: z.exactOptional(against),
   },
   {
     error:
       'A view should be an object with only the fields at, time, selected, from, until, tab, ' +
       'cone, all, claim, speed, embed, theme, axis, lanes, show, find, order, ask, present, ' +
-      'challenge, stage, step and against.',
+      'challenge, stage, step, shownVariant, shownSeed and against.',
   },
 );
 

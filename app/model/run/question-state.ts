@@ -20,24 +20,24 @@ import { fitWindow } from './story-view.ts';
 export interface QuestionState {
   readonly question: PosedQuestion;
   readonly whole: OpenRun;
-  /** The user's prediction, or null if there is none yet. */
+  /** The user's prediction, or null if they have given none. */
   readonly given: GivenChoice | null;
-  /** True once the run has played far enough to show the answer. */
+  /** False while the question is open, and the screen shows only the start of its run. */
   readonly isRevealed: boolean;
-  /** Another run that is shown with the answer, or null for the question's own run. */
+  /** The run on the screen, or null for the question's own run. */
   readonly example: ExampleRun | null;
 }
 
 export interface ExampleRun {
-  /** The run shows another possible outcome, or another variant such as the fix. */
-  readonly shows: 'outcome' | 'variant';
+  /** The run shows how the system works, another possible outcome, or a variant such as the fix. */
+  readonly shows: 'introduction' | 'outcome' | 'variant';
   readonly whole: OpenRun;
   /** Null if the question does not apply to the run. */
   readonly question: PosedQuestion | null;
 }
 
 export interface GivenChoice {
-  /** Indices of the choices. Empty if the user skipped, or a class voted by show of hands. */
+  /** Indices of the choices. There is at least one. */
   readonly picked: readonly number[];
   readonly sure: Confidence;
   /** The user's first answer, if they have answered this question before. Only that one counts. */

@@ -21,6 +21,7 @@ import {
   USER_CODE_HINT,
 } from '../../ui/failures/page-error.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
+import { isOutcomeSecret } from '../../model/run/stage.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 
 export function Banners() {
@@ -61,9 +62,7 @@ function ChangedRun() {
   // Hide the causes, the advice and the offered run while the outcome is hidden, because each of
   // them reveals it.
   const isSecret = useStore(current, ({ asking, run }) => {
-    return (
-      asking?.isRevealed === false || (run !== null && hasSpec(run) && hidesVerdicts(run.spec))
-    );
+    return isOutcomeSecret(asking) || (run !== null && hasSpec(run) && hidesVerdicts(run.spec));
   });
   if (!showsRun || !replay || (replay.same !== false && !replay.correction)) return null;
   if (replay.same && isSecret) return null;

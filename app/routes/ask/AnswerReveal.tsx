@@ -1,56 +1,72 @@
-/** Answer view: the question with its marked choices, or the fix, and the outcome of the run. */
+/** The answer in one line, its mark and its outcome, which opens to the marked choices. */
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import { isCorrectAnswer } from '../../../sim-core/lesson/question.ts';
 import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
-import { KindBadge } from '../../panels/story/KindBadge.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
-import type { QuestionState } from '../../model/run/question-state.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
 import { skipsQuestions } from '../../session/asking.ts';
-import styles from './answer.module.css';
+import { player } from '../../session/player.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { ChevronIcon } from '../../ui/controls/icons.tsx';
+import answerStyles from './answer.module.css';
 import { MarkedChoices } from './MarkedChoices.tsx';
-import type { PredictionViewProps } from './PredictionView.tsx';
-import { takeFocus } from '../../ui/page/take-focus.ts';
-import { Variants } from './Variants.tsx';
+import type { StageProps } from './PredictionView.tsx';
+import styles from './stage.module.css';
+import { describeOutcome, Headline } from './StageHeadings.tsx';
 
-export function AnswerReveal({ asking, mode }: Pick<PredictionViewProps, 'asking' | 'mode'>) {
+export function AnswerReveal({ run, asking, mode }: StageProps) {
+  const { question, given, example } = asking;
+  // A clicker cannot open the choices, so an audience sees them with the first step.
+  const opensItself = useStore(player, ({ step }) => mode === 'large' && !example && step === 1);
+  // The choices fold again when one of them shows another run.
+  const [toggled, setToggled] = useState<{ run: OpenRun; isOpen: boolean } | null>(null);
+  if (toggled && toggled.run !== run) setToggled(null);
+  const isOpen = toggled?.isOpen ?? opensItself;
+  const isCorrect = given && isCorrectAnswer(question, given.picked);
   return (
-    <section className={styles['answer']} aria-label="What happened">
-      {asking.example?.shows === 'variant' ? (
-        <Variants asking={asking} variant={asking.example.whole.variant} />
-      ) : (
-        <MarkedQuestion asking={asking} mode={mode} />
-      )}
-      <RunOutcome asking={asking} />
+    <section className={styles['head']} aria-label="What happened">
+      <div className={styles['line']}>
+        <Headline key={run.fingerprint}>
+          <span
+            className={styles['mark']}
+            data-is={given ? (isCorrect ? 'right' : 'wrong') : 'stage'}
+          >
+            {given ? (isCorrect ? 'Correct' : 'Not quite') : 'Answer'}
+          </span>{' '}
+          <span className={styles['scope']}>In this run:</span>{' '}
+          <Prose text={describeOutcome(example ?? asking)} />
+        </Headline>
+        <Button aria-expanded={isOpen} onClick={() => setToggled({ run, isOpen: !isOpen })}>
+          Choices <ChevronIcon down={!isOpen} />
+        </Button>
+      </div>
+      <div className={styles['unfolded']}>
+        {isOpen && <MarkedQuestion asking={asking} mode={mode} />}
+        {given && <AnswersNotice />}
+      </div>
     </section>
   );
 }
 
-function MarkedQuestion({ asking, mode }: Pick<PredictionViewProps, 'asking' | 'mode'>) {
+function MarkedQuestion({ asking, mode }: Omit<StageProps, 'run'>) {
   const { question, given } = asking;
-  const picked = given?.picked ?? [];
   const firstAnswer = given?.firstPicked?.map((choice) => question.choices[choice]?.text ?? '?');
-  const isCorrect = isCorrectAnswer(question, picked);
   return (
-    <>
-      <div className={styles['title']}>
-        <h2 ref={takeFocus} tabIndex={-1}>
+    <div className={answerStyles['answer']}>
+      <div className={answerStyles['title']}>
+        <h3>
           <Prose text={question.text} />
-        </h2>
-        {picked.length > 0 && (
-          <p className={styles['mark']} data-correct={isCorrect || undefined}>
-            {isCorrect ? 'Correct' : 'Not quite'}
-          </p>
-        )}
-        {picked.length === 0 && mode === 'whole' && <SkipSwitch />}
+        </h3>
+        {!given && mode === 'whole' && <SkipSwitch />}
       </div>
       <MarkedChoices asking={asking} />
       {firstAnswer && (
-        <p className={styles['first']}>
+        <p>
           <strong>Your first answer counts:</strong> <Prose text={firstAnswer.join('; ')} />
         </p>
       )}
-      {picked.length > 0 && <AnswersNotice />}
-    </>
+    </div>
   );
 }
 
@@ -62,26 +78,9 @@ function SkipSwitch() {
     setOn(!isOn);
   };
   return (
-    <label className={styles['skip']}>
+    <label className={answerStyles['skip']}>
       <input type="checkbox" checked={isOn} onChange={toggle} />
       <span>Skip all questions in this tab</span>
     </label>
-  );
-}
-
-/** Describes the run in the figure. Without a question, it uses the variant's summary. */
-function RunOutcome({ asking }: { readonly asking: QuestionState }) {
-  const { whole, question } = asking.example ?? asking;
-  const { title, kind, ends } = whole.variant;
-  return (
-    <p className={styles['outcome']}>
-      <span className={styles['variant']}>
-        Variant: {title} <KindBadge kind={kind} /> · {question ? 'In this run:' : 'Outcome:'}
-      </span>{' '}
-      <strong>
-        <Prose text={question?.answer.happened ?? `${ends}.`} />
-      </strong>{' '}
-      {question && <Prose text={question.answer.because} />}
-    </p>
   );
 }

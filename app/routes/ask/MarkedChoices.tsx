@@ -8,7 +8,7 @@ import type { QuestionState } from '../../model/run/question-state.ts';
 import { stripMarkup } from '../../model/text/strip-markup.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
-import { showOutcome } from './examples.ts';
+import { showOutcome } from './stages.ts';
 
 export function MarkedChoices({ asking }: { readonly asking: QuestionState }) {
   const { question, given } = asking;
@@ -18,7 +18,7 @@ export function MarkedChoices({ asking }: { readonly asking: QuestionState }) {
       {question.order.map((choice, position) => {
         const isTrue = correct.includes(choice);
         const isPicked = given?.picked.includes(choice) ?? false;
-        const remark = given?.picked.length ? describePick(asking, isPicked, isTrue) : null;
+        const remark = given ? describePick(asking, isPicked, isTrue) : null;
         return (
           <li key={choice} data-true={isTrue || undefined}>
             {isTrue ? <HoldsIcon /> : <CloseIcon />}

@@ -1,5 +1,6 @@
 /** Header of the prediction view. It does not reveal the outcome. */
-import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
+import { isOutcomeSecret } from '../../model/run/stage.ts';
+import { Share } from '../../panels/share/Share.tsx';
 import { Breadcrumb } from '../../ui/controls/Breadcrumb.tsx';
 import { ScreenIcon } from '../../ui/controls/icons.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
@@ -7,8 +8,10 @@ import { present } from '../../session/presenting.ts';
 import styles from './ask.module.css';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import type { StageProps } from './PredictionView.tsx';
 
-export function PredictionHeader({ lesson }: { readonly lesson: Lesson }) {
+export function PredictionHeader({ run, asking }: Omit<StageProps, 'mode'>) {
+  const { lesson } = asking.whole;
   const { list, label } = findLessonPosition(lesson.id);
   return (
     <header className={styles['head']}>
@@ -28,6 +31,7 @@ export function PredictionHeader({ lesson }: { readonly lesson: Lesson }) {
         <ScreenIcon />
       </Button>
       <ThemeSwitch />
+      {!isOutcomeSecret(asking) && <Share run={run} />}
     </header>
   );
 }

@@ -1,91 +1,57 @@
 /**
- * Question view of a lesson. The setting and question are above the diagram, and the run is stopped
- * before the deciding event. The answer adds the figure's steps, the concept and the fix.
+ * Lesson view. The question shows its run up to the deciding event. The other stages, “How it
+ * works”, the answer and the fix, show a run one step at a time.
  */
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { AfterDiagram } from '../../ui/controls/AfterDiagram.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
-import { Concept } from '../../panels/story/Concept.tsx';
 import { Diagram } from '../../panels/diagram/Diagram.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
+import { getStage } from '../../model/run/stage.ts';
 import controls from '../../ui/style/controls.module.css';
 import { stripMarkup } from '../../model/text/strip-markup.ts';
 import styles from './ask.module.css';
-import figureStyles from './figure.module.css';
+import { FullPageLink } from './FullPageLink.tsx';
 import { PredictionHeader } from './PredictionHeader.tsx';
-import { listenForPredictionKeys } from './keys.ts';
 import { Question } from './Question.tsx';
+import { Replay } from './Replay.tsx';
 
-/** These components are needed only after the answer. */
-const AnswerReveal = lazyComponent(
-  async () => (await import('./AnswerReveal.tsx')).AnswerReveal,
-  null,
-);
-const NextSteps = lazyComponent(async () => (await import('./NextSteps.tsx')).NextSteps, null);
-const SideNotes = lazyComponent(async () => (await import('./SideNotes.tsx')).SideNotes, null);
-const OutcomeRate = lazyComponent(async () => (await import('./OutcomeRate.tsx')).OutcomeRate);
+const SteppedStage = lazyComponent(async () => (await import('./SteppedStage.tsx')).SteppedStage);
 
 /** Display mode: full page, embedded in a frame, or projected. */
 export type DisplayMode = 'whole' | 'framed' | 'large';
 
-export interface PredictionViewProps {
-  /** The run up to the current point. */
+export interface StageProps {
+  /** The run on the screen. */
   readonly run: OpenRun;
   readonly asking: QuestionState;
   readonly mode: DisplayMode;
-  /** Playback controls. */
-  readonly transport: ReactNode;
 }
 
-export function PredictionView({ run, asking, mode, transport }: PredictionViewProps) {
-  const { isRevealed, whole } = asking;
-  // The outcome rate replaces one figure, and closes when another run is shown.
-  const [rateOver, setRateOver] = useState<QuestionState | null>(null);
-  const showsRate = rateOver === asking;
-  useEffect(listenForPredictionKeys, []);
+export function PredictionView({ run, asking, mode }: StageProps & { transport?: ReactNode }) {
+  const main = useRef<HTMLElement>(null);
+  // On a small screen, the button that opens a stage is below that stage's figure.
+  useEffect(() => {
+    main.current?.scrollTo(0, 0);
+    scrollTo(0, 0);
+  }, [asking]);
   return (
     <div className={styles['room']} data-way={mode}>
-      {mode === 'whole' && <PredictionHeader lesson={run.lesson} />}
+      {mode === 'whole' && <PredictionHeader run={run} asking={asking} />}
       <Banners />
-      <main className={styles['main']}>
-        {mode !== 'whole' && <h1 className={controls['hidden']}>{run.lesson.title}</h1>}
-        <Section name="The question" about={asking}>
-          {isRevealed ? (
-            <AnswerReveal asking={asking} mode={mode} />
-          ) : (
-            <Question asking={asking} mode={mode} />
-          )}
-        </Section>
-        {showsRate ? (
-          <Section name="The outcome rate" about={whole}>
-            <OutcomeRate
-              asking={asking}
-              asksGuess={mode !== 'large'}
-              onClose={() => setRateOver(null)}
-            />
+      <main ref={main} className={styles['main']}>
+        {mode !== 'whole' && <h1 className={controls['hidden']}>{asking.whole.lesson.title}</h1>}
+        {asking.isRevealed ? (
+          <Section name="The lesson" about={asking}>
+            <SteppedStage run={run} asking={asking} mode={mode} />
           </Section>
         ) : (
-          <Figure run={run} asking={asking} mode={mode} />
+          <QuestionStage run={run} asking={asking} mode={mode} />
         )}
       </main>
-      {isRevealed && mode === 'whole' && run.lesson.concept && (
-        <section className={styles['summary']} aria-label="Concept">
-          <Concept lesson={run.lesson} />
-        </section>
-      )}
-      <footer className={styles['foot']}>
-        {(mode === 'framed' || (mode === 'whole' && !isRevealed)) && transport}
-        {isRevealed && mode !== 'framed' && (
-          <NextSteps
-            asking={asking}
-            mode={mode}
-            onShowRate={showsRate ? null : () => setRateOver(asking)}
-          />
-        )}
-      </footer>
       <p className={controls['hidden']} role="status">
         <AfterDiagram>
           <span>{stripMarkup(getAnnouncement(asking))}</span>
@@ -95,25 +61,31 @@ export function PredictionView({ run, asking, mode, transport }: PredictionViewP
   );
 }
 
-/** A presentation has no list of steps, because it shows them one by one. */
-function Figure({ run, asking, mode }: Omit<PredictionViewProps, 'transport'>) {
+function QuestionStage({ run, asking, mode }: StageProps) {
   return (
-    <div className={figureStyles['figure']}>
-      <Section name="The diagram" about={run}>
-        <Diagram run={run} />
+    <div className={styles['asked']}>
+      <Section name="The question" about={asking}>
+        <Question asking={asking} mode={mode} />
       </Section>
-      {asking.isRevealed && mode !== 'large' && (
-        <Section name="The steps" about={run}>
-          <SideNotes run={run} asking={asking} mode={mode} />
+      <div className={styles['past']}>
+        <Section name="The diagram" about={run}>
+          <Diagram run={run} />
         </Section>
-      )}
+        {mode !== 'large' && (
+          <div className={styles['replay']}>
+            <Replay asking={asking} />
+            {mode === 'framed' && <FullPageLink run={run} />}
+          </div>
+        )}
+      </div>
     </div>
   );
 }
 
-/** Returns the screen-reader text: the question, then nothing during playback, then the outcome. */
+/** Returns the screen-reader text: the question, or the outcome of the run on the screen. */
 function getAnnouncement(asking: QuestionState): string {
-  if (!asking.isRevealed) return asking.given ? '' : asking.question.text;
+  if (!asking.isRevealed) return asking.question.text;
   const { question, whole } = asking.example ?? asking;
+  if (getStage(asking) === 'intro') return whole.lesson.title;
   return question ? `${question.answer.happened} ${question.answer.because}` : whole.variant.ends;
 }

@@ -1,27 +1,34 @@
-/** A lesson's setting and question. Picking a confidence level submits the answer. */
+/** A lesson's setting and question, with the controls that submit an answer. */
 import { useId } from 'react';
 import { useStore } from 'zustand';
+import { INTRODUCTIONS } from '../../../scenarios/cards.ts';
+import { findIntroduction } from '../../../sim-core/lesson/introduction.ts';
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
 import { CONFIDENCE_LEVELS } from '../../../sim-core/teaching/answer.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { hasPredicted, notebook } from '../../session/notebook.ts';
-import { skipQuestion } from '../../session/asking.ts';
+import { buildIntroductionHash } from '../../session/build-link.ts';
+import { step } from '../../session/navigate.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './question.module.css';
 import { EndPresenting } from './EndPresenting.tsx';
-import type { PredictionViewProps } from './PredictionView.tsx';
-import { chooseAt, chosen, submitAnswer } from './choosing.ts';
+import { ADVANCE_KEYS, useStageKeys } from './keys.ts';
+import { playOrReplay } from './Replay.tsx';
+import { showAnswer } from './stages.ts';
+import type { StageProps } from './PredictionView.tsx';
+import { chooseAt, chosen, submitAnswer, toggleConfidence } from './choosing.ts';
 
-export function Question({ asking, mode }: Pick<PredictionViewProps, 'asking' | 'mode'>) {
-  const { question, given, whole } = asking;
+export function Question({ asking, mode }: Omit<StageProps, 'run'>) {
+  const { question, whole } = asking;
   const id = useId();
+  useQuestionKeys({ asking, mode });
   const { text } = findLessonPosition(whole.lesson.id);
   return (
     <section className={styles['question']} aria-labelledby={id}>
       {text !== '' && <p className={styles['note']}>{text}</p>}
-      <Setting asking={asking} />
+      <Setting asking={asking} mode={mode} />
       <div className={styles['title']}>
         <h2 id={id}>
           <Prose text={question.text} />
@@ -32,29 +39,40 @@ export function Question({ asking, mode }: Pick<PredictionViewProps, 'asking' | 
       </div>
       <Choices asking={asking} labelledBy={id} />
       <div className={styles['sure']}>
-        {given ? (
-          <p>
-            <strong>Watch:</strong> <span>the run continues.</span>
-          </p>
-        ) : mode === 'large' ? (
-          <ShowOfHands />
-        ) : (
-          <Confidence asking={asking} />
-        )}
+        {mode === 'large' ? <ShowOfHands asking={asking} /> : <Submission asking={asking} />}
       </div>
     </section>
   );
 }
 
+/** Digits select a choice. Outside a presentation, Page Down scrolls and reveals nothing. */
+function useQuestionKeys({ asking, mode }: Omit<StageProps, 'run'>): void {
+  useStageKeys((name, isOnControl) => {
+    if (/^[1-5]$/.test(name)) return () => chooseAt(asking, Number(name) - 1);
+    if (mode === 'large' && ADVANCE_KEYS.includes(name)) return () => submitAnswer(asking);
+    if (isOnControl) return undefined;
+    if (name === ' ') return () => playOrReplay(asking);
+    if (mode === 'large') return undefined;
+    if (name === 'arrowleft') return () => step(-1);
+    return name === 'arrowright' ? () => step(1) : undefined;
+  });
+}
+
 /** A lesson without a setting names its variant instead, unless that is the default. */
-function Setting({ asking: { whole } }: { readonly asking: QuestionState }) {
-  const { lesson, variant } = whole;
+function Setting({ asking, mode }: Omit<StageProps, 'run'>) {
+  const { lesson, variant } = asking.whole;
+  const introduction = findIntroduction(lesson.id, INTRODUCTIONS);
   const isFirst = lesson.variants[0]?.id === variant.id;
   const text = describeSetting(lesson, variant) || (isFirst ? '' : `Variant: ${variant.title}.`);
-  if (text === '') return null;
+  if (text === '' && !introduction) return null;
   return (
     <p className={styles['setting']}>
-      <Prose text={text} />
+      <Prose text={text} />{' '}
+      {introduction && (
+        <a
+          href={buildIntroductionHash(asking, mode === 'framed')}
+        >{`How it works: ${introduction.title}`}</a>
+      )}
     </p>
   );
 }
@@ -64,17 +82,18 @@ interface ChoicesProps {
   readonly labelledBy: string;
 }
 
-function Choices({ asking: { question, given }, labelledBy }: ChoicesProps) {
-  const picked = useStore(chosen, (state) => given?.picked ?? state.picked);
+function Choices({ asking, labelledBy }: ChoicesProps) {
+  const { question } = asking;
+  const picked = useStore(chosen, (state) => state.picked);
   return (
-    <fieldset className={styles['choices']} disabled={given !== null} aria-labelledby={labelledBy}>
+    <fieldset className={styles['choices']} aria-labelledby={labelledBy}>
       {question.order.map((choice, position) => (
         <label key={choice} data-chosen={picked.includes(choice) || undefined}>
           <input
             type={question.possibilities ? 'checkbox' : 'radio'}
             name={labelledBy}
             checked={picked.includes(choice)}
-            onChange={() => chooseAt(position)}
+            onChange={() => chooseAt(asking, position)}
           />
           <span>
             <strong>
@@ -91,29 +110,32 @@ function Choices({ asking: { question, given }, labelledBy }: ChoicesProps) {
   );
 }
 
-/** Confidence buttons. Picking one submits the answer, so there is no submit button. */
-function Confidence({ asking: { whole } }: { readonly asking: QuestionState }) {
-  const canSubmit = useStore(chosen, ({ picked }) => picked.length > 0);
-  const run = { ...whole.spec, lesson: whole.spec.scenario };
-  const isRepeat = useStore(notebook, (notes) => hasPredicted(notes, run));
+function Submission({ asking }: { readonly asking: QuestionState }) {
+  const { picked, sure } = useStore(chosen);
+  const { spec } = asking.whole;
+  const isRepeat = useStore(notebook, (notes) =>
+    hasPredicted(notes, { ...spec, lesson: spec.scenario }),
+  );
   return (
     <>
-      <p>
-        <strong id="how-sure">How sure are you?</strong>{' '}
-        <span>
-          {isRepeat
-            ? 'You have already answered. Your first answer counts.'
-            : 'Choosing a level submits your answer.'}
-        </span>
-      </p>
-      <div role="group" aria-labelledby="how-sure" className={styles['levels']}>
-        {CONFIDENCE_LEVELS.map((sure) => (
-          <button key={sure} type="button" disabled={!canSubmit} onClick={() => submitAnswer(sure)}>
-            {sure}
+      <Button look="primary" disabled={picked.length === 0} onClick={() => submitAnswer(asking)}>
+        Check
+      </Button>
+      <div role="group" aria-label="How sure are you?" className={styles['levels']}>
+        <span>How sure? (optional)</span>
+        {CONFIDENCE_LEVELS.map((level) => (
+          <button
+            key={level}
+            type="button"
+            aria-pressed={level === sure}
+            onClick={() => toggleConfidence(level)}
+          >
+            {level}
           </button>
         ))}
       </div>
-      <Button look="link" onClick={skipQuestion}>
+      {isRepeat && <small>You have already answered. Your first answer counts.</small>}
+      <Button look="link" onClick={() => showAnswer(asking)}>
         Show me
       </Button>
     </>
@@ -121,13 +143,13 @@ function Confidence({ asking: { whole } }: { readonly asking: QuestionState }) {
 }
 
 /** Presenter controls for an audience that votes by a show of hands. */
-function ShowOfHands() {
+function ShowOfHands({ asking }: { readonly asking: QuestionState }) {
   return (
     <>
       <p>
         <strong>Show of hands.</strong>
       </p>
-      <Button look="primary" onClick={() => submitAnswer('think so')}>
+      <Button look="primary" onClick={() => submitAnswer(asking)}>
         Continue
       </Button>
       <EndPresenting />

@@ -1,8 +1,8 @@
 /** Optional guess of an outcome's rate, before the runs are counted. */
 import { useId, useState } from 'react';
 import { Prose } from '../../panels/story/Prose.tsx';
-import { guessRate } from '../../session/asking.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { guessRate } from './choosing.ts';
 import styles from './often.module.css';
 
 export interface RateGuessProps {

@@ -1,63 +1,56 @@
-/** The fix and what it changes, with the lesson's other variants for comparison. */
-import type { Variant } from '../../../sim-core/lesson/lesson.ts';
-import { FaultModel } from '../../panels/story/FaultModel.tsx';
+/** Variant chips: the bug and its fix, and on request the lesson's other variants. */
+import { useState } from 'react';
+import { canonical } from '../../../sim-core/base/json.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { KindBadge } from '../../panels/story/KindBadge.tsx';
-import { Prose } from '../../panels/story/Prose.tsx';
+import { ShowBugButton } from '../../panels/verdicts/ShowBugButton.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findFix } from '../../model/run/race.ts';
+import { addNotices, current } from '../../session/current.ts';
+import { openBug } from '../../session/show-bug.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
-import { showAnswer, showVariant } from './examples.ts';
-import { takeFocus } from '../../ui/page/take-focus.ts';
+import type { StageProps } from './PredictionView.tsx';
+import { loadExample, showVariant } from './stages.ts';
 
-export interface VariantsProps {
-  readonly asking: QuestionState;
-  /** The variant in the figure. */
-  readonly variant: Variant;
-}
-
-export function Variants({ asking, variant }: VariantsProps) {
-  const { title, text } = describeVariant(asking, variant);
+export function Variants({ run, asking }: Omit<StageProps, 'mode'>) {
+  const { lesson, variant: bug } = asking.whole;
+  const featured = [bug.id, findFix(asking.whole)?.variant?.id, run.variant.id];
+  const folded = lesson.variants.filter(({ id }) => !featured.includes(id));
+  const [isOpen, setOpen] = useState(false);
+  const choose = (variant: string): void => {
+    setOpen(false);
+    showVariant(asking, variant);
+  };
   return (
-    <>
-      <div className={styles['title']}>
-        <h2 ref={revealHeading} tabIndex={-1}>
-          {title}
-        </h2>
-        <Button look="link" onClick={showAnswer}>
-          Back to the question
-        </Button>
-      </div>
-      <p className={styles['change']}>
-        <Prose text={text} />
-      </p>
-      <FaultModel run={asking.whole} variant={variant.id} isCollapsed />
-      <div role="group" aria-label="Variants" className={styles['variants']}>
-        {asking.whole.lesson.variants.map((one) => (
+    <div role="group" aria-label="Variants" className={styles['variants']}>
+      {lesson.variants
+        .filter((variant) => isOpen || !folded.includes(variant))
+        .map(({ id, title, kind }) => (
           <button
-            key={one.id}
+            key={id}
             type="button"
-            aria-pressed={one.id === variant.id}
-            onClick={() => showVariant(asking, one.id)}
+            aria-pressed={id === run.variant.id}
+            onClick={() => choose(id)}
           >
-            {one.title} <KindBadge kind={one.kind} />
+            {title} <KindBadge kind={kind} />
           </button>
         ))}
-      </div>
-    </>
+      {folded.length > 0 && (
+        <Button look="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {isOpen ? 'Fewer variants' : count(folded.length, 'more variant')}
+        </Button>
+      )}
+      <ShowBugButton run={run} onFound={(spec, notices) => showBug(asking, spec, notices)} />
+    </div>
   );
 }
 
-function describeVariant({ whole }: QuestionState, { id, title, rule = '' }: Variant) {
-  const fix = findFix(whole);
-  if (fix?.variant?.id === id) return { title: `The fix: ${title}`, text: fix.text };
-  if (fix?.variant === null && id === whole.variant.id)
-    return { title: 'Is there a fix?', text: fix.text };
-  return { title: `Variant: ${title}`, text: rule };
-}
-
-/** On a phone, the button that opens the fix is a long way below this heading. */
-function revealHeading(heading: HTMLElement | null): void {
-  takeFocus(heading);
-  heading?.scrollIntoView({ block: 'nearest' });
+/** A stage's link names only a variant and a seed, so any other run opens in the lab. */
+async function showBug(asking: QuestionState, spec: RunSpec, notices: readonly string[]) {
+  const isSame = canonical(spec.parameters) === canonical(asking.whole.spec.parameters);
+  if (!isSame || spec.interventions.length > 0) return openBug(spec, notices);
+  await loadExample(asking, 'variant', spec);
+  current.setState(addNotices(notices));
 }

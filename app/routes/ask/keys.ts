@@ -1,57 +1,37 @@
-/**
- * Keyboard shortcuts of the prediction view. Digits select a choice. The keys of a presentation
- * remote advance the lesson.
- */
+/** Keyboard shortcuts of a lesson's stages, including the keys of a presentation remote. */
+import { useEffect, useEffectEvent } from 'react';
 import { keyName } from '../../ui/page/key-name.ts';
-import { askAgain } from '../../session/asking.ts';
 import { current } from '../../session/current.ts';
-import { present, presenting } from '../../session/presenting.ts';
-import { step, togglePlay } from '../../session/navigate.ts';
-import { chooseAt, submitAnswer, openStory } from './choosing.ts';
+import { present } from '../../session/presenting.ts';
 
 /** Presentation remotes send the page keys or the arrow keys. */
-const ADVANCE_KEYS = ['n', 'pagedown', 'arrowright'];
-const BACK_KEYS = ['pageup', 'arrowleft'];
+export const ADVANCE_KEYS = ['n', 'pagedown', 'arrowright'];
+export const BACK_KEYS = ['pageup', 'arrowleft'];
 
-/** Listens until the returned function is called. */
-export function listenForPredictionKeys(): () => void {
-  const listening = new AbortController();
-  addEventListener('keydown', onKeyDown, { signal: listening.signal });
-  return () => listening.abort();
+/** Returns the action of a key, if it has one. A focused control may need the key itself. */
+export type KeyMap = (name: string, isOnControl: boolean) => (() => void) | undefined;
+
+export function useStageKeys(findAction: KeyMap): void {
+  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
+    const { target } = event;
+    const isTaken = event.defaultPrevented || isEditable(target);
+    if (isTaken || document.querySelector('[role="dialog"], [role="menu"]')) return;
+    const name = keyName(event);
+    const isOnControl = target instanceof Element && target.closest('button, a, input') !== null;
+    const action = name === 'escape' ? () => present(false) : findAction(name, isOnControl);
+    if (!action) return;
+    event.preventDefault();
+    // The previous move may still be loading its run.
+    if (!current.getState().pending) action();
+  });
+  useEffect(() => {
+    const listening = new AbortController();
+    addEventListener('keydown', (event) => onKeyDown(event), { signal: listening.signal });
+    return () => listening.abort();
+  }, []);
 }
 
-function onKeyDown(event: KeyboardEvent): void {
-  const { target } = event;
-  if (event.defaultPrevented || document.querySelector('[role="dialog"], [role="menu"]')) return;
-  const isEditing =
-    target instanceof HTMLSelectElement ||
-    (target instanceof HTMLInputElement && target.type !== 'radio' && target.type !== 'checkbox');
-  const name = keyName(event);
-  const action = isEditing ? undefined : findAction(name, target);
-  if (!action) return;
-  event.preventDefault();
-  action();
-}
-
-function findAction(name: string, target: EventTarget | null): (() => void) | undefined {
-  const number = Number(name);
-  if (number >= 1 && number <= 5) return () => chooseAt(number - 1);
-  // Outside presentation mode Page Down scrolls, and must not reveal the answer.
-  if (presenting.getState().on && ADVANCE_KEYS.includes(name)) return advance;
-  if (presenting.getState().on && BACK_KEYS.includes(name)) return askAgain;
-  if (name === 'escape') return () => present(false);
-  const isControl = target instanceof Element && target.closest('button, a, input') !== null;
-  if (isControl) return undefined;
-  if (name === ' ') return togglePlay;
-  if (name === 'arrowleft') return () => step(-1);
-  if (name === 'arrowright') return () => step(1);
-  return undefined;
-}
-
-/** Advances from the question to the outcome, and then to the lesson's story. */
-function advance(): void {
-  const { asking, pending } = current.getState();
-  if (pending) return;
-  if (!asking?.given) submitAnswer('think so');
-  else if (asking.isRevealed) openStory();
+function isEditable(target: EventTarget | null): boolean {
+  if (target instanceof HTMLInputElement) return !['radio', 'checkbox'].includes(target.type);
+  return target instanceof HTMLSelectElement;
 }

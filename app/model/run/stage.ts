@@ -1,0 +1,93 @@
+/** Stages of a lesson, and the fields by which a link names a stage and its run. */
+import { INTRODUCTIONS } from '../../../scenarios/cards.ts';
+import { findIntroduction } from '../../../sim-core/lesson/introduction.ts';
+import type { LinkView } from '../../../sim-core/spec/link.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import type { OpenRun } from './open-run.ts';
+import type { ExampleRun, QuestionState } from './question-state.ts';
+import { findFix } from './race.ts';
+
+export type Stage = 'intro' | 'question' | 'answer' | 'fix';
+
+const STAGE_OF_EXAMPLE = { introduction: 'intro', outcome: 'answer', variant: 'fix' } as const;
+
+export function getStage({ isRevealed, example }: QuestionState): Stage {
+  if (example) return STAGE_OF_EXAMPLE[example.shows];
+  return isRevealed ? 'answer' : 'question';
+}
+
+/** True before the answer, when the page must not reveal the outcome of the question's run. */
+export function isOutcomeSecret(asking: QuestionState | null): boolean {
+  return asking !== null && ['intro', 'question'].includes(getStage(asking));
+}
+
+/**
+ * Returns the run that the fix stage shows for a variant. By default that is the fix. A lesson
+ * without a fixed variant keeps its own run.
+ */
+export function getVariantSpec(whole: OpenRun, variant?: string): RunSpec {
+  const fix = findFix(whole);
+  const id = variant ?? (fix?.variant ?? whole.variant).id;
+  const { seed } = fix?.variant?.id === id ? fix : whole.spec;
+  return { ...whole.spec, variant: id, seed };
+}
+
+type StageFields = Pick<LinkView, 'ask' | 'stage' | 'step' | 'shownVariant' | 'shownSeed'>;
+
+/** Omits the variant and the seed that the stage shows by default. */
+export function writeStage(asking: QuestionState, step: number | null): StageFields {
+  const stage = getStage(asking);
+  if (stage === 'question') return { ask: true };
+  const fields = { stage, ...(step !== null && { step }) };
+  if (stage === 'intro') return fields;
+  const { whole } = asking;
+  const { variant, seed } = (asking.example ?? asking).whole.spec;
+  const usual = stage === 'fix' ? getVariantSpec(whole, variant) : whole.spec;
+  return {
+    ...fields,
+    ...(stage === 'fix' && variant !== getVariantSpec(whole).variant && { shownVariant: variant }),
+    ...(seed !== usual.seed && { shownSeed: seed }),
+  };
+}
+
+export interface LinkedStage {
+  readonly isRevealed: boolean;
+  /** The run to load, if the stage does not show the question's own. */
+  readonly example?: { readonly shows: ExampleRun['shows']; readonly spec: RunSpec };
+  /** Says what the link names and the lesson does not have. */
+  readonly notice?: string;
+}
+
+/** @param whole the question's run */
+export function readStage(whole: OpenRun, view: LinkView): LinkedStage {
+  const { stage, shownSeed: seed = whole.spec.seed } = view;
+  if (stage === undefined) return { isRevealed: false };
+  if (stage === 'fix') return readFix(whole, view);
+  if (stage === 'answer') {
+    const example = { shows: 'outcome', spec: { ...whole.spec, seed } } as const;
+    return { isRevealed: true, ...(seed !== whole.spec.seed && { example }) };
+  }
+  if (stage !== 'intro') {
+    const options = 'The options are intro, answer, fix.';
+    return { isRevealed: false, notice: `The link names the unknown stage “${stage}”. ${options}` };
+  }
+  return findIntroduction(whole.lesson.id, INTRODUCTIONS)
+    ? { isRevealed: true, example: { shows: 'introduction', spec: whole.spec } }
+    : { isRevealed: false, notice: 'The link names “How it works”, but this lesson has none.' };
+}
+
+function readFix(whole: OpenRun, { shownVariant, shownSeed }: LinkView): LinkedStage {
+  if (!findFix(whole))
+    return { isRevealed: true, notice: 'The link names the fix, but this run has none to show.' };
+  const ids = whole.lesson.variants.map(({ id }) => id);
+  const isUnknown = shownVariant !== undefined && !ids.includes(shownVariant);
+  const spec = getVariantSpec(whole, isUnknown ? undefined : shownVariant);
+  const options = `The options are ${ids.join(', ')}.`;
+  return {
+    isRevealed: true,
+    example: { shows: 'variant', spec: { ...spec, seed: shownSeed ?? spec.seed } },
+    ...(isUnknown && {
+      notice: `The link names the unknown variant “${shownVariant}”. ${options}`,
+    }),
+  };
+}

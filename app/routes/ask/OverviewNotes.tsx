@@ -1,0 +1,106 @@
+/** Notes that come with a stage's overview: the cause, the concept, and a question or a task. */
+import { useState } from 'react';
+import type { NextQuestion } from '../../../sim-core/lesson/question.ts';
+import { EditProtocolButton } from '../../panels/code/EditProtocolButton.tsx';
+import { Concept } from '../../panels/story/Concept.tsx';
+import { FaultModel } from '../../panels/story/FaultModel.tsx';
+import { KindBadge } from '../../panels/story/KindBadge.tsx';
+import { Prose } from '../../panels/story/Prose.tsx';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { getStage } from '../../model/run/stage.ts';
+import { intervene } from '../../session/change-run.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import type { StageProps } from './PredictionView.tsx';
+import styles from './stage.module.css';
+import { openInLab } from './stages.ts';
+
+export function OverviewNotes(props: StageProps) {
+  const { run, asking, mode } = props;
+  const stage = getStage(asking);
+  const { question } = asking.example ?? asking;
+  const text = stage === 'intro' ? run.lesson.explanation : question?.answer.because;
+  return (
+    // The column may scroll, so the keyboard must reach it.
+    <section className={styles['notes']} aria-label="Notes" tabIndex={0}>
+      {text && (
+        <p>
+          <Prose text={text} />
+        </p>
+      )}
+      {stage === 'answer' && <AnswerNotes {...props} />}
+      {stage === 'fix' && mode !== 'large' && <FixNotes {...props} />}
+      {stage !== 'intro' && mode === 'whole' && <EditProtocolButton spec={run.spec} />}
+    </section>
+  );
+}
+
+function AnswerNotes({ run, asking: { question, example }, mode }: StageProps) {
+  const isProjected = mode === 'large';
+  return (
+    <>
+      {!isProjected && (
+        <p>
+          Variant: {run.variant.title} <KindBadge kind={run.variant.kind} />
+        </p>
+      )}
+      {run.lesson.concept && (
+        <section aria-label="Concept">
+          <Concept lesson={run.lesson} />
+        </section>
+      )}
+      {question.next && !example && !isProjected && isDefaultRun(run) && (
+        <FollowUp next={question.next} />
+      )}
+    </>
+  );
+}
+
+function FixNotes({ run, asking, mode }: StageProps) {
+  return (
+    <>
+      <FaultModel run={asking.whole} variant={run.variant.id} isCollapsed />
+      {/* A course may omit the challenge. */}
+      {mode === 'whole' && run.lesson.challenge !== '' && (
+        <p>
+          <strong>Your turn.</strong> <Prose text={run.lesson.challenge} />{' '}
+          <Button look="link" onClick={() => openInLab(asking)}>
+            Try it
+          </Button>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** The follow-up question applies only to the lesson's default run. */
+function isDefaultRun({ spec, lesson }: OpenRun): boolean {
+  const isDefault = spec.variant === lesson.variants[0]?.id && spec.seed === lesson.seed;
+  return isDefault && spec.interventions.length === 0;
+}
+
+/** Follow-up question. The answer is rendered only on request. */
+function FollowUp({ next }: { readonly next: NextQuestion }) {
+  const [shown, setShown] = useState(false);
+  const { ask, answer, change } = next;
+  return (
+    <p>
+      <strong>
+        <Prose text={ask} />
+      </strong>{' '}
+      {shown ? (
+        <span role="status">
+          <Prose text={answer} />{' '}
+          {change && (
+            <Button look="link" onClick={() => void intervene((before) => [...before, change])}>
+              Move it
+            </Button>
+          )}
+        </span>
+      ) : (
+        <Button look="link" onClick={() => setShown(true)}>
+          Show the answer
+        </Button>
+      )}
+    </p>
+  );
+}

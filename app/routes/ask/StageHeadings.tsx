@@ -1,0 +1,79 @@
+/** The lines above the figures of “How it works” and the fix. */
+import type { ReactNode } from 'react';
+import { isBugHidden } from '../../../sim-core/lesson/bug.ts';
+import type { ExampleRun } from '../../model/run/question-state.ts';
+import { findFix } from '../../model/run/race.ts';
+import { Prose } from '../../panels/story/Prose.tsx';
+import { takeFocus } from '../../ui/page/take-focus.ts';
+import type { StageProps } from './PredictionView.tsx';
+import styles from './stage.module.css';
+import { Variants } from './Variants.tsx';
+
+export function IntroductionHeading({ run: { lesson } }: StageProps) {
+  return (
+    <>
+      <div className={styles['head']}>
+        <div className={styles['line']}>
+          <Headline>{lesson.title}</Headline>
+        </div>
+      </div>
+      <div className={styles['lead']}>
+        <p>
+          <Prose text={lesson.setting ?? ''} />
+        </p>
+      </div>
+    </>
+  );
+}
+
+export function FixHeading({ run, asking }: StageProps) {
+  const { title, text } = describeVariant({ run, asking });
+  return (
+    <>
+      <section className={styles['head']} aria-label="What happened">
+        <div className={styles['line']}>
+          <Headline key={run.fingerprint}>
+            <span className={styles['mark']} data-is="stage">
+              {title}
+            </span>{' '}
+            <Prose text={describeOutcome(asking.example ?? asking)} />
+          </Headline>
+        </div>
+      </section>
+      <div className={styles['lead']}>
+        <Variants run={run} asking={asking} />
+        <p>
+          <Prose text={text} />
+        </p>
+      </div>
+    </>
+  );
+}
+
+/** A stage's heading. It takes the focus if the control that opened the stage is gone. */
+export function Headline({ children }: { readonly children: ReactNode }) {
+  return (
+    <h2 ref={takeFocus} tabIndex={-1}>
+      {children}
+    </h2>
+  );
+}
+
+/** Without a question about the run, this is the variant's summary. */
+export function describeOutcome({ question, whole }: Omit<ExampleRun, 'shows'>): string {
+  if (question) return question.answer.happened;
+  const { lesson, variant, verdicts } = whole;
+  return isBugHidden(lesson, variant, verdicts)
+    ? 'This run does not show the bug.'
+    : `Outcome: ${variant.ends}.`;
+}
+
+function describeVariant({ run: { variant }, asking: { whole } }: Omit<StageProps, 'mode'>) {
+  const fix = findFix(whole);
+  if (fix?.variant?.id === variant.id) return { title: 'The fix', text: fix.text };
+  const text = variant.rule ?? '';
+  if (variant.id !== whole.variant.id) return { title: 'Another variant', text };
+  return fix?.variant === null
+    ? { title: 'Is there a fix?', text: fix.text }
+    : { title: 'Before the fix', text };
+}

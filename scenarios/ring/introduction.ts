@@ -1,0 +1,63 @@
+/** How the ring works: members run their jobs, and a fourth member joins in three phases. */
+import type { Pattern } from '../../sim-core/kernel/pattern.ts';
+import type { Introduction } from '../../sim-core/lesson/introduction.ts';
+import { prose } from '../vocabulary.ts';
+
+export const introduction: Introduction = {
+  title: 'The ring',
+  scope: 'ring',
+  setting: prose`Members A, B and C share numbered jobs. Each job and each member has a position on
+    a circle, and a job belongs to the next member. The Master keeps the member list, and D is
+    joining.`,
+  summary: prose`Every job has exactly one owner as long as all members use the same list. The
+    Master therefore changes the list in three phases: stop, new list and resume.`,
+  run: { scenario: 'ring/resize', variant: 'as-written', seed: 2, parameters: {} },
+  picture: { messages: [] },
+  story: [
+    {
+      when: { kind: 'deliver', type: 'RESULT', peer: 'B', data: { job: 3 } },
+      text: prose`Each member finds its own jobs from the list. A runs job 2, C job 1 and B job 3,
+        and each sends its result to the Master.`,
+      label: 'Three results',
+      messages: [1, 2, 3].map((nth) => ({ kind: 'send', type: 'RESULT', nth })),
+    },
+    {
+      when: { kind: 'send', type: 'SYNC', node: 'Master', data: { phase: 1 } },
+      text: 'Phase 1: to add D, the Master tells A, B, C and D to stop.',
+      label: 'Stop',
+      messages: matchPhase(1, 'node'),
+    },
+    {
+      when: { kind: 'deliver', type: 'SYNC', node: 'Master', data: { phase: 1 }, nth: 4 },
+      text: prose`Each member finishes its current job, stops, and reports that job’s number. The
+        highest is A’s job 7.`,
+      label: 'All have stopped',
+      messages: matchPhase(1, 'peer'),
+    },
+    {
+      when: { kind: 'send', type: 'SYNC', node: 'C', data: { phase: 2 } },
+      text: prose`Phase 2: the Master sends the new list, which applies after job 7. C still owes
+        job 6, so C runs it before acknowledging the list.`,
+      label: 'C catches up',
+      messages: matchPhase(2, 'node'),
+    },
+    {
+      when: { kind: 'send', type: 'SYNC', node: 'Master', data: { phase: 3 } },
+      text: prose`Phase 3: A, B, C and D have acknowledged the new list, so the Master tells them to
+        resume.`,
+      label: 'Resume',
+      messages: matchPhase(3, 'node'),
+    },
+    {
+      when: { kind: 'deliver', type: 'RESULT', peer: 'D', data: { job: 9 } },
+      text: 'All four members now use the new list. D runs job 9, its first.',
+      label: 'D’s first result',
+    },
+  ],
+};
+
+/** Matches the four messages of a phase that the Master sends (`node`) or is sent (`peer`). */
+function matchPhase(phase: number, master: 'node' | 'peer'): Pattern[] {
+  const sync: Pattern = { kind: 'send', type: 'SYNC', [master]: 'Master', data: { phase } };
+  return [1, 2, 3, 4].map((nth) => ({ ...sync, nth }));
+}
