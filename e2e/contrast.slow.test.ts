@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { openLink } from './automation.ts';
 import { test } from './fixtures.ts';
-import { answerQuestion, waitForIdle, open } from './page-actions.ts';
+import { answerQuestion, waitForIdle, open, openChoices, stepToOverview } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=1';
 
@@ -54,12 +54,17 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await answerQuestion(page, 'ends at 11');
       const answer = page.getByRole('region', { name: 'What happened' });
       await expect(answer).toContainText('Not quite');
+      await openChoices(page);
       await expectContrast(answer);
+      await stepToOverview(page);
       await expectContrast(page.getByRole('region', { name: 'Concept' }));
       await expectReadable(page);
       await page.getByRole('button', { name: 'See the fix' }).click();
       await waitForIdle(page);
-      await expect(answer).toContainText(/buggy.*tempting.*fixed/);
+      const variants = page.getByRole('group', { name: 'Variants' });
+      await variants.getByRole('button', { name: '1 more variant' }).click();
+      await expect(variants).toContainText(/buggy.*tempting.*fixed/);
+      await expectContrast(variants);
       await expectContrast(answer);
       await expectReadable(page);
     });

@@ -1,7 +1,7 @@
 /** Fault models on the page: beside the fix, and after an edit that breaks an assumption. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { answerQuestion, open } from './page-actions.ts';
+import { answerQuestion, open, stepToOverview } from './page-actions.ts';
 
 const REDIS_RESTARTS =
   '#/locks/lease?variant=all-checked&x=2.i65WSixRsjKysDQw11FKyVeyUkpLLM0pUdKB0lbVSnn5KalA8aDU' +
@@ -41,6 +41,7 @@ test('the fix states what it tolerates and assumes', async ({ page }) => {
   await open(page, '#/store/counter');
   await answerQuestion(page, 'ends at 11');
   await page.getByRole('button', { name: 'See the fix' }).click();
+  await stepToOverview(page);
   const model = page.getByRole('group', { name: 'Fault model' });
   await model.getByText(/^Fault model/).click();
   await expect(model.getByText(/^Safety tolerates/)).toBeVisible();

@@ -5,7 +5,7 @@
 import { expect, type Locator } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { openViewMenu } from './lab-actions.ts';
-import { answerQuestion, open } from './page-actions.ts';
+import { answerQuestion, open, openChoices } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?variant=both-update&seed=1&at=40&selected=40&tab=events';
 
@@ -36,6 +36,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expect(card('ends at 10')).toHaveCSS('outline-style', 'solid');
       await expect(card('ends at 11')).toHaveCSS('outline-style', 'none');
       await answerQuestion(page, 'ends at 11');
+      await openChoices(page);
       const choices = page.getByRole('list', { name: 'Choices' }).getByRole('listitem');
       await expect(choices.filter({ hasText: 'ends at 11' })).toHaveCSS('border-style', 'solid');
       await expect(choices.filter({ hasText: 'ends at 10' })).toHaveCSS('border-style', 'dashed');

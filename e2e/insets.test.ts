@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { test } from './fixtures.ts';
-import { open } from './page-actions.ts';
+import { open, stepToOverview } from './page-actions.ts';
 
 test('Figure 8 has five grids that lead to their steps', { tag: '@smoke' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -26,7 +26,8 @@ for (const [lesson, findInset] of [
     await open(page, `#/${lesson}?ask`);
     await page.getByRole('checkbox').first().check();
     await expect(findInset(page)).toHaveCount(0);
-    await page.getByRole('button', { name: 'sure', exact: true }).click();
+    await page.getByRole('button', { name: 'Check', exact: true }).click();
+    await stepToOverview(page);
     await expect(findInset(page)).toBeVisible();
   });
 }

@@ -3,7 +3,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { getFingerprint, hasFocus, open, waitForIdle } from './page-actions.ts';
+import { answerQuestion, getFingerprint, hasFocus, open, openChoices } from './page-actions.ts';
+import { stepper, waitForIdle } from './page-actions.ts';
 
 test('the whole path works by keyboard', { tag: '@smoke' }, async ({ page }) => {
   await walkPath(page, async (control) => {
@@ -18,7 +19,7 @@ test.describe('at 390 px', () => {
 
   test('the whole path works by touch, and the next step is always in view', async ({ page }) => {
     await walkPath(page, async (control) => {
-      if (/^(See the fix|Next lesson)/.test(await control.innerText()))
+      if (/^(See the fix|Next)/.test(await control.innerText()))
         await expect(control).toBeInViewport({ ratio: 1 });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
       expect(await findAxeViolations(page)).toEqual([]);
@@ -38,25 +39,29 @@ test('ticked outcomes are stored, and the first answer counts', async ({ page })
     .locator('strong')
     .innerText();
   await page.getByRole('button', { name: 'guess' }).click();
+  await expect(answer(page)).toBeHidden();
+  await page.getByRole('button', { name: 'Check' }).click();
+  await openChoices(page);
   await expect(answer(page)).toContainText('Not quite');
   await expect(answer(page)).toContainText('You missed this.');
   await open(page, '#/');
   await open(page, '#/store/counter');
-  await page.getByRole('checkbox', { name: 'ends at 12' }).check();
-  await page.getByRole('button', { name: 'guess' }).click();
+  await answerQuestion(page, 'ends at 12');
+  await openChoices(page);
   await expect(answer(page)).toContainText(`Your first answer counts: ${text}`);
   const stored = await page.evaluate(() => localStorage.getItem('lightcone.answers'));
-  expect(JSON.parse(stored!).answers).toMatchObject([{ possible: [expect.any(Number)] }]);
+  expect(JSON.parse(stored!).answers).toMatchObject([
+    { possible: [expect.any(Number)], sure: 'guess' },
+  ]);
 });
 
 test('a reload and Back return to the answer, and a double click shows the fix', async ({
   page,
 }) => {
   await open(page, '#/store/counter');
-  await page.getByRole('checkbox', { name: 'ends at 11' }).check();
-  await page.getByRole('button', { name: 'guess' }).click();
-  await waitForIdle(page);
+  await answerQuestion(page, 'ends at 11');
   await page.reload();
+  await openChoices(page);
   await expect(answer(page)).toContainText(/Not quite.*You ticked this/);
   await expect(answer(page)).not.toContainText('Your first answer counts');
   await page.getByRole('button', { name: 'See the fix' }).click();
@@ -67,6 +72,8 @@ test('a reload and Back return to the answer, and a double click shows the fix',
   await next.click();
   await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
   await page.goBack();
+  await expect(answer(page)).toContainText('The fix');
+  await page.goBack();
   await expect(answer(page)).toContainText('Not quite');
 });
 
@@ -74,7 +81,10 @@ test('an embedded question leads to its fix', async ({ page }) => {
   await open(page, '#/store/counter?embed&ask');
   await page.getByRole('button', { name: 'Show me' }).click();
   await page.getByRole('button', { name: 'See the fix' }).click();
-  await expect(answer(page).getByRole('heading')).toHaveText('The fix: compare-and-swap loop');
+  await expect(answer(page).getByRole('heading')).toHaveText(/^The fix/);
+  await expect(stepper(page)).toContainText('1 /');
+  const out = page.getByRole('link', { name: 'Open in Lightcone' });
+  await expect(out).toHaveAttribute('href', /story.stage=fix&story.step=1/);
 });
 
 test('a clicker follows a course that also has the fix as a step', async ({ page }) => {
@@ -92,7 +102,7 @@ test('a clicker follows a course that also has the fix as a step', async ({ page
   await click(page, 'PageUp');
   await expect(page.getByText('Show of hands.')).toBeVisible();
   await click(page);
-  expect((await clickThroughSlides(page)).join()).toContain('The fix:');
+  expect((await clickThroughSlides(page)).join()).toContain('The fix');
   expect(getLessonId(page)).toBe('locks/lease');
 });
 
@@ -106,9 +116,9 @@ test('a clicker goes through three lessons, with their steps and fixes', async (
     await click(page);
     await expect(answer(page)).toContainText('In this run');
     const captions = await clickThroughSlides(page);
-    const fix = captions.findIndex((caption) => /^(The fix:|Is there a fix\?)/.test(caption));
-    // At least three steps and the concept come first.
-    expect(fix).toBeGreaterThanOrEqual(3);
+    const fix = captions.findIndex((caption) => /^(The fix|Is there a fix\?)/.test(caption));
+    // At least three steps and the overview come first.
+    expect(fix).toBeGreaterThanOrEqual(4);
     expect(new Set(captions).size).toBeGreaterThan(fix);
   }
   expect(new Set([...lessons, getLessonId(page)]).size).toBe(4);
@@ -120,7 +130,7 @@ test('a clicker goes back from the fix to the run that it fixes', async ({ page 
   const caption = page.locator('footer').getByRole('status');
   while (!(await caption.innerText()).startsWith('The fix:')) await click(page);
   await click(page);
-  await expect(slideButtons(page)).toContainText('1 / 4');
+  await expect(stepper(page)).toContainText('1 / 4');
   await click(page, 'PageUp');
   await expect(caption).toContainText('The fix: compare-and-swap loop.');
   await click(page, 'PageUp');
@@ -153,31 +163,35 @@ async function walkPath(page: Page, activate: (control: Locator) => Promise<void
   expect(question).toContain('Which of these can happen?');
   await press('checkbox', 'ends at 11');
   await press('checkbox', 'ends at 12');
-  await press('button', /^sure$/);
+  await press('button', 'Check');
 
-  await expect(answer(page).getByRole('heading')).toHaveText(question);
-  await expect(answer(page)).toContainText('Correct');
-  await expect(answer(page)).toContainText(/ends at 10.*Cannot happen\. .+\. Sampled: 0 of 1,000/);
-  await expect(answer(page)).toContainText(/buggy.*The counter holds 11/);
-  const steps = page.getByRole('list', { name: 'Steps' }).getByRole('listitem');
-  await expect(steps).toHaveCount(4);
+  const heading = answer(page).getByRole('heading', { level: 2 });
+  await expect(heading).toHaveText(/^Correct .*The counter holds 11/);
+  await expect(stepper(page)).toContainText('1 / 4');
   const concept = page.getByRole('region', { name: 'Concept' });
-  await expect(concept).toContainText(/^Lost update\. .{80,} Further reading/);
-  await expect(concept.getByRole('link')).toHaveAttribute('href', /^https:/);
+  await expect(concept).toBeHidden();
+  await press('button', 'Choices');
+  await expect(answer(page).getByRole('heading', { level: 3 })).toHaveText(question);
+  await expect(answer(page)).toContainText(/ends at 10.*Cannot happen\. .+\. Sampled: 0 of 1,000/);
 
   const lost = await getFingerprint(page);
   await press('button', /^Show a run: .*12/);
-  await expect(answer(page)).toContainText('The counter holds 12');
+  await expect(heading).toContainText('The counter holds 12');
   expect(await getFingerprint(page)).not.toBe(lost);
+  const next = stepper(page).getByRole('button', { name: 'Next', exact: true });
+  while (await next.isVisible()) await press('button', /^Next$/);
+  await expect(page.getByRole('region', { name: 'Notes' })).toContainText('buggy');
+  await expect(concept).toContainText(/^Lost update\. .{80,} Further reading/);
+  await expect(concept.getByRole('link')).toHaveAttribute('href', /^https:/);
 
   await press('button', 'See the fix');
-  const heading = answer(page).getByRole('heading');
-  await expect(heading).toHaveText('The fix: compare-and-swap loop');
+  await expect(heading).toHaveText(/^The fix .*The counter holds 12/);
   await expect(heading).toBeInViewport();
-  await expect(answer(page)).toContainText(/buggy.*tempting.*fixed.*The counter holds 12/);
-  await expect(steps.last()).toContainText('retries');
+  await expect(page.getByRole('group', { name: 'Variants' })).toHaveText(/buggy.*fixed1 more/);
+  while (await next.isVisible()) await press('button', /^Next$/);
+  await expect(page.getByRole('region', { name: 'Notes' })).toContainText('Your turn.');
 
-  await press('link', /^Next lesson/);
+  await press('button', 'Next lesson');
   expect(getLessonId(page)).not.toBe('store/counter');
   await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
 }
@@ -191,12 +205,14 @@ async function tabTo(page: Page, control: Locator): Promise<void> {
   await expect(control).toBeFocused();
 }
 
-/** Clicks from a lesson's answer until its slides end, and returns their captions. */
+/** Clicks from a lesson's answer to the next lesson, and returns each slide's heading and text. */
 async function clickThroughSlides(page: Page): Promise<string[]> {
   const captions: string[] = [];
-  await click(page);
-  while (await slideButtons(page).isVisible()) {
-    captions.push(await page.locator('footer').getByRole('status').innerText());
+  const lesson = getLessonId(page);
+  while (getLessonId(page) === lesson && page.url().includes('present')) {
+    const heading = await answer(page).getByRole('heading', { level: 2 }).allInnerTexts();
+    const text = await page.getByRole('status', { name: 'This step' }).innerText();
+    captions.push([...heading, text].join(' '));
     expect(captions.length, 'the slides end').toBeLessThan(40);
     await click(page);
   }
@@ -210,10 +226,6 @@ async function click(page: Page, key = 'PageDown'): Promise<void> {
 
 function answer(page: Page): Locator {
   return page.getByRole('region', { name: 'What happened' });
-}
-
-function slideButtons(page: Page): Locator {
-  return page.getByRole('group', { name: 'Steps of the story' });
 }
 
 function getLessonId(page: Page): string {

@@ -35,7 +35,25 @@ export async function pauseClock(page: Page): Promise<void> {
 /** Ticks an outcome of the open question, and submits the answer. */
 export async function answerQuestion(page: Page, outcome: string): Promise<void> {
   await page.getByRole('checkbox', { name: outcome }).check();
-  await page.getByRole('button', { name: 'sure', exact: true }).click();
+  await page.getByRole('button', { name: 'Check', exact: true }).click();
+  await waitForIdle(page);
+}
+
+/** Unfolds an answer's marked choices. */
+export async function openChoices(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Choices', exact: true }).click();
+}
+
+/** The stepper's buttons and position. */
+export function stepper(page: Page): Locator {
+  return page.getByRole('group', { name: 'Steps of the story' });
+}
+
+/** Presses *Next* until the stepper shows the overview. */
+export async function stepToOverview(page: Page): Promise<void> {
+  await waitForIdle(page);
+  const next = stepper(page).getByRole('button', { name: 'Next', exact: true });
+  while (await next.isVisible()) await next.click();
   await waitForIdle(page);
 }
 

@@ -5,7 +5,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getCatalogue, openLink } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
-import { waitForIdle, open, verdict } from './page-actions.ts';
+import { waitForIdle, open, verdict, openChoices, stepper } from './page-actions.ts';
 
 /** The families are divided among tests. One long test would still run after all the others. */
 const PARTS = 3;
@@ -62,8 +62,8 @@ test('a number key picks a choice, and Page Down does not reveal the answer', as
   await page.keyboard.press('2');
   await expect(page.getByRole('checkbox').nth(1)).toBeChecked();
   await page.keyboard.press('PageDown');
-  await page.getByRole('button', { name: 'think so' }).click();
-  await waitForIdle(page);
+  await page.getByRole('button', { name: 'Check', exact: true }).click();
+  await openChoices(page);
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
     'You ticked this.',
   );
@@ -82,7 +82,7 @@ test('a guess can be cancelled, and an untouched slider is not a guess', async (
   await answerQuestion(page, 'store/counter');
   await page.getByRole('button', { name: 'How often?' }).click();
   await page.getByRole('button', { name: 'Back to your run' }).click();
-  await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
+  await expect(stepper(page)).toBeVisible();
   await page.getByRole('button', { name: 'How often?' }).click();
   await page.getByRole('button', { name: 'Run 100' }).click();
   await expect(page.getByRole('heading', { name: /^\d+ of 100\.$/ })).toBeVisible();
@@ -95,10 +95,12 @@ test('“Show me” skips one question, and only a switch skips the later ones',
   const showMe = page.getByRole('button', { name: 'Show me', exact: true });
   await open(page, '#/store/put-versus-update');
   await showMe.click();
+  await openChoices(page);
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('Can happen.');
   expect(await page.evaluate(() => localStorage.getItem('lightcone.answers'))).toBeNull();
   await open(page, '#/store/last-seat');
   await showMe.click();
+  await openChoices(page);
   await page.getByRole('checkbox', { name: 'Skip all questions in this tab' }).check();
   await open(page, '#/store/counter');
   await expect(verdict(page, /^Verdict/)).toBeVisible();
@@ -126,8 +128,7 @@ test('a presented lesson asks, then steps through', { tag: '@smoke' }, async ({ 
   await page.keyboard.press('PageDown');
   await waitForIdle(page);
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('sedan');
-  await page.keyboard.press('PageDown');
-  const steps = page.getByRole('group', { name: 'Steps of the story' });
+  const steps = stepper(page);
   await expect(steps).toContainText('1 / 3');
   await page.keyboard.press('PageDown');
   await expect(steps).toContainText('2 / 3');
@@ -135,7 +136,8 @@ test('a presented lesson asks, then steps through', { tag: '@smoke' }, async ({ 
   await expect(steps).toContainText('1 / 3');
   expect(await getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('complementary', { name: 'Story' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Open your run' })).toBeVisible();
+  await expect(steps).toContainText('1 / 3');
 });
 
 /** Picks the first choice, and checks that the answer was not on the page beforehand. */
@@ -143,14 +145,14 @@ async function answerQuestion(page: Page, lesson: string): Promise<void> {
   await expect(page.getByRole('heading', { level: 2 })).toContainText('?');
   const before = await getAllPageText(page);
   await page.getByRole('checkbox').or(page.getByRole('radio')).first().check();
-  await page.getByRole('button', { name: 'sure', exact: true }).click();
-  await waitForIdle(page);
+  await page.getByRole('button', { name: 'Check', exact: true }).click();
+  await openChoices(page);
   const reveal = page.getByRole('region', { name: 'What happened' });
   await expect(reveal).toContainText(/You chose this|You ticked this/);
   // The question and its choices were visible all along.
-  const outcome = await reveal.locator('p', { hasText: 'In this run' }).innerText();
+  const outcome = await reveal.getByRole('heading', { level: 2 }).innerText();
   const answer = [
-    outcome.replace(/^.*In this run: /, ''),
+    outcome.replace(/^.*In this run: /s, ''),
     'Can happen.',
     'Cannot happen.',
     'This happened.',

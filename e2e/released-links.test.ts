@@ -48,7 +48,7 @@ test('a course’s corrected run is explained after the answer, which counts', a
   );
   await expect(page.getByText('an answer here does not count')).toHaveCount(0);
   await page.getByRole('checkbox').first().check();
-  await page.getByRole('button', { name: 'sure', exact: true }).click();
+  await page.getByRole('button', { name: 'Check', exact: true }).click();
   await expect(page.getByRole('alert')).toContainText('does not show the lesson’s bug');
   await page.getByRole('link', { name: 'Open seed 149' }).click();
   await expect(page.getByText('replayed exactly')).toBeAttached();

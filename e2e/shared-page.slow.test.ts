@@ -3,7 +3,14 @@ import { expect, type BrowserContextOptions, type Page } from '@playwright/test'
 import { getState } from './automation.ts';
 import { plainTest, test } from './fixtures.ts';
 import { chooseSpeed } from './lab-actions.ts';
-import { answerQuestion, dockInspector, inspector, open, waitForIdle } from './page-actions.ts';
+import {
+  answerQuestion,
+  dockInspector,
+  inspector,
+  open,
+  waitForIdle,
+  openChoices,
+} from './page-actions.ts';
 import { borrowPage, returnPage } from './shared-page.ts';
 
 /** No other test has this locale, so the pages of other tests are not involved. */
@@ -79,6 +86,7 @@ async function changeEverything(page: Page): Promise<void> {
   await answerQuestion(page, 'ends at 11');
   await open(page, '#/store/last-seat');
   await page.getByRole('button', { name: 'Show me', exact: true }).click();
+  await openChoices(page);
   await page.getByRole('checkbox', { name: 'Skip all questions in this tab' }).check();
   await open(page, RUN);
   await dockInspector(page);

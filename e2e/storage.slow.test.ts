@@ -228,7 +228,7 @@ async function openTab(context: BrowserContext, hash: string): Promise<Page> {
 async function answerLesson(page: Page, position = 0): Promise<void> {
   await page.bringToFront();
   await page.getByRole('checkbox').nth(position).check();
-  await page.getByRole('button', { name: 'sure', exact: true }).click();
+  await page.getByRole('button', { name: 'Check', exact: true }).click();
   await expect(page.getByRole('region', { name: 'What happened' })).toBeVisible();
 }
 
