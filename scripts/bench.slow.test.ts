@@ -67,7 +67,7 @@ test('without the earlier commit, only the current code is measured', async () =
 test.each([
   ['kernal', 'Unknown section "kernal".'],
   ['--seed=one', '--seed should be a whole number from 0 to 4294967295, not "one".'],
-  ['--jsno', 'Unknown option --jsno. Did you mean --json, --tiny or --against?'],
+  ['--jsno', 'Unknown option --jsno. Did you mean --json, --tiny or --seed?'],
 ])('%s is an error', async (typo, problem) => {
   expect(await runNpmScript('bench', 'checkers', typo)).toMatchObject({
     code: 2,

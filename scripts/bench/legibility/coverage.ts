@@ -1,7 +1,7 @@
 /**
  * Coverage: whether a diagram has an event in view, and labelled.
  *
- *   message    Its arrow is in the foreground, and it or another arrow of its broadcast has a label.
+ *   message    Its arrow is in the foreground, and an arrow of its broadcast has a label.
  *   operation  Its bar has text.
  *   any other  A step's number or a text is at its place, or it handles a labelled message.
  */
