@@ -7,7 +7,7 @@
  *     frames     1     2   3  4     5
  */
 import type { TimeView } from '../model/axis/view.ts';
-import { listEvidence } from '../model/figure/figure.ts';
+import { getFigure, listEvidence } from '../model/figure/figure.ts';
 import { findHandlerStart, getFrames, MAX_FRAMES } from '../model/figure/frames/frames.ts';
 import type { Frame } from '../model/figure/frames/frames.ts';
 import { openFrame } from '../model/figure/frames/open-frame.ts';
@@ -153,15 +153,30 @@ function createFrame(
     sentences: listSentences(group),
     until,
     get view() {
-      const findStarts = () => HALVES.map((half) => findStart(pair[half], parts[half]));
-      return (view ??= { from: Math.min(...findStarts()), until: until + 1 });
+      return (view ??= { from: findWindowStart(pair, parts), until: until + 1 });
     },
   };
 }
 
+/** A compared diagram has half the room of a single one, and so takes fewer arrows at a glance. */
+const MAX_ARROWS = 9;
+
+/** The window goes back to the previous frame if both runs stay sparse, or else to the steps. */
+function findWindowStart(pair: Runs, parts: PairedFrame['parts']): number {
+  const findStart = (isClose: boolean): number =>
+    Math.min(...HALVES.map((half) => findOwnStart(pair[half], parts[half], isClose)));
+  const wide = findStart(false);
+  const isSparse = HALVES.every((half) => {
+    const { trace } = openFrame(pair[half], parts[half], Math.ceil(wide));
+    return getFigure(trace)!.near.size <= MAX_ARROWS;
+  });
+  return isSparse ? wide : Math.max(wide, findStart(true));
+}
+
 /** Returns where the window must start for this part. A part with nothing to tell has no say. */
-function findStart(run: OpenRun, part: Frame): number {
-  const { steps, past, last } = part;
-  const hasEvidence = listEvidence(run).some((event) => past < event && event <= last);
-  return steps.length > 0 || hasEvidence ? openFrame(run, part).view.from : Infinity;
+function findOwnStart(run: OpenRun, part: Frame, isClose: boolean): number {
+  const evidence = listEvidence(run).filter((event) => part.past < event && event <= part.last);
+  const first = Math.min(...evidence, ...part.steps.map(({ event }) => event));
+  if (first === Infinity) return Infinity;
+  return openFrame(run, isClose ? { ...part, past: first - 1 } : part).view.from;
 }

@@ -2,7 +2,7 @@
  * Comparison view: two runs on one time scale, with one legend. The panels, keys and tools apply to
  * the active run. Clicking the other run activates it.
  */
-import { useMemo, useRef } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { stopComparing } from '../../session/comparison.ts';
@@ -60,10 +60,14 @@ function Halves({ pair, room }: { readonly pair: RunPair; readonly room: Size })
   // A frame has its own axis and window.
   const axis = useStore(player, (state) => (step === null ? state.axis : 'story'));
   const apart = useStore(player, (state) => state.apart && step === null);
+  const [wasBeside, setWasBeside] = useState(false);
+  // A long sentence takes height from the diagrams. They must not move back and forth with it.
+  const staysBeside = wasBeside && step !== null;
   const layout = useMemo(
-    () => arrangePair(pair, room, { lanes, axis, apart }),
-    [pair, room, lanes, axis, apart],
+    () => arrangePair(pair, room, { lanes, axis, apart, staysBeside }),
+    [pair, room, lanes, axis, apart, staysBeside],
   );
+  if (wasBeside === layout.isStacked) setWasBeside(!layout.isStacked);
   const width = getPlotWidth(layout);
   const frames = useMemo(() => {
     const frame = step === null ? undefined : getPairedFrames(pair)[step - 1];

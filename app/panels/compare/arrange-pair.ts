@@ -29,6 +29,8 @@ export interface PairView {
   readonly axis: Axis;
   /** True if the runs scroll independently. */
   readonly apart: boolean;
+  /** True if runs that are side by side should stay so, although they could be stacked. */
+  readonly staysBeside?: boolean;
 }
 
 /** Height of a run's header. */
@@ -52,11 +54,12 @@ export function arrangePair(pair: Pick<RunPair, HalfName>, room: Size, view: Pai
   const sharesAxis = !view.apart && view.axis !== 'logical';
   const [upper, lower] = [measure('upper', !sharesAxis).fair, measure('lower', true).fair];
   const spare = Math.floor(room.height) - 2 * HEADER - upper - lower;
-  if (spare >= 0) {
+  const isNarrow = room.width < 2 * MIN_WIDTH.beside;
+  if (spare >= 0 && (isNarrow || !view.staysBeside)) {
     const heights = { upper: upper + Math.floor(spare / 2), lower: lower + Math.floor(spare / 2) };
     return { isStacked: true, ...divide(room.width), heights, sharesAxis };
   }
-  if (room.width < 2 * MIN_WIDTH.beside) {
+  if (isNarrow) {
     // The lower run's axis may be scrolled out of view.
     const heights = { upper: measure('upper', true).fair, lower };
     return { isStacked: true, ...divide(room.width), heights, sharesAxis: false };

@@ -43,10 +43,9 @@ export function describeDivergence(pair: RunPair): string {
   for (let index = 0; index < Math.max(above.length, below.length); index++) {
     const full = [describeAt(pair.upper, above[index]), describeAt(pair.lower, below[index])];
     if (full[0] === full[1]) continue;
-    const brief = full.map((sentence) => sentence.replace(DETAILS, ''));
-    const [one, other] = brief[0] === brief[1] ? full : brief;
+    const [one, other] = omitDetails(full);
     const [upper, lower] = HALVES.map((half) => nameRun(pair, half));
-    return `First difference: ${one} (${upper}); ${other} (${lower}).`;
+    return `First difference: in “${upper}”, ${one}; in “${lower}”, ${other}.`;
   }
   const from = formatTime(differences[0]!.at);
   return `The runs have the same messages, but their data differ from ${from}.`;
@@ -55,10 +54,23 @@ export function describeDivergence(pair: RunPair): string {
 /** The number of differing events in each run that are searched for a visible difference. */
 const MAX_COMPARED = 500;
 /** The fields of a message or the arguments of a call. */
-const DETAILS = / \(.*\)/;
+const DETAILS = / \((.*)\)/;
+
+/** Keeps only the details in which two sentences differ, and none if they differ elsewhere. */
+function omitDetails(sentences: readonly string[]): string[] {
+  const bare = sentences.map((sentence) => sentence.replace(DETAILS, ''));
+  if (bare[0] !== bare[1]) return bare;
+  const details = sentences.map((sentence) => DETAILS.exec(sentence)?.[1]?.split(', ') ?? []);
+  const own = details.map((list, index) => list.filter((one) => !details[1 - index]!.includes(one)));
+  // The same details may be in another order.
+  if (own.flat().length === 0) return [...sentences];
+  return sentences.map((sentence, index) => {
+    return sentence.replace(DETAILS, () => (own[index]!.length > 0 ? ` (${own[index]!.join(', ')})` : ''));
+  });
+}
 
 function describeAt({ trace }: OpenRun, event: number | undefined): string {
-  if (event === undefined) return 'no such event';
+  if (event === undefined) return 'nothing else differs';
   return `${describeEvent(trace.event(event))} at ${formatTime(trace.at(event))}`;
 }
 
