@@ -1,12 +1,10 @@
-/**
- * Comparing two runs, one above the other. Covers finding where they diverge and switching between
- * them.
- */
+/** Comparing two runs: their layout, their steps, their differences and switching between them. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { openTables, waitForIdle, currentRow, getFingerprint, open } from './page-actions.ts';
+import { stepper } from './page-actions.ts';
 
 const PUT = '#/store/put-versus-update?variant=both-put&seed=7';
 const PAIR = `${PUT}&with-variant=compare-and-swap`;
@@ -16,14 +14,17 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await compareWith(page, /^compare-and-swap$/);
   await expect(half(page, 'Above').getByRole('heading', { name: 'both put' })).toBeVisible();
   await expect(half(page, 'Below').getByRole('img', { name: /^Space-time/ })).toBeVisible();
-  await expect(comparisonStatus(page)).toContainText(/\d+ events only above, \d+ only below/);
-  await expect(comparisonStatus(page)).toContainText('Above: 16.803 ms, B calls put');
+  await expect(sentence(page)).toContainText('B calls put at 16.803 ms');
   // The tables stay closed until the user opens them.
   await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();
   await openTables(page, 'Events');
-  await page.getByRole('button', { name: 'First difference' }).click();
+  const differences = await openDifferences(page);
+  await expect(differences).toContainText(/\d+ events only in “both put.*”, \d+ only in “compare/);
+  await differences.getByRole('button', { name: 'First difference' }).click();
   await expect(currentRow(page)).toContainText('B calls put');
-  await page.keyboard.press('n');
+  await differences.getByRole('button', { name: 'Next difference' }).click();
+  await page.getByRole('button', { name: 'Differences', exact: true }).click();
+  await expect(differences).toBeHidden();
   await page.keyboard.press('n');
   await expect(half(page, 'Below').getByRole('button', { pressed: true })).toBeVisible();
   await expect(currentRow(page)).toContainText('B calls compare_and_swap');
@@ -34,6 +35,42 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await page.getByRole('button', { name: 'Stop comparing' }).click();
   await expect(half(page, 'Above')).toBeHidden();
   expect((await getState(page)).link).not.toContain('with-');
+});
+
+test.describe('at 1280×720', () => {
+  test.use({ viewport: { width: 1280, height: 720 } });
+
+  for (const [layout, link] of [
+    ['stacked', `${PAIR}&axis=story`],
+    ['side by side', '#/raft/leader-in-the-minority?seed=1&axis=story&with-variant=pre-vote'],
+  ] as const) {
+    test(`two runs are whole when ${layout}, with one legend`, async ({ page }) => {
+      await open(page, link);
+      const diagrams = page.getByRole('img', { name: /^Space-time/ });
+      await expect(diagrams.first()).toBeInViewport({ ratio: 1 });
+      await expect(diagrams.last()).toBeInViewport({ ratio: 1 });
+      const [one, other] = await Promise.all([0, 1].map((n) => diagrams.nth(n).boundingBox()));
+      const edge = layout === 'stacked' ? 'x' : 'y';
+      expect([other![edge], other!.width]).toEqual([one![edge], one!.width]);
+      await expect(page.getByRole('list', { name: 'Legend' })).toHaveCount(1);
+    });
+  }
+});
+
+test('the stepper tells the steps of both runs, and a link keeps the frame', async ({ page }) => {
+  await open(page, `${PAIR}&axis=story`);
+  await stepper(page).getByRole('button', { name: 'Step through' }).click();
+  await expect(sentence(page)).toContainText('compare-and-swap: ');
+  await stepper(page).getByRole('button', { name: 'Next' }).click();
+  await expect(sentence(page)).toContainText('both put (create if absent): ');
+  await expect(page).toHaveURL(/story\.step=2/);
+  const text = await sentence(page).textContent();
+  await page.reload();
+  await expect(sentence(page)).toHaveText(text!);
+  await half(page, 'Below').getByRole('button', { name: 'Inspect' }).click();
+  await expect(sentence(page)).toHaveText(text!);
+  await page.getByRole('button', { name: 'Stop comparing' }).click();
+  await expect(stepper(page)).toContainText('Overview');
 });
 
 test('Back returns from a comparison to the run, not to the previous page', async ({ page }) => {
@@ -50,7 +87,10 @@ test('Back returns from a comparison to the run, not to the previous page', asyn
 test('a link to a comparison restores the view of both runs', async ({ page }) => {
   await open(page, PAIR);
   await half(page, 'Below').getByRole('button', { name: 'Inspect' }).click();
-  await page.getByRole('switch', { name: 'Unlink scrolling' }).check();
+  const differences = await openDifferences(page);
+  await differences.getByRole('switch', { name: 'Unlink scrolling' }).check();
+  await page.keyboard.press('Escape');
+  await expect(differences).toBeHidden();
   await page.keyboard.press('w');
   await waitForIdle(page);
   const fit = (position: 'Above' | 'Below') => {
@@ -65,10 +105,11 @@ test('a link to a comparison restores the view of both runs', async ({ page }) =
   await waitForIdle(page);
   expect(page.url()).toBe(link);
   expect(await getFingerprint(page)).toBe(fingerprint);
-  await expect(page.getByRole('switch', { name: 'Unlink scrolling' })).toBeChecked();
   await expect(fit('Below')).toBeVisible();
   await expect(fit('Above')).toBeHidden();
   await expect(half(page, 'Above').getByRole('button', { pressed: true })).toBeVisible();
+  await openDifferences(page);
+  await expect(page.getByRole('switch', { name: 'Unlink scrolling' })).toBeChecked();
 });
 
 test('a run can be compared with itself without an edit', async ({ page }) => {
@@ -77,11 +118,12 @@ test('a run can be compared with itself without an edit', async ({ page }) => {
   await waitForIdle(page);
   await compareWith(page, /^“Drop update 1 .* \(connection reset\)/);
   await expect(half(page, 'Above')).toContainText('1 change');
-  await expect(comparisonStatus(page)).toContainText(/Above: .*update from \w+ to server was lost/);
-  await expect(comparisonStatus(page)).toContainText('server received update');
+  await expect(sentence(page)).toContainText(/1 change”, update from \w+ to server was lost/);
+  await expect(sentence(page)).toContainText('server received update');
   // After the undo, the two runs are identical.
   await page.keyboard.press('Control+z');
-  await expect(comparisonStatus(page)).toContainText('The two runs have identical events.');
+  await expect(sentence(page)).toContainText('The two runs have identical events.');
+  await expect(await openDifferences(page)).toContainText('identical events');
   await expect(page.getByRole('button', { name: 'First difference' })).toBeHidden();
 });
 
@@ -107,14 +149,13 @@ test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
   test('two runs are compared on a phone, and play in sync', async ({ page }) => {
-    await open(page, `${PAIR}&time=0`);
+    await open(page, `${PAIR}&time=0&speed=4`);
     for (const position of ['Above', 'Below'] as const) {
       const box = await half(page, position).boundingBox();
       expect(box!.height).toBeGreaterThanOrEqual(220);
     }
     await half(page, 'Below').getByRole('button', { name: 'Inspect' }).tap();
     await expect(page.getByRole('button', { name: /^Verdict: / })).not.toHaveCount(0);
-    await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();
     // Playback continues until both runs end. The lower run takes longer.
@@ -123,8 +164,8 @@ test.describe('by touch', () => {
 
   test('a phone shows the whole summary, and scrolls to the lower run', async ({ page }) => {
     await open(page, '#/locks/lease?variant=lease&with-variant=all-checked');
-    const summary = comparisonStatus(page);
-    await expect(summary).toContainText('Below: ');
+    const summary = sentence(page);
+    await expect(summary).toContainText(/^First difference: in “.+”, .+; in “.+”, /);
     expect(await summary.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
     const lower = half(page, 'Below');
     await lower.evaluate((one) => one.scrollIntoView({ block: 'end' }));
@@ -165,6 +206,11 @@ function half(page: Page, position: 'Above' | 'Below'): Locator {
   return page.getByRole('region', { name: new RegExp(`^${position}: `) });
 }
 
-function comparisonStatus(page: Page): Locator {
-  return page.getByRole('region', { name: 'Comparison' }).getByRole('status');
+function sentence(page: Page): Locator {
+  return page.getByRole('status', { name: 'This step' });
+}
+
+async function openDifferences(page: Page): Promise<Locator> {
+  await page.getByRole('button', { name: 'Differences', exact: true }).click();
+  return page.getByRole('dialog', { name: 'Differences between the runs' });
 }

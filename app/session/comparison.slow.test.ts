@@ -11,6 +11,10 @@ import { sampleRun, shownSample } from '../testing/sample-run.ts';
 import { loadComparedRun, compareWith, stopComparing, swapRuns } from './comparison.ts';
 import { current } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
+import { arriveByLink } from './arrive.ts';
+import { getRunPair } from './pair.ts';
+import { getPairedFrames } from './paired-frames.ts';
+import { showStep, stepInStory } from './story-steps.ts';
 import { vary } from './change-run.ts';
 
 interface RunRequest {
@@ -71,6 +75,25 @@ it('opens on both figures from the Story axis, and returns to its own figure', a
   }
   stopComparing();
   expect(player.getState().view).toEqual(findStoryView(run, 'story'));
+});
+
+it('opens a link’s frame when the other run arrives, and steps on to the overview', async () => {
+  player.setState(arriveByLink(run, { step: 4, against: { variant: 'both-update' } }, true).player);
+  current.setState({ comparedSpec: { variant: 'compare-and-swap' } });
+  const done = loadComparedRun();
+  requests[0]!.settle(ok(shownSample(requests[0]!.spec)));
+  await done;
+  const frames = getPairedFrames(getRunPair(current.getState(), player.getState())!);
+  expect(player.getState()).toMatchObject({ step: 4, at: frames[3]!.until, view: frames[3]!.view });
+  // A list of one run's steps opens the frame that tells the step.
+  player.setState(showStep(run, 2));
+  expect(frames[player.getState().step! - 1]!.parts.upper.steps).toMatchObject([{ number: 2 }]);
+  for (let step = player.getState().step!; step <= frames.length; step++) stepInStory(1);
+  expect(player.getState().step).toBeNull();
+  stepInStory(-1);
+  expect(player.getState().step).toBe(frames.length);
+  stopComparing();
+  expect(player.getState().step).toBeNull();
 });
 
 it('keeps the view on true time', async () => {

@@ -61,11 +61,15 @@ function omitDetails(sentences: readonly string[]): string[] {
   const bare = sentences.map((sentence) => sentence.replace(DETAILS, ''));
   if (bare[0] !== bare[1]) return bare;
   const details = sentences.map((sentence) => DETAILS.exec(sentence)?.[1]?.split(', ') ?? []);
-  const own = details.map((list, index) => list.filter((one) => !details[1 - index]!.includes(one)));
+  const own = details.map((list, index) =>
+    list.filter((one) => !details[1 - index]!.includes(one)),
+  );
   // The same details may be in another order.
   if (own.flat().length === 0) return [...sentences];
   return sentences.map((sentence, index) => {
-    return sentence.replace(DETAILS, () => (own[index]!.length > 0 ? ` (${own[index]!.join(', ')})` : ''));
+    return sentence.replace(DETAILS, () =>
+      own[index]!.length > 0 ? ` (${own[index]!.join(', ')})` : '',
+    );
   });
 }
 

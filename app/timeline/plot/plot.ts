@@ -163,7 +163,7 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   };
 }
 
-/** Shrinks the bars until the lanes are a fair distance apart. */
+/** Shrinks the bars, and then the margins, until the lanes are a fair distance apart. */
 function positionFairly(
   area: Box,
   specs: readonly RowSpec[],
@@ -174,7 +174,13 @@ function positionFairly(
   for (const scale of THIN_BARS) {
     if (!hasFairGaps(layout)) layout = positionRows(area, specs, weights, scale);
   }
-  return layout;
+  if (hasFairGaps(layout)) return layout;
+  const wider = {
+    ...area,
+    top: Math.max(EDGE, area.top - STEP_HEADROOM),
+    bottom: area.bottom + EDGE,
+  };
+  return positionRows(wider, specs, weights, Math.min(...THIN_BARS));
 }
 
 function hasFairGaps({ rows }: RowLayout): boolean {
