@@ -40,6 +40,7 @@ async function measureVisit(browser: Browser, home: string, path: string): Promi
     await page.goto(new URL('#/teach', home).href);
     const parse = await timeParse(page, path);
     const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: 'Open', exact: true }).click();
     await page.getByRole('button', { name: 'Open a file' }).click();
     const picker = await chooser;
     await page.waitForTimeout(CHOOSING_MS);

@@ -45,9 +45,11 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const runHeight = paired || getInset(run) !== null ? both : height;
   const dimensions = { width, height: start === 'asking' ? question : runHeight };
   const src = toFullUrl(buildEmbedHash(run, theme, start));
+  const step = useStore(player, (state) => state.step);
+  const labels = { ...START_LABELS, here: step === null ? START_LABELS.here : `At step ${step}` };
   // A user's protocol has no question.
-  const { asking: _, ...plainStarts } = START_LABELS;
-  const starts = hasStory(run.lesson) ? START_LABELS : (plainStarts as typeof START_LABELS);
+  const { asking: _, ...plainStarts } = labels;
+  const starts = hasStory(run.lesson) ? labels : (plainStarts as typeof labels);
   const title = `Lightcone: ${run.title}`;
   return (
     <>
@@ -90,7 +92,7 @@ function buildEmbedHash(
   start: keyof typeof START_LABELS,
 ): string {
   const { view, ...link } = buildLink(run, player.getState(), true);
-  const { at: _at, time: _time, theme: _theme, ...elsewhere } = view;
+  const { at: _at, time: _time, step: _step, theme: _theme, ...elsewhere } = view;
   const starts = { here: view, beginning: { ...elsewhere, time: 0 }, asking: ASKING };
   const from: LinkView = starts[start];
   const { theme: _fixed, ...unfixed } = from;

@@ -12,6 +12,7 @@ import { Choice } from './Choice.tsx';
 import { readPalette } from './colors.ts';
 import { ImagePreview } from './ImagePreview.tsx';
 import { createComparisonImage } from './comparison-image.ts';
+import { openImageFrames } from './image-frames.ts';
 import type { RunImage, ImageOptions } from './image.ts';
 import { copyPng, renderPng, SCALES, renderSvg, type Scale } from './render.ts';
 import { fileName, save } from '../../ui/page/save.ts';
@@ -26,10 +27,12 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
   const [theme, setTheme] = useState<ColourTheme>(page);
   const [choice, setChoice] = useState<ImageOptions>(() => chooseOptions(run));
   const against = useStore(current, (state) => state.against);
-  const image = useMemo(
-    () => createComparisonImage(run, against, player.getState(), choice),
-    [run, against, choice],
-  );
+  const isStepOpen = useStore(player, (state) => state.step !== null);
+  const image = useMemo(() => {
+    const state = player.getState();
+    const frames = openImageFrames(run, against, state);
+    return createComparisonImage(run, against, state, { ...choice, frames });
+  }, [run, against, choice]);
   const colors = useMemo(() => readPalette(theme), [theme]);
   const check = (what: 'title' | 'steps' | 'legend', label: string) => (
     <label className={styles['check']}>
@@ -46,7 +49,7 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
       <div className={styles['choices']}>
         <Choice
           name="Shows"
-          words={RANGE_LABELS}
+          words={isStepOpen ? { ...RANGE_LABELS, screen: 'This step' } : RANGE_LABELS}
           value={choice.of}
           onChange={(of) => setChoice({ ...choice, of })}
         />
@@ -61,10 +64,11 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** Exports the figure, unless the user has moved to another view or to an event. */
+/** Exports the figure, unless the user has moved to a step, another view or an event. */
 function chooseOptions(run: OpenRecording): ImageOptions {
-  const { view, selected, playing } = player.getState();
-  const isAtFigure = selected === null && (playing || isSameView(view, findFigureView(run)));
+  const { view, selected, playing, step } = player.getState();
+  const isAtFigure =
+    step === null && selected === null && (playing || isSameView(view, findFigureView(run)));
   return { of: isAtFigure ? 'figure' : 'screen', title: true, steps: true, legend: true };
 }
 

@@ -1,6 +1,6 @@
-/** Buttons that open a picker for files or for a folder. */
-import { useRef, type ChangeEvent } from 'react';
-import { Button } from '../../ui/controls/Button.tsx';
+/** Open button. A browser's picker takes either files or a folder, so a menu offers both. */
+import { useRef, useState, type ChangeEvent } from 'react';
+import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { openFiles, prepareToOpen } from './open-file.ts';
 import styles from './share.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -8,22 +8,29 @@ import controls from '../../ui/style/controls.module.css';
 export function OpenFile() {
   const files = useRef<HTMLInputElement>(null);
   const folder = useRef<HTMLInputElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  const pick = (field: HTMLInputElement | null): void => {
+    setOpen(false);
+    field?.click();
+    prepareToOpen();
+  };
   return (
     <>
-      <Button
-        title="A run, a Jepsen history, OpenTelemetry spans or a ShiViz log"
-        onClick={() => pick(files.current)}
+      <PopupButton
+        button={{ className: controls['button'], children: 'Open' }}
+        open={isOpen}
+        onOpenChange={setOpen}
+        className={styles['pickers']}
+        aria-label="Open"
+        align="end"
       >
-        Open a file
-      </Button>
-      <button
-        type="button"
-        className={`${controls['button']} ${styles['folder']}`}
-        title="The folder of a Maelstrom or Jepsen run"
-        onClick={() => pick(folder.current)}
-      >
-        Open a folder
-      </button>
+        <button type="button" onClick={() => pick(files.current)}>
+          Open a file <small>A run, a course, answers, a Jepsen history, spans or a log</small>
+        </button>
+        <button type="button" className={styles['folder']} onClick={() => pick(folder.current)}>
+          Open a folder <small>The folder of a Maelstrom or Jepsen run</small>
+        </button>
+      </PopupButton>
       <input ref={files} type="file" multiple aria-label="Run file" hidden onChange={open} />
       <input ref={folder} type="file" {...FOLDER} aria-label="Run folder" hidden onChange={open} />
     </>
@@ -32,11 +39,6 @@ export function OpenFile() {
 
 /** React's types lack this attribute, which all browsers support. */
 const FOLDER = { webkitdirectory: '' };
-
-function pick(field: HTMLInputElement | null): void {
-  field?.click();
-  prepareToOpen();
-}
 
 function open({ target }: ChangeEvent<HTMLInputElement>): void {
   const files = [...(target.files ?? [])].map((file) => {

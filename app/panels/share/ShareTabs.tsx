@@ -1,24 +1,19 @@
-/** Tabs of the Share dialog: link, embed, image, transcript, other tools' formats and file. */
+/** Tabs of the Share dialog: link, image, embed and export. */
 import { Tabs } from 'radix-ui';
 import { lazy, Suspense, type ReactNode } from 'react';
 import { getMaxLinkLength, writeLink } from '../../../sim-core/spec/link.ts';
-import { getContent } from '../../../sim-core/trace/annotations.ts';
-import { transcript } from '../../../sim-core/trace/transcript.ts';
 import { player } from '../../session/player.ts';
 import { hasSpec, type OpenRun, type OpenRecording } from '../../model/run/open-run.ts';
 import { hasStory } from '../../model/run/race.ts';
 import { CopyField } from './CopyField.tsx';
 import { EmbedTab } from './EmbedTab.tsx';
-import { FileTab } from './FileTab.tsx';
-import { RecordingFile } from './RecordingFile.tsx';
 import { toFullUrl, buildHash } from '../../session/build-link.ts';
 import { ImageTab } from './ImageTab.tsx';
-import { TextExport } from './TextExport.tsx';
 import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { load } from '../../ui/page/loads.ts';
 import styles from './share.module.css';
 
-const ExportTab = lazy(load(() => import('./ExportTabs.tsx')));
+const ExportTab = lazy(load(() => import('./ExportTab.tsx')));
 
 interface RunTabProps {
   readonly run: OpenRun;
@@ -35,20 +30,14 @@ interface ShareMethod {
 
 /** An imported recording has no link or embed, because only its file can restore it. */
 function listShareMethods(run: OpenRecording): readonly ShareMethod[] {
-  const hasHistory = run.spans.operations.length > 0 && getContent(run.trace.data) !== 'spans';
-  const exportMethods = [
-    { title: 'Image', content: <ImageTab run={run} /> },
-    { title: 'Transcript', content: <TranscriptTab run={run} /> },
-    { title: 'Mermaid', content: <ExportTab run={run} format="mermaid" /> },
-    ...(hasHistory ? [{ title: 'Jepsen', content: <ExportTab run={run} format="edn" /> }] : []),
-  ];
-  if (!hasSpec(run))
-    return [{ title: 'File', content: <RecordingFile run={run} /> }, ...exportMethods];
+  const image = { title: 'Image', content: <ImageTab run={run} /> };
+  const exported = { title: 'Export', content: <ExportTab run={run} /> };
+  if (!hasSpec(run)) return [exported, image];
   return [
     { title: 'Link', content: <LinkTab run={run} /> },
+    image,
     { title: 'Embed', content: <EmbedTab run={run} /> },
-    ...exportMethods,
-    { title: 'File', content: <FileTab run={run} /> },
+    exported,
   ];
 }
 
@@ -100,18 +89,5 @@ function LinkTab({ run }: RunTabProps) {
         rows={2}
       />
     </>
-  );
-}
-
-function TranscriptTab({ run }: RecordingTabProps) {
-  const hint = 'The run as text, one event per line.';
-  return (
-    <TextExport
-      run={run}
-      name="Transcript"
-      text={transcript(run.trace)}
-      hint={hint}
-      extension="txt"
-    />
   );
 }

@@ -3,7 +3,7 @@ import type { Brush } from '../../model/canvas/brush.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import type { Player } from '../../session/player.ts';
-import { getInset, getInsetHeight } from '../../timeline/insets/inset.ts';
+import { getInsetHeight, type getInset } from '../../timeline/insets/inset.ts';
 import { layOutInset } from '../../timeline/insets/layout.ts';
 import { layOutLaneLogs } from '../../timeline/logs/lane-logs.ts';
 import { paintLaneLogs } from '../../timeline/logs/paint-lane-logs.ts';
@@ -20,13 +20,11 @@ export interface ImageExtras {
 
 /** @param playhead the moment of the logs and the graph, or null for the end of the run */
 export function layOutExtras(
-  run: OpenRecording,
+  { trace, inset }: Pick<OpenRecording, 'trace'> & { readonly inset: ReturnType<typeof getInset> },
   { plot }: Scene,
   playhead: Pick<Player, 'at' | 'stepped'> | null,
   width: number,
 ): ImageExtras {
-  const { trace } = run;
-  const inset = getInset(run);
   const room = logsWidth(trace, width, inset);
   const event = playhead ? (playhead.stepped ?? trace.lastBefore(playhead.at)) : Infinity;
   const below = inset && layOutInset(trace, inset, width, { event, maxWidth: width });

@@ -6,9 +6,12 @@ import { layOutStepList } from './image-steps.ts';
 import { getRowAssignment } from '../../timeline/plot/rows.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { START, type Player } from '../../session/player.ts';
+import { showStep } from '../../session/story-steps.ts';
+import { describeVerdict } from '../../model/text/claim-text.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { palette } from '../../model/canvas/palette.ts';
 import { createComparisonImage } from './comparison-image.ts';
+import { openImageFrames } from './image-frames.ts';
 import { createImage } from './image.ts';
 import { renderSvg } from './render.ts';
 import { placeLegend } from './swatches.ts';
@@ -32,6 +35,21 @@ it('contains the nodes, calls, title and legend as text', () => {
     expect(svg).toContain(`>${words}</text>`);
   }
   expect(svg).toContain(`fingerprint ${run.fingerprint}`);
+});
+
+it('shows only the open step, without later steps or the verdict', () => {
+  const [first, ...later] = listSteps(run);
+  const state = { ...START, ...showStep(run, 1)(START) };
+  const frames = openImageFrames(run, null, state);
+  const options = { title: true, steps: true, legend: false, frames };
+  const draw = (of: 'screen' | 'figure') =>
+    renderSvg(createImage(run, state, { ...options, of }), colors);
+  const [frame, figure] = [draw('screen'), draw('figure')];
+  expect(frame).toContain(stripMarkup(first!.text));
+  for (const words of [stripMarkup(later.at(-1)!.text), describeVerdict(run.verdicts[0]!)]) {
+    expect(figure).toContain(words);
+    expect(frame).not.toContain(words);
+  }
 });
 
 it.each([

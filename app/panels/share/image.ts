@@ -23,9 +23,10 @@ import { fit, type TimeView } from '../../model/axis/view.ts';
 import { getInset } from '../../timeline/insets/inset.ts';
 import { logsWidth } from '../../timeline/logs/width.ts';
 import { layOutExtras } from './image-extras.ts';
+import type { ImageFrame } from './image-frames.ts';
 import { layOutStepList } from './image-steps.ts';
 import { line } from '../../model/canvas/geometry.ts';
-import { listSteps } from '../../model/figure/steps.ts';
+import { listSteps, type Step } from '../../model/figure/steps.ts';
 import { findStoryView } from '../../model/run/story-view.ts';
 import { PARTING_LABEL } from '../../model/run/parting.ts';
 import { computeGutter, fitLaneNames } from '../../timeline/plot/gutter.ts';
@@ -36,11 +37,13 @@ import { legendHeight, paintLegend, placeLegend } from './swatches.ts';
 import type { TimeScale } from '../../model/axis/axis.ts';
 
 export interface ImageOptions {
-  /** The run's figure, the whole run, or the visible range with the playhead. */
+  /** The run's figure, the whole run, or the screen: an open step, or else the visible range. */
   readonly of: 'figure' | 'run' | 'screen';
   readonly steps: boolean;
   readonly title: boolean;
   readonly legend: boolean;
+  /** Each run's frame of the open step. */
+  readonly frames?: ReadonlyMap<OpenRecording, ImageFrame>;
 }
 
 export interface RunImage {
@@ -80,11 +83,13 @@ export function createImage(
   choice: ImageOptions,
   half: ComparisonHalf | null = null,
 ): RunImage {
-  const scene = layOutScene(run, state, choice, half);
-  const playhead = choice.of === 'screen' ? state : null;
-  const parting = half?.parting ?? null;
-  const extras = layOutExtras(run, scene, playhead, WIDTH);
-  const steps = layOutStepList(choice.steps ? listSteps(run) : [], WIDTH - 2 * EDGE);
+  const subject = chooseSubject(run, choice);
+  const { frame } = subject;
+  const scene = layOutScene(subject, state, choice, half);
+  const playhead = choice.of === 'screen' && !frame ? state : null;
+  const parting = frame ? null : (half?.parting ?? null);
+  const extras = layOutExtras(subject, scene, playhead, WIDTH);
+  const steps = layOutStepList(choice.steps ? subject.steps : [], WIDTH - 2 * EDGE);
   const legend = choice.legend ? placeLegend(buildLegend(scene), WIDTH - 2 * EDGE) : [];
   const diagramTop = (choice.title ? HEAD : 0) + (parting === null ? 0 : PARTING);
   const noteTop = diagramTop + scene.plot.height + extras.height;
@@ -97,11 +102,11 @@ export function createImage(
     title: run.title,
     draw(brush, palette) {
       fillBox(brush, { left: 0, right: WIDTH, top: 0, bottom: height }, palette.paper);
-      if (choice.title) paintTitle(brush, run, palette);
+      if (choice.title) paintTitle(brush, subject, palette);
       withOffset(brush, 0, diagramTop, () => {
         if (parting !== null) paintParting(brush, scene, parting, palette);
         paint(brush, scene, palette);
-        paintNames(brush, scene, listNames(run, scene, playhead), palette);
+        paintNames(brush, scene, listNames(subject, scene, playhead), palette);
         extras.paint(brush, palette);
         if (playhead) paintPlayhead(brush, layOutPlayhead(scene, playhead.at), palette);
       });
@@ -113,24 +118,41 @@ export function createImage(
   };
 }
 
+/** What an image draws: a run, or one frame of it. */
+interface Subject extends Pick<OpenRecording, 'trace' | 'verdicts'> {
+  readonly run: OpenRecording;
+  readonly frame: ImageFrame | undefined;
+  readonly inset: ReturnType<typeof getInset>;
+  readonly steps: readonly Step[];
+}
+
+/** A frame has no inset and no later verdict, because they would show the future. */
+function chooseSubject(run: OpenRecording, { of, frames }: ImageOptions): Subject {
+  const frame = of === 'screen' ? frames?.get(run) : undefined;
+  const { trace, verdicts } = frame?.frame ?? run;
+  const inset = frame ? null : getInset(run);
+  return { run, frame, trace, verdicts, inset, steps: frame?.steps ?? listSteps(run) };
+}
+
 function layOutScene(
-  run: OpenRecording,
+  { run, frame: step, inset }: Subject,
   state: Player,
   { of }: ImageOptions,
   half: ComparisonHalf | null,
 ): Scene {
-  const { trace, spans } = state.excerpt ?? run;
+  const opened = step?.frame;
+  const { trace, spans, verdicts } = opened ?? state.excerpt ?? run;
   const { lanes: arrangement } = state;
   const index = getTraceIndex(trace, spans);
-  const timeScale = half?.timeScale ?? getTimeScale(trace, state.axis);
+  const timeScale = (step ?? half)?.timeScale ?? getTimeScale(trace, state.axis);
   // A history has no figure, and its labels fit only at the zoom of the screen.
   const own = hasOwnStoryScale(trace) ? state.view : findStoryView(run, state.axis);
   const figure = half ? half.figure : own;
-  const view = { figure, screen: state.view, run: null }[of] ?? fit(timeScale);
+  const view = { figure, screen: (opened ?? state).view, run: null }[of] ?? fit(timeScale);
   const least = half ? HEIGHT.half : HEIGHT.single;
   const height = Math.max(least, Math.round(computeMinHeight(index, arrangement) * 1.6));
   const frame = {
-    width: WIDTH - logsWidth(trace, WIDTH, getInset(run)),
+    width: WIDTH - logsWidth(trace, WIDTH, inset),
     height,
     view,
     furniture: 'whole',
@@ -139,14 +161,14 @@ function layOutScene(
   } as const;
   const highlights = {
     selection: state.selected,
-    verdicts: (state.excerpt ?? run).verdicts,
-    ...computeHighlights(run, state),
+    verdicts,
+    ...computeHighlights(opened ?? run, state),
   };
   const options = lessonPicture(run, state.all);
   const shown = {
     ...DEFAULT_DISPLAY,
     ...highlights,
-    differs: half?.differs ?? null,
+    differs: opened ? null : (half?.differs ?? null),
     options,
     showsSteps: true,
     showsAll: state.all,
@@ -159,7 +181,7 @@ function layOutScene(
 }
 
 /** Returns each row's name, and its second line at the playhead or else at the end of the view. */
-function listNames({ trace }: OpenRecording, { plot }: Scene, playhead: Player | null) {
+function listNames({ trace }: Subject, { plot }: Scene, playhead: Player | null) {
   const event = playhead?.stepped ?? trace.lastBefore(playhead?.at ?? plot.view.until);
   const room = plot.area.left - EDGE - 6;
   return plot.rows.map((row) => {
@@ -211,8 +233,8 @@ function paintParting(brush: Brush, { plot }: Scene, at: number, { accent }: Pal
   drawLabel(brush, label, { face: 'words', color: accent });
 }
 
-function paintTitle(brush: Brush, run: OpenRecording, { ink, soft }: Palette): void {
-  const worst = run.verdicts[0];
+function paintTitle(brush: Brush, { run, verdicts }: Subject, { ink, soft }: Palette): void {
+  const worst = verdicts[0];
   const verdict = worst ? describeVerdict(worst) : '';
   const below = hasSpec(run)
     ? [`seed ${run.spec.seed}`, verdict, `fingerprint ${run.fingerprint}`]

@@ -1,16 +1,15 @@
-/** File tab of the Share dialog. Exports and opens run files. */
+/** Run file in the Share dialog, with buttons to download it and to open another. */
 import { writeRunFile } from '../../../sim-core/spec/write-run-file.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { CopyField } from './CopyField.tsx';
 import { buildLink } from '../../session/build-link.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { RecordingFile } from './RecordingFile.tsx';
 import { OpenFile } from './OpenFile.tsx';
 import { save } from '../../ui/page/save.ts';
 import styles from './share.module.css';
 
-export function FileTab({ run }: { readonly run: OpenRun }) {
+export function RunFile({ run }: { readonly run: OpenRun }) {
   const text = writeRunFile(buildLink(run, player.getState()), run.title);
   const download = () => save('lightcone-run.json', new Blob([text], { type: 'application/json' }));
   return (
@@ -25,7 +24,6 @@ export function FileTab({ run }: { readonly run: OpenRun }) {
         <Button onClick={download}>Download lightcone-run.json</Button>
         <OpenFile />
       </div>
-      <RecordingFile run={run} />
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** Mermaid and Jepsen tabs of the Share dialog. They load when one of them is chosen. */
+/** Export tab of the Share dialog: files, a transcript, Mermaid and Jepsen. Loaded on first use. */
 import { useMemo, useState } from 'react';
 import { toChoices, writeEdn } from '../../../sim-core/formats/exports/edn/write.ts';
 import type { Exported } from '../../../sim-core/formats/exports/exported.ts';
@@ -8,27 +8,53 @@ import {
   hasWitness,
   writeMermaid,
 } from '../../../sim-core/formats/exports/mermaid/write.ts';
+import { getContent } from '../../../sim-core/trace/annotations.ts';
+import { transcript } from '../../../sim-core/trace/transcript.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { player } from '../../session/player.ts';
 import { imports } from '../../session/recording/import-state.ts';
 import { Choice } from './Choice.tsx';
 import { getRecording } from './recording-text.ts';
+import { RecordingFile } from './RecordingFile.tsx';
+import { RunFile } from './RunFile.tsx';
 import { TextExport } from './TextExport.tsx';
 import styles from './share.module.css';
 
-interface ExportTabProps {
-  readonly run: OpenRecording;
-  readonly format: 'mermaid' | 'edn';
+const FORMAT_LABELS = {
+  file: 'File',
+  transcript: 'Transcript',
+  mermaid: 'Mermaid',
+  edn: 'Jepsen',
+} as const;
+
+export default function ExportTab({ run }: { readonly run: OpenRecording }) {
+  const [format, setFormat] = useState<keyof typeof FORMAT_LABELS>('file');
+  const hasHistory = run.spans.operations.length > 0 && getContent(run.trace.data) !== 'spans';
+  const { edn: _, ...withoutHistory } = FORMAT_LABELS;
+  // The choice returns only the formats that it offers.
+  const formats = hasHistory ? FORMAT_LABELS : (withoutHistory as typeof FORMAT_LABELS);
+  return (
+    <>
+      <Choice name="Format" words={formats} value={format} onChange={setFormat} />
+      {format === 'file' && hasSpec(run) && <RunFile run={run} />}
+      {format === 'file' && <RecordingFile run={run} />}
+      {format === 'transcript' && <Transcript run={run} />}
+      {format === 'mermaid' && <Mermaid run={run} />}
+      {format === 'edn' && <Jepsen run={run} />}
+    </>
+  );
 }
 
-export default function ExportTab({ run, format }: ExportTabProps) {
-  return format === 'mermaid' ? <MermaidTab run={run} /> : <JepsenTab run={run} />;
+function Transcript({ run }: { readonly run: OpenRecording }) {
+  const text = transcript(run.trace);
+  const hint = 'The run as text, one event per line.';
+  return <TextExport run={run} name="Transcript" text={text} hint={hint} extension="txt" />;
 }
 
 const SCOPE_LABELS = { witness: 'The witness', view: 'This view' } as const;
 
 /** The witness is that of the open verdict, or else that of the first failure. */
-function MermaidTab({ run }: { readonly run: OpenRecording }) {
+function Mermaid({ run }: { readonly run: OpenRecording }) {
   const [scope, setScope] = useState<keyof typeof SCOPE_LABELS>('witness');
   const { exported, hasChoice } = useMemo(() => {
     const recording = getRecording(run);
@@ -60,7 +86,7 @@ function readView(): DiagramView {
   return { ...view, ...(excerpt && { has: excerpt.has }), ...(visible && { lanes: visible }) };
 }
 
-function JepsenTab({ run }: { readonly run: OpenRecording }) {
+function Jepsen({ run }: { readonly run: OpenRecording }) {
   const exported = useMemo(() => {
     const { origin } = imports.getState();
     const declared = hasSpec(run) ? run.historyModel : null;

@@ -1,0 +1,43 @@
+/** The open step as an exported image draws it: one frame, or one for each of two compared runs. */
+import type { TimeScale } from '../../model/axis/axis.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { findFrame } from '../../model/figure/frames/frames.ts';
+import { openFrame, type OpenFrame } from '../../model/figure/frames/open-frame.ts';
+import type { Step } from '../../model/figure/steps.ts';
+import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
+import { getRunPair, HALVES } from '../../session/pair.ts';
+import { getPairedFrames } from '../../session/paired-frames.ts';
+import type { Player } from '../../session/player.ts';
+import { openPairedFrame } from '../compare/open-paired-frame.ts';
+
+export interface ImageFrame {
+  readonly frame: OpenFrame;
+  readonly timeScale: TimeScale;
+  readonly steps: readonly Step[];
+}
+
+/** The approximate width of an image's plot area, in pixels. */
+const PLOT_WIDTH = 1000;
+
+/** Returns each run's frame. The result is empty for the overview. */
+export function openImageFrames(
+  run: OpenRecording,
+  against: OpenRun | null,
+  state: Player,
+): ReadonlyMap<OpenRecording, ImageFrame> {
+  if (state.step === null) return new Map();
+  const pair = getRunPair({ run, against }, state);
+  if (pair) {
+    const paired = getPairedFrames(pair)[state.step - 1];
+    if (!paired) return new Map();
+    const halves = openPairedFrame(pair, paired, PLOT_WIDTH);
+    return new Map(
+      HALVES.map((half) => [pair[half], { ...halves[half], steps: paired.parts[half].steps }]),
+    );
+  }
+  const own = findFrame(run, state.step);
+  if (!own) return new Map();
+  const frame = openFrame(run, own);
+  const timeScale = getTimeScale(frame.trace, 'story');
+  return new Map([[run, { frame, timeScale, steps: own.steps }]]);
+}
