@@ -9,7 +9,7 @@ import { hasChangingMembers } from '../model/trace-index/logs/members.ts';
 import { TABS, type Player, type Tab } from './player.ts';
 import { getContent, hasLogicalTime } from '../../sim-core/trace/annotations.ts';
 
-/** Returns the stored data that has a tab, or null. */
+/** Returns the stored data that has a panel, or null. A ring's panel is in the topology. */
 export function findStoredData(trace: Trace): StateTableSpec | null {
   const keeps = trace.data.guide?.keeps ?? [];
   return keeps.find((stored) => isPresent(trace, stored)) ?? null;
@@ -35,8 +35,9 @@ export function findStorageLanes({ nodes }: Trace, part: string): readonly numbe
 /** Returns a run's tabs. The first is normally the default. */
 export function listTabs(trace: Trace): readonly [Tab, ...Tab[]] {
   const [store, waits, majorities, events, ...others] = TABS;
+  const stored = findStoredData(trace);
   const [first = events, ...rest] = [
-    ...(findStoredData(trace) === null ? [] : [store]),
+    ...(stored === null || stored.shape === 'ring' ? [] : [store]),
     ...(hasWaits(trace) ? [waits] : []),
     ...(hasChangingMembers(trace) ? [majorities] : []),
     events,

@@ -26,7 +26,15 @@ export function resolveLink(
   const lesson = findLesson(link.spec.scenario, lessons);
   if (!lesson.ok) return lesson;
   const spec = resolveSpec(link.spec, lesson.value);
-  return spec.ok ? ok({ link: { ...link, spec: spec.value }, lesson: lesson.value }) : spec;
+  if (!spec.ok) return spec;
+  return ok({ link: { ...link, spec: spec.value, view: upgradeView(link) }, lesson: lesson.value });
+}
+
+/** The ring was once the table `store`, and is now part of the topology. */
+function upgradeView({ spec, view }: ParsedLink): ParsedLink['view'] {
+  const { tab, ...others } = view;
+  const namesRing = tab === 'store' && /^(?:ring\/|models\/ring-)/.test(spec.scenario);
+  return namesRing ? { ...others, show: 'topology' } : view;
 }
 
 export function findLesson<L extends { readonly id: string }>(

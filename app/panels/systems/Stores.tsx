@@ -10,7 +10,6 @@ import { currentEvent, player } from '../../session/player.ts';
 import { findStoredData } from '../../session/tabs.ts';
 import { ConditionsPanel } from './maro/ConditionsPanel.tsx';
 import { EntriesPanel } from './store/EntriesPanel.tsx';
-import { JobRingPanel } from './ring/JobRingPanel.tsx';
 import { RowsPanel } from './RowsPanel.tsx';
 import { SocketsPanel } from './zeromq/SocketsPanel.tsx';
 import { StatesPanel } from './flowkit/StatesPanel.tsx';
@@ -20,6 +19,8 @@ export default function Stores({ run }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, run.trace));
   const table = findStoredData(run.trace);
   switch (table?.shape) {
+    // The topology shows a ring.
+    case 'ring':
     case undefined:
       return null;
     case 'entries':
@@ -30,8 +31,6 @@ export default function Stores({ run }: { readonly run: OpenRecording }) {
       return <RowsPanel run={run} event={event} table={table} />;
     case 'sockets':
       return <SocketsPanel run={run} event={event} />;
-    case 'ring':
-      return <JobRingPanel run={run} event={event} table={table} />;
     case 'states':
       return <StatesPanel run={run} event={event} table={table} />;
     case 'conditions':

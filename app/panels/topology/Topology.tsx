@@ -1,6 +1,6 @@
 /**
- * Topology panel. Shows the nodes, links, in-flight messages, partitions, timers and logs at one
- * moment.
+ * Topology panel. Shows the nodes, links, in-flight messages, partitions, timers, and the logs or
+ * the job ring at one moment.
  */
 import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
@@ -8,6 +8,8 @@ import { findInputRange } from '../../model/trace-index/changes.ts';
 import { hasLogs } from '../../model/trace-index/logs/log-parts.ts';
 import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import { currentEvent, player } from '../../session/player.ts';
+import { findStoredData } from '../../session/tabs.ts';
+import { JobRingPanel } from '../systems/ring/JobRingPanel.tsx';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Segments } from '../../ui/controls/Segments.tsx';
@@ -38,9 +40,15 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, run.trace));
   const world = useWorld(run, layout, event);
   const withLogs = useMemo(() => hasLogs(run.trace), [run]);
+  const stored = findStoredData(run.trace);
+  const ring = stored?.shape === 'ring' ? stored : null;
   return (
     <section ref={frame} className={styles.frame} aria-label="Topology">
-      <div className={styles.topology} data-logs={withLogs || undefined}>
+      <div
+        className={styles.topology}
+        data-logs={withLogs || undefined}
+        data-ring={ring ? true : undefined}
+      >
         <div className={styles.picture}>
           <div ref={room} className={styles.room}>
             {layout && world && <Stage run={run} world={world} layout={layout} />}
@@ -52,7 +60,14 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
             </div>
           </div>
         </div>
-        {withLogs && <LogTable run={run} event={event} />}
+        {ring ? (
+          <div className={styles.beside}>
+            <JobRingPanel run={run} event={event} table={ring} />
+            {withLogs && <LogTable run={run} event={event} />}
+          </div>
+        ) : (
+          withLogs && <LogTable run={run} event={event} />
+        )}
       </div>
     </section>
   );
