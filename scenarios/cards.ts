@@ -9,14 +9,16 @@ import { MODELS_ID } from '../sim-core/lesson/model-id.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { FAMILIES } from './families.ts';
 import { STARTER_IDS } from './starters.ts';
-import { THEMES as SHARED } from './themes.ts';
+import { FIRST_THEMES, THEMES as SHARED } from './themes.ts';
 
 export const CARDS: readonly LessonCard[] = CATALOGUE.map(toLessonCard);
 
-/** Themes in gallery order: the shared ones first, then those of families, then the models. */
+const DECLARED = [...SHARED, ...FAMILIES.flatMap(({ themes = [] }) => themes)];
+
+/** Themes in gallery order: the first themes, the shared ones, those of families, the models. */
 export const THEMES: readonly ThemeInfo[] = [
-  ...SHARED,
-  ...FAMILIES.flatMap(({ themes = [] }) => themes),
+  ...FIRST_THEMES.flatMap((first) => DECLARED.filter(({ theme }) => theme === first)),
+  ...DECLARED.filter(({ theme }) => !FIRST_THEMES.includes(theme)),
   {
     theme: MODELS_ID,
     title: 'Models',

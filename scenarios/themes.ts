@@ -1,6 +1,9 @@
 /** Gallery themes, in display order. The page calls them topics. Their ids appear in links. */
 import type { ThemeInfo } from '../sim-core/lesson/lesson.ts';
 
+/** The gallery starts with these themes, as a course does. A family declares them. */
+export const FIRST_THEMES: readonly string[] = ['time', 'replication'];
+
 export const THEMES: readonly ThemeInfo[] = [
   {
     theme: 'conflicts',

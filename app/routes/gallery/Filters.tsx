@@ -1,14 +1,12 @@
-/** Gallery filters: a search field, a topic menu and a button for each system. */
+/** Gallery filters: a search field, a button for each system, and the topic that a link named. */
 import { ToggleGroup } from 'radix-ui';
-import { CARDS, SYSTEMS, THEMES } from '../../../scenarios/cards.ts';
-import { MODELS_ID } from '../../../sim-core/lesson/model-id.ts';
-import { LensIcon } from '../../ui/controls/icons.tsx';
+import { SYSTEMS } from '../../../scenarios/cards.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { CloseIcon, LensIcon } from '../../ui/controls/icons.tsx';
 import { galleryFilter, type GalleryFilter } from '../../session/gallery-filter.ts';
-import { groupByTheme } from '../../session/themes.ts';
+import { themeTitle } from '../../session/themes.ts';
 import styles from './gallery.module.css';
 import controls from '../../ui/style/controls.module.css';
-
-const TOPICS = [...groupByTheme(CARDS), ...THEMES.filter(({ theme }) => theme === MODELS_ID)];
 
 export function Filters({ words, theme, system }: GalleryFilter) {
   return (
@@ -25,19 +23,11 @@ export function Filters({ words, theme, system }: GalleryFilter) {
           onChange={({ target }) => galleryFilter.setState({ words: target.value })}
         />
       </label>
-      <select
-        aria-label="Topic"
-        className={controls['field']}
-        value={theme ?? ''}
-        onChange={({ target }) => galleryFilter.setState({ theme: target.value || null })}
-      >
-        <option value="">All topics</option>
-        {TOPICS.map((topic) => (
-          <option key={topic.theme} value={topic.theme}>
-            {topic.title}
-          </option>
-        ))}
-      </select>
+      {theme !== null && (
+        <Button title="Show all topics" onClick={() => galleryFilter.setState({ theme: null })}>
+          {`Topic: ${themeTitle(theme)}`} <CloseIcon />
+        </Button>
+      )}
       <SystemButtons system={system} />
     </div>
   );
