@@ -1,6 +1,7 @@
-/** Course list. Shows the two built-in courses and those opened on this device. */
+/** Course list. Shows the featured courses and those opened on this device. */
 import { useStore } from 'zustand';
 import { COURSES } from '../../../scenarios/courses/all.ts';
+import { SEMESTER } from '../../../scenarios/courses/semester.ts';
 import { count } from '../../../sim-core/base/format.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { course, leaveCourse } from '../../session/course.ts';
@@ -20,6 +21,11 @@ export interface CoursesProps {
 
 export function Courses({ error }: CoursesProps) {
   const { opened } = useStore(packs);
+  const openId = useStore(course, ({ open }) => open?.id);
+  // The second fourteen-week course has a card only while the user is taking it.
+  const featured = COURSES.filter((pack) => pack !== SEMESTER || pack.id === openId).filter(
+    ({ id }) => !opened.some((one) => one.id === id),
+  );
   return (
     <>
       {error !== null && <ErrorNotice sentence={error} />}
@@ -32,11 +38,9 @@ export function Courses({ error }: CoursesProps) {
         <a href="#/assignments">coding assignments</a>.
       </p>
       <ul className={styles['courses']}>
-        {[...opened, ...COURSES.filter(({ id }) => !opened.some((one) => one.id === id))].map(
-          (pack) => (
-            <CourseCard key={pack.id} pack={pack} />
-          ),
-        )}
+        {[...opened, ...featured].map((pack) => (
+          <CourseCard key={pack.id} pack={pack} />
+        ))}
       </ul>
       <RemovalNotice />
       <section aria-labelledby="for-teachers">
@@ -44,7 +48,9 @@ export function Courses({ error }: CoursesProps) {
         <p>
           To make your own course, pick lessons, put them in order, and add your notes and
           questions. Students open the course from a file or a link, and submit their answers the
-          same way.
+          same way. You can also teach from{' '}
+          <a href={`#/teach?course=${SEMESTER.id}`}>a course built around real systems</a>, which
+          has weekly tasks and model answers.
         </p>
         <p>
           A student who reads this page’s source can find the answers to the lessons’ questions.
