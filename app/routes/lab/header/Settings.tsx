@@ -30,11 +30,19 @@ export function Settings({ run }: { readonly run: OpenRun }) {
       className={headers['popover']}
       aria-label="Settings"
       align="start"
+      onOpenAutoFocus={keepKeyboardClosed}
       onEscapeKeyDown={keepOpenWhileTyping}
     >
       <SettingsContent run={run} />
     </PopupButton>
   );
+}
+
+/** On a touch screen, focusing the seed field would cover the settings with the keyboard. */
+function keepKeyboardClosed(event: Event): void {
+  if (!matchMedia('(pointer: coarse)').matches) return;
+  event.preventDefault();
+  if (event.target instanceof HTMLElement) event.target.focus();
 }
 
 /** Escape first discards typed text. A second Escape closes the popover. */
