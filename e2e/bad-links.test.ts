@@ -5,6 +5,7 @@
 import { expect } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { test } from './fixtures.ts';
+import { typeSeed } from './header-actions.ts';
 import { getFingerprint, open } from './page-actions.ts';
 
 const GOOD = '#/store/put-versus-update?variant=both-put&seed=5';
@@ -104,8 +105,7 @@ test('an event that is not in the run is reported, and the run is shown', async 
 test('typing an invalid seed shows an error and keeps the run', async ({ page }) => {
   await open(page, GOOD);
   const before = await getFingerprint(page);
-  await page.getByRole('textbox', { name: 'seed' }).fill('-3');
-  await page.getByRole('textbox', { name: 'seed' }).press('Enter');
+  await typeSeed(page, '-3');
   await expect(page.getByRole('alert')).toContainText('not “-3”');
   expect(await getFingerprint(page)).toBe(before);
 });

@@ -12,6 +12,9 @@ test('the home page offers the tour, six lessons and folded topics', async ({ pa
   await expect(starters(page)).toHaveCount(6);
   await expect(starters(page).first()).toContainText(/Lost update.*Beginner.*Not answered/);
   await expect(catalogue(page).getByRole('button', { expanded: false })).toHaveCount(10);
+  const topics = catalogue(page).getByRole('heading', { level: 3 });
+  await expect(topics.nth(0)).toHaveText(/^Clocks/);
+  await expect(topics.nth(1)).toHaveText(/^Replication/);
   await expect(catalogue(page).locator('canvas')).toHaveCount(0);
 });
 
@@ -82,8 +85,10 @@ test('the system filter shows only that system, and is kept in the URL', async (
   await expect(page.getByRole('radio', { name: 'Raft' })).toBeChecked();
   await expect(cards(page).first()).toBeVisible();
   await expect(catalogue(page).locator('a:not([href^="#/raft/"])')).toHaveCount(0);
-  await topic(page).selectOption('Scatter-gather');
+  await open(page, '#/?theme=gathering&system=raft');
   await expect(page.getByText('This system has no lesson in this topic.')).toBeVisible();
+  await topic(page).click();
+  await expect(page).toHaveURL(/#\/\?system=raft$/);
 });
 
 test('a subject without a lesson is reported, with related lessons', async ({ page }) => {
@@ -126,9 +131,8 @@ test('a search without results suggests other words', { tag: '@smoke' }, async (
 });
 
 test('the theme and search survive a reload and Back', async ({ page }) => {
-  await open(page);
+  await open(page, '#/?theme=consensus');
   const before = await page.evaluate(() => history.length);
-  await topic(page).selectOption('Consensus');
   await search(page).pressSequentially('lock');
   await expect(page).toHaveURL(/#\/\?theme=consensus&find=lock$/);
   expect(await page.evaluate(() => history.length)).toBe(before);
@@ -168,7 +172,7 @@ function search(page: Page) {
 }
 
 function topic(page: Page) {
-  return page.getByRole('combobox', { name: 'Topic' });
+  return page.getByRole('button', { name: /^Topic: / });
 }
 
 function starters(page: Page) {
@@ -186,7 +190,7 @@ function cards(page: Page) {
 async function expectLock(page: Page): Promise<void> {
   await waitForIdle(page);
   await expect(search(page)).toHaveValue('lock');
-  await expect(topic(page)).toHaveValue('consensus');
+  await expect(topic(page)).toHaveText('Topic: Consensus');
   await expect(cards(page)).toHaveText(['A lock and a lost reply']);
 }
 

@@ -1,7 +1,8 @@
 /** The majorities panel, in a run that removes two servers at once. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { chooseVariant, openTables, waitForIdle, open, verdict } from './page-actions.ts';
+import { chooseVariant } from './header-actions.ts';
+import { openTables, waitForIdle, open, verdict } from './page-actions.ts';
 
 test('stepping through the presented story shows the two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show&present&time=0');

@@ -1,9 +1,10 @@
 /** `lightcone open` with another tool's files, and the exports of the Share dialog. */
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { freshTest, test } from './fixtures.ts';
+import { openExport } from './header-actions.ts';
 import { open } from './page-actions.ts';
 
 const HISTORY = `{:process 0, :type :invoke, :f :add, :value 2}
@@ -20,12 +21,12 @@ freshTest(
       child.stdin.end(HISTORY);
       const [greeting] = await once(child.stdout, 'data');
       await page.goto(/http\S+/.exec(String(greeting))?.[0] ?? '');
-      await chooseTab(page, 'Mermaid');
+      await openExport(page, 'Mermaid');
       const diagram = page.getByRole('textbox', { name: 'Diagram' });
       await expect(diagram).toHaveValue(/read: returns 0[^]*not linearizable/);
       await page.getByRole('radio', { name: 'This view' }).click();
       await expect(diagram).toHaveValue(/read: returns 0[^]*The events from/);
-      await page.getByRole('tab', { name: 'Jepsen' }).click();
+      await page.getByRole('radio', { name: 'Jepsen' }).click();
       await expect(
         page.getByRole('paragraph').filter({ hasText: '--model counter' }),
       ).toBeVisible();
@@ -37,7 +38,7 @@ freshTest(
 
 test('a lesson’s history downloads as EDN, with its initial value', async ({ page }) => {
   await open(page, '#/store/counter?seed=7');
-  await chooseTab(page, 'Jepsen');
+  await openExport(page, 'Jepsen');
   const downloading = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the history' }).click();
   const download = await downloading;
@@ -46,8 +47,3 @@ test('a lesson’s history downloads as EDN, with its initial value', async ({ p
     /\{:index 0, .*:write, :value "10"/,
   );
 });
-
-async function chooseTab(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('tab', { name }).click();
-}

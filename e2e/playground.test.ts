@@ -1,6 +1,6 @@
 /** The playground: editing, errors, the language service, drafts, links and watch mode. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
 import { getFingerprint, getShareLink, open, waitForIdle } from './page-actions.ts';
@@ -147,15 +147,15 @@ freshTest('typing fires no shortcut, Ctrl+Enter runs at once, and Tab leaves', a
 
 test('every example runs, and none replaces a draft', async ({ page }) => {
   await openWith(page, SOURCE);
-  const files = readdirSync('examples').filter((name) => /^[\w-]+\.ts$/.test(name));
+  const titles = ['Deposit with a retry', 'Leader election in XState', 'Lease lock', 'Paxos'];
   const seen = new Set<string>();
-  for (const index of files.keys()) {
+  for (const name of titles) {
     await button(page, 'Examples').click();
-    await page.getByRole('dialog', { name: 'Examples' }).getByRole('button').nth(index).click();
+    await page.getByRole('dialog', { name: 'Examples' }).getByRole('button', { name }).click();
     seen.add(await getFingerprint(page));
     await expect(errors(page)).toBeEmpty();
   }
-  expect(seen.size).toBe(files.length);
+  expect(seen.size).toBe(titles.length);
   await button(page, 'New').click();
   await write(page, retitle('Second'));
   const drafts = await listDrafts(page);

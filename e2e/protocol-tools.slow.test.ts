@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { checkInPage, getState, openLink } from './automation.ts';
 import { test } from './fixtures.ts';
+import { chooseNewSeed, openExport } from './header-actions.ts';
 import { BRIEF, open, waitForIdle } from './page-actions.ts';
 
 const CODE = deflateRawSync(readFileSync('examples/two-phase-commit.ts')).toString('base64url');
@@ -23,7 +24,7 @@ async function expectNoError(page: Page): Promise<void> {
 
 test('seeds, Back, comparison, the inspector and check work', async ({ page }) => {
   const { fingerprint } = await getState(page);
-  await page.getByRole('button', { name: /New seed|Next seed/ }).click();
+  await chooseNewSeed(page);
   await expect(page).toHaveURL(/seed=2/);
   await page.goBack();
   await expect(page.locator('body')).toHaveAttribute('data-fingerprint', fingerprint ?? '');
@@ -45,8 +46,7 @@ test('Explore works', async ({ page }) => {
 
 test('a saved run asks again in another browser, and a recording has no code', async ({ page }) => {
   const { fingerprint } = await getState(page);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('tab', { name: 'File' }).click();
+  await openExport(page, 'File');
   const files: string[] = [];
   for (const name of ['Download lightcone-run.json', 'Save the recording']) {
     const download = page.waitForEvent('download');

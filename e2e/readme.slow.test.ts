@@ -4,6 +4,7 @@ import { exec } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { plainTest, test } from './fixtures.ts';
+import { expectSeed } from './header-actions.ts';
 import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts';
 
 const lessons = readFileSync('docs/lessons.md', 'utf8');
@@ -37,7 +38,7 @@ test('the links in docs/lessons.md open as described', async ({ page }) => {
   await expect(page.getByRole('complementary', { name: 'Story' })).toContainText(text);
 
   await open(page, shared);
-  await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('19');
+  await expectSeed(page, 19);
   await waitForIdle(page);
   expect(new URL(page.url()).hash).toContain('at=40');
 });

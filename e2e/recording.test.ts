@@ -28,7 +28,7 @@ test('a recording opens in the lab, with search, causes and tables', async ({ pa
 });
 
 test('buttons, menus and keys that would rerun a recording are absent', async ({ page }) => {
-  for (const name of ['New seed', 'Compare', 'Story']) {
+  for (const name of ['Settings', 'Compare', 'Story']) {
     await expect(page.getByRole('button', { name })).toHaveCount(0);
   }
   await expect(page.getByText(/^Click a .*message/)).toHaveCount(0);

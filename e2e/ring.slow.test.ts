@@ -1,9 +1,9 @@
 /** The ring family's main case, in which a member crashes while the ring is resized. */
 import { expect, type Page } from '@playwright/test';
 import { freshTest } from './fixtures.ts';
+import { chooseVariant } from './header-actions.ts';
 import {
   dockInspector,
-  openTables,
   waitForIdle,
   getFingerprint,
   open,
@@ -14,8 +14,7 @@ import {
 freshTest(
   'a user crashes a member in phase 1, in the original ring and in the fixed one',
   async ({ page }) => {
-    await open(page, '#/ring/resize?variant=as-written&seed=5&at=40');
-    await openTables(page);
+    await open(page, '#/ring/resize?variant=as-written&seed=5&at=40&show=topology');
     await dockInspector(page);
     await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
 
@@ -32,8 +31,7 @@ freshTest(
     await expect(ring.getByRole('button', { name: 'Master phase 1' })).toBeVisible();
     const stuck = { link: await getShareLink(page), fingerprint: await getFingerprint(page) };
 
-    await page.getByRole('combobox', { name: 'variant' }).selectOption({ label: 'retransmission' });
-    await waitForIdle(page);
+    await chooseVariant(page, 'retransmission');
     await page.keyboard.press('End');
     await expect(ring.getByRole('heading')).toHaveText('All 24 jobs are done, each once');
     const repaired = { link: await getShareLink(page), fingerprint: await getFingerprint(page) };

@@ -7,6 +7,7 @@ import { parse, type AnyNode } from 'acorn';
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { freshTest, plainTest } from './fixtures.ts';
+import { pickFile, typeSeed } from './header-actions.ts';
 import { waitForIdle, open } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
@@ -24,7 +25,7 @@ const ROUTES: readonly string[] = [
   '#/store/nothing',
 ];
 
-const OVERLAYS = ['Share', 'Help', 'Parameters'];
+const OVERLAYS = ['Share', 'Help', /^Settings/];
 
 const POLICY =
   "default-src 'self'; script-src 'self'; style-src 'self'; frame-src 'self'; " +
@@ -151,8 +152,7 @@ freshTest('typed input is treated as text', async ({ page }) => {
   await expect(page.getByText(/^No lesson matches/)).toBeVisible();
   await expectHarmless(page);
   await navigate(page, LAB);
-  await page.getByRole('textbox', { name: 'seed' }).fill(HOSTILE);
-  await page.getByRole('textbox', { name: 'seed' }).press('Enter');
+  await typeSeed(page, HOSTILE);
   await expect(page.getByRole('alert')).toContainText('The seed must be a whole number');
   await expectHarmless(page);
 });
@@ -170,7 +170,7 @@ freshTest('input from a file is treated as text', async ({ page }) => {
   ]) {
     const chooser = page.waitForEvent('filechooser');
     await open(page, '#/');
-    await page.getByRole('button', { name: 'Open a file' }).click();
+    await pickFile(page);
     const buffer = Buffer.from(JSON.stringify(file));
     await (await chooser).setFiles({ name: `${HOSTILE.slice(0, 40)}.json`, mimeType: '', buffer });
     await expectHarmless(page);

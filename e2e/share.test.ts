@@ -3,6 +3,7 @@ import { expect, type Download, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
+import { expectSeed, openExport, openShareTab, pickFile } from './header-actions.ts';
 import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict';
@@ -53,6 +54,20 @@ test('a user configures an embed and previews it', async ({ page }) => {
   await expect(frame.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 });
 
+test('the link, the image and the embed keep the open step', async ({ page }) => {
+  await open(page, '#/store/put-versus-update?variant=both-update&seed=1&story.step=2');
+  const dialog = await openShareTab(page, 'Link');
+  await expect(dialog.getByRole('tab')).toHaveText(['Link', 'Image', 'Embed', 'Export']);
+  await expect(dialog.getByRole('textbox', { name: 'Link' })).toHaveValue(/story\.step=2/);
+  await dialog.getByRole('tab', { name: 'Image' }).click();
+  await expect(dialog.getByRole('radio', { name: 'This step' })).toBeChecked();
+  await dialog.getByRole('tab', { name: 'Embed' }).click();
+  const snippet = dialog.getByRole('textbox', { name: 'Embed' });
+  await expect(snippet).toHaveValue(/story\.step=2/);
+  await dialog.getByRole('radio', { name: 'From the beginning' }).click();
+  await expect(snippet).not.toHaveValue(/story\.step/);
+});
+
 test('the image and the embed of a comparison include both runs', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=7&with-variant=both-update');
   const dialog = await openShareTab(page, 'Image');
@@ -73,13 +88,13 @@ test('the image and the embed of a comparison include both runs', async ({ page 
 test('a saved run file opens again, by button and by drag and drop', async ({ page }) => {
   await open(page, `${RACE}&at=30`);
   const fingerprint = await getFingerprint(page);
-  await openShareTab(page, 'File');
+  await openExport(page, 'File');
   const file = await downloadFile(page, 'Download lightcone-run.json');
   expect(file.name).toBe('lightcone-run.json');
 
   await open(page, '#/');
   const chooser = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: 'Open a file' }).click();
+  await pickFile(page);
   await (await chooser).setFiles({ name: 'run.json', mimeType: '', buffer: file.bytes });
   await expect(page.getByText('replayed exactly')).toBeVisible();
   expect(await getFingerprint(page)).toBe(fingerprint);
@@ -87,7 +102,7 @@ test('a saved run file opens again, by button and by drag and drop', async ({ pa
   await drop(page, '{"format":"lightcone-run","version":9}');
   await expect(page.getByRole('alert')).toContainText('created by a newer version of Lightcone');
   await drop(page, file.text.replace('"seed": 1', '"seed": 2').replace(/"fingerprint".*\n/, ''));
-  await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('2');
+  await expectSeed(page, 2);
   await expect(page.getByRole('alert')).toBeHidden();
   await waitForIdle(page);
 });
@@ -97,21 +112,20 @@ freshTest('UTF-16 files and percent-encoded links open', async ({ page }) => {
   await open(page, '#/');
   const utf16 = Buffer.from(`\ufeff${JSON.stringify(run)}`, 'utf16le');
   const chooser = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: 'Open a file' }).click();
+  await pickFile(page);
   await (await chooser).setFiles({ name: 'run.json', mimeType: '', buffer: utf16 });
-  const seed = page.getByRole('textbox', { name: 'seed' });
-  await expect(seed).toHaveValue('3');
+  await expectSeed(page, 3);
 
   await drop(page, '{"format": "lightcone-run",\n"version": }');
   await expect(page.getByRole('alert')).toContainText('Line 2, column 12');
   await open(page, '#%2Fstore%2Fcounter%3Fseed%3D4');
-  await expect(seed).toHaveValue('4');
+  await expectSeed(page, 4);
 });
 
 test('the share tabs and the event search pass axe', async ({ page }) => {
   await open(page, RACE);
   const dialog = await openShareTab(page, 'Image');
-  for (const tab of ['Image', 'File']) {
+  for (const tab of ['Image', 'Export']) {
     await dialog.getByRole('tab', { name: tab }).click();
     await expectNoAxeViolations(page);
   }
@@ -125,13 +139,6 @@ test('the share tabs and the event search pass axe', async ({ page }) => {
 async function expectNoAxeViolations(page: Page): Promise<void> {
   await waitForIdle(page);
   expect(await findAxeViolations(page)).toEqual([]);
-}
-
-async function openShareTab(page: Page, tab: string) {
-  await page.getByRole('button', { name: 'Share' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Share this run' });
-  await dialog.getByRole('tab', { name: tab }).click();
-  return dialog;
 }
 
 async function downloadFile(page: Page, button: string) {

@@ -69,9 +69,9 @@ test('a user sees queued messages and jumps to where one was queued', async ({ p
 });
 
 test('a user sees two lists in use and jumps to a job that ran twice', async ({ page }) => {
-  await open(page, RING);
-  await openTables(page);
-  const ring = page.getByRole('region', { name: 'Ring' });
+  // The ring was once a table, and such links open it in the topology.
+  await open(page, `${RING}&tab=store`);
+  const ring = page.getByRole('region', { name: 'Topology' }).getByRole('region', { name: 'Ring' });
   await expect(ring.getByRole('heading')).toHaveText(/^Two lists are in use/);
   await expect(ring.getByRole('row', { name: /^A / })).toContainText('A B C');
   await ring.getByRole('button', { name: 'Job 9: run by A and D' }).press('Enter');

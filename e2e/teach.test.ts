@@ -135,7 +135,11 @@ freshTest(
 );
 
 test('the semester course has goals, readings, notes and model answers', async ({ page }) => {
-  await open(page, '#/teach?course=semester');
+  await open(page, '#/teach');
+  await expect(page.getByRole('heading', { name: /^Distributed systems/ })).toHaveText([
+    /syllabus/,
+  ]);
+  await page.getByRole('link', { name: 'a course built around real systems' }).click();
   const week = page.getByRole('listitem').filter({ hasText: '2. Check, then act' });
   await expect(week).toContainText(/Goals: .*To submit: /s);
   await week.getByText(/^Readings/).click();

@@ -1,8 +1,9 @@
 /** The wait-for graph. Covers a deadlocked pool, an expired lease and two blocking sends. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { chooseVariant } from './header-actions.ts';
 import { chooseSpeed } from './lab-actions.ts';
-import { chooseVariant, waitForIdle, open, verdict } from './page-actions.ts';
+import { open, verdict } from './page-actions.ts';
 
 const POOL = '#/queries/pool-deadlock?variant=any-order&seed=1&tab=waits&at=0';
 const LEASE = '#/locks/lease?variant=lease&seed=2&tab=events';
@@ -24,8 +25,7 @@ test('a user sees a pool deadlock, adds a thread, and runs dependencies first', 
   const threads = page.getByRole('group', { name: 'Threads of A' });
   await expect(threads.getByRole('listitem')).toHaveText(['Q1 (waiting)', 'Q2 (waiting)']);
 
-  await page.getByRole('radio', { name: 'one more thread and query' }).click();
-  await waitForIdle(page);
+  await chooseVariant(page, 'one more thread and query');
   await page.keyboard.press('End');
   await expect(verdict(page, 'deadlock')).toBeVisible();
   await expect(threads.getByRole('listitem')).toHaveText([
@@ -36,8 +36,7 @@ test('a user sees a pool deadlock, adds a thread, and runs dependencies first', 
   await page.getByRole('tab', { name: 'Waits' }).click();
   await expect(graphHeading(page)).toHaveText(/^D, Q\d, Q\d and Q\d wait in a cycle$/);
 
-  await page.getByRole('radio', { name: 'dependencies first' }).click();
-  await waitForIdle(page);
+  await chooseVariant(page, 'dependencies first');
   await page.keyboard.press('End');
   await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await expect(graphHeading(page)).toHaveText('Nothing is blocked');
