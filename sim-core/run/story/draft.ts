@@ -36,7 +36,7 @@ export class StoryDraft {
     if (!wording) return;
     const beat = { ...toBeat(place.event, wording), ...place };
     const isVague = MESSAGE_KINDS.includes(this.trace.kind(place.event));
-    this.offer(beat, isVague && this.beats.some(({ text }) => text === beat.text) ? 0 : limit);
+    this.offer(beat, isVague && this.hasText(beat.text) ? 0 : limit);
   }
 
   /** Like `offerEvent`, but prefers a result of the same handler to a message or a state. */
@@ -59,6 +59,10 @@ export class StoryDraft {
     if (beat && !beat.isAboutClaim)
       this.replace(beat, { ...addSentence(beat, sentence), ...fields });
     return beat !== undefined && !beat.isAboutClaim;
+  }
+
+  hasText(text: string): boolean {
+    return this.beats.some((beat) => beat.text === text);
   }
 
   findInHandler(event: number): LocatedBeat | undefined {

@@ -1,6 +1,7 @@
 /** Sentences for the facts that protocols report, in the present tense and with display names. */
 import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
+import { formatShortData } from '../../base/packed.ts';
 import { displayValues } from '../../trace/display-message.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { describeUserFact } from '../../trace/user-events.ts';
@@ -19,6 +20,11 @@ export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | nu
   }
   const words = trace.data.guide?.words;
   const fields = getFields(displayValues(data, words));
+  // A model reports its own state to its claims as a belief about itself.
+  if (type === 'believes' && fields['about'] === event.node) {
+    const state = formatShortData(fields['value'] ?? null);
+    return { actor: event.node, action: `reports its state: ${state}` };
+  }
   const action = getOwn(ACTIONS, type)?.(fields, words?.term ?? 'term');
   if (action === undefined) return null;
   const { by: party, watcher } = fields;
@@ -56,7 +62,7 @@ const ACTIONS: Readonly<Record<string, (fact: Fields, term: string) => string>> 
   believes: ({ about, value = null }) => `believes that ${show(about)} ${toPredicate(value)}`,
   noticed: ({ about, value = null }) =>
     value === null
-      ? `notices that its view of “${show(about)}” is out of date`
+      ? `notices that it was wrong about “${show(about)}”`
       : `notices ${show(about)}: ${show(value)}`,
 };
 

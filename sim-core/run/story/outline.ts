@@ -45,6 +45,7 @@ export function listOutline(trace: Trace): number[] {
 function isFault(trace: Trace, event: number): boolean {
   const kind = trace.kind(event);
   if (kind === 'lose' || kind === 'duplicate') return ['loss', ''].includes(trace.why(event));
+  if (kind === 'weather') return String(getFields(trace.event(event).data)['rules']) !== '';
   if (kind === 'linkDown') return trace.cause(event) < 0 && trace.kind(event - 1) !== kind;
   return isFaultEvent(kind) && (trace.at(event) > 0 || kind === 'crash' || kind === 'partition');
 }

@@ -64,6 +64,8 @@ interface Telling extends StorySource {
 
 /** The outline fills a story up to this many steps. */
 const OUTLINE_STEPS = { lesson: 5, protocol: 8, witness: 3 } as const;
+/** In an outline, a longer description of a protocol's step is cut down to its message. */
+const MAX_STEP_LENGTH = 160;
 /** The number of a witness's last events that a lesson's generated story tells. */
 const WITNESS_STEPS = 6;
 
@@ -71,7 +73,7 @@ function tellUneditedRun(telling: Telling): void {
   const { story, run, draft, isLesson } = telling;
   const matched = matchBeats(story, run, () => true);
   for (const { told } of matched) if (told) draft.add(told);
-  const isSparse = draft.length < 2 || (draft.length < 3 && draft.length < story.length);
+  const isSparse = draft.length < 2;
   const worst = findWorst(telling);
   if (!isLesson) tellWitness(telling, worst);
   const end = worst?.witness.at(-1);
@@ -232,8 +234,10 @@ function fillOutline({ trace, draft, isLesson }: Telling, verdict?: TonedVerdict
     if (draft.length >= limit) return;
     const position = steps.findIndex((step) => step.event === event);
     const step = trace.kind(event) === 'deliver' ? steps[position] : undefined;
-    if (!step) draft.offerEvent({ event }, limit);
-    else draft.offer(tellStep(trace, event, describeStepUntil(trace, step, steps[position + 1])));
+    const whole = step ? describeStepUntil(trace, step, steps[position + 1]) : '';
+    const isBrief = whole !== '' && whole.length <= MAX_STEP_LENGTH;
+    const sentence = isBrief ? whole : describeEvent(trace, event)?.sentence;
+    if (sentence && !draft.hasText(`${sentence}.`)) draft.offer(tellStep(trace, event, sentence));
   }
 }
 
