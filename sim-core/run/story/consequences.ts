@@ -2,6 +2,7 @@
  * Consequences of edits: the milestones that differ from those of the unedited run. All edits are
  * compared together, so a sentence never says which of several edits was the cause.
  */
+import { getFields } from '../../base/fields.ts';
 import { formatTime } from '../../base/time.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
@@ -79,7 +80,10 @@ function describeMilestone(trace: Trace, milestone: Milestone, other?: Milestone
   const { event, operation, nth } = milestone;
   const { sentence = '', label = '' } = describeEvent(trace, event.index) ?? {};
   if (!operation) {
-    return { sentence: nth > 1 ? `${sentence} a ${formatPosition(nth)} time` : sentence, label };
+    return {
+      sentence: nth > 1 ? `${sentence}, for the ${formatPosition(nth)} time` : sentence,
+      label,
+    };
   }
   // The name must also identify the operation in the other run.
   const isRepeated = operation.isRepeated || (other?.operation?.isRepeated ?? false);
@@ -98,9 +102,20 @@ function describeContrast(differences: Differences, { now, was }: Change, withou
     return `, ${formatTime(Math.abs(by))} ${by > 0 ? 'later' : 'earlier'} than ${without}`;
   }
   if (now.operation) return `; ${without} it is never called`;
-  const rival = differences.missing.find(({ topic }) => topic === now.topic);
+  const rival = findRival(differences, now);
   if (!rival) return now.kind === 'role' ? '' : `; ${without} it does not`;
   return `; ${without}, ${continueWith(describeMilestone(differences.unedited, rival).sentence)}`;
+}
+
+/** Returns what the unedited run has in place of a new milestone. A mark prefers its own label. */
+function findRival({ missing, changed }: Differences, now: Milestone): Milestone | undefined {
+  const getLabel = ({ event }: Milestone) => getFields(event.data)['label'];
+  const rivals = missing.filter(({ topic }) => topic === now.topic);
+  const labels = new Set(changed.map((one) => one.now.topic === now.topic && getLabel(one.now)));
+  return (
+    rivals.find((rival) => getLabel(rival) === getLabel(now)) ??
+    rivals.find((rival) => !labels.has(getLabel(rival)))
+  );
 }
 
 /** A sentence starts with a node's name, which keeps its case, or with "At". */

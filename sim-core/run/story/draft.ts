@@ -35,8 +35,7 @@ export class StoryDraft {
     const wording = describeEvent(this.trace, place.event);
     if (!wording) return;
     const beat = { ...toBeat(place.event, wording), ...place };
-    const isVague = MESSAGE_KINDS.includes(this.trace.kind(place.event));
-    this.offer(beat, isVague && this.hasText(beat.text) ? 0 : limit);
+    this.offer(beat, this.hasText(beat.text) ? 0 : limit);
   }
 
   /** Like `offerEvent`, but prefers a result of the same handler to a message or a state. */
@@ -59,6 +58,10 @@ export class StoryDraft {
     if (beat && !beat.isAboutClaim)
       this.replace(beat, { ...addSentence(beat, sentence), ...fields });
     return beat !== undefined && !beat.isAboutClaim;
+  }
+
+  hasEvent(event: number): boolean {
+    return this.beats.some((beat) => beat.event === event);
   }
 
   hasText(text: string): boolean {

@@ -1,9 +1,10 @@
 /** Generated sentences for single events. Each states only what its event records. */
 import { getFields, isObject } from '../../base/fields.ts';
 import { capitalise } from '../../base/format.ts';
+import type { Json } from '../../base/json.ts';
 import { shorten } from '../../base/packed.ts';
 import { formatTime } from '../../base/time.ts';
-import { displayTimer } from '../../trace/display-message.ts';
+import { displayTimer, formatBriefly } from '../../trace/display-message.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { describeCause, findGuidePhrase, formatValue } from '../describe-steps.ts';
 import { getActor, getMessageName } from '../describe-steps.ts';
@@ -68,6 +69,10 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
 /** A qualified type such as `kvs.setroot` adds nothing to its summary. */
 export function nameMessage(event: DisplayEvent): string {
   const { type = '', short = '' } = event.said ?? {};
+  // A summary gives only the keys of an object, which would read as its values.
+  const isKeys = (value: Json): boolean =>
+    isObject(value) && !('op' in value) && short.endsWith(` ${formatBriefly(value)}`);
+  if (Object.values(getFields(event.data)).some(isKeys)) return type;
   return type.includes('.') && short !== '' ? short : getMessageName(event);
 }
 

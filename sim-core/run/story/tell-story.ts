@@ -200,7 +200,7 @@ function tellVerdict(telling: Telling, verdict: TonedVerdict, turn = '', since =
   if (draft.extend(event, text, fields)) return;
   // The witness of an event that never happens is wherever the run ends.
   const isArbitrary = verdict.kind === 'eventually' && verdict.outcome !== 'holds';
-  const wording = isArbitrary ? null : describeEvent(trace, event);
+  const wording = isArbitrary || draft.hasEvent(event) ? null : describeEvent(trace, event);
   const beat = wording
     ? addSentence(toBeat(event, wording), text)
     : { event, text, label: labelVerdict(trace, verdict) };
