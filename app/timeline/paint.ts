@@ -68,6 +68,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.annotations.paintWords,
   MARKS.notes.paint,
   MARKS.captions.paint,
+  MARKS.finalValues.paint,
   MARKS.steps.paint,
   MARKS.lasso.paintWords,
   MARKS.culprit.paint,

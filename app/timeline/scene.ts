@@ -20,6 +20,7 @@ import { divergence } from './marks/divergence.ts';
 import { dots } from './marks/dots.ts';
 import { drops } from './marks/drops.ts';
 import { executions } from './marks/executions.ts';
+import { finalValues } from './marks/final-values.ts';
 import { faults } from './marks/faults.ts';
 import { previousRun } from './marks/previous-run.ts';
 import { held } from './marks/stored-values.ts';
@@ -55,6 +56,7 @@ export const MARKS = {
   lasso,
   races,
   steps,
+  finalValues,
   dots,
   profiles,
   bars,

@@ -168,8 +168,8 @@ function buildReport(scenario: Scenario, shortest: MinimizeReport) {
   const { spec, claim, steps, search, isProven, isGivenUp } = shortest;
   const { result, verdict, trace, ...described } = replayExample(scenario, shortest, steps.length);
   const { events, fingerprint } = result;
-  // On a linear time axis, a few quick steps after a long wait are hard to see.
-  const view = { claim, axis: 'warped' };
+  // The Story axis gives each step a column.
+  const view = { claim, axis: 'story' };
   return {
     scenario: spec.scenario,
     variant: spec.variant,

@@ -10,6 +10,7 @@
  */
 import type { Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
+import type { ClaimRead } from '../trace/columns.ts';
 import type {
   EventKinds,
   Recorder,
@@ -95,6 +96,8 @@ export interface Monitor extends RecorderNeeds {
    * equal states must judge every continuation equally (see `memory.ts`).
    */
   state?(): Json;
+  /** For a violated claim about states: what its condition read. Called after `verdict`. */
+  listReads?(): readonly ClaimRead[];
 }
 
 export interface RunEnd {
@@ -164,6 +167,8 @@ export interface Monitors {
   /** Like `recorder`, but with one recorder per claim, which needs only that claim's events. */
   listRecorders(outcomesOnly: boolean): Recorder[];
   verdicts(run: RunEnd): Verdict[];
+  /** Returns the state that the violated claims read. Call it after `verdicts`. */
+  listReads(): ClaimRead[];
 }
 
 /** Creates monitors for several claims. Pass every event to `see`, then call `verdicts`. */
@@ -186,6 +191,7 @@ export function createMonitors(claims: readonly Claim[]): Monitors {
         return { claim: name, kind, ...monitor.verdict(run) };
       });
     },
+    listReads: () => monitors.flatMap(({ monitor }) => monitor.listReads?.() ?? []),
   };
 }
 

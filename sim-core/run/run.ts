@@ -23,7 +23,7 @@ import { standardStepper, type Stepper } from '../kernel/stepper.ts';
 import { isBound, runWorld } from '../kernel/run-world.ts';
 import { BOUNDS } from '../kernel/world.ts';
 import type { Bounds, EndReason, FollowedSteps, RunOutcome, World } from '../kernel/world.ts';
-import type { NodeInfo, TraceData } from '../trace/columns.ts';
+import type { ClaimRead, NodeInfo, TraceData } from '../trace/columns.ts';
 import { recordFingerprint } from '../trace/fingerprint.ts';
 import { nodeInfo, recordTrace } from '../trace/record.ts';
 import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
@@ -227,7 +227,25 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
     trace: tracer && {
       ...tracer.finish(outcome.at, fingerprint?.marks ?? []),
       ...(cluster.guide && { guide: cluster.guide }),
+      ...describeForDiagram(spec, outcome.at, monitors.listReads()),
     },
+  };
+}
+
+/** The diagram has no room for more values. */
+const MAX_READS = 100;
+
+/** A lesson's timed run shows only what the lesson chose, because more could answer its question. */
+function describeForDiagram(
+  spec: RunSpec,
+  ends: Instant,
+  claimReads: readonly ClaimRead[],
+): Partial<TraceData> {
+  const isStepwise = findSteps(spec) !== null;
+  const showsReads = claimReads.length > 0 && (isStepwise || spec.code !== undefined);
+  return {
+    ...(isStepwise && { isStepwise, ends: (ends + 1) as Instant }), // A sum of whole microseconds.
+    ...(showsReads && { claimReads: claimReads.slice(0, MAX_READS) }),
   };
 }
 

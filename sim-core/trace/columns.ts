@@ -48,6 +48,24 @@ export interface TraceData {
   readonly guide?: Guide;
   /** Present if the trace comes from a recording that has annotations. */
   readonly annotations?: Annotations;
+  /**
+   * Set if the run follows a list of steps. Such a trace ends one microsecond after its run, so that
+   * the final state has a duration.
+   */
+  readonly isStepwise?: true;
+  /** The state that the violated claims of a user's protocol read. The diagram shows it. */
+  readonly claimReads?: readonly ClaimRead[];
+}
+
+/** A value in a node's state that a claim's condition read. */
+export interface ClaimRead {
+  readonly claim: string;
+  readonly node: NodeId;
+  readonly part: string;
+  /** A field of the part's context, or '' for the state of its machine. */
+  readonly field: string;
+  /** The value's name in the diagram. */
+  readonly name: string;
 }
 
 export interface NodeInfo {

@@ -34,6 +34,8 @@ export interface MachineChange {
   /** The context field that changed, or '' for the state itself. */
   readonly field: string;
   readonly value: Json;
+  /** Tells a removed field from a field whose value is null. */
+  readonly isRemoved?: true;
 }
 
 /** Returns a node's state at this event, or null before the node starts. */
@@ -107,7 +109,8 @@ export function listMachineChanges(
     const ref = getUint(states.value, row);
     const value = ref === 0 ? null : valueOf(ref);
     const lane = getUint(states.node, slot);
-    changes.push({ step: getUint(states.step, row), lane, part, field, value });
+    const change = { step: getUint(states.step, row), lane, part, field, value };
+    changes.push(ref === 0 ? { ...change, isRemoved: true } : change);
   });
   return changes;
 }

@@ -1,6 +1,6 @@
 /** Intervals during which a node held each value, such as `car = roadster`. */
 import type { Json } from '../base/json.ts';
-import { formatShortData } from '../base/packed.ts';
+import { formatData, formatShortData, shorten } from '../base/packed.ts';
 import { matchesFields, type Pattern } from '../kernel/pattern.ts';
 import { listMachineChanges, type MachineChange } from './states.ts';
 import type { TraceData } from './columns.ts';
@@ -30,10 +30,18 @@ export interface ValueInterval {
   readonly until: number;
   /** `car = roadster` */
   readonly text: string;
+  readonly value: Json;
 }
 
-/** Lists the intervals in step order. An empty or missing value has no interval. */
-export function findValueIntervals(data: TraceData, location: HeldValue): readonly ValueInterval[] {
+/**
+ * Lists the intervals in step order. An empty or missing value has no interval.
+ * @param keepsEmpty true to give `null`, `[]` and `{}` intervals too, while their node is up
+ */
+export function findValueIntervals(
+  data: TraceData,
+  location: HeldValue,
+  keepsEmpty = false,
+): readonly ValueInterval[] {
   const { part, path, fact, nodes } = location;
   const [field = '', ...inside] = path;
   const found: { -readonly [Field in keyof ValueInterval]: ValueInterval[Field] }[] = [];
@@ -46,16 +54,15 @@ export function findValueIntervals(data: TraceData, location: HeldValue): readon
     if (change.part !== part || change.field !== field || !(nodes?.includes(name) ?? true))
       continue;
     const value = valueAt(change.value, inside);
-    const text = formatLabel(
-      location,
-      (data.guide?.words?.isLiteral ? formatOwn : formatValue)(value),
-    );
+    const words = (data.guide?.words?.isLiteral ? formatOwnValue : formatValue)(value);
+    const isShown = keepsEmpty ? !change.isRemoved : !/^(?:null|\{\}|\[\])$/.test(words);
+    const text = isShown ? formatLabel(location, words) : '';
     const before = open.get(change.lane);
     if (before?.text === text) continue;
     if (before) before.until = change.step;
     open.delete(change.lane);
     if (text === '') continue;
-    const interval = { lane: change.lane, from: change.step, until: -1, text };
+    const interval = { lane: change.lane, from: change.step, until: -1, text, value };
     open.set(change.lane, interval);
     found.push(interval);
   }
@@ -94,8 +101,11 @@ function formatLabel({ name }: HeldValue, words: string): string {
   return words === '' || name === '' ? words : `${name} = ${words}`;
 }
 
-function formatOwn(value: Json): string {
-  return formatShortData(value).replace(/^(?:null|\{\}|\[\])$/, '');
+/** Formats a value of a user's protocol briefly. Words have no quotes: `{node: K1, version: 2}`. */
+export function formatOwnValue(value: Json, maxLength?: number): string {
+  const unquote = (quoted: string, text: string): string =>
+    formatShortData(text) === text ? text : quoted;
+  return shorten(formatData(value).replace(/"((?:[^"\\]|\\.)*)"/g, unquote), maxLength);
 }
 
 /** Empty values yield '', so that lanes do not show them. */

@@ -14,8 +14,11 @@ import type { TimeView } from './view.ts';
 /** A request for at least `width` pixels between two times. */
 export interface Demand extends TimeView {
   readonly width: number;
-  /** When space is short, text shrinks first, then ordinary messages, then key marks. */
-  readonly rank: 'key' | 'message' | 'text';
+  /**
+   * When space is short, text shrinks first, then ordinary messages, then key marks. A fixed demand
+   * neither shrinks nor grows.
+   */
+  readonly rank: 'fixed' | 'key' | 'message' | 'text';
 }
 
 export interface ElasticProblem {
@@ -125,6 +128,7 @@ function widenGaps(
 }
 
 function scaleDemand({ width, rank }: Demand, ease: number): number {
+  if (rank === 'fixed') return width;
   if (rank === 'text') return width * Math.min(ease * ease, 1 + (ease - 1) / 3);
   return width * (rank === 'key' && ease < 1 ? ease ** 0.3 : ease);
 }

@@ -11,7 +11,8 @@ import { createWarpedScale } from './warped.ts';
 export interface StoryPlan extends ElasticProblem {
   /**
    * Times of events that are drawn beside their instant, less than a microsecond away. A call
-   * between threads takes no time, and this gives its arrow a slope.
+   * between threads takes no time, and this gives its arrow a slope. In a run of steps, it gives
+   * simultaneous steps their own columns.
    */
   readonly spreadTimes: ReadonlyMap<number, number>;
 }
@@ -85,7 +86,7 @@ function findCompressed({ x, y }: PiecewiseLine, rates: Float64Array, plan: Stor
   const { demands, window } = plan;
   const demandRates = demands
     .filter(({ from, until }) => window.from <= from && from < until && until <= window.until)
-    .filter(({ rank }) => rank !== 'text')
+    .filter(({ rank }) => rank === 'key' || rank === 'message')
     .map(({ from, until }) => (until - from) / (interpolate(x, y, until) - interpolate(x, y, from)))
     .sort((a, b) => a - b);
   // Waits and the distances between steps are demands too, and slower than most messages.

@@ -51,8 +51,8 @@ export function listArrowSpans(
 const SPREAD = 0.5;
 
 /**
- * Returns drawing times for the events of each instant in which an arrow both leaves and arrives.
- * The order of events does not change. An instant is spread backwards, except at time 0.
+ * Returns drawing times for the events of each instant in which an arrow both leaves and arrives,
+ * or in which a run of steps takes several. The order of events does not change. An instant is spread backwards, except at time 0.
  */
 export function spreadInstants(trace: Trace, spans: readonly MessageSpan[]): Map<number, number> {
   const instant = spans.filter(({ sent, until, fate }) => {
@@ -60,11 +60,13 @@ export function spreadInstants(trace: Trace, spans: readonly MessageSpan[]): Map
   });
   const sentByArrival = new Map(instant.map(({ sent, until }) => [until, sent]));
   const times = new Map<number, number>();
-  for (const at of new Set(instant.map(({ sent }) => trace.at(sent)))) {
+  const stepStarts = findSimultaneousSteps(trace);
+  const starts = [...instant.map(({ sent }) => sent), ...stepStarts];
+  for (const at of new Set(starts.map((event) => trace.at(event)))) {
     const levels = new Map<number, number>();
     let level = 0;
     for (let event = trace.lastBefore(at - 1) + 1; event <= trace.lastBefore(at); event++) {
-      if (levels.get(sentByArrival.get(event) ?? -1) === level) level++;
+      if (stepStarts.has(event) || levels.get(sentByArrival.get(event) ?? -1) === level) level++;
       levels.set(event, level);
     }
     // Nothing is drawn before the run starts, so its first instant is spread forwards.
@@ -72,6 +74,20 @@ export function spreadInstants(trace: Trace, spans: readonly MessageSpan[]): Map
     for (const [event, own] of levels) times.set(event, start + (SPREAD * own) / level);
   }
   return times;
+}
+
+/** The events that start a step although they have a cause. A fault and a start have none. */
+const INPUTS = new Set(['deliver', 'timerFired', 'synced', 'restart', 'linkUp', 'lose', 'delay']);
+
+/** Returns the first event of each step that is at the same instant as the event before it. */
+function findSimultaneousSteps(trace: Trace): Set<number> {
+  const found = new Set<number>();
+  for (let event = 1; trace.data.isStepwise && event < trace.length; event++) {
+    if (trace.at(event) !== trace.at(event - 1)) continue;
+    const kind = trace.kind(event);
+    if (INPUTS.has(kind) || (trace.cause(event) < 0 && kind !== 'step')) found.add(event);
+  }
+  return found;
 }
 
 /** Returns the arrows in the order in which they leave. */

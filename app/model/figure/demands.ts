@@ -6,6 +6,7 @@ import type { TimeView } from '../axis/view.ts';
 import { textWidth } from '../canvas/label-placer.ts';
 import { getBarLabels } from './bar-labels.ts';
 import { getDrawings } from './drawings.ts';
+import { demandForFinalValues } from './final-values.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
 import { getLabelsOfMessage } from './message-labels.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
@@ -15,6 +16,8 @@ import type { TimedArrow } from './arrows.ts';
 const ARROW = { base: 30, perLane: 7, max: 58 } as const;
 /** Distance between successive steps, crashes and restarts. */
 const STEP_WIDTH = 26;
+/** In a run of steps: the width that all columns share, and the most that one column needs. */
+const COLUMNS = { total: 590, max: 130 } as const;
 /** A wait that takes more than this fraction of the story gets room to show its length. */
 const WAIT = { fraction: 0.12, width: 58 } as const;
 /** Room is reserved for the longest label of at most this many characters. */
@@ -31,6 +34,12 @@ export function demandForArrows(
   key: ReadonlySet<number>,
   story: TimeView,
 ): Demand[] {
+  // The columns of a run of steps give every arrow a slope, and its waits mean nothing.
+  if (trace.data.isStepwise)
+    return demandForLabels(
+      trace,
+      arrows.filter(({ span }) => span.until >= 0),
+    );
   const slopes = arrows.map(({ from, until, tracks, span }): Demand => {
     const passed = Math.max(0, Math.abs(tracks[0] - tracks[1]) - 1);
     const width = Math.min(ARROW.max, ARROW.base + ARROW.perLane * passed);
@@ -41,10 +50,11 @@ export function demandForArrows(
 
 /** Keeps steps, crashes, pauses and restarts apart. */
 export function demandForSteps(
-  { outages }: TraceIndex,
+  { trace, outages }: TraceIndex,
   stepTimes: readonly number[],
   story: TimeView,
 ): Demand[] {
+  if (trace.data.isStepwise) return demandForColumns(stepTimes, story);
   const faults = outages
     .filter(({ from, until }) => until >= story.from && from <= story.until)
     .slice(0, MAX_INTERVALS)
@@ -55,13 +65,21 @@ export function demandForSteps(
   });
 }
 
-/** Returns the demands of the text in operation bars and stored values. */
+/** Gives each step of a run of steps a column of the same width. */
+function demandForColumns(stepTimes: readonly number[], story: TimeView): Demand[] {
+  const inside = stepTimes.filter((at) => at > story.from);
+  const times = [...new Set([story.from, ...inside])].sort((a, b) => a - b);
+  const width = Math.min(COLUMNS.max, COLUMNS.total / (times.length - 1));
+  return times.slice(1).map((until, i) => ({ from: times[i]!, until, width, rank: 'fixed' }));
+}
+
+/** Returns the demands of the text in operation bars, stored values and final values. */
 export function demandForLaneText(
   traceIndex: TraceIndex,
   options: DiagramOptions | null,
   story: TimeView,
 ): Demand[] {
-  const { spans, operations } = traceIndex;
+  const { trace, spans, operations } = traceIndex;
   const bars = operations.longest(story, MAX_INTERVALS).map((number): Demand => {
     const labels = getBarLabels(traceIndex, spans.operations[number]!);
     const width = Math.min(170, textWidth(labels[1] ?? labels[0] ?? '', 'code') + 12);
@@ -73,7 +91,12 @@ export function demandForLaneText(
     const { from, until, brief } = stays[number]!;
     return { from, until, width: Math.min(120, textWidth(brief, 'value') + 30), rank: 'text' };
   });
-  return [...bars, ...values];
+  if (!trace.data.isStepwise) return [...bars, ...values];
+  const earlier = [...bars, ...values].filter(({ from }) => from < story.until);
+  return [
+    ...earlier.map((demand) => ({ ...demand, until: Math.min(demand.until, story.until) })),
+    demandForFinalValues(traceIndex, options, story.until),
+  ];
 }
 
 /** Keeps the values and flags of each lane apart, and makes each span as wide as its name. */

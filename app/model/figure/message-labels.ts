@@ -1,6 +1,7 @@
 /** The alternative labels of each message and call. They are the same in every frame, so cached. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { displayValues } from '../../../sim-core/trace/display-message.ts';
+import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { fillTemplates } from '../text/label-templates.ts';
@@ -18,16 +19,48 @@ const cache = new WeakMap<Trace, Map<number, MessageLabels>>();
 export function getLabelsOfMessage(trace: Trace, sent: number): MessageLabels {
   const byEvent = memoize(cache, trace, () => new Map<number, MessageLabels>());
   return memoize(byEvent, sent, () => {
-    const event = trace.event(sent);
-    const custom = fillMessageTemplates(trace, sent);
-    if (event.said?.isLiteral) {
-      const texts = custom.length > 0 ? custom : getLiteralLabels(event.type, event.said.data);
-      return { texts, isError: false };
-    }
-    const { type, data, short } = event.said ?? { ...event, short: undefined };
-    const texts = custom.length > 0 ? custom : getMessageLabels(type, data, short);
-    return { texts, isError: isErrorReply(type, data) };
+    const labels = computeLabels(trace, sent);
+    const receivers = listMissedReceivers(trace, sent);
+    if (receivers.length === 0) return labels;
+    const to =
+      receivers.length > MAX_RECEIVERS ? `${receivers.length} nodes` : receivers.join(', ');
+    return { ...labels, texts: labels.texts.map((text) => `${text} → ${to}`) };
   });
+}
+
+function computeLabels(trace: Trace, sent: number): MessageLabels {
+  const event = trace.event(sent);
+  const custom = fillMessageTemplates(trace, sent);
+  if (event.said?.isLiteral) {
+    const texts = custom.length > 0 ? custom : getLiteralLabels(event.type, event.said.data);
+    return { texts, isError: false };
+  }
+  const { type, data, short } = event.said ?? { ...event, short: undefined };
+  const texts = custom.length > 0 ? custom : getMessageLabels(type, data, short);
+  return { texts, isError: isErrorReply(type, data) };
+}
+
+/** More receivers are counted. */
+const MAX_RECEIVERS = 2;
+
+const undelivered = new WeakMap<Trace, readonly number[]>();
+
+/**
+ * In a run of steps, the stub of an undelivered message names its receiver. The stubs of one
+ * broadcast share a label, so this returns all of their receivers.
+ */
+function listMissedReceivers(trace: Trace, sent: number): string[] {
+  if (!trace.data.isStepwise) return [];
+  const sends = memoize(undelivered, trace, () => {
+    const { messages } = computeSpans(trace);
+    return messages.filter(({ until, copy }) => until < 0 && copy === 0).map((one) => one.sent);
+  });
+  if (!sends.includes(sent)) return [];
+  const [text] = computeLabels(trace, sent).texts;
+  return sends
+    .filter((one) => trace.cause(one) === trace.cause(sent))
+    .filter((one) => computeLabels(trace, one).texts[0] === text)
+    .map((one) => trace.event(one).peer);
 }
 
 function fillMessageTemplates(trace: Trace, sent: number): string[] {

@@ -16,6 +16,7 @@ import type { TimedArrow } from './arrows.ts';
 import { demandForArrows, demandForLaneText, demandForSteps } from './demands.ts';
 import { demandForDrawings, MAX_DRAWINGS } from './demands.ts';
 import { findKeyMessages, findNearMessages, findOwnMessage } from './key-messages.ts';
+import { findFirstAttempts, findLastChanges, findMissingReplies } from './related.ts';
 import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
 
@@ -81,7 +82,9 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
     ...demandForDrawings(trace, story),
   ];
   const all = listDemands(arrows);
-  const isCrowded = computeEase({ demands: all, window: story, width }) < CROWDED_EASE;
+  const { isStepwise } = trace.data;
+  const isCrowded =
+    !isStepwise && computeEase({ demands: all, window: story, width }) < CROWDED_EASE;
   const spans = arrows.map(({ span }) => span);
   const near = findNearMessages(traceIndex, key, spans);
   const isNear = ({ span }: TimedArrow): boolean => near.has(span.sent);
@@ -94,7 +97,9 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
     if (isCrowded || countCalls(window) > countCalls(story) + MAX_CONTEXT_CALLS) return false;
     return computeEase({ demands, window, width }) >= CONTEXT_EASE;
   });
-  const window = addMargin(range, arrows, trace.ends);
+  const padded = addMargin(range, arrows, trace.ends);
+  // A run of steps ends with the column of its final values.
+  const window = isStepwise ? { ...padded, until: Math.floor(story.until) + 1 } : padded;
   demands.push(
     { from: window.from, until: range.from, width: MARGIN_WIDTH.before, rank: 'text' },
     { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'text' },
@@ -129,8 +134,10 @@ function selectArrows(
   { steps, events, options }: FigureSubject,
 ): ArrowSelection | null {
   const { trace } = traceIndex;
+  const stepMessages = steps.flatMap((step) => findStepMessages(traceIndex, step));
   const keyMessages = [
-    ...steps.flatMap((step) => findStepMessages(traceIndex, step)),
+    ...stepMessages,
+    ...findFirstAttempts(traceIndex, stepMessages),
     ...events.flatMap((event) => findKeyMessages(traceIndex, event)),
   ];
   // Without a story, the witness alone must explain the run, so its operations are shown whole.
@@ -147,16 +154,22 @@ function selectArrows(
     anchors.push(0, trace.length - 1);
   }
   anchors.push(...listDrawnAnchors(traceIndex));
+  if (events.length === 0) {
+    anchors.push(...findLastChanges(traceIndex, options, Math.max(...anchors)));
+  }
   const [first, last] = [Math.min(...anchors), Math.max(...anchors)];
   const range = { from: trace.at(first), until: trace.at(last) };
-  const spans = [...new Set([...listArrowSpans(traceIndex, options, range), ...keyMessages])];
+  const listed = [...new Set([...listArrowSpans(traceIndex, options, range), ...keyMessages])];
+  const drawn = listed.filter(({ sent }) => first <= sent && sent <= last);
+  const missing = findMissingReplies(traceIndex, drawn, last);
+  const spans = [...listed, ...missing];
   const spreadTimes = spreadInstants(trace, spans);
   const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
   // An instant is shown whole, because the playhead and the link hold whole microseconds.
   const from = getTime(trace.lastBefore(range.from - 1) + 1);
   return {
     arrows: timeArrows(traceIndex, spans, getTime),
-    key: new Set(keyMessages.map(({ sent }) => sent)),
+    key: new Set([...keyMessages, ...missing].map(({ sent }) => sent)),
     story: { from, until: getTime(trace.lastBefore(range.until)) },
     spreadTimes,
   };

@@ -9,6 +9,7 @@ import { count } from '../../../sim-core/base/format.ts';
 import { LEFT_OPEN } from '../../../sim-core/trace/event.ts';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
+import { formatOwnValue } from '../../../sim-core/trace/value-intervals.ts';
 import {
   formatMembershipChange,
   displayOperation,
@@ -40,7 +41,7 @@ export function getOperationLabels(raw: Operation, guide: Guide = {}): string[] 
   // An arrow needs only one space.
   const gap = outcome.startsWith('→') ? ' ' : '  ';
   const names = isLiteral
-    ? getLiteralLabels(name, { ...(key !== '' && { key }), ...args })
+    ? getLiteralCallLabels(name, { ...(key !== '' && { key }), ...args })
     : getCallLabels(name, args);
   const calls = names.map((call) => `${call}${gap}${outcome}`);
   return [...calls, outcome];
@@ -60,8 +61,34 @@ export function getMessageLabels(type: string, data: Json, short?: string): stri
   return getConsensusLabels(type, fields) ?? [...new Set(getCallLabels(type, fields))];
 }
 
-/** Labels a message or call of a user's protocol: `write token=2 value=1`, `write 2 1`, `write`. */
+/**
+ * Labels a message of a user's protocol. A number keeps its name unless it is the only field, so a
+ * shorter label omits fields instead: `event node=K1 terminating=false version=1`,
+ * `event K1 version=1`, `event K1`, `event`.
+ */
 export function getLiteralLabels(type: string, body: Json): string[] {
+  const fields = Object.entries(getFields(body)).map(([field, value]) => {
+    const text = formatOwnValue(value, MAX_VALUE_LENGTH);
+    const named = field === type ? text : `${field}=${text}`;
+    const isWord = typeof value === 'string' && text === value;
+    const isEmpty = /^(?:false|\[\]|\{\})$/.test(text);
+    const brief = isWord ? text : value === true ? field : named;
+    return { text, named, brief, rank: isEmpty ? 2 : typeof value === 'object' && value ? 1 : 0 };
+  });
+  const ranked = fields.toSorted((a, b) => a.rank - b.rank);
+  const fewer = ranked.map((_, omitted) => {
+    const kept = ranked.slice(0, ranked.length - omitted);
+    return fields.filter((one) => kept.includes(one)).map(({ brief }) => brief);
+  });
+  const alone = fields.length === 1 && !/^(?:true|false|null)$/.test(fields[0]!.text);
+  const forms = [fields.map(({ named }) => named), ...fewer, alone ? [fields[0]!.text] : [], []];
+  return [
+    ...new Set(forms.map((words) => truncate([type, ...words].join(' '), MAX_LITERAL_LENGTH))),
+  ];
+}
+
+/** Labels a call of a user's protocol: `write token=2 value=1`, `write 2 1`, `write`. */
+function getLiteralCallLabels(type: string, body: Json): string[] {
   const fields = Object.entries(getFields(body)).map(
     ([field, value]) => [field, formatShortData(value, MAX_VALUE_LENGTH)] as const,
   );

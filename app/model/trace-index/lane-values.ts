@@ -1,9 +1,13 @@
 /**
- * Lane values: the stored values that a lesson shows on the lanes. Each lasts from the step that
- * set it to the step that replaced it. Computed once per run.
+ * Lane values: the stored values that a lesson shows on the lanes, and those that a violated claim
+ * read. Each lasts from the step that set it to the step that replaced it. Computed once per run.
  */
 import type { HeldValue, DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
-import { findValueIntervals } from '../../../sim-core/trace/value-intervals.ts';
+import { isObject } from '../../../sim-core/base/fields.ts';
+import type { Json } from '../../../sim-core/base/json.ts';
+import { isUnordered } from '../../../sim-core/base/packed.ts';
+import type { TraceData } from '../../../sim-core/trace/columns.ts';
+import { findValueIntervals, formatOwnValue } from '../../../sim-core/trace/value-intervals.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { indexIntervals, type Intervals } from '../axis/intervals.ts';
@@ -36,10 +40,24 @@ export interface ValueInterval {
    */
   readonly brief: string;
   /**
-   * Style index, in order of first appearance. Equal values have the same style on all lanes. Null
-   * if the lane is coloured by term.
+   * Style index, in order of first appearance. Equal values have the same style on all lanes,
+   * whatever their names. Null if the lane is coloured by term.
    */
   readonly look: number | null;
+  /** The values that `text` lists. */
+  readonly fields: readonly LaneField[];
+  /** What `step` changed, the rarest change first: `log = []`, `pod.version = 2`. */
+  readonly changes: readonly string[];
+}
+
+export interface LaneField {
+  readonly name: string;
+  /** `car = roadster` */
+  readonly text: string;
+  /** The value without its name. */
+  readonly value: string;
+  /** The step that set this value. */
+  readonly step: number;
 }
 
 const cache = new WeakMap<TraceIndex, WeakMap<readonly HeldValue[], LaneValues>>();
@@ -80,7 +98,8 @@ function findVisibleCause(trace: Trace, step: number): number {
 }
 
 function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldValue[]): LaneValues {
-  const changes = holds.flatMap((source, order) => getChanges(trace.data, source, order));
+  const sources = listSources(trace.data, holds);
+  const changes = sources.flatMap((source, order) => getChanges(trace.data, source, order));
   const stays = trace.nodes.flatMap((node, lane): StepInterval[] => {
     const laneChanges = changes.filter((change) => change.lane === lane);
     const strands = getStrands(node).flatMap((strand) =>
@@ -93,14 +112,15 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
     return [...toIntervals(laneChanges), ...strands];
   });
   const styles = new Map<string, number>();
-  for (const { text } of [...stays].sort((a, b) => a.step - b.step)) {
-    if (!styles.has(text)) styles.set(text, styles.size);
+  const toKey = ({ fields }: StepInterval): string => fields.map(({ value }) => value).join('\n');
+  for (const key of stays.toSorted((a, b) => a.step - b.step).map(toKey)) {
+    if (!styles.has(key)) styles.set(key, styles.size);
   }
   const lanesWithTerm = new Set(states.filter(({ term }) => term !== null).map(({ lane }) => lane));
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const timed = stays.map((stay): ValueInterval => {
     const [from, until] = [trace.at(stay.step), end(stay.endStep)];
-    const look = lanesWithTerm.has(stay.lane) ? null : (styles.get(stay.text) ?? 0);
+    const look = lanesWithTerm.has(stay.lane) ? null : (styles.get(toKey(stay)) ?? 0);
     // A small number without its name would be mistaken for a term, an index or a step.
     const brief = /^\d\d?$/.test(stay.brief) ? stay.text.replace(' = ', '=') : stay.brief;
     return { ...stay, from, until, look, brief };
@@ -115,28 +135,82 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
   };
 }
 
-/** A step at which one of a lane's values changes or disappears. */
-interface Change {
-  readonly lane: number;
-  readonly part: string;
-  readonly step: number;
-  /** Index of the value in the lesson's list. */
-  readonly order: number;
-  readonly text: string;
-  /** The value without its name. */
-  readonly value: string;
+interface ValueSource extends HeldValue {
+  /** True if a violated claim read the value. It is then shown even if it is empty. */
+  readonly isRead?: boolean;
 }
 
-const NONE = { text: '', value: '' } as const;
+/** Returns the lesson's values, and then the other values that a violated claim read. */
+function listSources(data: TraceData, holds: readonly HeldValue[]): ValueSource[] {
+  const sources = new Map<string, ValueSource>(
+    holds.map((held, index) => {
+      const isField = held.path.length === 1 && !held.fact && !held.nodes;
+      return [isField ? `${held.part}/${held.path[0]}/${held.name}` : String(index), held];
+    }),
+  );
+  for (const { node, part, field, name } of data.claimReads ?? []) {
+    const key = `${part}/${field}/${name}`;
+    const known = sources.get(key) ?? { name, part, path: [field], nodes: [] };
+    sources.set(key, {
+      ...known,
+      isRead: true,
+      ...(known.nodes && { nodes: [...known.nodes, node] }),
+    });
+  }
+  return [...sources.values()];
+}
 
-function getChanges(data: TraceIndex['trace']['data'], source: HeldValue, order: number): Change[] {
-  const { name, part } = source;
+/** A step at which one of a lane's values changes or disappears. */
+interface Change extends LaneField {
+  readonly lane: number;
+  readonly part: string;
+  /** Index of the value among the sources. */
+  readonly order: number;
+  readonly data: Json;
+}
+
+const NONE = { text: '', value: '', data: null } as const;
+
+function getChanges(trace: TraceData, source: ValueSource, order: number): Change[] {
+  const { name, part, isRead } = source;
   const named = name === '' ? 0 : `${name} = `.length;
-  return findValueIntervals(data, source).flatMap(({ lane, from, until, text }) => {
-    const value = text.slice(named);
-    const removal = until < 0 ? [] : [{ lane, part, order, step: until, ...NONE }];
-    return [{ lane, part, order, step: from, text, value }, ...removal];
+  return findValueIntervals(trace, source, isRead).flatMap(({ lane, from, until, text, value }) => {
+    const common = { lane, part, order, name };
+    const removal = until < 0 ? [] : [{ ...common, step: until, ...NONE }];
+    return [{ ...common, step: from, text, value: text.slice(named), data: value }, ...removal];
   });
+}
+
+/** A difference between two successive values. Of a record, each field is one. */
+interface Difference {
+  readonly step: number;
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Returns the differences that each step made, the rarest first, because those explain most. */
+function listDifferences(changes: readonly Change[]): Map<number, string[]> {
+  const previous = new Map<number, Json>();
+  const present = changes.filter(({ text }) => text !== '');
+  const all = present.flatMap(({ step, order, name, text, data }): Difference[] => {
+    const before = previous.get(order);
+    previous.set(order, data);
+    if (name === '' || !isObject(before) || !isObject(data) || isUnordered(data)) {
+      return [{ step, name, text }];
+    }
+    const inner = Object.entries(data)
+      .map(([key, value]) => [key, formatOwnValue(value)] as const)
+      .filter(([key, value]) => value !== formatOwnValue(before[key] ?? null))
+      .map(([key, value]) => ({ step, name: `${name}.${key}`, text: `${name}.${key} = ${value}` }));
+    return inner.length > 0 ? inner : [{ step, name, text }];
+  });
+  const counts = new Map<string, number>();
+  for (const { name } of all) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const byStep = new Map<number, string[]>();
+  for (const { step, text } of all.sort((a, b) => counts.get(a.name)! - counts.get(b.name)!)) {
+    byStep.set(step, [...(byStep.get(step) ?? []), text]);
+  }
+  return byStep;
 }
 
 type StepInterval = Omit<ValueInterval, 'from' | 'until' | 'look'>;
@@ -145,6 +219,7 @@ type StepInterval = Omit<ValueInterval, 'from' | 'until' | 'look'>;
 function toIntervals(changes: readonly Change[]): StepInterval[] {
   const inOrder = [...changes].sort((a, b) => a.step - b.step || a.text.length - b.text.length);
   const now = new Map<number, Change>();
+  const differences = listDifferences(inOrder);
   const intervals: StepInterval[] = [];
   inOrder.forEach((change, source) => {
     const { lane, step } = change;
@@ -160,7 +235,8 @@ function toIntervals(changes: readonly Change[]): StepInterval[] {
     // With several values, the short form keeps the name to tell them apart.
     const changed = present.find((one) => one.step === step)?.text ?? '';
     const brief = present.length === 1 ? (present[0]?.value ?? '') : changed;
-    intervals.push({ lane, strand: null, step, endStep, text, brief });
+    const details = { fields: present, changes: differences.get(step) ?? [] };
+    intervals.push({ lane, strand: null, step, endStep, text, brief, ...details });
   });
   return intervals;
 }

@@ -11,6 +11,8 @@ export interface Outage {
   /** In microseconds. */
   readonly from: number;
   readonly until: number;
+  /** The events at its ends. The second is -1 if the outage lasts to the end of the run. */
+  readonly events: readonly [start: number, end: number];
 }
 
 /**
@@ -31,9 +33,11 @@ export interface FaultSpan {
 const MAX_ROWS = 3;
 
 export function findOutages(trace: Trace, { intervals }: Spans): Outage[] {
-  return intervals.flatMap(({ kind, lane, from, until }) => {
+  return intervals.flatMap(({ kind, lane, from, until }): Outage[] => {
     if (kind !== 'down' && kind !== 'paused') return [];
-    return [{ kind, lane, from: trace.at(from), until: getEndTime(trace, until) }];
+    return [
+      { kind, lane, from: trace.at(from), until: getEndTime(trace, until), events: [from, until] },
+    ];
   });
 }
 

@@ -1,6 +1,7 @@
 /**
  * Message paths. A path runs from the sender's lane through any delays to the receiver's lane, or
- * to the point where the message was lost. If either lane is hidden, the path is a short stub.
+ * to the point where the message was lost. If either lane is hidden, or the message is never
+ * delivered, the path is a short stub that points towards the other end.
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Drawing } from '../plot/drawing.ts';
@@ -117,8 +118,11 @@ function throughDelays(
   delays: readonly Point[],
 ): Polyline {
   const { start } = endpoints;
-  const last = findEndPoint(endpoints, message);
   const before = delays.at(-1) ?? start;
+  const last = findEndPoint(endpoints, message, before);
+  if (delays.length === 0 && message.fate === 'delivered' && isLoop(endpoints)) {
+    return loopOver(start, last);
+  }
   const tip = message.fate === 'delivered' ? trimToDot(before, last) : last;
   return [towards(start, delays[0] ?? tip, DOT_CLEARANCE - 1), ...delays, tip];
 }
@@ -126,9 +130,10 @@ function throughDelays(
 function findEndPoint(
   endpoints: Endpoints,
   { fate: outcome, until, due, why }: MessageSpan,
+  before: Point,
 ): Point {
   const { drawing, start, target } = endpoints;
-  const { plot, traceIndex } = drawing;
+  const { plot } = drawing;
   if (due !== undefined && plot.stop !== null) {
     const x = Math.max(start.x, plot.stop);
     return pointAtX(line(start.x, start.y, Math.max(x, plot.x(due)), target), x) ?? start;
@@ -139,7 +144,39 @@ function findEndPoint(
     return { x: x === start.x && plot.timeScale.axis === 'story' ? x + LOST_AT_ONCE : x, y };
   }
   if (outcome === 'delivered') return { x: plot.xOf(until), y: target };
-  return { x: plot.x(traceIndex.trace.ends), y: start.y + (target - start.y) * 0.5 };
+  // A message that is held up ends just after the place where it waits.
+  return before === start ? findStubEnd(endpoints) : { x: before.x + HELD_STUB, y: before.y };
+}
+
+/** The stub of an undelivered message: its size, and its share of the gap to the next lane. */
+const UNDELIVERED = { width: 30, height: 38, share: 0.5 } as const;
+const HELD_STUB = 16;
+
+/** The stubs of a broadcast fan out: a stub is steeper if its receiver is further away. */
+function findStubEnd({ drawing: { plot }, row, peer, start, target }: Endpoints): Point {
+  const { width, height, share } = UNDELIVERED;
+  const down = target > start.y ? 1 : -1;
+  const gap = Math.abs((plot.rows[row + down]?.y ?? Infinity) - start.y);
+  const lanes = peer < 0 ? 1 : Math.abs(peer - row);
+  const rise = lanes === 0 ? LOOP_HEIGHT : Math.min(height, gap * share);
+  return { x: start.x + width / Math.max(1, lanes) ** 0.8, y: start.y + down * rise };
+}
+
+/** In a run of steps, a node's message to itself is a step, and needs room for its label. */
+function isLoop({ drawing, row, peer }: Endpoints): boolean {
+  return row === peer && drawing.traceIndex.trace.data.isStepwise === true;
+}
+
+const LOOP_HEIGHT = 22;
+
+function loopOver(start: Point, end: Point): Polyline {
+  const inset = Math.min(8, (end.x - start.x) / 4);
+  const y = start.y - LOOP_HEIGHT;
+  const [left, right] = [
+    { x: start.x + inset, y },
+    { x: end.x - inset, y },
+  ];
+  return [towards(start, left, DOT_CLEARANCE - 1), left, right, trimToDot(right, end)];
 }
 
 /** Returns the point of a loss or delay: at the partition that caused it, or near the receiver. */

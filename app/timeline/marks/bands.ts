@@ -152,7 +152,8 @@ function layOutStateBands(
   const isHolding = getLaneValues(drawing.traceIndex, drawing.options).lanes.has(interval.lane);
   const makesRoom = isHolding && term === null && tone === 'busy';
   return rows.flatMap((row): BandMark[] => {
-    const box = intervalBox(drawing, row, interval);
+    const start = drawing.traceIndex.trace.data.isStepwise ? interval.step : -1;
+    const box = intervalBox(drawing, row, interval, [start, -1]);
     if (term === null && isBlocked(box)) return [];
     // Do not label bands narrower than one character. Most bands of a long run are that narrow.
     const isNamed = !makesRoom && box.right - box.left >= 2 * PADDING;
@@ -220,7 +221,7 @@ function layOutBlockedBands(drawing: Drawing, block: BlockedInterval): BandMark[
  */
 export function intervalBox(
   { plot }: Drawing,
-  { y, half }: Row,
+  { y, half }: Pick<Row, 'y' | 'half'>,
   interval: { readonly from: number; readonly until: number },
   events: readonly [start: number, end: number] = [-1, -1],
 ): Box {

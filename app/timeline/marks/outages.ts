@@ -1,5 +1,6 @@
 /** Outages. A crashed process has a gap in its lane, and a paused process has a faded interval. */
 import { fillBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import { intervalBox } from './bands.ts';
 import { eventsOfKind } from './dots.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Outage } from '../../model/trace-index/outages.ts';
@@ -98,9 +99,9 @@ function listLabels({ traceIndex }: Drawing, { kind, from, until }: Outage): rea
     : [`${kind} ${duration}`, kind];
 }
 
-function getExtent({ plot }: Drawing, { from, until }: Outage): Pick<Box, 'left' | 'right'> {
-  const { area, x } = plot;
-  return { left: Math.max(x(from), area.left - 10), right: Math.min(x(until), area.right + 10) };
+function getExtent(drawing: Drawing, outage: Outage): Pick<Box, 'left' | 'right'> {
+  const { left, right } = intervalBox(drawing, { y: 0, half: 0 }, outage, outage.events);
+  return { left, right };
 }
 
 /** Offsets from the start of the outage. Messages that arrive meanwhile have dots on the lane. */

@@ -23,6 +23,11 @@ export function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): vo
   const tip = points.at(-1);
   const before = points.at(-2);
   if (tip && before && end === 'head') fillPath(brush, arrowHead(before, tip, copy ? 6 : 8), color);
+  if (tip && before && end === 'underway' && arrow.fades === null) {
+    // An open head tells a stub from a message that has arrived.
+    const [, left = tip, , right = tip] = arrowHead(before, tip, 7);
+    strokePath(brush, [left, tip, right], { color, width: 1.1 });
+  }
   for (const { x, y } of delays) {
     const pen = { color: palette.unknown, width: 2 };
     for (const side of [x - 2, x + 2]) strokePath(brush, line(side, y - 5, side, y + 5), pen);

@@ -108,7 +108,10 @@ function findStrips({ traceIndex, plot }: Drawing): PartitionStrip[] {
     const from = trace.at(partition.started);
     const until = partition.healed < 0 ? trace.ends : trace.at(partition.healed);
     if (until < plot.visible.from || from > plot.visible.until) return [];
-    const extent = { left: plot.x(from), right: Math.max(plot.x(until), plot.x(from) + 2) };
+    const locate = (at: number, event: number): number =>
+      trace.data.isStepwise && event >= 0 ? plot.xOf(event) : plot.x(at);
+    const left = locate(from, partition.started);
+    const extent = { left, right: Math.max(locate(until, partition.healed), left + 2) };
     return findGaps(partition.wall, plot.rows).map(({ gap, blocks }) => ({
       partition,
       gap,

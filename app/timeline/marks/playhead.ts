@@ -18,6 +18,7 @@ import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches
 import type { LassoMark } from './axis/lasso.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
+import type { FinalValuesLayer } from './final-values.ts';
 import type { PastLayer } from './past.ts';
 import type { CulpritMark } from './culprit.ts';
 import type { Plot } from '../plot/plot.ts';
@@ -27,7 +28,16 @@ import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */
 interface Scene
-  extends Arrows, PastLayer, Batches, Cones, OrderMarks, StepLayer, CaptionLayer, Verdicts {
+  extends
+    Arrows,
+    PastLayer,
+    FinalValuesLayer,
+    Batches,
+    Cones,
+    OrderMarks,
+    StepLayer,
+    CaptionLayer,
+    Verdicts {
   readonly plot: Plot;
   readonly ends: number;
   readonly isImported: boolean;
@@ -54,7 +64,8 @@ export interface PlayheadMark {
 }
 
 /**
- * Lays out the playhead. Returns null beyond the right edge, and in a frame, which has no future.
+ * Lays out the playhead. Returns null beyond the right edge, in a frame, which has no future, and
+ * after the last step of a run of steps, whose final values must not be veiled.
  * @param stepped the event that it was stepped to, which fixes its x among simultaneous events
  */
 export function layOutPlayhead(
@@ -65,7 +76,8 @@ export function layOutPlayhead(
   const { plot, arrows, cones, order } = scene;
   const { area } = plot;
   const x = stepped === null ? plot.x(at) : plot.xOf(stepped);
-  if (x > area.right + 1 || scene.past) return null;
+  const isFinal = scene.finalValues && scene.finalValues.left <= x && x <= scene.finalValues.right;
+  if (x > area.right + 1 || scene.past || isFinal) return null;
   const bottom = plot.axis ?? area.bottom;
   const left = Math.max(area.left, x);
   // A lasso's arrow and label extend above the area, and the veil's edge must not cut them.

@@ -15,12 +15,14 @@ import {
   labelBox,
   LINE_HEIGHT,
   textWidth,
+  type LabelAnchor,
 } from '../../model/canvas/label-placer.ts';
 import { getLaneValues, type ValueInterval } from '../../model/trace-index/lane-values.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getArrowLayout, type ArrowMark } from './arrow-layout.ts';
+import { findFinalColumn } from './final-values.ts';
 import { intervalBox, findVisibleIntervals } from './bands.ts';
 
 export interface StoredValueMark extends Box {
@@ -28,6 +30,8 @@ export interface StoredValueMark extends Box {
   /** Index of the tint, or null if the lane is coloured by term. */
   readonly look: number | null;
   readonly label: Label | null;
+  /** True if a line joins a label outside the band to the band's edge. */
+  readonly hasFlag: boolean;
 }
 
 interface StoredValueLayer {
@@ -59,8 +63,13 @@ export const held = {
   },
 
   paintWords(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
-    for (const { label, top } of held) {
-      const halo = label && label.y < top ? { halo: palette.paper } : {};
+    for (const { label, hasFlag, left, top, bottom } of held) {
+      const isOutside = label !== null && (label.y < top || label.y > bottom);
+      if (isOutside && hasFlag) {
+        const [from, until] = label.y < top ? [top, label.y - 5] : [bottom, label.y + 5];
+        strokePath(brush, line(left, from, left, until), { color: palette.ink, width: 1 });
+      }
+      const halo = isOutside ? { halo: palette.paper } : {};
       drawLabel(brush, label, { face: 'value', color: palette.ink, ...halo });
     }
   },
@@ -99,8 +108,14 @@ function layOutValue(drawing: Drawing, interval: ValueInterval): StoredValueMark
     const band = intervalBox(drawing, row, interval, [interval.step, interval.endStep]);
     const box = heighten(band, row, drawing.plot.barScale);
     const { text, look } = interval;
-    return { ...box, text, look, label: placeLabel(drawing, row, box, interval) };
+    const label = placeLabel(drawing, row, box, interval);
+    return { ...box, text, look, label, hasFlag: isStepChange(drawing, interval.step) };
   });
+}
+
+/** True for a value that a step set, in a run of steps. */
+function isStepChange({ traceIndex: { trace } }: Drawing, step: number): boolean {
+  return trace.data.isStepwise === true && trace.at(step) > 0;
 }
 
 /** The band is slightly taller than its lane, as far as the operation bars above the lane allow. */
@@ -121,12 +136,16 @@ function placeLabel(
   drawing: Drawing,
   row: Row,
   box: Box,
-  { text, brief }: ValueInterval,
+  { text, brief, changes, step }: ValueInterval,
 ): Label | null {
   const { plot, placer, furniture, fontSize } = drawing;
   if (furniture !== 'whole' || row.folded) return null;
   const left = Math.max(box.left, plot.area.left) + PADDING;
-  const right = Math.min(box.right, plot.area.right) - 2;
+  const { isStepwise } = drawing.traceIndex.trace.data;
+  const column = findFinalColumn(drawing);
+  // The box of the final values has this text.
+  if (column?.hasRoom && plot.xOf(step) === column.left) return null;
+  const right = Math.min(box.right, column?.hasRoom ? column.left : plot.area.right) - 2;
   const y = (box.top + box.bottom) / 2;
   const { front, hasLabels } = getArrowLayout(drawing);
   const crossing = hasLabels ? front.filter(({ points }) => crossesBox(points, box)) : [];
@@ -154,7 +173,37 @@ function placeLabel(
     }
     return null;
   };
-  const words = [...new Set([text, brief])].filter((one) => one !== '');
+  const changed = isStepwise ? [changes.join(' · '), changes[0] ?? ''] : [];
+  const words = [...new Set([text, ...changed, brief])].filter((one) => one !== '');
   const inside = findFirst(words, (one) => within(one, crossing) ?? within(one, []));
-  return inside ?? findFirst(words, over);
+  const isChange = isStepChange(drawing, step);
+  return (
+    inside ?? (isChange ? placeBeside(drawing, box, changes[0] ?? brief) : findFirst(words, over))
+  );
+}
+
+/** Distances from a band's edge to a label's centre. A negative one is above the band. */
+const BESIDE = [-9, 9, -23, 23];
+/** Distance from such a label to the line that joins it to its step. */
+const FLAG_GAP = 4;
+
+/** Places the change of a step whose column is too narrow for it, above or below that step. */
+function placeBeside(drawing: Drawing, box: Box, text: string): Label | null {
+  const { placer, plot } = drawing;
+  if (text === '' || box.left < plot.area.left) return null;
+  const spots = BESIDE.flatMap((offset): LabelAnchor[] => {
+    const y = (offset < 0 ? box.top : box.bottom) + offset;
+    return [
+      { x: box.left + FLAG_GAP, y, align: 'left' },
+      { x: box.left - FLAG_GAP, y, align: 'right' },
+    ];
+  });
+  const isOffLanes = ({ y }: Point): boolean => plot.rows.every((row) => Math.abs(row.y - y) > 14);
+  const { front } = getArrowLayout(drawing);
+  // A label on the left could be taken for the previous value.
+  const getCost = (spot: LabelAnchor): number =>
+    (spot.align === 'left' ? 0 : 2.5) +
+    front.filter(({ points }) => crossesBox(points, labelBox(text, 'value', spot))).length;
+  const best = spots.filter(isOffLanes).sort((a, b) => getCost(a) - getCost(b));
+  return findFirst(best, (spot) => placer.place(text, 'value', spot));
 }

@@ -133,7 +133,8 @@ function groupVerdicts({ verdicts, traceIndex, plot }: Drawing): VerdictGroup[] 
     const lastWitness = findMarkedEvent(traceIndex.trace, verdict);
     const at = lastWitness < 0 ? traceIndex.trace.ends : traceIndex.trace.at(lastWitness);
     if (at < plot.visible.from || at > plot.visible.until) continue;
-    const x = plot.x(at);
+    const isInColumn = traceIndex.trace.data.isStepwise && lastWitness >= 0;
+    const x = isInColumn ? plot.xOf(lastWitness) : plot.x(at);
     const same = spots.find(({ x: other, members: [first] }) => {
       return Math.abs(other - x) < STEP && first?.tone === verdict.tone;
     });

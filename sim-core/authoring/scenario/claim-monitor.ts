@@ -1,6 +1,7 @@
 /** The monitor of a user's claim. It evaluates the condition again only if what it read changes. */
 import { holds, unknown } from '../../checkers/claim.ts';
 import type { Judgement, Monitor, RunEnd } from '../../checkers/claim.ts';
+import type { ClaimRead } from '../../trace/columns.ts';
 import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
 import type { HistoryData } from '../program/program.ts';
 import { askClaim, HISTORY, isRelevantChange, isReported } from './ask-claim.ts';
@@ -16,6 +17,7 @@ export class ClaimMonitor implements Monitor {
   private system: SystemView | null = null;
   private last: { readonly answer: Answer; readonly history: HistoryData | null } | null = null;
   private judgement: Judgement | null = null;
+  private explained: Answer | null = null;
   private evaluations = 0;
 
   constructor(claim: UserClaim) {
@@ -71,6 +73,19 @@ export class ClaimMonitor implements Monitor {
     return this.judgement ?? holds(`${name} is true ${where}.`, this.countPremises());
   }
 
+  listReads(): ClaimRead[] {
+    const { id: claim, build } = this.claim;
+    const evaluation = this.explained?.evaluation;
+    const reads = evaluation?.type === 'value' ? (evaluation.reads ?? []) : [];
+    const distinct = new Map(reads.map((read) => [read.join('.'), read]));
+    return [...distinct.values()].flatMap(([node, field]) => {
+      const part = build.declaration.roles.find(({ nodes }) => nodes.includes(node))?.name ?? '';
+      if (field === '$value') return { claim, node, part, field: '', name: 'value' };
+      // The diagram has marks of its own for a crash and for a traitor.
+      return field.startsWith('$') ? [] : { claim, node, part, field, name: field };
+    });
+  }
+
   private countPremises(): number {
     if (this.claim.kind !== 'forAllPairs') return this.evaluations;
     return Math.max(0, Object.values(this.history?.data.marks ?? {}).flat().length - 1);
@@ -88,6 +103,7 @@ export class ClaimMonitor implements Monitor {
     this.evaluations++;
     if (!isReported(claim, answer.evaluation)) return;
     const explained = answer.evaluation.type === 'value' ? askClaim(claim, subject, true) : answer;
+    this.explained = explained;
     this.judgement = explainResult(claim, explained, { event, subject, changes, history });
   }
 }

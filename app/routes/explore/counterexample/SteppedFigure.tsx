@@ -25,7 +25,8 @@ export interface StepControl {
 export function useCounterexample(payload: RunPayload, claim: string): OpenRun {
   return useMemo(() => {
     const verdicts = payload.verdicts.filter((one) => one.claim === claim);
-    return openRun({ ...payload, verdicts });
+    const claimReads = (payload.trace.claimReads ?? []).filter((one) => one.claim === claim);
+    return openRun({ ...payload, verdicts, trace: { ...payload.trace, claimReads } });
   }, [payload, claim]);
 }
 

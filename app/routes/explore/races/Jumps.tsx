@@ -8,7 +8,7 @@ import page from '../explore.module.css';
 import type { ExploreTarget } from '../target.ts';
 import { Progress } from '../Finding.tsx';
 import { formatPercent } from '../percent.ts';
-import { describeJump } from './jump-text.ts';
+import { describeJump, listChanges, type CurveChange } from './jump-text.ts';
 import styles from './orders.module.css';
 import { FIRST_EVENTS, type ReportState } from './use-report.ts';
 
@@ -28,23 +28,8 @@ export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
       {report && <p>{describeCurve(report, verdict)}</p>}
       {report && report.jumps.length > 0 && (
         <ul className={styles['list']}>
-          {report.jumps.map((jump) => (
-            <li key={jump.event}>
-              <span
-                className={styles['jump']}
-              >{`${formatPercent(jump.from)} → ${formatPercent(jump.to)}`}</span>
-              <p>
-                <button
-                  type="button"
-                  className={styles['when']}
-                  title="Show in the diagram"
-                  onClick={() => onShow([jump.event])}
-                >
-                  {`At ${formatDuration(run.trace.at(jump.event))}`}
-                </button>
-                {`: ${describeJump(run, jump)}`}
-              </p>
-            </li>
+          {listChanges(report).map((change, index) => (
+            <Change key={change.jump?.event ?? `drift ${index}`} run={run} change={change} onShow={onShow} />
           ))}
         </ul>
       )}
@@ -58,6 +43,33 @@ export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
         {chances && <SamplingProgress chances={chances} />}
       </div>
     </div>
+  );
+}
+
+interface ChangeProps extends Pick<JumpsProps, 'run' | 'onShow'> {
+  readonly change: CurveChange;
+}
+
+function Change({ run, change: { from, to, jump }, onShow }: ChangeProps) {
+  return (
+    <li>
+      <span className={styles['jump']}>{`${formatPercent(from)} → ${formatPercent(to)}`}</span>
+      {jump ? (
+        <p>
+          <button
+            type="button"
+            className={styles['when']}
+            title="Show in the diagram"
+            onClick={() => onShow([jump.event])}
+          >
+            {`At ${formatDuration(run.trace.at(jump.event))}`}
+          </button>
+          {`: ${describeJump(run, jump)}`}
+        </p>
+      ) : (
+        <p className={page['note']}>The samples cannot attribute this change to one event.</p>
+      )}
+    </li>
   );
 }
 

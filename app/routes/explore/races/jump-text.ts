@@ -5,6 +5,7 @@ import type { OpenRun } from '../../../model/run/open-run.ts';
 import { describeEvent, summariseMessage } from '../../../model/text/sentences.ts';
 import type { DisplayVerdict } from '../../../model/text/tone.ts';
 import { formatDuration } from '../../../model/text/labels.ts';
+import { formatPercent } from '../percent.ts';
 
 type Run = Pick<OpenRun, 'trace' | 'spans'>;
 
@@ -18,6 +19,26 @@ export function formatCurveTitle(
     `Probability that it ${verdict.kind === 'never' ? 'happens' : 'does not happen'}, from this ` +
     'point'
   );
+}
+
+/** A change of the probability: a jump at one event, or with null the drift between two jumps. */
+export interface CurveChange extends Pick<Jump, 'from' | 'to'> {
+  readonly jump: Jump | null;
+}
+
+/** Returns changes that lead from the curve's first value to its last, each from the one before. */
+export function listChanges({ points, jumps }: Pick<ProbabilityCurve, 'points' | 'jumps'>) {
+  const changes: CurveChange[] = [];
+  const driftTo = (to: number): void => {
+    const from = changes.at(-1)?.to ?? points[0]?.chance ?? to;
+    if (formatPercent(from) !== formatPercent(to)) changes.push({ from, to, jump: null });
+  };
+  for (const jump of jumps) {
+    driftTo(jump.from);
+    changes.push({ from: jump.from, to: jump.to, jump });
+  }
+  if (jumps.length > 0) driftTo(points.at(-1)?.chance ?? 0);
+  return changes;
 }
 
 /** "S1 sent vote to S2, and it was in flight for 7.3 ms." */

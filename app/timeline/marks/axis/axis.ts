@@ -77,11 +77,13 @@ function computeWarpedTicks(drawing: Drawing): Tick[] {
   const unit = chooseUnit(drawing, (view.until - view.from) / TICKS_PER_VIEW);
   // Whole steps may be far apart, so the search for them leaves no gaps.
   const reach = TICK_SPACING / (unit.least > 0 ? 2 : 3);
+  // The last microsecond of a run of steps only makes room for its final values.
+  const end = plot.axisEnd - (drawing.traceIndex.trace.data.isStepwise ? 1 : 0);
   const ticks: Tick[] = [];
   for (let x = area.left; x <= area.right; x += TICK_SPACING) {
     const [before, after] = [plot.at(x - reach), plot.at(x + reach)];
-    const at = findRoundestTime(Math.max(0, before), Math.min(after, plot.axisEnd));
-    const isWhole = unit.least === 0 || (at ?? 0) % unit.micros === 0;
+    const at = findRoundestTime(Math.max(0, before), Math.min(after, end));
+    const isWhole = (at ?? 0) % (unit.least === 0 ? 1 : unit.micros) === 0;
     if (at !== null && isWhole && plot.x(at) >= area.left)
       addTick(plot, ticks, { x: snapToPixel(plot.x(at)), text: formatInstant(at, unit) });
   }

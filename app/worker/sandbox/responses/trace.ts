@@ -9,6 +9,8 @@ import {
 import {
   flag,
   listOf,
+  mark,
+  MAX_ITEMS,
   objectOf,
   recordOf,
   text,
@@ -16,6 +18,7 @@ import {
 } from '../../../../sim-core/reports/fields.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import type {
+  ClaimRead,
   NarrowArray,
   NodeInfo,
   StateTable,
@@ -86,6 +89,13 @@ const traceColumns = objectOf<Omit<TraceData, 'annotations'>>({
   texts: objectOf<TextTable>({ bytes: column(Uint8Array), starts: words }),
   marks: words,
   guide: z.optional(guide),
+  isStepwise: mark,
+  claimReads: z.optional(
+    listOf(
+      objectOf<ClaimRead>({ claim: text, node: text, part: text, field: text, name: text }),
+      MAX_ITEMS,
+    ),
+  ),
 });
 
 export function readTrace(value: unknown): TraceData {

@@ -1,0 +1,79 @@
+/**
+ * What a figure shows besides its steps, so that it does not mislead: the first attempt of a
+ * repeated message, the replies to its requests, and the values in which the run ends.
+ */
+import { canonical } from '../../../sim-core/base/json.ts';
+import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import { getLaneValues } from '../trace-index/lane-values.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
+
+/** Maximum number of earlier messages to search for a first attempt. */
+const MAX_SEARCH = 300;
+/** Replies are added only if the figure then has at most this many arrows. */
+const MAX_ARROWS = 28;
+/** The window is extended by at most this many messages to reach the last values. */
+const MAX_LATER_MESSAGES = 10;
+
+/** Returns the earlier copy of each request that is sent for exactly the second time. */
+export function findFirstAttempts(
+  { trace, spans, spanByEvent, idle, replies }: TraceIndex,
+  messages: readonly MessageSpan[],
+): MessageSpan[] {
+  const { type, place, peer } = trace.data;
+  return messages.flatMap(({ sent }) => {
+    const number = spanByEvent[sent] ?? -1;
+    if (number < 0 || replies[number] === 1 || idle.messages[number] === 1) return [];
+    const copies = spans.messages
+      .slice(Math.max(0, number - MAX_SEARCH), number)
+      .filter((other) => [type, place, peer].every((column) => column[other.sent] === column[sent]))
+      .filter((other) => trace.requestNumber(other.sent) === trace.requestNumber(sent))
+      .filter((other) => canonical(trace.event(other.sent).data) === canonical(trace.event(sent).data));
+    return copies.length === 1 ? copies : [];
+  });
+}
+
+/**
+ * Returns the missing replies of the types that the figure already has. A request without one would
+ * seem to have gone unanswered.
+ * @param last the last event in the figure
+ */
+export function findMissingReplies(
+  traceIndex: TraceIndex,
+  drawn: readonly MessageSpan[],
+  last: number,
+): MessageSpan[] {
+  const { trace, spans, spanByEvent, replies } = traceIndex;
+  const isReply = ({ sent }: MessageSpan): boolean => replies[spanByEvent[sent] ?? -1] === 1;
+  const types = new Set(drawn.filter(isReply).map(({ sent }) => trace.type(sent)));
+  if (types.size === 0 || drawn.length >= MAX_ARROWS) return [];
+  const answers = (reply: MessageSpan, request: MessageSpan): boolean =>
+    request.sent < reply.sent &&
+    trace.requestNumber(request.sent) === trace.requestNumber(reply.sent) &&
+    trace.lane(request.sent) === trace.peerLane(reply.sent) &&
+    trace.peerLane(request.sent) === trace.lane(reply.sent);
+  const missing = spans.messages.filter((one) => {
+    if (one.sent > last || !isReply(one) || !types.has(trace.type(one.sent))) return false;
+    return !drawn.includes(one) && drawn.some((request) => answers(one, request));
+  });
+  return drawn.length + missing.length <= MAX_ARROWS ? missing : [];
+}
+
+/**
+ * Returns the steps that give the lanes their last values, if those come soon after `last`. A
+ * figure that stopped before them would contradict a verdict about the whole run.
+ */
+export function findLastChanges(
+  traceIndex: TraceIndex,
+  options: DiagramOptions | null,
+  last: number,
+): number[] {
+  const { trace, significant } = traceIndex;
+  const later = getLaneValues(traceIndex, options).stays.filter(({ step, strand }) => {
+    return step > last && strand === null;
+  });
+  if (later.length === 0 || new Set(later.map(({ lane }) => lane)).size < later.length) return [];
+  const until = Math.max(...later.map(({ from }) => from));
+  const isSoon = significant.count(trace.at(last), until) <= MAX_LATER_MESSAGES;
+  return isSoon ? later.map(({ step }) => step) : [];
+}
