@@ -8,9 +8,8 @@ import { findClaimId, findVariantId } from '../sim-core/lesson/protocol-names.ts
 import { resolveSpec } from '../sim-core/lesson/resolve.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { toClaimSearch } from '../sim-core/reports/search.ts';
-import { replayExample, runExample } from '../sim-core/run/example.ts';
+import { replayExample, runExample, writeExampleLink } from '../sim-core/run/example.ts';
 import { findScenario, getConfiguration } from '../sim-core/run/prepare.ts';
-import { writeRunLink } from '../sim-core/spec/link.ts';
 import { parseSpec, type PartialSpec } from '../sim-core/spec/schema.ts';
 import { omitUndefined } from './convert.ts';
 import { InputError, unwrap } from './input-error.ts';
@@ -137,7 +136,7 @@ export function findCounterexample(
       sentence: verdict.sentence,
       ...getDetails(verdict),
       isProven,
-      link: writeRunLink(replayed, { claim }),
+      link: writeExampleLink(replayed, claim),
     };
   });
 }

@@ -9,6 +9,7 @@ import { writeRunLink } from '../spec/link.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { describeSteps, openGuidedTrace } from './describe-steps.ts';
 import { run, type RunResult } from './run.ts';
+import { findSteps } from './steps.ts';
 
 export function toSeedSpec({ lesson }: Scenario, variant: string, seed: number): RunSpec {
   const { id: scenario, code } = lesson;
@@ -23,8 +24,13 @@ export function runExample(scenario: Scenario, spec: RunSpec, claim: string): Ex
     seed: spec.interventions.length === 0 ? spec.seed : null,
     sentence: verdict?.sentence ?? '',
     ...getDetails(verdict),
-    link: writeRunLink(result, { claim }),
+    link: writeExampleLink(result, claim),
   };
+}
+
+/** Links to a run's verdict. A run of steps opens on the Story axis, which has a column for each. */
+export function writeExampleLink(result: RunResult, claim: string): string {
+  return writeRunLink(result, { claim, ...(findSteps(result.spec) && { axis: 'story' }) });
 }
 
 /**

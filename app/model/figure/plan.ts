@@ -134,10 +134,8 @@ function selectArrows(
   { steps, events, options }: FigureSubject,
 ): ArrowSelection | null {
   const { trace } = traceIndex;
-  const stepMessages = steps.flatMap((step) => findStepMessages(traceIndex, step));
   const keyMessages = [
-    ...stepMessages,
-    ...findFirstAttempts(traceIndex, stepMessages),
+    ...steps.flatMap((step) => findStepMessages(traceIndex, step)),
     ...events.flatMap((event) => findKeyMessages(traceIndex, event)),
   ];
   // Without a story, the witness alone must explain the run, so its operations are shown whole.
@@ -157,11 +155,16 @@ function selectArrows(
   if (events.length === 0) {
     anchors.push(...findLastChanges(traceIndex, options, Math.max(...anchors)));
   }
-  const [first, last] = [Math.min(...anchors), Math.max(...anchors)];
-  const range = { from: trace.at(first), until: trace.at(last) };
-  const listed = [...new Set([...listArrowSpans(traceIndex, options, range), ...keyMessages])];
-  const drawn = listed.filter(({ sent }) => first <= sent && sent <= last);
-  const missing = findMissingReplies(traceIndex, drawn, last);
+  const [start, last] = [Math.min(...anchors), Math.max(...anchors)];
+  const around = { from: trace.at(start), until: trace.at(last) };
+  const listed = [...new Set([...listArrowSpans(traceIndex, options, around), ...keyMessages])];
+  const listFrom = (first: number): MessageSpan[] =>
+    listed.filter(({ sent }) => first <= sent && sent <= last);
+  const earlier = listed.filter(({ sent }) => sent < start);
+  const attempts = findFirstAttempts(traceIndex, listFrom(start), earlier);
+  const first = Math.min(start, ...attempts.map(({ sent }) => sent));
+  const range = { ...around, from: trace.at(first) };
+  const missing = findMissingReplies(traceIndex, listFrom(first), last);
   const spans = [...listed, ...missing];
   const spreadTimes = spreadInstants(trace, spans);
   const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);

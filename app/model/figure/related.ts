@@ -2,34 +2,33 @@
  * What a figure shows besides its steps, so that it does not mislead: the first attempt of a
  * repeated message, the replies to its requests, and the values in which the run ends.
  */
-import { canonical } from '../../../sim-core/base/json.ts';
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 
-/** Maximum number of earlier messages to search for a first attempt. */
-const MAX_SEARCH = 300;
 /** Replies are added only if the figure then has at most this many arrows. */
 const MAX_ARROWS = 28;
-/** The window is extended by at most this many messages to reach the last values. */
-const MAX_LATER_MESSAGES = 10;
+/** The window is extended by at most this many messages on each side. */
+const MAX_ADDED = 10;
 
-/** Returns the earlier copy of each request that is sent for exactly the second time. */
+/**
+ * Returns the start of each request that the figure shows only from its second attempt.
+ * @param earlier the lesson's messages before the figure
+ */
 export function findFirstAttempts(
-  { trace, spans, spanByEvent, idle, replies }: TraceIndex,
-  messages: readonly MessageSpan[],
+  { trace }: TraceIndex,
+  drawn: readonly MessageSpan[],
+  earlier: readonly MessageSpan[],
 ): MessageSpan[] {
   const { type, place, peer } = trace.data;
-  return messages.flatMap(({ sent }) => {
-    const number = spanByEvent[sent] ?? -1;
-    if (number < 0 || replies[number] === 1 || idle.messages[number] === 1) return [];
-    const copies = spans.messages
-      .slice(Math.max(0, number - MAX_SEARCH), number)
-      .filter((other) => [type, place, peer].every((column) => column[other.sent] === column[sent]))
-      .filter((other) => trace.requestNumber(other.sent) === trace.requestNumber(sent))
-      .filter((other) => canonical(trace.event(other.sent).data) === canonical(trace.event(sent).data));
-    return copies.length === 1 ? copies : [];
+  return drawn.flatMap(({ sent }) => {
+    const id = trace.requestNumber(sent);
+    const related = id === 0 ? [] : earlier.filter((one) => trace.requestNumber(one.sent) === id);
+    const copies = related.filter((one) => {
+      return [type, place, peer].every((column) => column[one.sent] === column[sent]);
+    });
+    return copies.length === 1 && related.length <= MAX_ADDED ? related : [];
   });
 }
 
@@ -74,6 +73,6 @@ export function findLastChanges(
   });
   if (later.length === 0 || new Set(later.map(({ lane }) => lane)).size < later.length) return [];
   const until = Math.max(...later.map(({ from }) => from));
-  const isSoon = significant.count(trace.at(last), until) <= MAX_LATER_MESSAGES;
+  const isSoon = significant.count(trace.at(last), until) <= MAX_ADDED;
   return isSoon ? later.map(({ step }) => step) : [];
 }

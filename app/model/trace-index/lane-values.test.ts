@@ -58,6 +58,27 @@ describe('a lane value', () => {
     ]);
   });
 
+  it('has the same style under another name', () => {
+    const events = [storeAt(1, { car: 'van' }), storeAt(2, { owner: 'van' }, 'S2'), end(9)];
+    const traceIndex = buildIndex(buildTrace(['S1', 'S2'], events));
+    const { stays } = getLaneValues(traceIndex, { holds: [CAR, OWNER] });
+    expect(stays.map(({ look }) => look)).toEqual([0, 0]);
+  });
+
+  it('lists what each step changed in a record, the rarest change first', () => {
+    const events = [
+      storeAt(1, { car: { miles: 0, colour: 'red' } }),
+      storeAt(2, { car: { miles: 5, colour: 'red' } }),
+      storeAt(3, { car: { miles: 9, colour: 'blue' } }),
+      end(9),
+    ];
+    const { stays } = getLaneValues(buildIndex(buildTrace(['S1'], events)), { holds: [CAR] });
+    expect(stays.slice(1).map(({ changes }) => changes)).toEqual([
+      ['car.miles = 5'],
+      ['car.colour = blue', 'car.miles = 9'],
+    ]);
+  });
+
   it('combines several values and updates when any of them changes', () => {
     const events = [
       storeAt(1, { car: 'van', owner: 'A' }),

@@ -29,7 +29,12 @@ export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
       {report && report.jumps.length > 0 && (
         <ul className={styles['list']}>
           {listChanges(report).map((change, index) => (
-            <Change key={change.jump?.event ?? `drift ${index}`} run={run} change={change} onShow={onShow} />
+            <Change
+              key={change.jump?.event ?? `drift ${index}`}
+              run={run}
+              change={change}
+              onShow={onShow}
+            />
           ))}
         </ul>
       )}
