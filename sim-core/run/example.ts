@@ -28,7 +28,7 @@ export function runExample(scenario: Scenario, spec: RunSpec, claim: string): Ex
   };
 }
 
-/** Links to a run's verdict. A run of steps opens on the Story axis, which has a column for each. */
+/** Links to a run's verdict. A run of steps opens on the Story axis, with a column for each. */
 export function writeExampleLink(result: RunResult, claim: string): string {
   return writeRunLink(result, { claim, ...(findSteps(result.spec) && { axis: 'story' }) });
 }

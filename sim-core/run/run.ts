@@ -235,7 +235,7 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
 /** The diagram has no room for more values. */
 const MAX_READS = 100;
 
-/** A lesson's timed run shows only what the lesson chose, because more could answer its question. */
+/** A lesson's timed run shows only what the lesson chose, as more could answer its question. */
 function describeForDiagram(
   spec: RunSpec,
   ends: Instant,

@@ -49,8 +49,8 @@ export interface TraceData {
   /** Present if the trace comes from a recording that has annotations. */
   readonly annotations?: Annotations;
   /**
-   * Set if the run follows a list of steps. Such a trace ends one microsecond after its run, so that
-   * the final state has a duration.
+   * Set if the run follows a list of steps. Such a trace ends one microsecond after its run, so
+   * that the final state has a duration.
    */
   readonly isStepwise?: true;
   /** The state that the violated claims of a user's protocol read. The diagram shows it. */

@@ -52,7 +52,8 @@ const SPREAD = 0.5;
 
 /**
  * Returns drawing times for the events of each instant in which an arrow both leaves and arrives,
- * or in which a run of steps takes several. The order of events does not change. An instant is spread backwards, except at time 0.
+ * or in which a run of steps takes several. The order of events does not change. An instant is
+ * spread backwards, except at time 0.
  */
 export function spreadInstants(trace: Trace, spans: readonly MessageSpan[]): Map<number, number> {
   const instant = spans.filter(({ sent, until, fate }) => {

@@ -20,7 +20,8 @@ import { openFrame } from './frames/open-frame.ts';
 
 const protocol = loadBody(`
   const client = sim.role('client');
-  const servers = sim.role('server', { count: 3, state: { log: [], cleared: false, seen: 0 }, show: ['seen'] });
+  const state = { log: [], cleared: false, seen: 0 };
+  const servers = sim.role('server', { count: 3, state, show: ['seen'] });
   client.onStart((me) => {
     me.send('S1', 'append', { value: 7 });
     me.send('S1', 'append', { value: 8 });

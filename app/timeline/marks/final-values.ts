@@ -38,7 +38,7 @@ export interface FinalValuesLayer {
 /** The space after a figure's last event, `last`. */
 interface FinalColumn extends Pick<Box, 'left' | 'right'> {
   readonly last: number;
-  /** False if the column is too narrow for boxes, or out of view. The bands then have the values. */
+  /** False if the column is too narrow for boxes, or is out of view. */
   readonly hasRoom: boolean;
 }
 
