@@ -24,7 +24,7 @@ import { DiagramToolbar } from './DiagramToolbar.tsx';
 import { InspectorOverlay } from './InspectorOverlay.tsx';
 import { EditorSide, PanelButton, Side, SideButton, SideSheet } from './Side.tsx';
 import { Skeleton } from './Skeleton.tsx';
-import { NARROW, PHONE, useMedia } from '../../ui/page/use-media.ts';
+import { NARROW, useMedia } from '../../ui/page/use-media.ts';
 import { preloadLinkParser } from '../../model/run/link-parser.ts';
 import { drawOnNextFrame } from '../../ui/page/frames.ts';
 import styles from './lab.module.css';
@@ -52,7 +52,7 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
 }
 
 function FullLab({ run }: { readonly run: OpenRecording }) {
-  const [narrow, phone] = [useMedia(NARROW), useMedia(PHONE)];
+  const narrow = useMedia(NARROW);
   useEffect(startKeys, []);
   const story = hasSpec(run) && (
     <Section name="The story" about={run}>
@@ -66,7 +66,6 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
   );
   const isProtocol = hasSpec(run) && run.spec.code !== undefined;
   const hasStoryColumn = hasSpec(run) && !isProtocol;
-  const hasQuestion = phone && hasStoryColumn && !run.diagnoses;
   const inspectorButton = <SideButton side="inspector">{inspector}</SideButton>;
   return (
     <PanelLayout>
@@ -76,7 +75,6 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
         {isProtocol && <Editor run={run} />}
         {!narrow && <InspectorOverlay hasStory={hasStoryColumn}>{inspector}</InspectorOverlay>}
         <div className={styles['picture']}>
-          {hasQuestion && <p className={styles['question']}>{run.lesson.question}</p>}
           <Section name="The toolbar" about={run}>
             <DiagramToolbar
               run={run}
