@@ -52,7 +52,7 @@ const STORES = [
 ];
 
 /** Dialogs that open over the lab. */
-const OVERLAYS = ['Share', 'Help', 'Parameters', 'Compare', 'Legend'];
+const OVERLAYS = ['Share', 'Help', /^Settings/, 'Compare', 'Legend'];
 
 /**
  * Two of the four combinations of theme and width are enough, because colours do not depend on the

@@ -6,6 +6,7 @@ import { expect, type CDPSession, type Locator, type Page } from '@playwright/te
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { collectBrowserErrors, freshTest, plainTest, test } from './fixtures.ts';
+import { expectSeed } from './header-actions.ts';
 import { chooseAction, findLanePoint, findMessagePoint, type Point } from './lab-actions.ts';
 import {
   dockInspector,
@@ -113,7 +114,7 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   await page.keyboard.press('Control+k');
   await page.keyboard.type('seed 12');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('12');
+  await expectSeed(page, 12);
   await expect(previousRunNote(page)).toBeHidden();
 });
 
@@ -127,9 +128,9 @@ test('a click selects a message and offers its actions', { tag: '@smoke' }, asyn
   expect(await findAxeViolations(page, '[role="menu"]')).toEqual([]);
   // A shortcut closes the menu, and acts on the selection.
   const { selected } = await getState(page);
-  await page.keyboard.press(']');
+  await page.keyboard.press('ArrowLeft');
   await expect(page.getByRole('menu')).toBeHidden();
-  expect((await getState(page)).selected).toBeGreaterThan(selected!);
+  expect((await getState(page)).selected).toBeLessThan(selected!);
   await clickAt(page, arrow);
   await chooseAction(page, 'Delay by 10 ms');
   await expect(edits(page).getByRole('listitem')).toHaveText([/^Delay .* from A to server by 10/]);
@@ -170,7 +171,7 @@ test('the actions work in a frame of the stepper', async ({ page }) => {
 freshTest(
   'a network change made at the end of a run applies to the whole run',
   async ({ page }) => {
-    await open(page, `${RACE}&from=0&until=1000000&time=1000000`);
+    await open(page, RACE);
     await laneName(page, 'A').click();
     // Once the page is idle, the menu must already be open.
     await waitForIdle(page);

@@ -1,6 +1,7 @@
 /** Keyboard-only use of the whole app. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
+import { expectSeed } from './header-actions.ts';
 import { openViewMenu, storySteps } from './lab-actions.ts';
 import {
   openTables,
@@ -51,7 +52,7 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await page.keyboard.press('Enter');
   await expect(page.getByRole('checkbox', { name: 'reads its own value' })).toBeVisible();
   await page.keyboard.press('2');
-  await tabTo(page, 'sure');
+  await tabTo(page, 'Check');
   await page.keyboard.press('Enter');
   await waitForIdle(page);
   await tabTo(page, 'Open your run');
@@ -89,7 +90,7 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await press(page, 'v');
   await expect(page.getByRole('radio', { name: 'A put, B update' })).toBeChecked();
   await press(page, 'r');
-  await expect(page.getByRole('textbox', { name: 'seed' })).not.toHaveValue('1');
+  await expectSeed(page, 2);
   expect(await getFingerprint(page)).not.toBe(first);
 
   await tabTo(page, 'Share');
@@ -110,7 +111,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     const heading = page.getByRole('region', { name: 'What happened' }).getByRole('heading');
     await page.keyboard.press('1');
     for (const [control, title] of [
-      ['sure', /Which of these can happen/],
+      ['Check', /Which of these can happen/],
       ['See the fix', /^The fix/],
       ['Back to the question', /Which of these can happen/],
     ] as const) {
@@ -170,7 +171,7 @@ test('three key presses count three times, however long a run takes', async ({ p
     }
   });
   await waitForIdle(page);
-  await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('4');
+  await expectSeed(page, 4);
 });
 
 test('shortcuts work on a Russian keyboard, and with AltGr on a German one', async ({ page }) => {

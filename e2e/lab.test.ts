@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getCatalogue, openLink, getState } from './automation.ts';
 import { collectBrowserErrors, freshTest, test } from './fixtures.ts';
+import { chooseNewSeed, chooseVariant, expectSeed, typeSeed } from './header-actions.ts';
 import { chooseSpeed, closeViewMenu, openViewMenu } from './lab-actions.ts';
 import {
   waitForIdle,
@@ -135,10 +136,10 @@ test('a user selects an event in the table, and sees its light cone', async ({ p
 test('a user switches the variant with the same seed, and goes back', async ({ page }) => {
   await open(page, RACE);
   const before = await getFingerprint(page);
-  await page.getByRole('radio', { name: 'both put' }).click();
+  await chooseVariant(page, 'both put (create if absent)');
   await expect(verdict(page, 'silent conflict')).toBeHidden();
   expect(await getFingerprint(page)).not.toBe(before);
-  await expect(page.getByRole('textbox', { name: 'seed' })).toHaveValue('1');
+  await expectSeed(page, 1);
   await page.goBack();
   await expect(page.getByRole('radio', { name: 'both update' })).toBeChecked();
   expect(await getFingerprint(page)).toBe(before);
@@ -147,11 +148,10 @@ test('a user switches the variant with the same seed, and goes back', async ({ p
 test('a user tries another seed', async ({ page }) => {
   await open(page, RACE);
   const before = await getFingerprint(page);
-  await page.getByRole('button', { name: 'New seed' }).click();
-  await expect(page.getByRole('textbox', { name: 'seed' })).not.toHaveValue('1');
+  await chooseNewSeed(page);
+  await expectSeed(page, 2);
   expect(await getFingerprint(page)).not.toBe(before);
-  await page.getByRole('textbox', { name: 'seed' }).fill('1');
-  await page.getByRole('textbox', { name: 'seed' }).press('Enter');
+  await typeSeed(page, '1');
   expect(await getFingerprint(page)).toBe(before);
 });
 
@@ -171,7 +171,7 @@ test('a user resets a connection at a message, and undoes it', async ({ page }) 
 
 test('another user opens a shared link and sees the same view', async ({ page, browser }) => {
   await open(page, RACE);
-  await page.getByRole('radio', { name: 'A put, B update' }).click();
+  await chooseVariant(page, 'A put, B update');
   await waitForIdle(page);
   await page.getByRole('combobox', { name: 'Search events' }).fill('server sent');
   await page

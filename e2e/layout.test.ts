@@ -5,6 +5,7 @@
 import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { freshTest, plainTest, test } from './fixtures.ts';
+import { openSettings, settingsButton } from './header-actions.ts';
 import { chooseView } from './lab-actions.ts';
 import {
   dockInspector,
@@ -107,14 +108,14 @@ test.describe('on a phone', () => {
 
   test('controls stay in place when the variant or seed changes', async ({ page }) => {
     await open(page, LAB);
-    const newSeed = page.getByRole('button', { name: 'New seed' });
-    const box = await newSeed.boundingBox();
+    const settings = settingsButton(page);
+    const box = await settings.boundingBox();
     await page.getByRole('combobox', { name: 'Variant' }).selectOption('compare-and-swap');
     await expect(verdict(page, 'a conflicting call is rejected')).toBeVisible();
-    await newSeed.tap();
+    await page.keyboard.press('r');
     await page.getByRole('combobox', { name: 'Variant' }).selectOption('both-put');
     await waitForIdle(page);
-    expect(await newSeed.boundingBox()).toEqual(box);
+    expect(await settings.boundingBox()).toEqual(box);
   });
 
   test('the axis and the topology are behind one button', async ({ page }) => {
@@ -157,7 +158,7 @@ test.describe('on a phone', () => {
     const sizes = await getFieldFontSizes(page);
     await open(page, `${LAB}&tab=events`);
     sizes.push(...(await getFieldFontSizes(page)));
-    await page.getByRole('button', { name: 'Parameters' }).tap();
+    await expect((await openSettings(page)).getByRole('textbox', { name: 'Seed' })).toBeVisible();
     sizes.push(...(await getFieldFontSizes(page)));
     expect(sizes.length).toBeGreaterThan(4);
     expect(Math.min(...sizes)).toBeGreaterThanOrEqual(16);

@@ -7,7 +7,14 @@ import type { OpenRun } from '../../model/run/open-run.ts';
 import { arrange, player } from '../../session/player.ts';
 import { focusLaneHead, LaneItems } from '../../timeline/LaneMenu.tsx';
 import type { Edit, EditGroup } from './offers/edit.ts';
-import { applyEdit, inspectedTarget, laneOrder, withPlayhead } from './apply-edit.ts';
+import {
+  applyEdit,
+  inspectedTarget,
+  isAtPlayhead,
+  laneOrder,
+  networkTarget,
+  withPlayhead,
+} from './apply-edit.ts';
 import { closeMenu, editorStore, type OpenMenu } from './editor-state.ts';
 import { getShortcut } from './edit-keys.ts';
 import { getMenuEdits } from './offers/menu-edits.ts';
@@ -24,10 +31,10 @@ export interface EditMenuProps {
  * of edits expanded, and the others as submenus.
  */
 export default function EditMenu({ menu: { run, target, at } }: EditMenuProps) {
-  const { common, groups } = useMemo(
-    () => getMenuEdits(run, withPlayhead(target), laneOrder(run)),
-    [run, target],
-  );
+  const { common, groups } = useMemo(() => {
+    const network = isAtPlayhead(at) ? networkTarget() : undefined;
+    return getMenuEdits(run, withPlayhead(target), laneOrder(run), network);
+  }, [run, target, at]);
   const [wantsAll, setWantsAll] = useState(false);
   const [opened, open] = useState<Submenu | null>(null);
   const first = target.on === 'network' ? null : (groups[0] ?? null);

@@ -34,8 +34,12 @@ export function applyEdit({ interventions }: Edit): void {
 /** Opens the menu of a target's edits. */
 export function handlePointer(run: OpenRecording, target: EditTarget, at: MenuPlace): void {
   if (!isEditable(run)) return;
-  const isAtPlayhead = at.opener === 'name' || at.opener === 'node';
-  editorStore.setState(openMenu(run, isAtPlayhead ? withEffect(run, target) : target, at));
+  editorStore.setState(openMenu(run, isAtPlayhead(at) ? withEffect(run, target) : target, at));
+}
+
+/** A lane's name and a node of the topology have no time of their own. */
+export function isAtPlayhead({ opener }: MenuPlace): boolean {
+  return opener === 'name' || opener === 'node';
 }
 
 /**

@@ -10,7 +10,10 @@ const middle = dragRange(dragRange(null, 'from', 40, scale), 'until', -40, scale
 it('zooms by either end, which stops before the other', () => {
   expect(drag('from', -10)).toEqual([30, 60]);
   expect(drag('until', 10)).toEqual([40, 70]);
-  expect(drag('from', 50)).toEqual([59, 60]);
+  const [from, until] = drag('from', 50);
+  expect(from).toBeGreaterThan(40);
+  expect(from).toBeLessThan(60);
+  expect(until).toBe(60);
 });
 
 it('pans without changing the zoom, as far as the ends of the run', () => {

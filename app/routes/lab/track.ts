@@ -19,7 +19,7 @@ export function dragRange(
   const track = createFullScale(scale, 0, 100);
   const view = before ?? fit(scale);
   let [left, right] = [toPercent(view.from, scale), toPercent(view.until, scale)];
-  const least = Math.min(right - left, MIN_WIDTH);
+  const least = Math.min(right - left, Math.max(MIN_WIDTH, track(scale.minSpan) - track(0)));
   if (grip === 'from') left = Math.max(0, Math.min(left + by, right - least));
   else if (grip === 'until') right = Math.min(100, Math.max(right + by, left + least));
   else [left, right] = [left + by, right + by];
@@ -28,5 +28,5 @@ export function dragRange(
   return isWhole(next, scale) ? null : next;
 }
 
-/** One end of the range stops this far from the other. */
+/** One end of the range stops at least this far from the other. */
 const MIN_WIDTH = 1;

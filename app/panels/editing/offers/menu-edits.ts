@@ -22,11 +22,15 @@ const COMMON: Readonly<Record<EditGroup['about'], readonly string[]>> = {
 /** A node can have many timers. The others are among all its edits. */
 const MAX_OF_KIND = 2;
 
-/** @param order lanes in drawing order, from the top */
+/**
+ * @param order lanes in drawing order, from the top
+ * @param network gives the time of the whole network's edits, if that is not the target's
+ */
 export function getMenuEdits(
   run: OpenRun,
   target: EditTarget,
   order: readonly number[],
+  network = target,
 ): MenuEdits {
   const all = getEditGroups(run, target, order);
   const about = all[0]?.about ?? 'network';
@@ -37,10 +41,12 @@ export function getMenuEdits(
   if (about === 'message') return { common, groups: all };
   const heal = flattenEdits(all).filter(({ id }) => id === 'heal');
   const below = about === 'node' ? getEditsBelow(run, target, order) : NO_EDITS;
-  const firstGlobal = all.findIndex((group) => group.about === 'network');
+  const local = all.filter((group) => group.about !== 'network');
+  const timed = network === target ? all : getEditGroups(run, network);
+  const global = timed.filter((group) => group.about === 'network');
   return {
     common: [...common, ...below.common, ...heal],
-    groups: [...all.slice(0, firstGlobal), ...below.groups, ...all.slice(firstGlobal)],
+    groups: [...local, ...below.groups, ...global],
   };
 }
 
