@@ -5,7 +5,7 @@ import { isFaultEvent } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { listMilestones, type Milestone } from './milestones.ts';
 
-/** An event's cost is 0 for a fault, 1 for most milestones, and more for each repeat of its class. */
+/** A fault costs 0, and most milestones cost 1. Each repeat of a class costs this much more. */
 const REPEAT_COST = 2;
 const FACT_COST = 4;
 const MESSAGE_COST = 7;
