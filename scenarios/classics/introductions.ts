@@ -20,16 +20,10 @@ const paxos: Introduction = {
       messages: matchThree('prepare'),
     },
     {
-      when: { kind: 'send', type: 'promise', nth: 3 },
-      text: prose`A3, A2 and A1 each promise to accept no ballot below 1. Each also reports that it
-        has accepted no value yet.`,
-      label: 'Acceptors promise',
-      messages: matchThree('promise'),
-    },
-    {
       when: { kind: 'deliver', type: 'promise', node: 'P1', nth: 2 },
-      text: prose`P1 has promises from A3 and A2, a majority. Neither reports a value, so P1 is free
-        to propose its own.`,
+      text: prose`Each acceptor promises to accept no ballot below 1, and reports no accepted value.
+        A3 and A2 are a majority, so P1 may propose its own value.`,
+      messages: matchThree('promise'),
     },
     {
       when: { kind: 'send', type: 'accept', node: 'P1', data: { ballot: 1, value: 'x' } },
@@ -38,14 +32,10 @@ const paxos: Introduction = {
       messages: matchThree('accept'),
     },
     {
-      when: { kind: 'send', type: 'accepted', node: 'A2', data: { value: 'x' } },
-      text: 'A2 has promised no higher ballot, so A2 accepts *x* and tells the learner.',
-      label: 'A2 accepts x',
-    },
-    {
       when: { kind: 'fact', type: 'drawn', node: 'learner', data: { text: 'x is chosen' } },
-      text: 'A1 accepts *x* too. Two of three acceptors have accepted ballot 1, so *x* is chosen.',
-      messages: [{ kind: 'send', type: 'accepted', node: 'A1' }],
+      text: prose`A2 and A1 have promised no higher ballot, so they accept *x* and tell the learner.
+        They are a majority, so *x* is chosen.`,
+      messages: ['A2', 'A1'].map((node) => ({ kind: 'send', type: 'accepted', node })),
     },
     {
       when: { kind: 'deliver', type: 'chosen', node: 'P1' },
@@ -78,10 +68,10 @@ const twoPhaseCommit: Introduction = {
       messages: matchThree('prepare'),
     },
     {
-      when: { kind: 'send', type: 'vote', data: { yes: true }, nth: 3 },
+      when: { kind: 'deliver', type: 'vote', data: { yes: true }, nth: 2 },
       text: prose`P2, P1 and P3 vote yes. A yes is a promise to commit if asked, so each is now in
         doubt and may not decide alone.`,
-      label: 'All vote yes',
+      label: 'Votes arrive',
       messages: matchThree('vote'),
     },
     {

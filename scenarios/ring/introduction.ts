@@ -6,9 +6,9 @@ import { prose } from '../vocabulary.ts';
 export const introduction: Introduction = {
   title: 'The ring',
   scope: 'ring',
-  setting: prose`Members A, B and C share numbered jobs. Each job and each member has a position on
-    a circle, and a job belongs to the next member. The Master keeps the member list, and D is
-    joining.`,
+  setting: prose`Members A, B and C share numbered jobs. Jobs and members have positions on a
+    circle, and a job belongs to the next member along it. The Master keeps the member list, and D
+    is joining.`,
   summary: prose`Every job has exactly one owner as long as all members use the same list. The
     Master therefore changes the list in three phases: stop, new list and resume.`,
   run: { scenario: 'ring/resize', variant: 'as-written', seed: 2, parameters: {} },

@@ -18,7 +18,8 @@ export function OverviewNotes(props: StageProps) {
   const { run, asking, mode } = props;
   const stage = getStage(asking);
   const { question } = asking.example ?? asking;
-  const text = stage === 'intro' ? run.lesson.explanation : question?.answer.because;
+  const text = question?.answer.because;
+  if (stage === 'intro') return null;
   return (
     // The column may scroll, so the keyboard must reach it.
     <section className={styles['notes']} aria-label="Notes" tabIndex={0}>
@@ -29,7 +30,7 @@ export function OverviewNotes(props: StageProps) {
       )}
       {stage === 'answer' && <AnswerNotes {...props} />}
       {stage === 'fix' && mode !== 'large' && <FixNotes {...props} />}
-      {stage !== 'intro' && mode === 'whole' && <EditProtocolButton spec={run.spec} />}
+      {mode === 'whole' && <EditProtocolButton spec={run.spec} />}
     </section>
   );
 }

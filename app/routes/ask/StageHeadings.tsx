@@ -1,15 +1,21 @@
 /** The lines above the figures of “How it works” and the fix. */
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { isBugHidden } from '../../../sim-core/lesson/bug.ts';
 import type { ExampleRun } from '../../model/run/question-state.ts';
 import { findFix } from '../../model/run/race.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
+import { player } from '../../session/player.ts';
 import { takeFocus } from '../../ui/page/take-focus.ts';
 import type { StageProps } from './PredictionView.tsx';
 import styles from './stage.module.css';
 import { Variants } from './Variants.tsx';
 
+/** With the overview, the summary replaces the setting. */
 export function IntroductionHeading({ run: { lesson } }: StageProps) {
+  const text = useStore(player, ({ step }) =>
+    step === null ? lesson.explanation : lesson.setting,
+  );
   return (
     <>
       <div className={styles['head']}>
@@ -19,7 +25,7 @@ export function IntroductionHeading({ run: { lesson } }: StageProps) {
       </div>
       <div className={styles['lead']}>
         <p>
-          <Prose text={lesson.setting ?? ''} />
+          <Prose text={text ?? ''} />
         </p>
       </div>
     </>

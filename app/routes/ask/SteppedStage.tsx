@@ -37,7 +37,7 @@ export function SteppedStage(props: StageProps) {
   const [rateOver, setRateOver] = useState<QuestionState | null>(null);
   const showsRate = rateOver === asking;
   return (
-    <div className={styles['stage']}>
+    <div className={styles['stage']} data-stage={stage}>
       <Heading {...props} />
       {showsRate ? (
         <div className={styles['rate']}>
