@@ -53,6 +53,6 @@ test('a course counts the steps that its page counts', () => {
 /** Follows "Next lesson" for at most `limit` lessons, and describes each one's position. */
 function walk(id: string, limit: number): readonly string[] {
   const { list, label, next } = findLessonPosition(id);
-  const rest = next && limit > 1 ? walk(next.href.slice('#/'.length), limit - 1) : [];
+  const rest = next && limit > 1 ? walk(next.href.replaceAll(/^#\/|\?.*/g, ''), limit - 1) : [];
   return [`${id}: ${list.title}, ${label}`, ...rest];
 }
