@@ -16,8 +16,9 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test('selected controls look different from unselected ones', async ({ page }) => {
       await open(page, LAB);
       const radio = (name: string) => page.getByRole('radio', { name, exact: true });
-      const variant = (name: string) => page.getByRole('radio', { name });
-      await expectDistinct(variant('both update'), variant('both put'));
+      const variants = page.getByRole('radiogroup', { name: 'Variant' });
+      const variant = (checked: boolean) => variants.getByRole('radio', { checked }).first();
+      await expectDistinct(variant(true), variant(false));
       const tab = (name: string) => page.getByRole('tab', { name });
       await expectDistinct(tab('Events'), tab('State'));
       const rows = page.getByRole('grid', { name: 'Events' }).getByRole('row');

@@ -8,10 +8,10 @@ test('stepping through the presented story shows the two majorities', async ({ p
   await open(page, '#/raft/membership?show&present&time=0');
   const title = page.getByRole('region', { name: 'Majorities' }).getByRole('heading');
   for (let step = 0; step < 5; step++) {
-    await page.getByRole('button', { name: 'Next step' }).click();
+    await page.getByRole('button', { name: /^(?:Step through|Next)$/ }).click();
     await waitForIdle(page);
   }
-  await expect(page.getByRole('status').last()).toContainText('both sides commit');
+  await expect(page.getByRole('status', { name: 'This step' })).toContainText('both sides commit');
   await expect(title).toHaveText('Two majorities share no server');
 });
 

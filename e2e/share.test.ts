@@ -132,7 +132,7 @@ test('the share tabs and the event search pass axe', async ({ page }) => {
   await dialog.getByRole('button', { name: 'Close' }).click();
   await openTables(page, 'Events');
   await page.getByRole('combobox', { name: 'Search events' }).fill('node=nobody kind=');
-  await expect(page.getByRole('listbox')).toBeVisible();
+  await expect(page.getByRole('listbox', { name: 'Suggestions' })).toBeVisible();
   await expectNoAxeViolations(page);
 });
 
