@@ -1,14 +1,20 @@
 /**
  * Next lesson. Finds a lesson's position in the list that the user is following: the starter
  * lessons, the open course, or else the lesson's topic.
+ *
+ * A lesson's own link always opens its question. In a list of lessons, the link to the first one
+ * about a system opens "How it works" instead.
  */
-import { CARDS, STARTERS } from '../../scenarios/cards.ts';
+import { CARDS, INTRODUCTIONS, STARTERS } from '../../scenarios/cards.ts';
+import { findIntroduction } from '../../sim-core/lesson/introduction.ts';
+import { decodeLink } from '../../sim-core/spec/decode-link.ts';
+import { startsWithQuestion, writeLink } from '../../sim-core/spec/link.ts';
 import { createTabFlag } from '../ui/page/tab-flag.ts';
 import { hasSpec } from '../model/run/open-run.ts';
+import { skipsQuestions } from './asking.ts';
 import { course, findCoursePosition, type CoursePosition } from './course.ts';
 import { current, type SessionState } from './current.ts';
 import { NO_FILTER, writeGallery } from './gallery-filter.ts';
-import { linkToCourseStep, linkToLesson } from './lesson-links.ts';
 import { groupByTheme } from './themes.ts';
 
 export interface LessonPosition extends CoursePosition {
@@ -25,6 +31,17 @@ export function findLessonPosition(lesson: string): LessonPosition {
 /** Makes "Next lesson" follow the starter lessons in this tab, until the user leaves them. */
 export function followStarters(): void {
   followsStarters.set(true);
+}
+
+/** @param list lesson ids in the order that the user follows; by default each system's own */
+export function linkToLesson(id: string, list: readonly string[] = ALL_LESSONS): string {
+  return isFirstOfSystem(id, list, (one) => one) ? withIntroduction(`#/${id}`) : `#/${id}`;
+}
+
+/** @param list the links of all the course's steps */
+export function linkToCourseStep(href: string, list: readonly string[]): string {
+  const getLesson = (one: string): string => one.slice('#/'.length).split('?')[0] ?? '';
+  return isFirstOfSystem(href, list, getLesson) ? withIntroduction(href) : href;
 }
 
 function findStarterPosition(lesson: string): LessonPosition | null {
@@ -78,6 +95,24 @@ function linkTo(lesson: string | undefined, list?: readonly string[]): CoursePos
   return card ? { title: card.title, href: linkToLesson(card.id, list) } : null;
 }
 
+function isFirstOfSystem(
+  item: string,
+  list: readonly string[],
+  getLesson: (item: string) => string,
+): boolean {
+  const getSystem = (one: string) => findIntroduction(getLesson(one), INTRODUCTIONS);
+  const system = getSystem(item);
+  return system !== undefined && list.find((one) => getSystem(one) === system) === item;
+}
+
+/** Leaves a link alone if it leads to no question. */
+function withIntroduction(href: string): string {
+  const link = decodeLink(href);
+  if (!link.ok || !startsWithQuestion(link.value) || skipsQuestions.isSet()) return href;
+  return writeLink({ ...link.value, view: { stage: 'intro', step: 1 } });
+}
+
+const ALL_LESSONS = CARDS.map(({ id }) => id);
 const TOPICS = groupByTheme(CARDS);
 const GALLERY_ORDER = TOPICS.flatMap(({ lessons }) => lessons.map(({ id }) => id));
 

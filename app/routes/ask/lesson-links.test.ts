@@ -1,6 +1,6 @@
 /** Which links in a list of lessons open “How it works”. */
 import { expect, it } from 'vitest';
-import { linkToCourseStep, linkToLesson } from './lesson-links.ts';
+import { linkToCourseStep, linkToLesson } from '../../session/next-lesson.ts';
 
 const INTRO = 'story.stage=intro&story.step=1';
 
