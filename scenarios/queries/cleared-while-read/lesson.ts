@@ -15,6 +15,7 @@ const cleanerWaits: readonly Beat[] = [
     when: { kind: 'fact', type: 'holds', data: { by: 'B', resource: 'table A' } },
     text: 'B reads the table of A, and holds a shared lock on it until B commits.',
     label: 'Query B locks table A',
+    looksBeyond: true,
   },
   {
     when: entersState('A', 'resetting'),

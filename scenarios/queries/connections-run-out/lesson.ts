@@ -79,6 +79,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', part: 'database', type: 'holds' },
           text: 'Job {by} takes a connection, and holds it until it commits.',
           label: '{by} takes connection 1/3',
+          looksBeyond: true,
         },
         {
           when: { kind: 'fact', part: 'database', type: 'holds', nth: 3 },

@@ -29,6 +29,7 @@ function buildCycle(queries: readonly string[]): Beat[] {
     when: { kind: 'fact', part: 'pool', type: 'holds', data: { by } },
     text: `${by} gets a thread and holds it until it finishes.`,
     label: `${by} takes a thread`,
+    looksBeyond: true,
   });
   const waitsFirst = (by: string): Beat => ({
     when: { kind: 'fact', type: 'awaits', data: { by, of: 'D' } },

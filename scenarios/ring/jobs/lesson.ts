@@ -184,6 +184,7 @@ export const lesson: Lesson = {
           when: { ...RESUMES, node: 'A' },
           text: 'They have caught up. A resumes, and also gets jobs that would have been D’s.',
           label: 'All caught up; A resumes',
+          looksBeyond: true,
         },
       ],
     },
