@@ -74,9 +74,7 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
 
   await press(page, '.');
   await expect(inspector(page).getByRole('heading', { name: 'Selected event' })).toBeVisible();
-  await expect(
-    page.getByRole('status').filter({ hasText: /A silent conflict occurred/ }),
-  ).toBeAttached();
+  await expect(page.locator('[data-announcer]')).toContainText('A silent conflict occurred');
   const cone = inspector(page).getByRole('checkbox', { name: 'Show the light cone' });
   await expect(cone).toBeChecked();
   await press(page, 'c');

@@ -109,13 +109,18 @@ test.describe('on a phone', () => {
   test('controls stay in place when the variant or seed changes', async ({ page }) => {
     await open(page, LAB);
     const settings = settingsButton(page);
-    const box = await settings.boundingBox();
+    // The button names the seed, so only its right edge is fixed.
+    const getCorner = async () => {
+      const { x, y, width } = (await settings.boundingBox())!;
+      return [x + width, y];
+    };
+    const corner = await getCorner();
     await page.getByRole('combobox', { name: 'Variant' }).selectOption('compare-and-swap');
     await expect(verdict(page, 'a conflicting call is rejected')).toBeVisible();
     await page.keyboard.press('r');
     await page.getByRole('combobox', { name: 'Variant' }).selectOption('both-put');
     await waitForIdle(page);
-    expect(await settings.boundingBox()).toEqual(box);
+    expect(await getCorner()).toEqual(corner);
   });
 
   test('the axis and the topology are behind one button', async ({ page }) => {

@@ -1,7 +1,7 @@
 /** Highlights the message or the part of a lane on which a click would act. */
 import { findArrow, lanesFromTop } from './aim.ts';
 import type { Scene } from './scene.ts';
-import styles from './aim.module.css';
+import styles from './timeline.module.css';
 import type { ToolTarget } from './props.ts';
 
 export interface TargetHighlightProps {

@@ -1,7 +1,6 @@
 /** A menu that opens at a point of the screen, and returns the focus when it closes. */
 import { DropdownMenu } from 'radix-ui';
 import { useEffect, useEffectEvent, type ReactNode } from 'react';
-import { flushSync } from 'react-dom';
 import type { MenuPlace } from '../../timeline/actions.ts';
 import { useRestoreFocus } from '../../ui/page/restore-focus.ts';
 import { PHONE, useMedia } from '../../ui/page/use-media.ts';
@@ -59,7 +58,8 @@ function useYieldToDiagram(isEnabled: boolean, onClose: () => void): void {
       event instanceof KeyboardEvent
         ? MENU_KEYS.test(event.key) || (isIn('menuitem') && ITEM_KEYS.test(event.key))
         : isIn('menu');
-    if (isEnabled && !isForMenu) flushSync(onClose);
+    // React removes the menu in a microtask, before the next listener gets the event.
+    if (isEnabled && !isForMenu) onClose();
   });
   useEffect(() => {
     const listening = new AbortController();

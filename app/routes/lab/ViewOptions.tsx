@@ -1,4 +1,4 @@
-/** Contents of the View menu: the diagram, its axis, its lanes and playback. Loaded on first use. */
+/** Contents of the View menu: diagram, axis, lanes and playback. Loaded on first use. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
