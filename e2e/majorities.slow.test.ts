@@ -5,13 +5,13 @@ import { chooseVariant } from './header-actions.ts';
 import { openTables, waitForIdle, open, verdict } from './page-actions.ts';
 
 test('stepping through the presented story shows the two majorities', async ({ page }) => {
-  await open(page, '#/raft/membership?show&present&time=0');
+  await open(page, '#/raft/membership?show&present&story.step=1');
   const title = page.getByRole('region', { name: 'Majorities' }).getByRole('heading');
-  for (let step = 0; step < 5; step++) {
-    await page.getByRole('button', { name: /^(?:Step through|Next)$/ }).click();
+  const step = page.getByRole('status', { name: 'This step' });
+  while (!(await step.textContent())?.includes('both sides commit')) {
+    await page.getByRole('button', { name: 'Next', exact: true }).click();
     await waitForIdle(page);
   }
-  await expect(page.getByRole('status', { name: 'This step' })).toContainText('both sides commit');
   await expect(title).toHaveText('Two majorities share no server');
 });
 
