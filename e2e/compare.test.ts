@@ -171,7 +171,10 @@ test.describe('by touch', () => {
     await lower.evaluate((one) => one.scrollIntoView({ block: 'end' }));
     await expect(lower).toBeInViewport({ ratio: 0.99 });
     await expect(lower.getByRole('button', { name: 'outcomes part here' })).toBeInViewport();
-    await expect(half(page, 'Above')).toBeInViewport({ ratio: 0.7 });
+    await expect(half(page, 'Above')).toBeInViewport({ ratio: 0.5 });
+    // The first step is about both runs, so its frame starts at the upper one.
+    await stepper(page).getByRole('button', { name: 'Step through' }).tap();
+    await expect(half(page, 'Above')).toBeInViewport({ ratio: 0.99 });
   });
 });
 

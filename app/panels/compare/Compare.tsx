@@ -2,7 +2,7 @@
  * Comparison view: two runs on one time scale, with one legend. The panels, keys and tools apply to
  * the active run. Clicking the other run activates it.
  */
-import { useMemo, useRef, useState } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { stopComparing } from '../../session/comparison.ts';
@@ -69,12 +69,17 @@ function Halves({ pair, room }: { readonly pair: RunPair; readonly room: Size })
   );
   if (wasBeside === layout.isStacked) setWasBeside(!layout.isStacked);
   const width = getPlotWidth(layout);
-  const frames = useMemo(() => {
-    const frame = step === null ? undefined : getPairedFrames(pair)[step - 1];
-    return frame && openPairedFrame(pair, frame, width);
-  }, [pair, step, width]);
+  const frame = step === null ? undefined : getPairedFrames(pair)[step - 1];
+  const frames = useMemo(() => frame && openPairedFrame(pair, frame, width), [pair, frame, width]);
+  const element = useRef<HTMLDivElement>(null);
+  // If stacked runs do not both fit, a frame scrolls to the run that it is about.
+  useLayoutEffect(() => {
+    const scroller = element.current?.parentElement;
+    if (!frame || !scroller || !layout.isStacked) return;
+    scroller.scrollTop = frame.parts.upper.steps.length > 0 ? 0 : scroller.scrollHeight;
+  }, [frame, layout.isStacked]);
   return (
-    <div className={styles['halves']} data-stacked={layout.isStacked}>
+    <div ref={element} className={styles['halves']} data-stacked={layout.isStacked}>
       {HALVES.map((place) => (
         <Half key={place} pair={pair} place={place} layout={layout} part={frames?.[place]} />
       ))}

@@ -41,11 +41,19 @@ export function describeDivergence(pair: RunPair): string {
     return events.sort((a, b) => a - b).slice(0, MAX_COMPARED);
   });
   for (let index = 0; index < Math.max(above.length, below.length); index++) {
-    const full = [describeAt(pair.upper, above[index]), describeAt(pair.lower, below[index])];
-    if (full[0] === full[1]) continue;
-    const [one, other] = omitDetails(full);
-    const [upper, lower] = HALVES.map((half) => nameRun(pair, half));
-    return `First difference: in “${upper}”, ${one}; in “${lower}”, ${other}.`;
+    const events = { upper: above[index], lower: below[index] };
+    const [one, other] = HALVES.map((half) => describeAt(pair, half, events[half]));
+    const isAlike = one?.words === other?.words;
+    if (isAlike && one?.at === other?.at) continue;
+    const both = [one, other].filter((told) => told !== undefined);
+    // Different events at different times have nothing to do with each other.
+    const first = Math.min(...both.map(({ at }) => at));
+    const told = both.filter(({ at }) => isAlike || at === first);
+    const sentences = omitDetails(told.map(({ words }) => words));
+    const parts = told.map(
+      ({ name, at }, n) => `in “${name}”, ${sentences[n]} at ${formatTime(at)}`,
+    );
+    return `First difference: ${parts.join('; ')}.`;
   }
   const from = formatTime(differences[0]!.at);
   return `The runs have the same messages, but their data differ from ${from}.`;
@@ -59,7 +67,7 @@ const DETAILS = / \((.*)\)/;
 /** Keeps only the details in which two sentences differ, and none if they differ elsewhere. */
 function omitDetails(sentences: readonly string[]): string[] {
   const bare = sentences.map((sentence) => sentence.replace(DETAILS, ''));
-  if (bare[0] !== bare[1]) return bare;
+  if (bare[0] !== bare[1] || sentences[0] === sentences[1]) return bare;
   const details = sentences.map((sentence) => DETAILS.exec(sentence)?.[1]?.split(', ') ?? []);
   const own = details.map((list, index) =>
     list.filter((one) => !details[1 - index]!.includes(one)),
@@ -73,9 +81,14 @@ function omitDetails(sentences: readonly string[]): string[] {
   });
 }
 
-function describeAt({ trace }: OpenRun, event: number | undefined): string {
-  if (event === undefined) return 'nothing else differs';
-  return `${describeEvent(trace.event(event))} at ${formatTime(trace.at(event))}`;
+function describeAt(pair: RunPair, half: HalfName, event: number | undefined) {
+  if (event === undefined) return undefined;
+  const { trace } = pair[half];
+  return {
+    name: nameRun(pair, half),
+    words: describeEvent(trace.event(event)),
+    at: trace.at(event),
+  };
 }
 
 /** Verdicts can differ although the events are equal, because claims can read node state. */
