@@ -88,7 +88,7 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await press(page, 'v');
   await expect(page.getByRole('radio', { name: 'A put, B update' })).toBeChecked();
   await press(page, 'r');
-  await expectSeed(page, 2);
+  await expectSeed(page, 20);
   expect(await getFingerprint(page)).not.toBe(first);
 
   await tabTo(page, 'Share');
