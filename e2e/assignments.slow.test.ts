@@ -14,7 +14,7 @@ test('a student sees a counterexample, fixes the code and hands it in', async ({
   await open(page, '#/assignments');
   await page.getByRole('link', { name: 'Recovery in two-phase commit' }).press('Enter');
   const grade = page.getByRole('button', { name: 'Grade' });
-  const status = page.getByRole('main').getByRole('status');
+  const status = page.getByRole('main').getByRole('status').first();
   await grade.press('Enter');
   await expect(status).toContainText(/Your code fails.*advisory/, GRADED);
   await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();

@@ -45,6 +45,22 @@ test('a failing run is shrunk, and its fix model-checked', async ({ page }) => {
   await expect.poll(() => countSimulationWorkers(page)).toBeLessThanOrEqual(1);
 });
 
+test('a counterexample fits the screen, and its step is in the link', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, `#/explore/queries/pool-deadlock?${BRIEF}&variant=any-order&seed=1`);
+  const shortest = section(page, 'The shortest run');
+  const stepper = shortest.getByRole('group', { name: 'Steps of the story' });
+  await expect(stepper).toBeInViewport({ ratio: 1 });
+  await expect(shortest.getByRole('img', { name: /^Space-time/ })).toBeInViewport({ ratio: 1 });
+  await stepper.getByRole('button', { name: 'Back' }).click();
+  await expect(page).toHaveURL(/shortest\.step=19/);
+  await page.reload();
+  await waitForIdle(page);
+  await expect(stepper).toContainText('19 / 19');
+  await stepper.getByRole('button', { name: 'Next' }).click();
+  await expect(page).not.toHaveURL(/shortest\.step/);
+});
+
 test('a vacuous claim is not green, and an observation is not red', async ({ page }) => {
   await open(page, `#/explore/store/counter?${BRIEF}&variant=compare-and-swap&seed=3`);
   const checker = section(page, 'All states');

@@ -37,13 +37,15 @@ test('the duelling proposers are found and shown as a lasso', async ({ page }) =
   await expect(section).toContainText('Fairness: every message in flight is eventually delivered');
   await expect(section.getByRole('img', { name: DUEL })).toBeVisible();
   expect(await findAxeViolations(page, '[aria-label="Livelocks"]')).toEqual([]);
+  await section.getByRole('button', { name: 'Step through' }).click();
+  await expect(page).toHaveURL(/liveness\.step=1/);
 
   await section.getByRole('link', { name: 'Open the lasso as a run' }).click();
   await expect(verdict(page, 'Livelock')).toBeVisible();
   await expect(page.getByRole('img', { name: `Livelock: ${DUEL}` })).toBeVisible();
   await expect(page.getByRole('button', { name: 'loop of a livelock' })).toBeVisible();
   await expect(
-    page.getByRole('button', { name: /26.*The loop of the livelock begins/ }),
+    page.getByRole('option', { name: /26.*The loop of the livelock begins/ }),
   ).toBeAttached();
   await expect(page.getByRole('list', { name: 'How it ended' })).toContainText(DUEL);
 });

@@ -84,9 +84,11 @@ const MIN_SEPARATION = 8;
 /** @param rates microseconds per axis unit between successive points of the line */
 function findCompressed({ x, y }: PiecewiseLine, rates: Float64Array, plan: StoryPlan): Break[] {
   const { demands, window } = plan;
+  // Columns of a fixed width do not show durations at all.
+  if (demands.some(({ rank }) => rank === 'fixed')) return [];
   const demandRates = demands
     .filter(({ from, until }) => window.from <= from && from < until && until <= window.until)
-    .filter(({ rank }) => rank === 'key' || rank === 'message')
+    .filter(({ rank }) => rank !== 'text')
     .map(({ from, until }) => (until - from) / (interpolate(x, y, until) - interpolate(x, y, from)))
     .sort((a, b) => a - b);
   // Waits and the distances between steps are demands too, and slower than most messages.

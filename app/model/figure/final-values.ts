@@ -6,26 +6,43 @@ import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import { shorten } from '../../../sim-core/base/packed.ts';
 import type { Demand } from '../axis/elastic.ts';
 import { textWidth } from '../canvas/label-placer.ts';
-import { getLaneValues, type ValueInterval } from '../trace-index/lane-values.ts';
+import { getLaneValues, type LaneField, type ValueInterval } from '../trace-index/lane-values.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
+
+export type FinalValues = Pick<ValueInterval, 'lane' | 'strand' | 'fields'>;
 
 /** Pixels between the last step and the values, where its undelivered messages end. */
 export const FINAL_GAP = 34;
 /** Pixels on each side of the text. */
 export const FINAL_PADDING = 6;
 /** Longer values are wrapped. */
-const MAX_LENGTH = 26;
+const MAX_LENGTH = 24;
 /** The column's width if no lane has a value. It still shows the final states and locks. */
-const MIN_WIDTH = 80;
+const MIN_WIDTH = 110;
+/** Spare width for a plot that is narrower than planned. */
+const SLACK = 1.1;
 
 /** Returns the values of each lane and strand just after this event. */
 export function listFinalValues(
   traceIndex: TraceIndex,
   options: DiagramOptions | null,
   last: number,
-): ValueInterval[] {
+): FinalValues[] {
   const { stays } = getLaneValues(traceIndex, options);
-  return stays.filter(({ step, endStep }) => step <= last && (endStep < 0 || endStep > last));
+  return stays
+    .filter(({ step, endStep }) => step <= last && (endStep < 0 || endStep > last))
+    .map(({ lane, strand, fields }) => {
+      return { lane, strand, fields: [...findRole(traceIndex, lane, last), ...fields] };
+    });
+}
+
+/** Returns a node's role in an election, because the values cover the label of its band. */
+function findRole({ trace, states }: TraceIndex, lane: number, last: number): LaneField[] {
+  const now = states.findLast((one) => one.lane === lane && one.term !== null && one.step <= last);
+  if (!now || now.until <= trace.at(last)) return [];
+  const term = `${trace.data.guide?.words?.term ?? 'term'} ${now.term}`;
+  const text = [...now.states, term].join(' · ');
+  return [{ name: '', text, value: text, step: now.step }];
 }
 
 /**
@@ -39,7 +56,9 @@ export function demandForFinalValues(
 ): Demand {
   const values = listFinalValues(traceIndex, options, traceIndex.trace.lastBefore(from));
   const lines = values.flatMap(({ fields }) => fields.flatMap(({ text }) => wrapValue(text)));
-  const widths = lines.map((line) => textWidth(line, 'value') + FINAL_GAP + 2 * FINAL_PADDING + 4);
+  const widths = lines.map(
+    (line) => textWidth(line, 'value') * SLACK + FINAL_GAP + 2 * FINAL_PADDING,
+  );
   const width = Math.max(MIN_WIDTH, ...widths);
   return { from, until: Math.floor(from) + 1, width, rank: 'fixed' };
 }
@@ -48,7 +67,7 @@ export function demandForFinalValues(
 export function wrapValue(text: string, maxLength = MAX_LENGTH): string[] {
   const pieces = text
     .split(/(?<=,) /)
-    .flatMap((piece) => (piece.length > maxLength ? piece.split(/(?<==) /) : piece));
+    .flatMap((piece) => (piece.length > maxLength ? piece.split(/(?<=[=:]) /) : piece));
   const lines: string[] = [];
   for (const piece of pieces) {
     const joined = `${lines.at(-1)} ${piece}`;

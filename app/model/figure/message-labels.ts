@@ -41,7 +41,7 @@ function computeLabels(trace: Trace, sent: number): MessageLabels {
 }
 
 /** More receivers are counted. */
-const MAX_RECEIVERS = 2;
+const MAX_RECEIVERS = 3;
 
 const undelivered = new WeakMap<Trace, readonly number[]>();
 

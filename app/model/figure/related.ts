@@ -34,7 +34,7 @@ export function findFirstAttempts(
 
 /**
  * Returns the missing replies of the types that the figure already has. A request without one would
- * seem to have gone unanswered.
+ * seem to have gone unanswered. Each reply brings its own request.
  * @param last the last event in the figure
  */
 export function findMissingReplies(
@@ -55,7 +55,13 @@ export function findMissingReplies(
     if (one.sent > last || !isReply(one) || !types.has(trace.type(one.sent))) return false;
     return !drawn.includes(one) && drawn.some((request) => answers(one, request));
   });
-  return drawn.length + missing.length <= MAX_ARROWS ? missing : [];
+  if (drawn.length + missing.length > MAX_ARROWS) return [];
+  const requests = missing
+    .flatMap(
+      (reply) => spans.messages.findLast((one) => !isReply(one) && answers(reply, one)) ?? [],
+    )
+    .filter((one) => !drawn.includes(one));
+  return [...missing, ...requests];
 }
 
 /**

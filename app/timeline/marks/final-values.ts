@@ -11,8 +11,8 @@ import { LINE_HEIGHT, textWidth } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { FINAL_GAP, FINAL_PADDING } from '../../model/figure/final-values.ts';
-import { listFinalValues, wrapValue } from '../../model/figure/final-values.ts';
-import type { LaneField, ValueInterval } from '../../model/trace-index/lane-values.ts';
+import { listFinalValues, wrapValue, type FinalValues } from '../../model/figure/final-values.ts';
+import type { LaneField } from '../../model/trace-index/lane-values.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Row } from '../plot/row-layout.ts';
 
@@ -97,7 +97,7 @@ function layOutBox(
   drawing: Drawing,
   column: FinalColumn,
   row: Row,
-  { lane, fields }: ValueInterval,
+  { lane, fields }: FinalValues,
 ): FinalBox {
   const { plot, placer } = drawing;
   const left = column.left + FINAL_GAP;
