@@ -18,7 +18,6 @@ import { findBatchAt, paintBatch, type Batches, type BatchMark } from './batches
 import type { LassoMark } from './axis/lasso.ts';
 import type { Cones } from './cones.ts';
 import type { OrderMarks } from './order.ts';
-import type { FinalValuesLayer } from './final-values.ts';
 import type { PastLayer } from './past.ts';
 import type { CulpritMark } from './culprit.ts';
 import type { Plot } from '../plot/plot.ts';
@@ -28,17 +27,10 @@ import type { Verdicts } from './verdicts.ts';
 
 /** The parts of the scene that the playhead needs. */
 interface Scene
-  extends
-    Arrows,
-    PastLayer,
-    FinalValuesLayer,
-    Batches,
-    Cones,
-    OrderMarks,
-    StepLayer,
-    CaptionLayer,
-    Verdicts {
+  extends Arrows, PastLayer, Batches, Cones, OrderMarks, StepLayer, CaptionLayer, Verdicts {
   readonly plot: Plot;
+  /** The column after the last step, in a run of steps. */
+  readonly finalValues: Pick<Box, 'left' | 'right'> | null;
   readonly ends: number;
   readonly isImported: boolean;
   readonly culprit: CulpritMark | null;

@@ -6,9 +6,21 @@
  * Equal values have the same tint on all lanes. Lanes that are coloured by term get only edges and
  * labels.
  */
-import { fillBox, strokeBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
-import { crossesBox, line, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
+import {
+  fillBox,
+  strokeBox,
+  strokePath,
+  drawLabel,
+  type Brush,
+} from '../../../model/canvas/brush.ts';
+import {
+  crossesBox,
+  line,
+  type Box,
+  type Label,
+  type Point,
+} from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import {
   findFirst,
   fitFontSize,
@@ -16,14 +28,14 @@ import {
   LINE_HEIGHT,
   textWidth,
   type LabelAnchor,
-} from '../../model/canvas/label-placer.ts';
-import { getLaneValues, type ValueInterval } from '../../model/trace-index/lane-values.ts';
-import type { Drawing } from '../plot/drawing.ts';
-import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
-import type { Row } from '../plot/row-layout.ts';
-import { getArrowLayout, type ArrowMark } from './arrow-layout.ts';
+} from '../../../model/canvas/label-placer.ts';
+import { getLaneValues, type ValueInterval } from '../../../model/trace-index/lane-values.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import { BAR, type LegendEntry } from '../../plot/legend-entry.ts';
+import type { Row } from '../../plot/row-layout.ts';
+import { getArrowLayout, type ArrowMark } from '../arrow-layout.ts';
 import { findFinalColumn } from './final-values.ts';
-import { intervalBox, findVisibleIntervals } from './bands.ts';
+import { intervalBox, findVisibleIntervals } from '../bands.ts';
 
 export interface StoredValueMark extends Box {
   readonly text: string;

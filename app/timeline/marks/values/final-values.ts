@@ -5,16 +5,20 @@
  *     ──(13)───┤ leader = B1 │
  *              │ log = []    │
  */
-import { drawLabel, fillBox, strokeBox, type Brush } from '../../model/canvas/brush.ts';
-import type { Box, Label } from '../../model/canvas/geometry.ts';
-import { LINE_HEIGHT, textWidth } from '../../model/canvas/label-placer.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
-import { getFigure } from '../../model/figure/figure.ts';
-import { FINAL_GAP, FINAL_PADDING } from '../../model/figure/final-values.ts';
-import { listFinalValues, wrapValue, type FinalValues } from '../../model/figure/final-values.ts';
-import type { LaneField } from '../../model/trace-index/lane-values.ts';
-import type { Drawing } from '../plot/drawing.ts';
-import type { Row } from '../plot/row-layout.ts';
+import { drawLabel, fillBox, strokeBox, type Brush } from '../../../model/canvas/brush.ts';
+import type { Box, Label } from '../../../model/canvas/geometry.ts';
+import { LINE_HEIGHT, textWidth } from '../../../model/canvas/label-placer.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { getFigure } from '../../../model/figure/figure.ts';
+import { FINAL_GAP, FINAL_PADDING } from '../../../model/figure/final-values.ts';
+import {
+  listFinalValues,
+  wrapValue,
+  type FinalValues,
+} from '../../../model/figure/final-values.ts';
+import type { LaneField } from '../../../model/trace-index/lane-values.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import type { Row } from '../../plot/row-layout.ts';
 
 export interface FinalValuesMark extends FinalColumn {
   readonly boxes: readonly FinalBox[];
@@ -30,7 +34,7 @@ interface FinalLine extends Label {
   readonly color: 'bad' | 'unknown' | 'ink';
 }
 
-export interface FinalValuesLayer {
+interface FinalValuesLayer {
   /** Null unless the diagram is the figure of a run of steps. */
   readonly finalValues: FinalValuesMark | null;
 }
