@@ -1,6 +1,6 @@
 /**
  * Legend: a swatch and a label for each kind of visible mark. One row shows the items that fit, and
- * a button lists them all.
+ * a button lists them all. An item in that list goes to the next mark of its kind.
  */
 import { ChevronIcon } from '../ui/controls/icons.tsx';
 import { PopupButton } from '../ui/controls/OverlayButton.tsx';
@@ -25,15 +25,12 @@ const LEGEND_LABEL = (
 export function Legend(props: LegendProps) {
   return (
     <>
-      {/* Tab scrolls to an item that has wrapped, so leaving the item restores the first line. */}
-      <ul
-        className={styles.row}
-        aria-label="Legend"
-        onBlur={({ currentTarget, relatedTarget }) => {
-          if (!currentTarget.contains(relatedTarget)) currentTarget.scrollTop = 0;
-        }}
-      >
-        <Items {...props} />
+      <ul className={styles.row} aria-label="Legend">
+        {props.items.map((item) => (
+          <li key={item.kind} className={styles.item}>
+            <Entry {...item} />
+          </li>
+        ))}
       </ul>
       <PopupButton
         button={{ className: styles.more, title: 'Show the full legend', children: LEGEND_LABEL }}

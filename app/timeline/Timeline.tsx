@@ -124,7 +124,7 @@ function useScene(
   size: Size | null,
   { logs, scrolled }: Viewport,
 ): Scene | null {
-  const { trace, spans, view, arrangement, axis, timeScale = null, isFixed = false } = props;
+  const { trace, spans, view, arrangement, axis, timeScale = null } = props;
   const { pairing } = props;
   const display = useDisplayState(props);
   const hasQuestion = props.covered === 'asked';
@@ -143,7 +143,6 @@ function useScene(
       scrolled,
       hasQuestion,
       pairing,
-      isFixed,
     } as const;
     return computeLayout(getTraceIndex(trace, spans), plot, display);
   }, [
@@ -158,7 +157,6 @@ function useScene(
     timeScale,
     scrolled,
     hasQuestion,
-    isFixed,
     pairing,
   ]);
 }

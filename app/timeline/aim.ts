@@ -8,9 +8,6 @@ import type { ArrowMark } from './marks/arrow-layout.ts';
 import type { Scene } from './scene.ts';
 import type { ToolTarget } from './props.ts';
 
-/** Kind of target that a click can hit: anything, or only what the selected tool applies to. */
-export type TargetKind = 'any' | 'message' | 'lane' | 'gap';
-
 /** Distance in pixels within which a mouse reaches a mark. */
 const MOUSE_REACH = 12;
 /** A finger's target is 44 px wide. */

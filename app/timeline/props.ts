@@ -9,7 +9,7 @@ import type { DiagramRace, DisplayState } from './plot/drawing.ts';
 import type { Plot } from './plot/plot.ts';
 import type { Inset } from './insets/inset.ts';
 import type { Scene } from './scene.ts';
-import type { TargetKind } from './aim.ts';
+import type { MenuPlace } from './actions.ts';
 
 /** The fields that `useDisplayState` has defaults for. */
 type OptionalField = 'causes' | 'decided' | 'races' | 'options' | 'showsSteps' | 'showsAll';
@@ -59,12 +59,8 @@ export interface TimelineProps
   /** Called when a race's letter is clicked. */
   readonly onRace?: (race: DiagramRace) => void;
   readonly onArrange: (arrangement: Arrangement) => void;
-  /** Opens the context menu, on a secondary click, a long press or the menu key. */
-  readonly onTools: (target: ToolTarget, at: ClientPoint) => void;
-  /** Kind of target for the selected tool. If null, a click selects. */
-  readonly aim: TargetKind | null;
-  /** Describes what the selected tool would do to the target. */
-  readonly describeEdit: (target: ToolTarget) => string;
+  /** Opens the menu of actions on a message, a lane or a gap. */
+  readonly onTools: (target: ToolTarget, at: MenuPlace) => void;
   /** Describes an event. */
   readonly describe: (event: number) => string;
 }
@@ -80,7 +76,7 @@ export interface Pairing {
   readonly Caption: ComponentType<TimelineProps & { readonly scene: Scene }>;
 }
 
-/** Target of a tool. Times are in microseconds of the run. */
+/** Target of an action. Times are in microseconds of the run. */
 export type ToolTarget =
   | { readonly on: 'event'; readonly event: number }
   | { readonly on: 'lane'; readonly lane: number; readonly at: number }

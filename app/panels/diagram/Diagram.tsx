@@ -8,10 +8,8 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { usePreviousRun } from '../editing/previous-run.ts';
-import { getSelectedToolEdit, handlePointer } from '../editing/apply-edit.ts';
-import { editorStore } from '../editing/editor-state.ts';
+import { handlePointer } from '../editing/apply-edit.ts';
 import type { EditTarget } from '../editing/offers/edit-context.ts';
-import { findTool } from '../editing/tools.ts';
 import { arrange, clearSelection, setView, player, seek } from '../../session/player.ts';
 import { selectInFrame } from '../../session/story-steps.ts';
 import { findFrame } from '../../model/figure/frames/frames.ts';
@@ -32,7 +30,8 @@ import { Timeline } from '../../timeline/Timeline.tsx';
 import type { TimeView } from '../../model/axis/view.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import type { TimeScale, TimedRun } from '../../model/axis/axis.ts';
-import type { ClientPoint, Pairing, TimelineProps } from '../../timeline/props.ts';
+import type { MenuPlace } from '../../timeline/actions.ts';
+import type { Pairing, TimelineProps } from '../../timeline/props.ts';
 
 const NO_EVENTS: readonly number[] = [];
 const NO_VERDICTS: OpenRecording['verdicts'] = [];
@@ -86,7 +85,6 @@ export function Diagram({ run, half = null }: DiagramProps) {
   const handlers = useHandlers(run, half);
   const before = usePreviousRun(half || !hasSpec(run) ? null : run);
   const { covered, decided, pace: timeScale } = usePrediction(run);
-  const aim = useStore(editorStore, (state) => findTool(state.tool)?.aim ?? null);
   return (
     <Timeline
       trace={trace}
@@ -110,7 +108,6 @@ export function Diagram({ run, half = null }: DiagramProps) {
       showsAll={showAll}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
-      aim={aim}
       {...(half && { above: half.above, pairing: half.pairing })}
       {...handlers}
       {...(frame && getFrameProps(frame, half?.pace))}
@@ -156,12 +153,10 @@ function createHandlers(run: OpenRecording, half: ComparedDiagram | null) {
     },
     onArrange: (lanes: Arrangement) =>
       player.setState(arrange(isDefaultArrangement(lanes, trace) ? null : lanes)),
-    onTools: (target: EditTarget, at: ClientPoint) => {
+    onTools: (target: EditTarget, at: MenuPlace) => {
       half?.activate();
       handlePointer(run, target, at);
     },
-    describeEdit: (target: EditTarget) =>
-      getSelectedToolEdit(run, target)?.title ?? 'Nothing to do here.',
   };
 }
 

@@ -1,8 +1,8 @@
-/** Edit dispatch. Applies edits, uses the selected tool, and opens the edit menu. */
+/** Edit dispatch. Applies edits, and opens the edit menu. */
 import { current } from '../../session/current.ts';
 import { type OpenRecording, isEditable } from '../../model/run/open-run.ts';
 import { intervene } from '../../session/change-run.ts';
-import { goTo, inspectedEvent, player } from '../../session/player.ts';
+import { inspectedEvent, player } from '../../session/player.ts';
 import type { Arrangement } from '../../model/run/arrangement.ts';
 import type { Edit } from './offers/edit.ts';
 import { editorStore, openMenu } from './editor-state.ts';
@@ -12,7 +12,6 @@ import type * as Offers from './offers/offers.ts';
 import { reportPageError } from '../../ui/failures/page-error.ts';
 import { load } from '../../ui/page/loads.ts';
 import type { EditTarget } from './offers/edit-context.ts';
-import { findTool } from './tools.ts';
 import type { MenuPlace } from '../../timeline/actions.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
 
@@ -51,20 +50,6 @@ function withEffect({ trace }: OpenRecording, target: EditTarget): EditTarget {
   return { ...target, at: Math.max(0, Math.ceil(player.getState().view?.from ?? 0)) };
 }
 
-/** Handles a click on an event in a list. Applies the selected tool, or else jumps to the event. */
-export function chooseEvent(run: OpenRecording, event: number): void {
-  const edit = getSelectedToolEdit(run, { on: 'event', event });
-  if (edit) applyEdit(edit);
-  else player.setState(goTo(event, run.trace));
-}
-
-/** Returns the edit that the selected tool would make on the target, or null. */
-export function getSelectedToolEdit(run: OpenRecording, target: EditTarget): Edit | null {
-  const tool = findTool(editorStore.getState().tool);
-  if (!tool || !offers || !isEditable(run)) return null;
-  return offers.toolEdit(run, tool, target, laneOrder(run));
-}
-
 /**
  * Applies the first of these edits that the inspected target allows.
  * @param otherwise called if there is none
@@ -76,8 +61,8 @@ export function editInspected(
 ): void {
   if (!isEditable(run)) return;
   const target = inspectedTarget(run);
-  withOffers(({ toolEdit }) => {
-    const edit = toolEdit(run, { edits }, target);
+  withOffers(({ findEdit }) => {
+    const edit = edits.map((id) => findEdit(run, target, id)).find((found) => found !== null);
     if (edit) applyEdit(edit);
     else otherwise?.();
   });

@@ -1,13 +1,10 @@
-/** Editor state: the selected tool and the open menu. Neither is stored in the URL. */
+/** Editor state: the open menu and the command palette. Neither is stored in the URL. */
 import type { EditTarget } from './offers/edit-context.ts';
-import type { ToolId } from './tools.ts';
 import type { MenuPlace } from '../../timeline/actions.ts';
 import type { OpenRun, OpenRecording } from '../../model/run/open-run.ts';
 import { createStore } from '../../ui/page/state.ts';
 
 export interface EditorState {
-  /** The tool that a click applies, until it is deselected. */
-  readonly tool: ToolId | null;
   readonly menu: OpenMenu | null;
   /** True while the command palette is open. */
   readonly commands: boolean;
@@ -22,7 +19,6 @@ export interface OpenMenu {
 }
 
 export const editorStore = createStore<EditorState>(() => ({
-  tool: null,
   menu: null,
   commands: false,
   typed: '',

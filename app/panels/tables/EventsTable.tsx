@@ -2,10 +2,9 @@
 import { useId, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted, formatNumber } from '../../../sim-core/base/format.ts';
-import { chooseEvent } from '../editing/apply-edit.ts';
 import { Timestamp } from '../../ui/controls/Timestamp.tsx';
 import { describeEvent, getSubject } from '../../model/text/sentences.ts';
-import { inspectedEvent, player, toggleAll } from '../../session/player.ts';
+import { goTo, inspectedEvent, player, toggleAll } from '../../session/player.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
 import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
@@ -67,7 +66,7 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
             ? [time, sentence]
             : [time, getSubject(event), sentence, String(event.index)];
         }}
-        onEnter={(row) => chooseEvent(run, found[row] ?? 0)}
+        onEnter={(row) => player.setState(goTo(found[row] ?? 0, run.trace))}
         empty={searched.over ? `No event matches “${words}”.` : 'No matches yet.'}
       />
     </>

@@ -6,10 +6,10 @@ import { handlePointer } from '../editing/apply-edit.ts';
 import { describeEvent } from '../../model/text/sentences.ts';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
-import { inspect } from './edits.ts';
+import { handleClick } from './edits.ts';
 import { describeProgress } from './node-text.ts';
 import type { MessageMark, Traffic } from './scene.ts';
-import { useLongPress } from './use-long-press.ts';
+import { getPoint, useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -56,7 +56,7 @@ function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: Me
         {...tools}
         onClick={(click) => {
           click.stopPropagation();
-          inspect(event);
+          handleClick(run, event, { on: 'event', event }, getPoint(click));
         }}
       />
     </li>

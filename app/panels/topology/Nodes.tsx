@@ -17,7 +17,7 @@ import {
 import { moveNode, getArrangementKey } from './arrangement.ts';
 import { getQueueMarks } from './queues.ts';
 import type { Stage, TimerMark } from './scene.ts';
-import { useLongPress } from './use-long-press.ts';
+import { getPoint, useLongPress } from './use-long-press.ts';
 import { hasNodeStates } from '../../session/tabs.ts';
 import styles from './topology.module.css';
 import type { ClientPoint } from '../../timeline/props.ts';
@@ -183,8 +183,7 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
       if (dragged.current) return void (dragged.current = false);
       const { trace } = run;
       const until = trace.lastBefore(player.getState().at);
-      const point = { x: event.clientX, y: event.clientY };
-      handleClick(run, findLastEvent(trace, lane, until), nodeTarget(lane), point);
+      handleClick(run, findLastEvent(trace, lane, until), nodeTarget(lane), getPoint(event));
     },
     onKeyDown: (event: KeyboardEvent) => {
       const by = STEPS.get(event.key);

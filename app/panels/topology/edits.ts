@@ -1,14 +1,13 @@
 /** User actions in the topology panel. Selecting an event here does not move the playhead. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { handlePointer } from '../editing/apply-edit.ts';
-import { editorStore } from '../editing/editor-state.ts';
 import { clearSelection, pause, player } from '../../session/player.ts';
 import { isShown } from '../../model/axis/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 
 /** Selects an event and pauses playback, so that the event stays in view. */
-export function inspect(event: number): void {
+function inspect(event: number): void {
   player.setState((state) => ({ ...pause(state), selected: event, isInspecting: true }));
 }
 
@@ -28,18 +27,18 @@ export function findLastEvent(trace: Trace, lane: number, until: number): number
   return found;
 }
 
-/** Applies the selected tool, or selects the clicked event if there is no tool. */
+/** Selects the clicked event, and offers the actions on its message or node. */
 export function handleClick(
   run: OpenRecording,
   event: number,
   target: ToolTarget,
   at: ClientPoint,
 ): void {
-  if (editorStore.getState().tool === null) inspect(event);
-  else handlePointer(run, target, at);
+  inspect(event);
+  handlePointer(run, target, { ...at, opener: target.on === 'lane' ? 'node' : 'point' });
 }
 
-/** Returns a node at the playhead as a tool target. */
+/** Returns a node at the playhead as the target of an action. */
 export function nodeTarget(lane: number): ToolTarget {
   return { on: 'lane', lane, at: Math.floor(player.getState().at) };
 }

@@ -48,8 +48,12 @@ export function useLongPress(open: (at: ClientPoint) => void) {
   };
 }
 
-/** The menu key has no coordinates, so the centre of the focused element is used. */
-function getPoint({ clientX, clientY, currentTarget }: MouseEvent<HTMLElement>): ClientPoint {
+/** A key has no coordinates, so the centre of the focused element is used. */
+export function getPoint({
+  clientX,
+  clientY,
+  currentTarget,
+}: MouseEvent<HTMLElement>): ClientPoint {
   if (clientX !== 0 || clientY !== 0) return { x: clientX, y: clientY };
   const { left, top, width, height } = currentTarget.getBoundingClientRect();
   return { x: left + width / 2, y: top + height / 2 };

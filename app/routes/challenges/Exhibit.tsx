@@ -41,14 +41,12 @@ export function Exhibit({ shown }: { readonly shown: RunPayload }) {
           arrangement={null}
           previousRun={null}
           differs={null}
-          aim={null}
           onSelect={setSelected}
           onView={setView}
           onSeek={() => undefined}
           onVerdict={setClaim}
           onArrange={() => undefined}
           onTools={() => undefined}
-          describeEdit={() => ''}
           describe={(event) => describeTimedEvent(trace.event(event))}
         />
       </div>

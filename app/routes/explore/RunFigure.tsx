@@ -37,7 +37,6 @@ export function RunFigure({ run, className, extraHeight, ...props }: RunFigurePr
         order={null}
         previousRun={null}
         differs={null}
-        aim={null}
         isInset
         showsAll
         playhead={trace.ends}
@@ -46,7 +45,6 @@ export function RunFigure({ run, className, extraHeight, ...props }: RunFigurePr
         onArrange={arrange}
         onSeek={() => undefined}
         onTools={() => undefined}
-        describeEdit={() => ''}
         describe={(event) => describeTimedEvent(trace.event(event))}
         {...props}
       />

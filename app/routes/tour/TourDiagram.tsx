@@ -91,7 +91,6 @@ function SpotlitTimeline(props: TourDiagramProps & Pick<TimelineProps, 'onTools'
       arrangement={null}
       previousRun={null}
       differs={null}
-      aim={null}
       overlay={(scene) => (
         <Spotlight
           spots={findSpots(subject, scene, shown, selected)}
@@ -104,7 +103,6 @@ function SpotlitTimeline(props: TourDiagramProps & Pick<TimelineProps, 'onTools'
       onSeek={ignore}
       onVerdict={ignore}
       onArrange={ignore}
-      describeEdit={() => ''}
       describe={(event) => describeTimedEvent(trace.event(event))}
     />
   );

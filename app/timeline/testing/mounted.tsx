@@ -84,12 +84,10 @@ const STATIC_PROPS: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = 
   arrangement: null,
   previousRun: null,
   differs: null,
-  aim: null,
   onSelect: noop,
   onSeek: noop,
   onVerdict: noop,
   onArrange: noop,
   onTools: noop,
-  describeEdit: () => '',
   describe: String,
 };

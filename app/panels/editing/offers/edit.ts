@@ -7,7 +7,7 @@ import { capitalise, describeIntervention } from '../../../../sim-core/lesson/de
 export const FAULT_DURATION = ms(50);
 
 export interface Edit {
-  /** Kind of edit, used by shortcuts and tools: `drop`, `crash`. */
+  /** Kind of edit, used by shortcuts and menus: `drop`, `crash`. */
   readonly id: string;
   /** Label in a menu that already names the target: "Delay by 10 ms". */
   readonly short: string;

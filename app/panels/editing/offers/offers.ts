@@ -39,20 +39,6 @@ export function findEdit(
   return flattenEdits(groups).find((edit) => edit.id === id) ?? null;
 }
 
-/** Returns the first of a tool's edits that the target allows, or null. */
-export function toolEdit(
-  run: OpenRun,
-  tool: { readonly edits: readonly string[] },
-  target: EditTarget,
-  order?: readonly number[],
-): Edit | null {
-  for (const id of tool.edits) {
-    const found = findEdit(run, target, id, order);
-    if (found) return found;
-  }
-  return null;
-}
-
 export function flattenEdits(groups: readonly EditGroup[]): readonly Edit[] {
   return groups.flatMap(({ sections }) => sections.flat());
 }
