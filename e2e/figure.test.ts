@@ -2,23 +2,24 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { test } from './fixtures.ts';
+import { chooseAction, chooseView, expectAxis, storySteps } from './lab-actions.ts';
 import { dockInspector, inspector, open, waitForIdle } from './page-actions.ts';
 
 const ELECTION = '#/raft/election?seed=3';
 
-test('a lesson opens on Story, and one click gives Time', { tag: '@smoke' }, async ({ page }) => {
+test('a lesson opens on Elastic, and View gives Time', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/raft/election?show');
-  await expect(axis(page, 'Story')).toBeChecked();
+  await expectAxis(page, 'Elastic');
   const figure = await getWindow(page);
-  await axis(page, 'Time').click();
-  await expect(axis(page, 'Time')).toBeChecked();
+  await chooseView(page, 'Time');
+  await expectAxis(page, 'Time');
   expect(await getWindow(page)).toEqual(figure);
   expect(page.url()).not.toContain('axis=');
 });
 
 test('a lesson about durations opens on Time', async ({ page }) => {
   await open(page, '#/store/update-delay?show');
-  await expect(axis(page, 'Time')).toBeChecked();
+  await expectAxis(page, 'Time');
 });
 
 test('the address names the Story axis, and a reload shows the same view', async ({ page }) => {
@@ -29,7 +30,7 @@ test('the address names the Story axis, and a reload shows the same view', async
   const picture = await diagram(page).screenshot();
   await page.reload();
   await waitForIdle(page);
-  await expect(axis(page, 'Story')).toBeChecked();
+  await expectAxis(page, 'Elastic');
   expect(page.url()).toBe(address);
   expect(await getState(page)).toEqual(state);
   expect((await diagram(page).screenshot()).equals(picture), 'the same pixels').toBe(true);
@@ -38,7 +39,7 @@ test('the address names the Story axis, and a reload shows the same view', async
 test.describe('a link that names no axis opens on Time', () => {
   test('at its window', async ({ page }) => {
     await open(page, `${ELECTION}&from=100000&until=400000`);
-    await expect(axis(page, 'Time')).toBeChecked();
+    await expectAxis(page, 'Time');
     expect(await getWindow(page)).toEqual({ from: 100_000, until: 400_000 });
   });
 
@@ -49,7 +50,7 @@ test.describe('a link that names no axis opens on Time', () => {
   ] as const) {
     test(`at its ${name}, with the whole run in view`, async ({ page }) => {
       await open(page, `${ELECTION}&${field}`);
-      await expect(axis(page, 'Time')).toBeChecked();
+      await expectAxis(page, 'Time');
       expect(await getState(page)).toMatchObject(state);
       expect(await getWindow(page)).toEqual(WHOLE_RUN);
     });
@@ -62,7 +63,7 @@ test.describe('a link that names no axis opens on Time', () => {
     const { event } = await getState(page);
     await page.goto('about:blank');
     await open(page, `${ELECTION}&claim=split-vote`);
-    await expect(axis(page, 'Time')).toBeChecked();
+    await expectAxis(page, 'Time');
     expect((await getState(page)).event).toBe(event);
     expect(page.url()).toContain('&claim=split-vote');
     expect(await getWindow(page)).toEqual(WHOLE_RUN);
@@ -71,11 +72,11 @@ test.describe('a link that names no axis opens on Time', () => {
 
 test('the steps are numbered, and a click brings each back into view', async ({ page }) => {
   await open(page, ELECTION);
-  const count = await steps(page).count();
+  const count = await storySteps(page).count();
   expect(count).toBeGreaterThan(2);
   const numbers = Array.from({ length: count }, (_step, i) => new RegExp(`^${i + 1}\\D`));
-  await expect(steps(page)).toHaveText(numbers);
-  for (const step of [steps(page).first(), steps(page).last()]) {
+  await expect(storySteps(page)).toHaveText(numbers);
+  for (const step of [storySteps(page).first(), storySteps(page).last()]) {
     await expectToReveal(page, step);
     await expect(step).toHaveAttribute('aria-current', 'step');
   }
@@ -83,7 +84,7 @@ test('the steps are numbered, and a click brings each back into view', async ({ 
 
 test('a click on a verdict brings its whole witness back into view', async ({ page }) => {
   await open(page, ELECTION);
-  await steps(page).first().click();
+  await storySteps(page).first().click();
   await waitForIdle(page);
   const firstTimeout = (await getState(page)).at;
   await expectToReveal(page, verdicts(page).first());
@@ -109,7 +110,7 @@ test('a recording with a violation opens at its witness', async ({ page }) => {
   const buffer = Buffer.from(JSON.stringify(recordPings(200, 120)));
   const file = { name: 'pings.json', mimeType: 'application/json', buffer };
   await page.getByLabel('Run file').setInputFiles(file);
-  await expect(axis(page, 'Story')).toBeChecked();
+  await expectAxis(page, 'Elastic');
   const tooltips = [...(await listTooltips(page)).keys()];
   const pings = tooltips.flatMap((text) => /ping-(\d+)/.exec(text)?.[1] ?? []).map(Number);
   expect(pings).toContain(120);
@@ -121,13 +122,15 @@ test('a message that is dropped by pointer stays in view', async ({ page }) => {
   // Without its first message, this run's story happens a term later.
   await open(page, '#/raft/forgotten-vote?seed=1');
   await dockInspector(page);
-  await page.getByRole('button', { name: 'Drop a message' }).click();
-  const [, position] = [...(await listTooltips(page))].find(([text]) => text.startsWith('Drop'))!;
+  const [, position] = [...(await listTooltips(page))].find(([text]) =>
+    /S3 sent RequestVote.* to S2|S2 .*RequestVote.* from S3/.test(text),
+  )!;
   await diagram(page).click({ position });
+  await chooseAction(page, /^Drop/);
   const edits = page.getByRole('region', { name: 'Your interventions' });
   await expect(edits.getByRole('listitem')).toHaveText([/^Drop RequestVote.* from S3 to S2/]);
   await page.keyboard.press('Escape');
-  await expect(axis(page, 'Story')).toBeChecked();
+  await expectAxis(page, 'Elastic');
   const visible = await getWindow(page);
   await edits.getByRole('button', { name: /^Drop / }).click();
   await expect(inspector(page)).toContainText('was lost: your edit');
@@ -136,17 +139,6 @@ test('a message that is dropped by pointer stays in view', async ({ page }) => {
 
 function diagram(page: Page): Locator {
   return page.getByRole('img', { name: /^Space-time diagram/ });
-}
-
-function axis(page: Page, name: string): Locator {
-  return page.getByRole('radiogroup', { name: 'Axis' }).getByRole('radio', { name, exact: true });
-}
-
-function steps(page: Page): Locator {
-  return page
-    .getByRole('heading', { name: /^In this run/ })
-    .locator('+ ol')
-    .getByRole('button');
 }
 
 function verdicts(page: Page): Locator {
@@ -175,12 +167,11 @@ function contains({ from, until }: TimeWindow, at: number): boolean {
 
 /** Zooms in on the end of the run, clicks a button, and expects the view to follow its event. */
 async function expectToReveal(page: Page, button: Locator): Promise<void> {
-  const { width, height } = (await diagram(page).boundingBox())!;
   await diagram(page).hover();
   await page.mouse.wheel(0, -1500);
   await waitForIdle(page);
-  // The minimap is the bottom row of the diagram.
-  await diagram(page).click({ position: { x: width - 30, y: height - 16 } });
+  // Pan to the end of the run.
+  await page.mouse.wheel(1e6, 0);
   const away = await getWindow(page);
   await button.click();
   const back = await getWindow(page);

@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import { freshTest } from './fixtures.ts';
+import { openViewMenu } from './lab-actions.ts';
 import { open } from './page-actions.ts';
 
 const INTERNALS = /\$(?:set|map|runtime|ghost|start)|bug in Lightcone/;
@@ -28,6 +29,7 @@ freshTest(
     );
     await expect(body).toContainText(/ · line \d+/);
     for (const name of ['Tables', 'Topology']) {
+      if (name === 'Topology') await openViewMenu(page);
       await page.getByText(name, { exact: true }).first().click();
       await expect(page.locator('body[data-idle]')).not.toContainText(INTERNALS);
     }

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
+import { storySteps } from './lab-actions.ts';
 import { dockInspector, waitForIdle, getFingerprint, open } from './page-actions.ts';
 
 /** An earlier output of `lightcone shrink "#/raft/forgotten-vote"`. */
@@ -14,15 +15,16 @@ const ORDINARY = '#/raft/forgotten-vote?variant=in-memory&seed=6';
 test('the story lists the link’s steps, and they can be removed', async ({ page }) => {
   await open(page, ORDINARY);
   const ordinary = await getFingerprint(page);
-  await expect(page.getByRole('group', { name: 'Tools' })).toBeVisible();
+  const hint = page.getByText(/^Click a .*message/);
+  await expect(hint).not.toHaveCount(0);
 
   await open(page, `${ORDINARY}&x=${STEPS}`);
   await expect(page.getByRole('banner')).toContainText('follows 8 steps');
-  await expect(page.getByRole('button', { name: /S1 votes for S\d/ })).toHaveCount(2);
+  await expect(storySteps(page).filter({ hasText: /S1 votes for S\d/ })).toHaveCount(2);
   await expect(page.getByRole('list', { name: 'How it ended' })).toContainText(
     'are both leader in term 1',
   );
-  await expect(page.getByRole('group', { name: /^Tools|^Actions on/ })).toHaveCount(0);
+  await expect(hint.or(page.getByRole('group', { name: /^Actions on/ }))).toHaveCount(0);
   await dockInspector(page);
   expect(await findAxeViolations(page)).toEqual([]);
 

@@ -1,7 +1,8 @@
 /** The Story axis, on which a lesson opens: panning, zooming, playback and links. */
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { test } from './fixtures.ts';
+import { chooseView, expectAxis, storySteps } from './lab-actions.ts';
 import { open, waitForIdle } from './page-actions.ts';
 
 const LESSON = '#/raft/leader-in-the-minority?seed=1';
@@ -10,11 +11,11 @@ const LONG = '#/raft/forgotten-vote?seed=1';
 
 test('a reload keeps the axis, window and playhead', async ({ page }) => {
   await open(page, LESSON);
-  await expect(axis(page, 'Story')).toBeChecked();
-  await expectSameAfterReload(page, 'Story');
+  await expectAxis(page, 'Elastic');
+  await expectSameAfterReload(page, 'Elastic');
   await page.getByRole('button', { name: 'Fit the whole run' }).click();
-  await expectSameAfterReload(page, 'Story');
-  await axis(page, 'Time').click();
+  await expectSameAfterReload(page, 'Elastic');
+  await chooseView(page, 'Time');
   await expectSameAfterReload(page, 'Time');
 });
 
@@ -34,10 +35,9 @@ test('a user zooms and drags the figure, and a step brings itself into view', as
   const dragged = await getWindow(page);
   expect(dragged.from).toBeGreaterThan(zoomed.from);
   expect(dragged.until).toBeGreaterThan(zoomed.until);
-  await expectSameAfterReload(page, 'Story');
+  await expectSameAfterReload(page, 'Elastic');
 
-  const story = page.getByRole('complementary', { name: 'Story' });
-  await story.getByRole('list').first().getByRole('button').first().click();
+  await storySteps(page).first().click();
   const [{ from, until }, { at }] = [await getWindow(page), await getState(page)];
   expect(at).toBeLessThan(dragged.from);
   expect(at).toBeGreaterThanOrEqual(from);
@@ -64,10 +64,6 @@ function diagram(page: Page): Locator {
   return page.getByRole('img', { name: /^Space-time diagram/ });
 }
 
-function axis(page: Page, name: string): Locator {
-  return page.getByRole('radio', { name, exact: true });
-}
-
 /** Reads the visible interval from the link, in microseconds. */
 async function getWindow(page: Page): Promise<{ readonly from: number; readonly until: number }> {
   await waitForIdle(page);
@@ -82,6 +78,6 @@ async function expectSameAfterReload(page: Page, axisName: string): Promise<void
   const before = await getState(page);
   await page.reload();
   await waitForIdle(page);
-  await expect(axis(page, axisName)).toBeChecked();
+  await expectAxis(page, axisName);
   expect(await getState(page)).toEqual(before);
 }

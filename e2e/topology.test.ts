@@ -50,6 +50,8 @@ test('the mouse selects nodes and messages, and drags nodes', async ({ page }) =
   const { x, y } = await getCentre(message(page).first());
   await page.mouse.click(x, y);
   await expect(inspector(page)).toContainText('sent');
+  await expect(page.getByRole('menu')).toContainText('Duplicate');
+  await page.keyboard.press('Escape');
   await page.getByRole('radio', { name: 'Columns' }).click();
   await expect(page.getByRole('button', { name: 'Reset positions' })).toBeHidden();
 });
@@ -65,6 +67,9 @@ test('the topology works by keyboard', async ({ page }) => {
   expect([moved.x - x, moved.y - y].map((by) => Math.round(by / 4) * 4)).toEqual([12, 48]);
   await page.keyboard.press('Enter');
   await expect(inspector(page)).toContainText('S1');
+  await expect(page.getByRole('menu', { name: /^S1, at/ })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(server).toBeFocused();
   const first = message(page).first();
   await first.focus();
   const label = (await first.getAttribute('aria-label')) ?? '';
@@ -82,16 +87,18 @@ test('the topology works by keyboard', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a tap selects, and a long press opens the menu', async ({ page }) => {
+  test('a tap selects and offers actions, and a long press lists them all', async ({ page }) => {
     await open(page, LOGS);
     await node(page, 'S3').tap();
     await expect(node(page, 'S3')).toHaveAttribute('aria-pressed', 'true');
     expect((await getState(page)).selected).not.toBeNull();
+    await expect(page.getByRole('menu')).toContainText('Isolate');
+    await page.keyboard.press('Escape');
     await expectNoAxeViolations(page);
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);
     await longPress(page, node(page, 'S3'));
-    await expect(page.getByRole('menu')).toContainText('Crash');
+    await expect(page.getByRole('menu')).toContainText('Crash for 50 ms');
   });
 });
 
