@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { open, waitForIdle } from './page-actions.ts';
+import { open, stepper, stepToOverview, waitForIdle } from './page-actions.ts';
 
 const LESSON = '#/store/put-versus-update';
 
@@ -13,13 +13,15 @@ for (const width of [360, 1280]) {
 
     test('an answer has the figure and the steps of the lab', async ({ page }) => {
       await open(page, LESSON);
-      await expect(stepList(page)).toBeHidden();
+      await expect(stepper(page)).toBeHidden();
       await page.getByRole('checkbox').first().check();
-      await page.getByRole('button', { name: 'sure', exact: true }).click();
-      await expect(stepList(page).getByRole('listitem')).toHaveText([/^1/, /^2/, /^3/]);
-      await waitForIdle(page);
+      await page.getByRole('button', { name: 'Check' }).click();
+      await expect(stepper(page)).toContainText('1 / 3');
+      await stepToOverview(page);
       expect(await getOverflow(page)).toBe(0);
       expect(await findAxeViolations(page)).toEqual([]);
+      await page.getByRole('button', { name: 'Open your run' }).click();
+      await waitForIdle(page);
       const answer = await getView(page);
       await open(page, `${LESSON}?show`);
       await page.reload();

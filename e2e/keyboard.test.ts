@@ -49,6 +49,8 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await page.keyboard.type('put versus');
   await waitForIdle(page);
   await tabTo(page, 'Put versus update');
+  await press(page, 'Enter');
+  await tabTo(page, 'Go to the question');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('checkbox', { name: 'reads its own value' })).toBeVisible();
   await page.keyboard.press('2');
@@ -109,9 +111,9 @@ for (const colorScheme of ['light', 'dark'] as const) {
     const heading = page.getByRole('region', { name: 'What happened' }).getByRole('heading');
     await page.keyboard.press('1');
     for (const [control, title] of [
-      ['Check', /Which of these can happen/],
+      ['Check', /In this run/],
       ['See the fix', /^The fix/],
-      ['Back to the question', /Which of these can happen/],
+      ['Back to the answer', /In this run/],
     ] as const) {
       await tabTo(page, control);
       await expect(page.locator(':focus')).toHaveCSS('outline-style', 'solid');

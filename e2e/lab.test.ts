@@ -25,6 +25,7 @@ test('a user goes from the gallery to a race', { tag: '@smoke' }, async ({ page 
   await page.getByRole('button', { name: 'Concurrent writes and locks' }).click();
   await page.getByRole('link', { name: 'Put versus update' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Put versus update');
+  await page.getByRole('button', { name: 'Go to the question' }).click();
   await page.getByRole('button', { name: 'Show me', exact: true }).click();
   await page.getByRole('button', { name: 'Open your run' }).click();
   await expect(page.getByRole('radio', { name: 'both update' })).toBeChecked();

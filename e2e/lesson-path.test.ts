@@ -140,6 +140,7 @@ test('a clicker goes back from the fix to the run that it fixes', async ({ page 
 test('a clicker shows a course’s own question, and ends the course', async ({ page }) => {
   await open(page, '#/teach?course=ninety-minutes');
   await page.locator('a[href^="#/raft/leader-in-the-minority"]').first().click();
+  await page.getByRole('button', { name: 'Go to the question' }).click();
   await page.getByRole('button', { name: 'Present' }).click();
   await click(page);
   expect((await clickThroughSlides(page)).at(-1)).toMatch(/^Next: a question\. Which system/);

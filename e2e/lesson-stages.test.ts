@@ -18,6 +18,15 @@ test('“How it works” leads to the question', { tag: '@smoke' }, async ({ pag
   await expect(stepper(page)).toContainText('2 / 7');
 });
 
+test('the home page and a course open “How it works” first', async ({ page }) => {
+  await open(page, '#/');
+  await page.getByRole('link', { name: 'A counter' }).first().click();
+  await expect(page.getByRole('heading', { name: /^How it works/ })).toBeVisible();
+  await open(page, '#/teach?course=ninety-minutes');
+  await page.locator('a[href^="#/raft/"]').first().click();
+  await expect(page.getByRole('heading', { name: 'How it works: Raft' })).toBeVisible();
+});
+
 test('a shared link shows its stage, run and step, and records no answer', async ({ page }) => {
   await open(page, '#/store/counter?story.stage=answer&story.step=1');
   await openChoices(page);

@@ -1,7 +1,8 @@
 /** Tabs of the Share dialog: link, image, embed and export. */
 import { Tabs } from 'radix-ui';
 import { lazy, Suspense, type ReactNode } from 'react';
-import { getMaxLinkLength, writeLink } from '../../../sim-core/spec/link.ts';
+import { getMaxLinkLength, writeLink, writeRunLink } from '../../../sim-core/spec/link.ts';
+import { current } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
 import { hasSpec, type OpenRun, type OpenRecording } from '../../model/run/open-run.ts';
 import { hasStory } from '../../model/run/race.ts';
@@ -63,6 +64,8 @@ export default function ShareTabs({ run }: RecordingTabProps) {
 
 function LinkTab({ run }: RunTabProps) {
   const link = toFullUrl(buildHash(run, player.getState()));
+  // The link to a lesson's stage names the question's run, and another run may be on the screen.
+  const replayed = current.getState().asking ? toFullUrl(writeRunLink(run)) : link;
   return (
     <>
       <CopyField
@@ -84,7 +87,7 @@ function LinkTab({ run }: RunTabProps) {
       )}
       <CopyField
         name="Terminal"
-        text={`node lightcone replay "${link}"`}
+        text={`node lightcone replay "${replayed}"`}
         hint="Replays the run without a browser. Run it in Lightcone’s folder."
         rows={2}
       />

@@ -2,7 +2,7 @@
  * Lesson view. The question shows its run up to the deciding event. The other stages, “How it
  * works”, the answer and the fix, show a run one step at a time.
  */
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useEffect, useRef } from 'react';
 import { AfterDiagram } from '../../ui/controls/AfterDiagram.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
@@ -31,7 +31,7 @@ export interface StageProps {
   readonly mode: DisplayMode;
 }
 
-export function PredictionView({ run, asking, mode }: StageProps & { transport?: ReactNode }) {
+export function PredictionView({ run, asking, mode }: StageProps) {
   const main = useRef<HTMLElement>(null);
   // On a small screen, the button that opens a stage is below that stage's figure.
   useEffect(() => {

@@ -5,7 +5,7 @@ import { getStage } from '../../model/run/stage.ts';
 import type { StepperMove } from '../../panels/stepper/StepperBar.tsx';
 import { describeNextStop } from '../../panels/story/next-stop.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
-import { findNextMove, slides } from '../lab/slides.ts';
+import { findNextMove, slides } from '../../panels/stepper/slides.ts';
 import type { DisplayMode } from './PredictionView.tsx';
 import { openInLab, returnToAnswer, showQuestion, showVariant } from './stages.ts';
 

@@ -1,6 +1,7 @@
 /** Gallery card for one lesson, with a live thumbnail of its default run. */
 import { useRef } from 'react';
 import { useStore } from 'zustand';
+import { STARTERS } from '../../../scenarios/cards.ts';
 import type { LessonCard, Level } from '../../../sim-core/lesson/lesson.ts';
 import { HoldsIcon } from '../../ui/controls/icons.tsx';
 import { FetchError, FETCH_ERROR_HINT } from '../../ui/page/loads.ts';
@@ -10,7 +11,7 @@ import { formatClaimId } from '../../model/text/claim-text.ts';
 import { Miniature } from '../../timeline/thumbnail/Miniature.tsx';
 import { describeRaceRate } from '../../model/run/race-rates.ts';
 import { getSystemTitle } from '../../session/themes.ts';
-import { followStarters } from '../../session/next-lesson.ts';
+import { followStarters, linkToLesson } from '../../session/next-lesson.ts';
 import { useFirstRun } from './use-first-run.ts';
 import styles from './card.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -28,7 +29,7 @@ export function Card({ lesson, claim }: CardProps) {
       <Thumbnail lesson={lesson} />
       <div className={styles['words']}>
         <h4>
-          <a href={`#/${lesson.id}`} data-card>
+          <a href={linkToLesson(lesson.id)} data-card>
             {lesson.title}
           </a>
         </h4>
@@ -53,7 +54,7 @@ export function StarterCard({ lesson }: { readonly lesson: LessonCard }) {
       <Thumbnail lesson={lesson} />
       <div className={styles['words']}>
         <h3>
-          <a href={`#/${lesson.id}`} data-card onClick={followStarters}>
+          <a href={linkToLesson(lesson.id, STARTERS)} data-card onClick={followStarters}>
             {lesson.title}
           </a>
         </h3>

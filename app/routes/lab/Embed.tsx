@@ -29,21 +29,7 @@ const QuestionView = lazyComponent(
 export function Embed({ run }: { readonly run: OpenRecording }) {
   const asking = useStore(current, (state) => state.asking);
   if (!asking || !hasSpec(run)) return <EmbeddedRun run={run} />;
-  const transport = (
-    <div className={styles['foot']}>
-      <Transport run={run} />
-      <OpenInLightcone run={run} />
-    </div>
-  );
-  return (
-    <QuestionView
-      key={asking.whole.fingerprint}
-      run={run}
-      asking={asking}
-      transport={transport}
-      mode="framed"
-    />
-  );
+  return <QuestionView key={asking.whole.fingerprint} run={run} asking={asking} mode="framed" />;
 }
 
 /** A frame with room for the steps beside the diagram or below it. */

@@ -11,7 +11,6 @@ import { Announcer } from '../../panels/notices/Announcer.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { Drawable } from './Drawable.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
-import { Transport } from './Transport.tsx';
 import { presenting } from '../../session/presenting.ts';
 import { getInset } from '../../timeline/insets/inset.ts';
 import { Magnified } from './Magnified.tsx';
@@ -35,13 +34,11 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
   // Back must reach an edited run even if the connection is lost by then.
   useEffect(() => void drawOnNextFrame(preloadLinkParser), []);
   if (!hasSpec(run)) return <FullLab run={run} />;
-  const transport = <Transport run={run} />;
   const question = asking && (
     <QuestionView
       key={asking.whole.fingerprint}
       run={run}
       asking={asking}
-      transport={transport}
       mode={large ? 'large' : 'whole'}
     />
   );

@@ -14,7 +14,13 @@ import { present } from '../../session/presenting.ts';
 import { hasChangingMembers } from '../../model/trace-index/logs/members.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './presented.module.css';
-import { findNextMove, getTextSlide, goBack, goForward, slides } from './slides.ts';
+import {
+  findNextMove,
+  getTextSlide,
+  goBack,
+  goForward,
+  slides,
+} from '../../panels/stepper/slides.ts';
 
 const Majorities = lazyComponent(
   async () => (await import('../../panels/systems/raft/MajoritiesPanel.tsx')).ProjectedMajorities,

@@ -6,6 +6,7 @@ import type { Reading } from '../../../sim-core/lesson/lesson.ts';
 import type { Pack, Step } from '../../../sim-core/teaching/pack.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { course, enterCourse, leaveCourse } from '../../session/course.ts';
+import { linkToCourseStep } from '../../session/next-lesson.ts';
 import { notebook } from '../../session/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { packToDraft, switchDraft } from './draft.ts';
@@ -48,7 +49,12 @@ export function CourseView({ pack, step }: CourseViewProps) {
           {done} of {answerable.length} answered
         </span>
         {next && (
-          <ContinueButton step={next} index={pack.steps.indexOf(next)} hasStarted={done > 0} />
+          <ContinueButton
+            pack={pack}
+            step={next}
+            index={pack.steps.indexOf(next)}
+            hasStarted={done > 0}
+          />
         )}
       </p>
       <ol className={styles['steps']}>
@@ -93,18 +99,19 @@ function SolvedCopy({ pack }: { readonly pack: Pack }) {
 }
 
 interface ContinueButtonProps {
+  readonly pack: Pack;
   readonly step: Step;
   readonly index: number;
   readonly hasStarted: boolean;
 }
 
 /** Links to the next step, or scrolls to it if it is a teacher's question on this page. */
-function ContinueButton({ step, index, hasStarted }: ContinueButtonProps) {
+function ContinueButton({ pack, step, index, hasStarted }: ContinueButtonProps) {
   const label = hasStarted ? 'Continue' : 'Start';
   const href = getStepTarget(step)?.href;
   if (href) {
     return (
-      <a href={href} className={controls['primary']}>
+      <a href={linkToStep(href, pack)} className={controls['primary']}>
         {label}
       </a>
     );
@@ -114,6 +121,13 @@ function ContinueButton({ step, index, hasStarted }: ContinueButtonProps) {
     <Button look="primary" onClick={show}>
       {label}
     </Button>
+  );
+}
+
+function linkToStep(href: string, { steps }: Pack): string {
+  return linkToCourseStep(
+    href,
+    steps.flatMap((step) => getStepTarget(step)?.href ?? []),
   );
 }
 
@@ -148,7 +162,11 @@ function StepRow({ pack, step, isNext, isNamed, isDone }: StepProps) {
       <div>
         {target && (
           <h3>
-            {target.href === null ? target.title : <a href={target.href}>{target.title}</a>}
+            {target.href === null ? (
+              target.title
+            ) : (
+              <a href={linkToStep(target.href, pack)}>{target.title}</a>
+            )}
             {target.note !== '' && <small>{target.note}</small>}
           </h3>
         )}

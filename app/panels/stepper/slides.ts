@@ -4,14 +4,14 @@
  *     steps → overview → concept → the fix and its steps → the course's questions → next lesson
  */
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { describeNextStop } from '../../panels/story/next-stop.ts';
+import { describeNextStop } from '../story/next-stop.ts';
 import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
-import { listStopsAfter } from '../../session/course.ts';
+import { course, listStopsAfter } from '../../session/course.ts';
 import { current } from '../../session/current.ts';
-import { findLessonPosition } from '../../session/next-lesson.ts';
+import { findLessonPosition, linkToCourseStep } from '../../session/next-lesson.ts';
 import { player, START, type Player } from '../../session/player.ts';
 import { present, presenting } from '../../session/presenting.ts';
 import { parsePageRoute } from '../../session/routes.ts';
@@ -123,7 +123,9 @@ function listClosingSlides(run: OpenRun, { fixes }: SlideState): readonly TextSl
 function findNextLesson(spec: RunSpec): { readonly href: string } | null {
   const stops = listStopsAfter(spec);
   if (!stops) return findLessonPosition(spec.scenario).next;
-  return stops.find(({ lesson }) => lesson !== null) ?? null;
+  const next = stops.find(({ lesson }) => lesson !== null);
+  const hrefs = course.getState().open?.stops.map(({ href }) => href) ?? [];
+  return next ? { href: linkToCourseStep(next.href, hrefs) } : null;
 }
 
 function beginSteps(): void {
