@@ -130,7 +130,7 @@ plainTest('a file can be saved in the tab that a sandboxed frame opens', async (
   await (await waitForFrame(page)).getByRole('link', { name: 'Open in Lightcone' }).click();
   const lab = await opened;
   await lab.getByRole('button', { name: 'Share' }).click();
-  await lab.getByRole('tab', { name: 'File' }).click();
+  await lab.getByRole('tab', { name: 'Export' }).click();
   const saved = lab.waitForEvent('download');
   await lab.getByRole('button', { name: 'Download' }).click();
   expect((await saved).suggestedFilename()).toMatch(/\.json$/);

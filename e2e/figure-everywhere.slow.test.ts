@@ -66,9 +66,7 @@ test('a comparison keeps the Story axis and marks where the outcomes part', asyn
     .click();
   await waitForIdle(page);
   const labels = page.getByRole('button', { name: 'outcomes part here' });
-  await expect(labels).toHaveCount(2);
-  const [above, below] = [await labels.first().boundingBox(), await labels.last().boundingBox()];
-  expect(above?.x).toBe(below?.x);
+  await expect(labels).toHaveCount(1);
   const view = await getView(page);
   expect(view.axis).toBe('story');
   await page.reload();

@@ -23,8 +23,8 @@ test('the table fills on request, and opens runs', { tag: '@smoke' }, async ({ p
   await expect(ended).toContainText(caption.split(' (out of')[0] ?? '');
 
   // The table follows when the same choice is made in the parameters.
-  await page.getByRole('button', { name: 'Parameters' }).click();
-  const choices = page.getByRole('dialog', { name: 'Parameters' }).getByRole('combobox');
+  await page.getByRole('banner').getByRole('button', { name: /seed/i }).click();
+  const choices = page.getByRole('dialog', { name: 'Settings' }).getByRole('combobox');
   await choices.selectOption({ index: 0 });
   await page.keyboard.press('Escape');
   await waitForIdle(page);

@@ -80,15 +80,6 @@ export function verdict(page: Page, text: string | RegExp) {
   return page.getByRole('banner').getByRole('button', { name });
 }
 
-/** Selects a variant. The control is a radio group, or a select if the variants do not fit. */
-export async function chooseVariant(page: Page, variant: string): Promise<void> {
-  const control = page.getByRole('banner').getByLabel('Variant');
-  const isSelect = await control.evaluate((element) => element instanceof HTMLSelectElement);
-  if (isSelect) await control.selectOption({ label: variant });
-  else await control.getByRole('radio', { name: variant }).click();
-  await waitForIdle(page);
-}
-
 export function inspector(page: Page) {
   return page.getByRole('complementary', { name: 'Inspector' });
 }

@@ -1,14 +1,8 @@
 /** Well-known races. A user inspects each race, switches to its fix and shares both runs. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import {
-  chooseVariant,
-  getFingerprint,
-  inspector,
-  open,
-  getShareLink,
-  verdict,
-} from './page-actions.ts';
+import { chooseVariant } from './header-actions.ts';
+import { getFingerprint, inspector, open, getShareLink, verdict } from './page-actions.ts';
 
 interface Race {
   readonly lesson: string;

@@ -157,7 +157,9 @@ function getTimeRange(range: LinkRange, trace: Trace, axis: Axis): TimeView | nu
 /** A link that says where to look and names no axis was made on true time, and opens on it. */
 function getImpliedAxis(run: OpenRecording, view: LinkView): Axis {
   const hasWindow = view.from !== undefined || view.until !== undefined;
-  return hasNoTarget(view) && !hasWindow ? getOpeningAxis(run) : START.axis;
+  // Only the Story axis gives each step of a counterexample its own column.
+  const isPlain = hasNoTarget(view) || run.trace.data.isStepwise === true;
+  return isPlain && !hasWindow ? getOpeningAxis(run) : START.axis;
 }
 
 /** True if the link specifies no position, selection, claim or comparison. */

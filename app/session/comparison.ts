@@ -180,7 +180,8 @@ function showLinkedFrame(pair: RunPair, step: number): void {
   const { length } = getPairedFrames(pair);
   player.setState((state) => ({ ...showPairedFrame(pair, step)(state), selected: state.selected }));
   if (step <= length) return;
-  const notice = `The link points at step ${step}, but this comparison has ${count(length, 'step')}.`;
+  const steps = count(length, 'step');
+  const notice = `The link points at step ${step}, but this comparison has ${steps}.`;
   current.setState(addNotices([notice]));
 }
 

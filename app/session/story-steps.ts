@@ -10,7 +10,7 @@ import { getRunPair, type RunPair } from './pair.ts';
 import { presenting } from './presenting.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
 import { current } from './current.ts';
-import { goTo, player, type PlayerChange } from './player.ts';
+import { goTo, player, type Player, type PlayerChange } from './player.ts';
 
 const CLOSED = {
   selected: null,
@@ -35,6 +35,13 @@ export function showStep(run: OpenRecording, step: number | null): PlayerChange 
     const { view } = openFrame(run, frame);
     return { ...CLOSED, step, stepped: frame.last, view, at: run.trace.at(frame.last) };
   };
+}
+
+/** Returns the number of this run's step that is shown. A comparison numbers its frames instead. */
+export function getShownStep(run: OpenRecording, { step }: Player): number | null {
+  const pair = getSteppedPair(run);
+  if (!pair || step === null) return step;
+  return getPairedFrames(pair)[step - 1]?.parts[pair.looked].steps.at(-1)?.number ?? null;
 }
 
 /** Shows a comparison's frame, which is numbered from 1, or with null the overview. */

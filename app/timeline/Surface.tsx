@@ -50,14 +50,14 @@ export interface SurfaceProps extends Pick<
 export const fetchGestures = load(async () => (await import('./gestures.ts')).Gestures);
 
 export function Surface(props: SurfaceProps) {
-  const { scene, playhead, stepped = null, covered = null, title } = props;
+  const { scene, playhead, stepped = null, covered = false, title } = props;
   const element = useRef<HTMLDivElement>(null);
   const [pointer, setPointer] = useState<Point | null>(null);
   const colors = useSyncExternalStore(onPalette, palette);
   const drawScene = useCallback((brush: Brush) => paint(brush, scene, colors), [scene, colors]);
   const drawPlayhead = useMemo(() => {
     if (covered) {
-      const cover = layOutCover(scene, playhead, covered === 'asked');
+      const cover = layOutCover(scene, playhead);
       return (brush: Brush) => paintCover(brush, cover, colors);
     }
     const mark = layOutPlayhead(scene, playhead, stepped);

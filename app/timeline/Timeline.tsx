@@ -127,7 +127,7 @@ function useScene(
   const { trace, spans, view, arrangement, axis, timeScale = null } = props;
   const { pairing } = props;
   const display = useDisplayState(props);
-  const hasQuestion = props.covered === 'asked';
+  const hasQuestion = props.covered === true;
   return useMemo(() => {
     if (!size || size.width === 0 || size.height === 0) return null;
     const gutter = pairing?.gutter ?? computeGutter(trace, size.width, arrangement);

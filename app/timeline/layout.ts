@@ -17,10 +17,7 @@ export function computeLayout(
   display: DisplayState = DEFAULT_DISPLAY,
 ): Scene {
   const plot = createPlot(traceIndex, options);
-  const context = createDrawing(traceIndex, plot, options.furniture, display);
-  // What two compared runs share is needed to read either of them, so none of it is dimmed.
-  const isCompared = display.differs !== null && display.previousRun === null;
-  const drawing = isCompared ? { ...context, past: Infinity } : context;
+  const drawing = createDrawing(traceIndex, plot, options.furniture, display);
   const marks = Object.entries(MARKS).map(([name, mark]) => [name, mark.layOut(drawing)] as const);
   // The cast is safe because the keys come from MARKS.
   const laidOut = Object.fromEntries(marks) as MarkLayouts;

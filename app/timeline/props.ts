@@ -29,11 +29,8 @@ export interface TimelineProps
   readonly timeScale?: TimeScale | null;
   /** Null shows every lane in the run's order. */
   readonly arrangement: Arrangement | null;
-  /**
-   * Hides the run after the playhead: `asked` while a question is open, `played` while the rest of
-   * the run plays.
-   */
-  readonly covered?: 'asked' | 'played' | null;
+  /** True to hide the run after the playhead, while a question is open. */
+  readonly covered?: boolean;
   /**
    * True for a figure in a scrolling page. The wheel then scrolls the page, and there are no logs
    * and no playhead.

@@ -39,7 +39,11 @@ export function listSteps(run: StepSource): readonly Step[] {
       // A witness may also end at the cause: the first step, or a fault.
       const isFault = run.trace.kind(beat.event) === 'crash';
       const isCause = !beat.isAboutClaim && next !== undefined && (i === 0 || isFault);
-      const isViolation = violations.includes(beat.event) && next?.event !== beat.event && !isCause;
+      // A counterexample's beat is at its step's first event, and the witness ends within the step.
+      const isHarm =
+        violations.includes(beat.event) ||
+        (run.trace.data.isStepwise === true && beat.isAboutClaim === true && violations.length > 0);
+      const isViolation = isHarm && next?.event !== beat.event && !isCause;
       return { ...beat, number: i + 1, isViolation };
     });
 }

@@ -58,7 +58,8 @@ export function truncateRun(run: OpenRun, stop: number): OpenRun {
     conflict: null,
     solved: null,
     notApplied: [],
-    beats: run.beats.filter(({ event }) => event >= 0 && event < stop),
+    // A generated step may be part of a witness, and so hint at the answer.
+    beats: run.beats.filter(({ event, authored }) => authored !== undefined && event < stop),
   };
   shareFigure(truncated, run.trace, run.lesson.picture ?? null);
   return truncated;

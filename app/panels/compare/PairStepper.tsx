@@ -1,20 +1,19 @@
 /** The stepper of a comparison: the frames of both runs, and then where the runs diverge. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { hasStory } from '../../model/run/race.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
 import { HALVES, type RunPair } from '../../session/pair.ts';
 import { getPairedFrames, type PairedSentence } from '../../session/paired-frames.ts';
 import { player } from '../../session/player.ts';
 import { stepInStory } from '../../session/story-steps.ts';
-import type { StepperProps } from '../stepper/Stepper.tsx';
 import { StepperBar } from '../stepper/StepperBar.tsx';
-import { Prose } from '../story/Prose.tsx';
 import { StepNumber } from '../story/StepNumber.tsx';
+import { StepText } from '../story/StepText.tsx';
 import { describeDivergence, nameRun } from './compare-text.ts';
 import { usePair } from './use-pair.ts';
 import styles from './compare.module.css';
 
-export function PairStepper({ run, isPrimary, end }: StepperProps) {
+export function PairStepper({ run }: { readonly run: OpenRun }) {
   const pair = usePair(run);
   const step = useStore(player, (state) => state.step);
   const summary = useMemo(() => pair && describeDivergence(pair), [pair]);
@@ -26,8 +25,6 @@ export function PairStepper({ run, isPrimary, end }: StepperProps) {
       position={frame ? `${step} / ${frames.length}` : 'Overview'}
       onBack={canGoBack ? () => stepInStory(-1) : null}
       next={{ label: frame ? 'Next' : 'Step through', go: () => stepInStory(1) }}
-      isPrimary={isPrimary}
-      end={end}
     >
       <div className={styles['sentences']} data-count={frame?.sentences.length}>
         {pair && frame ? (
@@ -63,8 +60,7 @@ function Sentence({ pair, sentence }: SentenceProps) {
       {other && other.number !== step.number && <StepNumber step={other} />}
       <span>
         <strong>{other ? 'Both runs' : nameRun(pair, half)}:</strong>{' '}
-        {/* A user's protocol chooses the names in its sentences, so they have no markup. */}
-        {hasStory(pair[half].lesson) ? <Prose text={step.text} /> : step.text}
+        <StepText run={pair[half]} step={step} />
       </span>
     </p>
   );

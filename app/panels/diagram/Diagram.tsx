@@ -104,7 +104,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
       previousRun={before?.previousRun ?? null}
       options={getDiagramSettings(run, showAll)}
-      showsSteps={covered === null}
+      showsSteps={!covered}
       showsAll={showAll}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
@@ -168,11 +168,11 @@ function usePrediction(run: OpenRecording) {
   const asking = useStore(current, (state) => (state.place === 'lab' ? state.asking : null));
   const axis = useStore(player, (state) => state.axis);
   return useMemo(() => {
-    if (!asking) return { covered: null, decided: null, pace: null };
-    const { given, isRevealed } = asking;
+    if (!asking) return { covered: false, decided: null, pace: null };
+    const { isRevealed } = asking;
     const { whole, question } = asking.example ?? asking;
     const { decides = null, label = '' } = question?.answer ?? {};
-    const covered = isRevealed ? null : given ? ('played' as const) : ('asked' as const);
+    const covered = !isRevealed;
     return {
       covered,
       decided:

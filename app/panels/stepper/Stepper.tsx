@@ -1,18 +1,14 @@
 /** The stepper of a run: its frames one by one, and then the overview. */
 import { useStore } from 'zustand';
-import { count } from '../../../sim-core/base/format.ts';
+import { capitalise, count } from '../../../sim-core/base/format.ts';
 import { findFrame, findNeighbourStep, getFrames } from '../../model/figure/frames/frames.ts';
 import { getStorySteps, type Step } from '../../model/figure/steps.ts';
-import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
-import { hasStory } from '../../model/run/race.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
 import { describeVerdict } from '../../model/text/claim-text.ts';
-import { current } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
-import { presenting } from '../../session/presenting.ts';
 import { showStep } from '../../session/story-steps.ts';
-import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
-import { Prose } from '../story/Prose.tsx';
 import { StepNumber } from '../story/StepNumber.tsx';
+import { StepText } from '../story/StepText.tsx';
 import { StepperBar, type StepperBarProps, type StepperMove } from './StepperBar.tsx';
 
 export interface StepperProps extends Pick<StepperBarProps, 'isPrimary' | 'end'> {
@@ -23,17 +19,9 @@ export interface StepperProps extends Pick<StepperBarProps, 'isPrimary' | 'end'>
   readonly onBefore?: (() => void) | undefined;
 }
 
-const PairStepper = lazyComponent<StepperProps>(
-  async () => (await import('../compare/PairStepper.tsx')).PairStepper,
-  null,
-);
-
-/** The stepper of the open run, or of both runs in a comparison. */
+/** The stepper of the open run. */
 export function Stepper(props: StepperProps) {
   const step = useStore(player, (state) => state.step);
-  const isComparing = useStore(current, ({ comparedSpec, asking }) => !!comparedSpec && !asking);
-  const isPresenting = useStore(presenting, ({ on }) => on);
-  if (isComparing && !isPresenting) return <PairStepper {...props} />;
   const onStep = (next: number | null): void => player.setState(showStep(props.run, next));
   return <ControlledStepper {...props} step={step} onStep={onStep} />;
 }
@@ -65,17 +53,16 @@ export function ControlledStepper(props: ControlledStepperProps) {
 }
 
 function Sentences({ run, steps }: Pick<StepperProps, 'run'> & { steps: readonly Step[] }) {
-  // A user's protocol chooses the names in its sentences, so they have no markup.
-  const hasMarkup = hasSpec(run) && hasStory(run.lesson);
   return steps.map((step) => (
     <p key={step.number}>
       <StepNumber step={step} />
-      <span>{hasMarkup ? <Prose text={step.text} /> : step.text}</span>
+      <StepText run={run} step={step} />
     </p>
   ));
 }
 
 function summarise({ verdicts: [worst] }: OpenRecording, steps: number): string {
   const length = `This run has ${count(steps, 'step')}.`;
-  return worst && worst.tone !== 'holds' ? `${length} ${describeVerdict(worst)}` : length;
+  const isNotable = worst && !['holds', 'absent', 'untested'].includes(worst.tone);
+  return isNotable ? `${length} ${capitalise(describeVerdict(worst))}.` : length;
 }

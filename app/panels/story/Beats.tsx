@@ -2,13 +2,14 @@
 import { useId, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { currentEvent, player } from '../../session/player.ts';
-import { showStep } from '../../session/story-steps.ts';
+import { getShownStep, showStep } from '../../session/story-steps.ts';
 import { getStorySteps, type Step } from '../../model/figure/steps.ts';
 import { KindBadge } from './KindBadge.tsx';
 import { StepNumber } from './StepNumber.tsx';
+import { StepText } from './StepText.tsx';
 import { useScrollToStep } from './scroll-to-step.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { explainNoRace, hasStory } from '../../model/run/race.ts';
+import { explainNoRace } from '../../model/run/race.ts';
 import { Prose } from './Prose.tsx';
 import styles from './story.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -17,7 +18,7 @@ export function Beats({ run }: { readonly run: OpenRun }) {
   const { variant, trace } = run;
   const reached = useStore(player, (state) => currentEvent(state, trace));
   const occurred = getStorySteps(run);
-  const step = useStore(player, (state) => state.step);
+  const step = useStore(player, (state) => getShownStep(run, state));
   const now = occurred.findLast(({ event, number }) => (step ? number === step : event <= reached));
   const otherwise = explainNoRace(run);
   const steps = useScrollToStep(run, now);
@@ -55,7 +56,7 @@ export function Beats({ run }: { readonly run: OpenRun }) {
 }
 
 function chooseByKey(event: KeyboardEvent, run: OpenRun): void {
-  const { step } = player.getState();
+  const step = getShownStep(run, player.getState());
   const last = getStorySteps(run).length;
   const [up, down] = step === null ? [last, 1] : [step - 1, step + 1];
   const next = { ArrowUp: up, ArrowDown: down, Home: 1, End: last }[event.key];
@@ -72,10 +73,10 @@ interface BeatProps {
 }
 
 function Beat({ id, beat, run, now }: BeatProps) {
-  const { text, event } = beat;
+  const { event } = beat;
   const { trace } = run;
   const passed = useStore(player, (state) => currentEvent(state, trace) >= event);
-  const isChosen = useStore(player, ({ step }) => step === beat.number);
+  const isChosen = useStore(player, (state) => getShownStep(run, state) === beat.number);
   return (
     <li
       id={id}
@@ -87,7 +88,7 @@ function Beat({ id, beat, run, now }: BeatProps) {
       onClick={() => player.setState(showStep(run, beat.number))}
     >
       <StepNumber step={beat} />
-      <span>{hasStory(run.lesson) ? <Prose text={text} /> : text}</span>
+      <StepText run={run} step={beat} />
     </li>
   );
 }

@@ -3,13 +3,13 @@ import { useStore } from 'zustand';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { player } from '../../session/player.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
-import { showStep } from '../../session/story-steps.ts';
-import { Prose } from './Prose.tsx';
+import { getShownStep, showStep } from '../../session/story-steps.ts';
 import { StepNumber } from './StepNumber.tsx';
+import { StepText } from './StepText.tsx';
 import styles from './step-list.module.css';
 
 export function StepList({ run }: { readonly run: OpenRecording }) {
-  const shown = useStore(player, (state) => state.step);
+  const shown = useStore(player, (state) => getShownStep(run, state));
   const steps = getStorySteps(run);
   if (steps.length === 0) return null;
   return (
@@ -24,9 +24,7 @@ export function StepList({ run }: { readonly run: OpenRecording }) {
             }
           >
             <StepNumber step={step} />
-            <span>
-              <Prose text={step.text} />
-            </span>
+            <StepText run={run} step={step} />
           </button>
         </li>
       ))}

@@ -4,7 +4,7 @@ import { isBugHidden } from '../../../sim-core/lesson/bug.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { addNotices, current, reportRunFailure } from '../../session/current.ts';
-import { openBug, requestBug } from '../../session/show-bug.ts';
+import { openBug, requestBug } from './show-bug.ts';
 import { ViolatedIcon } from '../../ui/controls/icons.tsx';
 import styles from './verdict-chip.module.css';
 

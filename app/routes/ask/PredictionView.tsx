@@ -87,5 +87,6 @@ function getAnnouncement(asking: QuestionState): string {
   if (!asking.isRevealed) return asking.question.text;
   const { question, whole } = asking.example ?? asking;
   if (getStage(asking) === 'intro') return whole.lesson.title;
-  return question ? `${question.answer.happened} ${question.answer.because}` : whole.variant.ends;
+  if (!question) return `This variant’s outcome: ${whole.variant.ends}.`;
+  return `${question.answer.happened} ${question.answer.because}`;
 }

@@ -71,7 +71,7 @@ export function describeOutcome({ question, whole }: Omit<ExampleRun, 'shows'>):
   const { lesson, variant, verdicts } = whole;
   return isBugHidden(lesson, variant, verdicts)
     ? 'This run does not show the bug.'
-    : `Outcome: ${variant.ends}.`;
+    : `This variant’s outcome: ${variant.ends}.`;
 }
 
 function describeVariant({ run: { variant }, asking: { whole } }: Omit<StageProps, 'mode'>) {

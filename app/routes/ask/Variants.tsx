@@ -8,7 +8,7 @@ import { ShowBugButton } from '../../panels/verdicts/ShowBugButton.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findFix } from '../../model/run/race.ts';
 import { addNotices, current } from '../../session/current.ts';
-import { openBug } from '../../session/show-bug.ts';
+import { openBug } from '../../panels/verdicts/show-bug.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
 import type { StageProps } from './PredictionView.tsx';

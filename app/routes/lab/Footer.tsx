@@ -2,6 +2,7 @@
 import { useRef } from 'react';
 import { useStore } from 'zustand';
 import { Section } from '../../ui/failures/Section.tsx';
+import { current } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
 import { findStoredData, getActiveTab, tabTitle } from '../../session/tabs.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
@@ -19,14 +20,20 @@ import styles from './foot.module.css';
 
 const Tables = lazyComponent(async () => (await import('../../panels/tables/Tables.tsx')).Tables);
 
+const PairStepper = lazyComponent(
+  async () => (await import('../../panels/compare/PairStepper.tsx')).PairStepper,
+  null,
+);
+
 const TALL: ReadonlySet<string> = new Set(['waits', 'majorities']);
-const GRAPHICAL_SHAPES: ReadonlySet<string> = new Set(['ring', 'states', 'conditions']);
+const GRAPHICAL_SHAPES: ReadonlySet<string> = new Set(['states', 'conditions']);
 
 export function Footer({ run }: { readonly run: OpenRecording }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const open = useIsPanelOpen('tables');
-  // Graphical tabs need more height: a ring, a wait-for graph or a state machine.
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  // Graphical tabs need more height: a wait-for graph or a state machine.
   const tall = useStore(player, (state) => {
     const tab = getActiveTab(state, run.trace);
     return (
@@ -40,7 +47,7 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
       <div className={styles['controls']}>
         {hasSpec(run) && (
           <Section name="The stepper" about={run}>
-            <Stepper run={run} />
+            {isComparing ? <PairStepper run={run} /> : <Stepper run={run} />}
           </Section>
         )}
         <div className={styles['row']}>
@@ -66,7 +73,7 @@ interface TablesToggleProps {
   readonly open: boolean;
 }
 
-/** The button names the run's own table, if it has one and the name fits: "Ring and Tables". */
+/** The button names the run's own table, if it has one and the name fits: "KVS and Tables". */
 function TablesToggle({ run: { trace }, open }: TablesToggleProps) {
   const [phone, roomy] = [useMedia(PHONE), useMedia(ROOMY)];
   const tab = getActiveTab({ tab: null, find: '' }, trace);

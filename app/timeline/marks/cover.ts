@@ -27,14 +27,13 @@ interface Scene extends Arrows {
   readonly ends: number;
 }
 
-/** @param hasQuestion true if the run stops at a question, false if the rest is being played */
-export function layOutCover(scene: Scene, at: number, hasQuestion: boolean): CoverMark {
+export function layOutCover(scene: Scene, at: number): CoverMark {
   const { plot, ends } = scene;
   const { area } = plot;
   const left = Math.max(area.left, Math.min(plot.x(at), area.right));
   const bottom = plot.axis ?? area.bottom;
   const box = { left, right: area.right, top: 0, bottom };
-  if (!hasQuestion || at < ends) return { box, paths: [], questions: [], caption: '' };
+  if (at < ends) return { box, paths: [], questions: [], caption: '' };
   const paths = scene.arrows
     .filter(({ end, idle, isBackground, fades }) => {
       return end === 'underway' && !idle && !isBackground && fades === null;

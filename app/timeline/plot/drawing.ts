@@ -191,8 +191,8 @@ function isConcurrent({ traceIndex, cone, selection }: Drawing, event: number): 
 /**
  * Returns the emphasis of a mark that depends on all of these events. -1 stands for an event that
  * never happened. If a light cone is shown, one concurrent event dims the mark. Otherwise, showing
- * an order of operations dims every mark that is not highlighted, and comparing two runs dims the
- * marks that both share.
+ * an order of operations dims every mark that is not highlighted, and an edit dims the marks
+ * that the previous run shares.
  */
 export function getEmphasis(drawing: Drawing, ...events: readonly number[]): Emphasis {
   const { marked, request, differs, past } = drawing;
@@ -202,7 +202,8 @@ export function getEmphasis(drawing: Drawing, ...events: readonly number[]): Emp
     // A history is read by its labels, so whatever the order omits stays legible.
     return hasOwnStoryScale(drawing.traceIndex.trace) ? 'plain' : 'dim';
   }
-  if (differs !== null && drawing.cone === null) {
+  // What two compared runs share is needed to read either of them, so only an edit dims it.
+  if (differs !== null && drawing.previousRun !== null && drawing.cone === null) {
     const staysUndimmed = (event: number) =>
       (event >= 0 && event < past) || (differs[event] ?? 0) > 0;
     return events.some(staysUndimmed) ? 'plain' : 'dim';

@@ -16,7 +16,7 @@ export const lesson = defineLesson(declared, {
     'ballot',
     'synod',
   ],
-  theme: 'agreement',
+  theme: 'consensus',
   level: 'advanced',
   question: 'Can Paxos fail to decide, and can it decide twice?',
   setting: prose`Proposers P1 and P2 each need promises and then acceptances from two of the

@@ -34,6 +34,7 @@ const MARGIN_WIDTH = { before: 24, after: 70 } as const;
 /** The margins take almost no time, so that they hold no other event. In microseconds. */
 const MARGIN = { before: 0.75, after: 1 } as const;
 const FAINT_WIDTH = 10;
+const EXCHANGE_WIDTH = { perArrow: 60, max: 260 } as const;
 
 const cache = new WeakMap<Frame, OpenFrame>();
 
@@ -82,6 +83,7 @@ function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly 
     ...timeArrows(traceIndex, faint, getTime).map((arrow): Demand => {
       return { from: arrow.from, until: arrow.until, width: FAINT_WIDTH, rank: 'message' };
     }),
+    ...demandForExchange(arrows, story),
     { from: window.from, until: story.from, width: MARGIN_WIDTH.before, rank: 'key' },
     { from: story.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'key' },
   ];
@@ -98,4 +100,13 @@ function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly 
     width: hasCommands(trace) ? WIDTH.withLogs : WIDTH.plain,
     spreadTimes,
   };
+}
+
+/** The messages get most of the spare width, which would otherwise go to the wait before them. */
+function demandForExchange(arrows: readonly TimeView[], story: TimeView): Demand[] {
+  if (arrows.length === 0) return [];
+  const from = Math.max(story.from, Math.min(...arrows.map((arrow) => arrow.from)));
+  const until = Math.min(story.until, Math.max(...arrows.map((arrow) => arrow.until)));
+  const width = Math.min(EXCHANGE_WIDTH.max, EXCHANGE_WIDTH.perArrow * arrows.length);
+  return [{ from, until, width, rank: 'message' }];
 }

@@ -32,6 +32,8 @@ export interface MessageSelection {
 /** What a reader takes in at a glance. The messages that a frame must show may exceed it. */
 const BUDGET = { arrows: 18, crossings: 5 } as const;
 const KEY_BUDGET = { arrows: 28, crossings: 7 } as const;
+/** Numbers of earlier messages to try as context, if those since the previous step do not fit. */
+const CONTEXT = [8, 4, 2] as const;
 /** Maximum number of messages in the window to consider. */
 const MAX_CANDIDATES = 600;
 
@@ -46,8 +48,16 @@ export function selectMessages(traceIndex: TraceIndex, subject: FrameSubject): M
   const near = trace.at(Math.min(subject.last, ...anchors));
   if (subject.from !== undefined) return select(traceIndex, subject, required, subject.from);
   const since = Math.min(near, subject.past < 0 ? 0 : trace.at(subject.past));
-  const wide = select(traceIndex, subject, required, since);
-  return wide.isComplete || near === since ? wide : select(traceIndex, subject, required, near);
+  const sends = listCandidates(traceIndex, subject, since)
+    .map(({ sent }) => trace.at(sent))
+    .filter((at) => since < at && at < near)
+    .sort((a, b) => b - a);
+  // The window is the widest one in which all messages fit, or else that of the required ones.
+  for (const from of [since, ...CONTEXT.flatMap((count) => sends[count - 1] ?? [])]) {
+    const wide = select(traceIndex, subject, required, from);
+    if (wide.isComplete) return wide;
+  }
+  return select(traceIndex, subject, required, near);
 }
 
 /** Returns the messages of the steps and of the evidence, the most direct first. */

@@ -4,6 +4,7 @@ import { hasLogicalTime, STEP } from '../../../../sim-core/trace/annotations.ts'
 import { tickStep } from 'd3-array';
 import type { Drawing } from '../../plot/drawing.ts';
 import { textWidth } from '../../../model/canvas/label-placer.ts';
+import { getFigure } from '../../../model/figure/figure.ts';
 import type { BreakMark, Tick } from '../../plot/footer.ts';
 import type { Plot } from '../../plot/plot.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
@@ -23,6 +24,11 @@ export function computeTicks(drawing: Drawing): Tick[] {
   const { area, view, timeScale } = plot;
   if (timeScale.axis === 'logical') return computeLogicalTicks(drawing);
   if (timeScale.axis === 'warped') return computeWarpedTicks(drawing);
+  if (isFrame(drawing) && view.until - view.from < 2) {
+    // The frame shows one instant, between its margins.
+    const at = Math.ceil(view.from);
+    return [{ x: snapToPixel(plot.x(at)), text: formatInstant(at, chooseUnit(drawing, 1000)) }];
+  }
   if (timeScale.elastic?.isLinear === false) {
     const compressed = compressions.layOut(drawing);
     return computeWarpedTicks(drawing).filter((tick) => !isUnderBreak(compressed, tick));
@@ -46,6 +52,10 @@ export function computeTicks(drawing: Drawing): Tick[] {
     }
   }
   return ticks;
+}
+
+function isFrame({ traceIndex }: Drawing): boolean {
+  return getFigure(traceIndex.trace)?.frame !== undefined;
 }
 
 /** Ticks of the logical axis: event numbers, as in the event table. */
@@ -77,8 +87,8 @@ function computeWarpedTicks(drawing: Drawing): Tick[] {
   const unit = chooseUnit(drawing, (view.until - view.from) / TICKS_PER_VIEW);
   // Whole steps may be far apart, so the search for them leaves no gaps.
   const reach = TICK_SPACING / (unit.least > 0 ? 2 : 3);
-  // The last microsecond of a run of steps only makes room for its final values.
-  const end = plot.axisEnd - (drawing.traceIndex.trace.data.isStepwise ? 1 : 0);
+  // The last microsecond of a frame or a run of steps only makes room for its final values.
+  const end = plot.axisEnd - (isFrame(drawing) || drawing.traceIndex.trace.data.isStepwise ? 1 : 0);
   const ticks: Tick[] = [];
   for (let x = area.left; x <= area.right; x += TICK_SPACING) {
     const [before, after] = [plot.at(x - reach), plot.at(x + reach)];

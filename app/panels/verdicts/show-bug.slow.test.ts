@@ -1,18 +1,18 @@
 /** “Show the bug” finds a run for every buggy or tempting variant, and for a user's protocol. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { SCENARIOS } from '../../scenarios/all.ts';
-import { HIDDEN_BUGS } from '../../scenarios/hidden-bugs.ts';
-import { SCENARIOS as MODELS } from '../../scenarios/models/scenarios.ts';
-import { loadTrustedScenario } from '../../sim-core/authoring/source/load-trusted.ts';
-import { assert } from '../../sim-core/base/assert.ts';
-import { runJob } from '../../sim-core/jobs/execute.ts';
-import { isBuggy, isBugHidden } from '../../sim-core/lesson/bug.ts';
-import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { toSeedSpec } from '../../sim-core/run/example.ts';
-import { run } from '../../sim-core/run/run.ts';
-import { findSteps } from '../../sim-core/run/steps.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { SCENARIOS } from '../../../scenarios/all.ts';
+import { HIDDEN_BUGS } from '../../../scenarios/hidden-bugs.ts';
+import { SCENARIOS as MODELS } from '../../../scenarios/models/scenarios.ts';
+import { loadTrustedScenario } from '../../../sim-core/authoring/source/load-trusted.ts';
+import { assert } from '../../../sim-core/base/assert.ts';
+import { runJob } from '../../../sim-core/jobs/execute.ts';
+import { isBuggy, isBugHidden } from '../../../sim-core/lesson/bug.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { toSeedSpec } from '../../../sim-core/run/example.ts';
+import { run } from '../../../sim-core/run/run.ts';
+import { findSteps } from '../../../sim-core/run/steps.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { createBugRequest } from './show-bug.ts';
 
 const BUGGY = [...SCENARIOS, ...MODELS].flatMap((scenario) => {
@@ -34,7 +34,7 @@ it.each(HIDDEN_BUGS)('$lesson $variant is expected to violate nothing', ({ lesso
 });
 
 describe('a user’s protocol', () => {
-  const starter = readFileSync(new URL('../../examples/starter.ts', import.meta.url), 'utf8');
+  const starter = readFileSync(new URL('../../../examples/starter.ts', import.meta.url), 'utf8');
   const search = (source: string, parameters = {}) => {
     const loaded = loadTrustedScenario(source);
     assert(loaded.ok, 'the protocol loads');

@@ -1,14 +1,14 @@
 /** “Show the bug”: the search for a run that shows a variant's bug, and the move to that run. */
-import { HIDDEN_BUGS } from '../../scenarios/hidden-bugs.ts';
-import { formatNumber } from '../../sim-core/base/format.ts';
-import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import type { JobRequest } from '../../sim-core/jobs/schemas.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { prefersReducedMotion } from '../ui/page/motion.ts';
-import { arriveByLink } from './arrive.ts';
-import { vary } from './change-run.ts';
-import { requestJob, type PendingRequest } from './client.ts';
-import { addNotices, current } from './current.ts';
+import { HIDDEN_BUGS } from '../../../scenarios/hidden-bugs.ts';
+import { formatNumber } from '../../../sim-core/base/format.ts';
+import { err, ok, type Result } from '../../../sim-core/base/result.ts';
+import type { JobRequest } from '../../../sim-core/jobs/schemas.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { prefersReducedMotion } from '../../ui/page/motion.ts';
+import { arriveByLink } from '../../session/arrive.ts';
+import { vary } from '../../session/change-run.ts';
+import { requestJob, type PendingRequest } from '../../session/client.ts';
+import { addNotices, current } from '../../session/current.ts';
 
 export interface FoundBug {
   readonly spec: RunSpec;

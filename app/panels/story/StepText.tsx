@@ -1,0 +1,10 @@
+/** A step's sentence. A user's protocol chooses the names in it, so it then has no markup. */
+import type { Step } from '../../model/figure/steps.ts';
+import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { hasStory } from '../../model/run/race.ts';
+import { Prose } from './Prose.tsx';
+
+export function StepText({ run, step }: { readonly run: OpenRecording; readonly step: Step }) {
+  const hasMarkup = hasSpec(run) && hasStory(run.lesson);
+  return <span>{hasMarkup ? <Prose text={step.text} /> : step.text}</span>;
+}
