@@ -4,14 +4,24 @@ import { assert } from '../sim-core/base/assert.ts';
 import { ms } from '../sim-core/base/time.ts';
 import type { Beat } from '../sim-core/lesson/lesson.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { crash, heal, isolate, pause } from '../sim-core/network/faults.ts';
+import { crash, heal, isolate, pause, restart } from '../sim-core/network/faults.ts';
 import { runForDisplay } from '../sim-core/run/display-run.ts';
 import { extractSteps } from '../sim-core/run/extract-steps.ts';
 import type { Intervention } from '../sim-core/spec/spec.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
+import { scenario as announcement } from './kvs/global-notification/scenario.ts';
+import { scenario as slowHandler } from './kvs/slow-handler/scenario.ts';
+import { FAMILY as locks } from './locks/family.ts';
+import { scenario as reentrant } from './locks/reentrant/scenario.ts';
 import { scenario as election } from './raft/election/scenario.ts';
+import { scenario as figure8 } from './raft/figure-8/scenario.ts';
+import { scenario as staleRead } from './raft/stale-read/scenario.ts';
+import { FAMILY as ring } from './ring/family.ts';
+import { scenario as suspicion } from './ring/false-suspicion/scenario.ts';
 import { scenario as counter } from './store/counter/scenario.ts';
+import { FAMILY as store } from './store/family.ts';
 import { scenario as migration } from './store/migration-hole/scenario.ts';
+import { scenario as threads } from './store/thread-safe/scenario.ts';
 import { withCachedBuilds } from './testing/cached-builds.ts';
 import { drop, faultAt } from './testing/run-edited.ts';
 
@@ -105,6 +115,57 @@ describe('the consequences', () => {
     );
   });
 
+  it('include an exit, and the restart before the node’s next step', () => {
+    const run = { scenario: announcement, variant: 'watches', seed: 1 };
+    const { texts } = show(run, drop('rank6', 'rank2', 'kvs.load'));
+    expect(texts.slice(-3, -1)).toEqual([
+      'rank6 exits; without your edit it does not.',
+      'rank6 restarts.',
+    ]);
+    expect(texts.join(' ')).not.toContain('the same');
+  });
+
+  it('include the first change in the succession of leaders', () => {
+    const run = { scenario: figure8, variant: 'counts-old-terms', seed: 206 };
+    expect(show(run, faultAt(450.461, crash('S1'))).texts).toContain(
+      'S2 becomes leader in term 5; without your edit the next leader is S3, in term 4.',
+    );
+  });
+
+  it('include a ring member’s change of state', () => {
+    const run = { scenario: { ...suspicion, family: ring }, variant: 'lease', seed: 812 };
+    const text = show(run, faultAt(500, pause('D'))).texts.join(' ');
+    expect(text).toMatch(/(is stopped for a resize|member list|normal operation)/);
+    expect(text).not.toContain('sync_to');
+  });
+
+  it('include the fate that the edited message has without the edit', () => {
+    const run = { scenario: staleRead, variant: 'read-index', seed: 1 };
+    const vote = { from: 'S2', to: 'S1', type: 'RequestVote', n: 0, copy: 0 };
+    expect(show(run, { do: 'delay', by: ms(600), ...vote }).texts.join(' ')).toContain(
+      'It now arrives; without your edit it is dropped by the partition.',
+    );
+    expect(show(run, { do: 'drop', ...vote }).texts.join(' ')).toContain(
+      'Even without your edit, it is dropped by the partition.',
+    );
+  });
+
+  it('name the thread that calls', () => {
+    const run = { scenario: { ...threads, family: store }, variant: 'mutex', seed: 313 };
+    expect(show(run, drop('A', 'server', 'get')).texts.join(' ')).toContain(
+      'T2’s get of counter on A ends with an unknown outcome (timeout)',
+    );
+  });
+
+  it('include a second violation, with a caption that shows it', () => {
+    const run = { scenario: { ...reentrant, family: locks }, variant: 'lock', seed: 601 };
+    const edits = [faultAt(26.17, crash('process')), faultAt(36.17, restart('process'))];
+    expect(show(run, ...edits).beats.at(-1)).toMatchObject({
+      text: expect.stringContaining('A has waited for lock since 58.975 ms'),
+      label: 'The lock was never released',
+    });
+  });
+
   it('are said to be none only if no role, result or verdict changes', () => {
     const none = /are the same as without your edit/;
     expect(show(RAFT, faultAt(600, crash('S1'))).texts.join(' ')).toMatch(none);
@@ -139,6 +200,13 @@ describe('an authored sentence', () => {
 
   it('is replaced in any edited run if its lesson flags no sentence', () => {
     expect(listAuthored(withStory(RAFT, [stands, leads]), LEADER_CRASHES)).toEqual([]);
+  });
+
+  it('stays even if it looks beyond its event, if a partition affects no message', () => {
+    const run = { scenario: slowHandler, variant: 'inline', seed: 609 };
+    const blocks = /^Work on A’s report starts/;
+    expect(listAuthored(run, faultAt(707, isolate('A')))[0]).toMatch(blocks);
+    expect(listAuthored(run, faultAt(200, crash('rank1'))).join()).not.toMatch(blocks);
   });
 
   it('is replaced if a placeholder has no value', () => {

@@ -2,7 +2,7 @@
  * Display names for ZeroMQ's transport messages, shared by every family that uses its sockets.
  * Application messages keep their names and show their last frame.
  *
- *     zmtp.ready { connection, marks, ... }               connect
+ *     zmtp.ready { connection, marks, ... }               handshake
  *     tcp.window { connection, read: 3 }                  room for 3
  *     news { connection, envelope: ['news'], body: 4 }    news 4
  *     ready { connection, envelope: [''], body: '' }      ready
@@ -25,7 +25,7 @@ export const SOCKETS = {
 
 export const ZEROMQ_WORDS: DisplayNames = {
   messages: {
-    'zmtp.ready': 'connect',
+    'zmtp.ready': 'handshake',
     'zmtp.error': 'refusal',
     'zmtp.subscribe': 'subscribe',
     'zmtp.cancel': 'unsubscribe',

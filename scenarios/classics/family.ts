@@ -38,6 +38,14 @@ export const FAMILY: Family = {
   protocols: [],
   guide: {
     words: { isLiteral: true },
+    steps: {
+      facts: {
+        marked: 'records “{name}”',
+        'marked attack': 'decides to attack',
+        'drawn dawn': 'sees the dawn',
+        'drawn snapshot': 'records its balance for the snapshot',
+      },
+    },
     claims: Object.fromEntries(CLAIM_NAMES),
     happened: {
       linearizable: 'The history is not linearizable',

@@ -30,6 +30,7 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['flowkit', 'postgres', 'redis', 'locks', 'zeromq', 'program'],
   guide: {
+    steps: { callers: ['T1', 'T2', 'T3', 'T4'] },
     keeps: [
       {
         shape: 'states',

@@ -21,7 +21,15 @@ export const FAMILY: Family = {
   protocols: ['ring', 'locks', 'raft', 'program'],
   guide: {
     keeps: [{ shape: 'ring', master: 'master', member: 'member', title: 'Ring' }],
-    steps: RAFT_STEPS,
+    steps: {
+      ...RAFT_STEPS,
+      facts: {
+        'believes the ring is stopped': 'is stopped for a resize',
+        'believes the ring is running': 'returns to normal operation',
+        'believes members': 'adopts the member list {value}',
+        'believes sync_to': '',
+      },
+    },
     labels: LABELS,
     words: {
       term: 'epoch',

@@ -18,6 +18,7 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['store', 'program', 'locks'],
   guide: {
+    steps: { callers: ['T1', 'T2'] },
     words: {
       of: [],
       states: {

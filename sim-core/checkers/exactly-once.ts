@@ -217,7 +217,8 @@ function explainLoss({ copies }: RequestRecord, lastCrash: RequestLedger['lastCr
   const delivered = outbound.findLast(({ fate }) => fate === 'delivered');
   if (delivered) return explainIgnored(delivered, lastCrash(delivered.to));
   const where = `to ${last.to}`;
-  const when = `${last.why === 'loss' ? '' : ` (${last.why})`} at ${formatTime(last.at)}`;
+  const reason = last.why === 'you' ? 'you dropped it' : last.why;
+  const when = `${reason === 'loss' ? '' : ` (${reason})`} at ${formatTime(last.at)}`;
   const words =
     outbound.length === 1
       ? `its message ${where} was lost${when}, and it was not resent`

@@ -189,7 +189,7 @@ function describeActions(events: readonly DisplayEvent[]): string[] {
   return mergeVerbs(actions.length > 0 ? actions.map(({ words }) => words) : describeSends(events));
 }
 
-/** Omits a repeated verb: "appends x at 2", "y at 3". */
+/** Omits a repeated verb: "appends x at index 2", "y at index 3". */
 function mergeVerbs([first = '', ...others]: readonly string[]): string[] {
   const verb = first.slice(0, first.indexOf(' ') + 1);
   const rest = others.map((action) =>
@@ -244,9 +244,10 @@ export function nameParty(party: Json, node: string): string {
   return name.startsWith(`${node}: `) ? name.slice(node.length + 2) : name;
 }
 
-/** "add 1 at 3" */
+/** "add 1 at index 3" */
 export function describeEntry({ command = null, index }: Fields): string {
-  return `${formatValue(getFields(command)['command'] ?? command)} at ${formatValue(index)}`;
+  const name = formatValue(getFields(command)['command'] ?? command);
+  return `${name} at index ${formatValue(index)}`;
 }
 
 /** Longer values are truncated. The diagram shows them in full. */

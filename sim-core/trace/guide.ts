@@ -39,11 +39,22 @@ export interface Guide {
    * terms appear.
    */
   readonly terms?: Names;
+  readonly steps?: StepPhrases;
+}
+
+/** Words for the generated steps of a story. */
+interface StepPhrases {
+  /** By the message's summary or name: `{ 'vote: yes': 'votes for {peer}' }`. */
+  readonly sends?: Names;
+  readonly gets?: Names;
   /**
-   * Phrases for sending or receiving a message in step descriptions, keyed by the message's summary
-   * or name: `{ sends: { 'vote: yes': 'votes for {peer}' } }`.
+   * Phrases for beliefs, marks and cuts. A key is the fact's type, optionally followed by its name
+   * and then its value: `{ 'drawn dawn': 'wakes', marked: 'records “{name}”' }`. An empty
+   * phrase leaves the fact out. A belief that has a phrase counts as a role change.
    */
-  readonly steps?: { readonly sends?: Names; readonly gets?: Names };
+  readonly facts?: Names;
+  /** Parts that are threads of a client. An operation is named after the one that calls it. */
+  readonly callers?: readonly string[];
 }
 
 /** Labels in the diagram. A type without a template that applies is labelled with its data. */

@@ -28,7 +28,7 @@ it('labels ZeroMQ messages briefly and without protocol names', () => {
   const once = [...labels].filter((words) => !/ (?:[4-9]|\d\d)$/.test(words)).toSorted();
   expect(once).toEqual([
     'close',
-    'connect',
+    'handshake',
     'heartbeat',
     'hello',
     'more 1',

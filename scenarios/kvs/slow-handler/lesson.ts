@@ -129,9 +129,10 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'jobs.report' },
-          text: prose`Work on A’s report starts. The thread of {node} handles nothing else until it
-            is done.`,
+          text: prose`Work on A’s report starts. The thread of the \`jobs\` service handles
+            nothing else until it is done.`,
           label: 'The report blocks the thread',
+          looksBeyond: true,
         },
         {
           when: { violated: 'short-requests-wait' },

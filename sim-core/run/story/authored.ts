@@ -3,7 +3,7 @@ import { fillSentence } from '../../lesson/fill-sentence.ts';
 import type { Beat, Lesson } from '../../lesson/lesson.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { LocatedBeat, WatchedRun } from './beat.ts';
-import { createUnchangedTest } from './unchanged.ts';
+import { createUnchangedTest, hasOnlyIdleFaults, isSameEvent } from './unchanged.ts';
 
 /** A beat of the variant's story whose event occurs in the run. */
 export interface MatchedBeat {
@@ -53,11 +53,22 @@ export function trustUnchangedBeats(
   run: WatchedRun,
   unedited: WatchedRun,
 ): (beat: number) => boolean {
-  if (story.length === 0 || !hasFlags(scenario)) return () => false;
+  if (story.length === 0) return () => false;
+  const [events, others] = [run.watch.found(run.verdicts), unedited.watch.found(unedited.verdicts)];
+  const describe = ({ verdicts }: WatchedRun) =>
+    verdicts.map((one) => one.outcome + one.sentence).join();
+  if (describe(run) === describe(unedited) && hasOnlyIdleFaults(run.trace, unedited.trace)) {
+    const isSame = events.every((event, beat) => {
+      const other = others[beat] ?? -1;
+      if (event < 0 || other < 0) return event === other;
+      return isSameEvent(run.trace.event(event), unedited.trace.event(other));
+    });
+    if (isSame) return () => true;
+  }
+  if (!hasFlags(scenario)) return () => false;
   const isUnchanged = createUnchangedTest(run.trace, unedited.trace);
   const areUnchanged = (own: readonly number[], others: readonly number[]): boolean =>
     own.length === others.length && own.every((one, i) => isUnchanged(one, others[i] ?? -1));
-  const [events, others] = [run.watch.found(run.verdicts), unedited.watch.found(unedited.verdicts)];
   let [limit, otherLimit] = [Infinity, Infinity];
   const trusted = story.map(({ when, looksBeyond }, beat) => {
     const [event = -1, other = -1] = [events[beat], others[beat]];

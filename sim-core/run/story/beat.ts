@@ -1,8 +1,10 @@
 /** Beats: the steps of a run's story, and the drafts from which they are chosen. */
 import { capitalise } from '../../base/format.ts';
+import type { Json } from '../../base/json.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import type { StoryWatcher } from '../../lesson/story.ts';
 import type { Trace } from '../../trace/trace.ts';
+import { formatValue } from '../describe-steps.ts';
 
 export interface LocatedBeat {
   readonly text: string;
@@ -38,10 +40,16 @@ export function toBeat(event: number, { sentence, label }: Wording): LocatedBeat
   return { event, text: `${sentence}.`, label: toLabel(label) };
 }
 
-/** Shortens a caption, first by leaving out parentheses. It never cuts a word or a number. */
+export function fitsLabel(words: string): boolean {
+  return words.length <= MAX_LABEL_LENGTH;
+}
+
+/** Shortens a caption, first by leaving out details. It never cuts a word or a number. */
 export function toLabel(words: string): string {
-  const brief = words.length > MAX_LABEL_LENGTH ? words.replace(/ \(.*\)/, '') : words;
-  if (brief.length <= MAX_LABEL_LENGTH) return brief;
+  const brief = [/ \(.*\)/, / (?:with|for) [^”]*$/].reduce((left, detail) => {
+    return fitsLabel(left) ? left : left.replace(detail, '');
+  }, words);
+  if (fitsLabel(brief)) return brief;
   const space = brief.lastIndexOf(' ', MAX_LABEL_LENGTH - 2);
   return `${brief.slice(0, space > 0 ? space : MAX_LABEL_LENGTH - 2)} …`;
 }
@@ -76,4 +84,14 @@ export function continuesHandler(trace: Trace, event: number): boolean {
     trace.lane(event) === trace.lane(event - 1) &&
     trace.at(event) === trace.at(event - 1)
   );
+}
+
+/** Like `formatValue`, but a long value ends with a whole word. */
+export function formatWords(value: Json | undefined): string {
+  return formatValue(value).replace(/[,;]? \S*…$/, ' …');
+}
+
+/** A lesson's sentences are read as markup, but the values in a generated one are not. */
+export function disarmMarkup(text: string): string {
+  return text.replaceAll('*', '∗').replaceAll('`', '’');
 }

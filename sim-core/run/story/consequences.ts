@@ -7,14 +7,16 @@ import { formatTime } from '../../base/time.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { toBeat, type LocatedBeat, type Wording } from './beat.ts';
-import { describeEvent } from './event-sentences.ts';
-import { listMilestones, type Milestone, type MilestoneKind } from './milestones.ts';
+import { describeEvent, wordFact } from './event-sentences.ts';
+import { isMinor, listMilestones, type Milestone, type MilestoneKind } from './milestones.ts';
 import { describeOutcome, formatOperation, formatPosition } from './operations.ts';
 
 export interface Change {
   readonly now: Milestone;
   /** The same milestone in the unedited run, if it occurs there. */
   readonly was: Milestone | undefined;
+  /** For a new leader: the one that the unedited run has at this place in the succession. */
+  readonly instead?: Milestone | undefined;
 }
 
 export interface Differences {
@@ -26,6 +28,10 @@ export interface Differences {
   readonly moved: readonly Change[];
   /** Milestones of the unedited run that do not occur. */
   readonly missing: readonly Milestone[];
+  /** The first leader that differs from the unedited run's succession of leaders. */
+  readonly leader: Change | undefined;
+  /** The run's last milestone that is not the end of an open operation, or -1. */
+  readonly last: number;
   /** The kinds of milestones that either run has. */
   readonly kinds: ReadonlySet<MilestoneKind>;
 }
@@ -41,17 +47,22 @@ export function findDifferences(trace: Trace, unedited: Trace): Differences {
     else if (now.event.at !== was.event.at && !isLeftOpen(now.event)) moved.push({ now, was });
   }
   const kinds = new Set([...own, ...others].map(({ kind }) => kind));
-  return { trace, unedited, changed, moved, missing: [...unpaired.values()], kinds };
+  const [missing, leader] = [[...unpaired.values()], findNewLeader(own, others)];
+  const last = own.findLast(({ event }) => !isLeftOpen(event) && !isMinor(event))?.event.index;
+  return { trace, unedited, changed, moved, missing, leader, last: last ?? -1, kinds };
+}
+
+function findNewLeader(own: Milestone[], others: Milestone[]): Change | undefined {
+  const isLeader = ({ event }: Milestone): boolean => event.type === 'leads';
+  const [leaders, former] = [own.filter(isLeader), others.filter(isLeader)];
+  const place = leaders.findIndex(({ id }, position) => id !== former[position]?.id);
+  const now = leaders[place];
+  return now && { now, was: undefined, instead: former[place] };
 }
 
 /** Returns the first milestone of a kind that is new or different, or else the first that moved. */
 export function findFirstChange({ changed, moved }: Differences, kind: MilestoneKind) {
   return [...changed, ...moved].find(({ now }) => now.kind === kind);
-}
-
-/** True if the runs have the same milestones of this kind, though perhaps at other times. */
-export function isUnchanged({ changed, missing }: Differences, kind: MilestoneKind): boolean {
-  return ![...changed.map(({ now }) => now), ...missing].some((one) => one.kind === kind);
 }
 
 /** @param edits "your edit" or "your edits" */
@@ -64,7 +75,7 @@ export function tellChange(differences: Differences, change: Change, edits: stri
 
 /** Returns a sentence about the first milestone of a kind that no longer occurs, or null. */
 export function describeAbsence(differences: Differences, kind: MilestoneKind, edits: string) {
-  const missing = differences.missing.filter((one) => one.kind === kind);
+  const missing = differences.missing.filter((one) => one.kind === kind && !isMinor(one.event));
   const first = missing.find(({ event }) => event.type === 'leads') ?? missing[0];
   if (!first) return null;
   const { sentence } = describeMilestone(differences.unedited, first);
@@ -78,7 +89,8 @@ function isSameResult({ event: a }: Milestone, { event: b }: Milestone): boolean
 
 function describeMilestone(trace: Trace, milestone: Milestone, other?: Milestone): Wording {
   const { event, operation, nth } = milestone;
-  const { sentence = '', label = '' } = describeEvent(trace, event.index) ?? {};
+  const wording = operation ? describeEvent(trace, event.index) : wordFact(trace, event);
+  const { sentence = '', label = '' } = wording ?? {};
   if (!operation) {
     return {
       sentence: nth > 1 ? `${sentence}, for the ${formatPosition(nth)} time` : sentence,
@@ -91,20 +103,28 @@ function describeMilestone(trace: Trace, milestone: Milestone, other?: Milestone
   return { sentence: `${name} ${describeOutcome(event)}`, label };
 }
 
-function describeContrast(differences: Differences, { now, was }: Change, without: string): string {
+function describeContrast(differences: Differences, change: Change, without: string): string {
+  const { now, was, instead } = change;
+  if (instead) {
+    const { node, data } = instead.event;
+    const term = differences.trace.data.guide?.words?.term ?? 'term';
+    return `; ${without} the next leader is ${node}, in ${term} ${String(getFields(data)['term'])}`;
+  }
   if (was && now.operation && !isSameResult(now, was)) {
     const outcome = describeOutcome(was.event);
     const isAlike = outcome === describeOutcome(now.event);
     return `; ${without} ${isAlike ? 'the details of its result differ' : `it ${outcome}`}`;
   }
-  if (was) {
-    const by = now.event.at - was.event.at;
-    return `, ${formatTime(Math.abs(by))} ${by > 0 ? 'later' : 'earlier'} than ${without}`;
-  }
+  if (was) return describeShift(now.event.at - was.event.at, without);
   if (now.operation) return `; ${without} it is never called`;
   const rival = findRival(differences, now);
   if (!rival) return now.kind === 'role' ? '' : `; ${without} it does not`;
   return `; ${without}, ${continueWith(describeMilestone(differences.unedited, rival).sentence)}`;
+}
+
+/** ", 5 ms later than without your edit" */
+export function describeShift(by: number, without: string): string {
+  return `, ${formatTime(Math.abs(by))} ${by > 0 ? 'later' : 'earlier'} than ${without}`;
 }
 
 /** Returns what the unedited run has in place of a new milestone. A mark prefers its own label. */

@@ -1,6 +1,7 @@
 /** A story while it is put together. The most important beats are added first. */
 import type { Trace } from '../../trace/trace.ts';
-import { addSentence, continuesHandler, findTrigger, toBeat, type LocatedBeat } from './beat.ts';
+import { addSentence, continuesHandler, disarmMarkup, findTrigger, toBeat } from './beat.ts';
+import type { LocatedBeat } from './beat.ts';
 import { describeEvent } from './event-sentences.ts';
 
 /** A figure has a frame for this many steps. Further steps share frames. */
@@ -11,6 +12,7 @@ const MESSAGE_KINDS: readonly string[] = ['send', 'deliver', 'step'];
 export class StoryDraft {
   private readonly beats: LocatedBeat[] = [];
   private readonly closing: string[] = [];
+  private showsRace = false;
 
   constructor(private readonly trace: Trace) {}
 
@@ -27,7 +29,12 @@ export class StoryDraft {
   offer(beat: LocatedBeat, limit = MAX_STEPS): void {
     const rival = this.findInHandler(beat.event);
     if (!rival && this.length < limit) this.add(beat);
-    else if (rival && beat.showsRace) this.replace(rival, { ...rival, showsRace: true });
+    else this.omit(beat);
+  }
+
+  /** Leaves out a beat. The story still shows whether the lesson's race occurred. */
+  omit({ showsRace }: Pick<LocatedBeat, 'showsRace'>): void {
+    if (showsRace) this.showsRace = true;
   }
 
   /** Offers a generated sentence for an event, if it has one that the story does not have yet. */
@@ -38,13 +45,12 @@ export class StoryDraft {
     this.offer(beat, this.hasText(beat.text) ? 0 : limit);
   }
 
-  /** Like `offerEvent`, but prefers a result of the same handler to a message or a state. */
-  offerHandler(place: Pick<LocatedBeat, 'event' | 'showsRace'>): void {
+  /** Returns the result of the same handler in place of a message or a state, if there is one. */
+  preferResult(event: number): number {
     const { trace } = this;
-    let end = place.event;
+    let end = event;
     while (trace.kind(end) !== 'end' && continuesHandler(trace, end + 1)) end++;
-    const isBetter = trace.kind(end) === 'end' && MESSAGE_KINDS.includes(trace.kind(place.event));
-    this.offerEvent(isBetter ? { ...place, event: end } : place);
+    return trace.kind(end) === 'end' && MESSAGE_KINDS.includes(trace.kind(event)) ? end : event;
   }
 
   /** Adds a sentence about the whole run, which has no event of its own, to the last step. */
@@ -60,6 +66,20 @@ export class StoryDraft {
     return beat !== undefined && !beat.isAboutClaim;
   }
 
+  /** Continues any beat, even an authored one. */
+  append(beat: LocatedBeat, sentence: string, fields: Partial<LocatedBeat> = {}): void {
+    this.replace(beat, { ...addSentence(beat, disarmMarkup(sentence)), ...fields });
+  }
+
+  /** Returns the beats in the order of their events. */
+  list(): LocatedBeat[] {
+    return this.beats.toSorted((a, b) => a.event - b.event);
+  }
+
+  get isClosed(): boolean {
+    return this.closing.length > 0;
+  }
+
   hasEvent(event: number): boolean {
     return this.beats.some((beat) => beat.event === event);
   }
@@ -68,13 +88,22 @@ export class StoryDraft {
     return this.beats.some((beat) => beat.text === text);
   }
 
+  /** An author's sentence covers everything that its node does at that time. */
   findInHandler(event: number): LocatedBeat | undefined {
-    const trigger = findTrigger(this.trace, event);
-    return this.beats.find((beat) => findTrigger(this.trace, beat.event) === trigger);
+    const { trace } = this;
+    const trigger = findTrigger(trace, event);
+    const isCovered = ({ event: own, authored }: LocatedBeat): boolean =>
+      authored !== undefined &&
+      trace.kind(event) === 'fact' &&
+      trace.lane(own) === trace.lane(event) &&
+      trace.at(own) === trace.at(event) &&
+      trace.at(own) > 0;
+    return this.beats.find((beat) => findTrigger(trace, beat.event) === trigger || isCovered(beat));
   }
 
   finish(): LocatedBeat[] {
-    const beats = this.beats.toSorted((a, b) => a.event - b.event);
+    const beats = this.list();
+    if (this.showsRace && beats[0]) beats[0] = { ...beats[0], showsRace: true };
     const [last, text] = [beats.at(-1), this.closing.join(' ')];
     if (text === '' || this.trace.length === 0) return beats;
     if (last && last.authored === undefined && !last.isAboutClaim)

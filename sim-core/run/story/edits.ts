@@ -1,4 +1,5 @@
 /** Edits in a story: the event at which each one took effect, and a sentence that says so. */
+import { formatList } from '../../base/format.ts';
 import { formatTime } from '../../base/time.ts';
 import type { Intervention, TimerName } from '../../kernel/interventions.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
@@ -9,7 +10,7 @@ import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { toBeat, toWording, type LocatedBeat, type Wording } from './beat.ts';
 import { describeEvent, nameMessage } from './event-sentences.ts';
-import { describeFaultEdit } from './fault-sentences.ts';
+import { describeFaultEdit, listSimultaneous } from './fault-sentences.ts';
 import { isSameEvent } from './unchanged.ts';
 
 export interface LocatedEdit {
@@ -166,7 +167,7 @@ function isRandomFault(event: TraceEvent): boolean {
   return kind !== 'weather' && event.cause < 0 && readFault(event) !== null;
 }
 
-function findSend(trace: Trace, event: number): number {
+export function findSend(trace: Trace, event: number): number {
   let send = event;
   while (trace.kind(send) !== 'send' && trace.cause(send) >= 0) send = trace.cause(send);
   return send;
@@ -196,7 +197,12 @@ function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Word
     case 'swarm':
     case 'steps': {
       const first = isRandomFault(event) ? describeEvent(trace, event.index) : null;
-      const sentence = `You add random faults${first ? `. ${first.sentence}` : ''}`;
+      const nodes = new Set(listSimultaneous(trace, event).map(({ node }) => node));
+      const others = [...nodes].filter((node) => node !== event.node);
+      const isShared = others.length > 0 && !isInTransit(event.kind) && event.kind !== 'linkDown';
+      const rest = isShared ? `. The same kind of fault affects ${formatList(others)}` : '';
+      const details = first ? `. The first: ${first.sentence}${rest}` : '';
+      const sentence = `You add random faults${details}`;
       return { sentence, label: 'You add random faults' };
     }
     default:

@@ -8,8 +8,8 @@ import { displayTimer, formatBriefly } from '../../trace/display-message.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { describeCause, findGuidePhrase, formatValue } from '../describe-steps.ts';
 import { getActor, getMessageName } from '../describe-steps.ts';
-import { toWording, type Wording } from './beat.ts';
-import { describeFact } from './fact-sentences.ts';
+import { fitsLabel, toWording, type Wording } from './beat.ts';
+import { describeFact, nameClient } from './fact-sentences.ts';
 import { describeFaultEvent } from './fault-sentences.ts';
 import { describeCall, describeResult } from './operations.ts';
 
@@ -19,14 +19,8 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
   const { kind, cause } = event;
   const actor = getActor(event);
   switch (kind) {
-    case 'fact': {
-      const phrase = describeFact(trace, event);
-      if (!phrase) return null;
-      const wording = toWording(phrase.actor, phrase.action);
-      // The lane does not name a job or a watcher.
-      const label = wording.sentence.replace(`At ${event.node}, `, '');
-      return phrase.actor === actor ? wording : { ...wording, label };
-    }
+    case 'fact':
+      return wordFact(trace, event, nameClient(trace, event));
     case 'begin':
       return describeCall(trace, index);
     case 'end':
@@ -64,6 +58,17 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
     default:
       return describeFaultEvent(trace, event);
   }
+}
+
+/** @param ending is not part of a milestone's identity, so a comparison of runs leaves it out */
+export function wordFact(trace: Trace, event: DisplayEvent, ending = ''): Wording | null {
+  const phrase = describeFact(trace, event);
+  if (!phrase) return null;
+  const wording = toWording(phrase.actor, `${phrase.action}${ending}`);
+  // The lane does not name a job or a watcher.
+  const label = wording.sentence.replace(`At ${event.node}, `, '');
+  if (phrase.actor !== getActor(event) && fitsLabel(label)) return { ...wording, label };
+  return { ...wording, label: phrase.label ?? wording.label };
 }
 
 /** A qualified type such as `kvs.setroot` adds nothing to its summary. */
@@ -109,7 +114,8 @@ const REASONS: Readonly<Record<string, string>> = {
   full: ' because the link is full',
 };
 
-function describeFate({ kind, why }: DisplayEvent): string {
+/** "dropped by the partition" */
+export function describeFate({ kind, why }: DisplayEvent): string {
   const verb = kind === 'delay' ? 'delayed' : why === 'partition' ? 'dropped' : 'lost';
   return kind === 'duplicate' ? 'duplicated' : `${verb}${REASONS[why] ?? ''}`;
 }

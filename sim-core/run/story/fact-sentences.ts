@@ -3,23 +3,35 @@ import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { formatShortData } from '../../base/packed.ts';
 import { displayValues } from '../../trace/display-message.ts';
+import { readDrawing } from '../../trace/drawings.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { describeUserFact } from '../../trace/user-events.ts';
 import { describeEntry, formatValue, getActor, nameParty } from '../describe-steps.ts';
+import { findTrigger, formatWords } from './beat.ts';
 
 export interface FactPhrase {
   readonly actor: string;
   readonly action: string;
+  /** A caption, if the action is too long for one. */
+  readonly label?: string;
+  /** True if the phrase is from the guide. */
+  readonly isNamed?: boolean;
 }
 
 /** Returns null for a fact that only checkers need. */
 export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | null {
   const { type, data } = event;
-  if (type === 'marked' || type === 'drawn' || type === 'failed') {
-    return { actor: event.node, action: describeUserFact(type, data) };
-  }
   const words = trace.data.guide?.words;
   const fields = getFields(displayValues(data, words));
+  const named = findPhrase(trace, type, fields);
+  if (named === '') return null;
+  if (named !== undefined) return { actor: event.node, action: named, isNamed: true };
+  if (type === 'marked' || type === 'drawn' || type === 'failed') {
+    const drawing = readDrawing(event);
+    const label =
+      drawing?.shape === 'quorum' && `Quorum “${drawing.name}”: ${drawing.nodes.join(', ')}`;
+    return { actor: event.node, action: describeUserFact(type, data), ...(label && { label }) };
+  }
   // A model reports its own state to its claims as a belief about itself.
   if (type === 'believes' && fields['about'] === event.node) {
     const state = formatShortData(fields['value'] ?? null);
@@ -30,6 +42,31 @@ export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | nu
   const { by: party, watcher } = fields;
   if (typeof watcher === 'string') return { actor: watcher, action };
   return { actor: typeof party === 'string' ? nameSubject(event, party) : getActor(event), action };
+}
+
+/** Returns the guide's most specific phrase for a fact. */
+function findPhrase(trace: Trace, type: string, fields: Fields): string | undefined {
+  const phrases = trace.data.guide?.steps?.facts;
+  if (!phrases) return undefined;
+  const name = formatValue(fields['about'] ?? fields['label'] ?? fields['name']);
+  const value = show(fields['value']);
+  const keys = [`${type} ${name} ${value}`, `${type} ${name}`, type];
+  const phrase = keys.map((key) => getOwn(phrases, key)).find((one) => one !== undefined);
+  if (!phrase) return phrase;
+  const { data = null } = fields;
+  const filled = phrase.replace(/\{(name|value)\}/g, (_, key) => (key === 'name' ? name : value));
+  return data === null ? filled : `${filled} with ${formatShortData(data)}`;
+}
+
+/** Says whose read or write it is: the request's client, or else the sender of the input. */
+export function nameClient(trace: Trace, event: DisplayEvent): string {
+  const { index, node, type, request, data } = event;
+  if (type !== 'committed' && type !== 'read') return '';
+  const client = /^(.+)#\d+$/.exec(String(getFields(data)['for'] ?? request))?.[1];
+  if (client !== undefined) return client === node ? '' : ` for ${client}`;
+  const { kind, peer } = trace.event(findTrigger(trace, index));
+  const isOwnInput = kind === 'deliver' && peer !== node && !('for' in getFields(data));
+  return isOwnInput ? ` (on a message from ${peer})` : '';
 }
 
 /** A fact may be about a thread, a session or a job, which the reader knows only by its node. */
@@ -81,5 +118,5 @@ function nameResource({ resource, mode }: Fields): string {
 }
 
 function show(value: Json | undefined): string {
-  return formatValue(value) || 'nothing';
+  return formatWords(value) || 'nothing';
 }

@@ -23,12 +23,27 @@ export function describeFaultEvent(trace: Trace, event: TraceEvent): Wording | n
     return { ...toWording(event.node, verb), sentence };
   }
   if (fault.type === 'partition') {
-    const sides = describeSides(fault);
+    const cuts = listSimultaneous(trace, event).map((one) => {
+      const other = readFault(one);
+      return other?.type === 'partition' ? describeSides(other) : null;
+    });
+    const sides = cuts.includes(null) ? describeSides(fault) : cuts.join(', and ');
     const sentence = sides ? `a partition separates ${sides}` : `${describeFault(fault)} starts`;
     return { sentence: capitalise(sentence), label: 'Partition' };
   }
   const sentence = capitaliseFault(describeFault(fault));
   return { sentence, label: fault.type === 'reset' ? 'The connection breaks' : sentence };
+}
+
+/** Returns the event, with the adjacent events of its kind at the same time. */
+export function listSimultaneous(trace: Trace, { index, kind, at }: TraceEvent): TraceEvent[] {
+  const isAlike = (one: number): boolean =>
+    one >= 0 && one < trace.length && trace.kind(one) === kind && trace.at(one) === at;
+  const events: TraceEvent[] = [];
+  let first = index;
+  while (isAlike(first - 1)) first--;
+  while (isAlike(first)) events.push(trace.event(first++));
+  return events;
 }
 
 /**

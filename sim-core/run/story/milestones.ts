@@ -29,22 +29,39 @@ const ROLES: readonly string[] = ['stands', 'leads', 'resigns'];
 const ROUTINE: readonly string[] = ['read', 'awaits', 'resumes', 'releases', 'wants', 'appended'];
 const DRAWN_MARKS: readonly unknown[] = ['flag', 'quorum', 'cut', 'traitor'];
 
+const MINOR_FACTS: readonly string[] = [...ROUTINE, 'observed', 'dropped', 'adopted', 'recalled'];
+const MINOR_KINDS: readonly string[] = [
+  ...['begin', 'timerFired', 'timerSet', 'start', 'persist', 'synced', 'linkUp', 'note'],
+  ...['step', 'take', 'send', 'deliver'],
+];
+
+/** True if the event needs an author's sentence to be worth a step. */
+export function isMinor({ kind, type }: Pick<DisplayEvent, 'kind' | 'type'>): boolean {
+  return kind === 'fact' ? MINOR_FACTS.includes(type) : MINOR_KINDS.includes(kind);
+}
+
 export function listMilestones(trace: Trace): Milestone[] {
   const operations = nameOperations(trace);
   const counts = new Map<string, number>();
+  const roles = new Map<string, string>();
   const milestones: Milestone[] = [];
   for (let index = 0; index < trace.length; index++) {
     const operation = trace.kind(index) === 'end' ? operations.get(index) : undefined;
     if (operation) {
-      const { actor, call, nth } = operation;
-      const [event, topic] = [trace.event(index), `${actor} ${call}`];
+      const { actor, call, place, nth } = operation;
+      const [event, topic] = [trace.event(index), `${actor} ${call}${place}`];
       milestones.push({ kind: 'result', event, id: `${topic} ${nth}`, nth, topic, operation });
     }
     if (trace.kind(index) !== 'fact' || ROUTINE.includes(trace.type(index))) continue;
     const event = trace.event(index);
-    const [kind, phrase] = [classify(event), describeFact(trace, event)];
+    const phrase = describeFact(trace, event);
+    const isRole = phrase?.isNamed === true && event.type === 'believes';
+    const kind = isRole ? 'role' : classify(event);
     if (!kind || !phrase) continue;
     const sentence = `${phrase.actor} ${phrase.action}`;
+    // A node may report again the role that it already has.
+    if (isRole && roles.get(getTopic(event)) === sentence) continue;
+    if (event.type === 'believes') roles.set(getTopic(event), sentence);
     const nth = (counts.get(sentence) ?? 0) + 1;
     counts.set(sentence, nth);
     milestones.push({ kind, event, id: `${sentence} ${nth}`, nth, topic: getTopic(event) });

@@ -3,18 +3,21 @@
  * one run, so the same name can be looked up in another run.
  */
 import { getFields, isObject } from '../../base/fields.ts';
+import { formatList } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatShortData, shorten } from '../../base/packed.ts';
 import { formatOrdinal } from '../../lesson/describe-pattern.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { formatValue, getActor } from '../describe-steps.ts';
-import type { Wording } from './beat.ts';
+import { formatWords, type Wording } from './beat.ts';
 
 export interface NamedOperation {
   readonly actor: string;
   /** `get of car` */
   readonly call: string;
+  /** " on A" if the actor is a thread of A that has no lane of its own, and otherwise ''. */
+  readonly place: string;
   /** The position among the actor's calls of this kind, from 1. */
   readonly nth: number;
   /** True if the actor makes several such calls. */
@@ -22,6 +25,7 @@ export interface NamedOperation {
 }
 
 const MAX_ERROR_LENGTH = 80;
+const MAX_FIELDS = 2;
 
 const cache = new WeakMap<Trace, ReadonlyMap<number, NamedOperation>>();
 
@@ -37,11 +41,14 @@ export function nameOperations(trace: Trace): ReadonlyMap<number, NamedOperation
     const event = trace.event(index);
     const number = `${event.node} ${event.n}`;
     if (kind === 'begin') {
-      const [actor, call] = [getActor(event), nameCall(event)];
-      const before = latest.get(`${actor} ${call}`);
+      const caller = findCaller(trace, event);
+      const [actor, place] = caller ? [caller, ` on ${event.node}`] : [getActor(event), ''];
+      const call = nameCall(event);
+      const before = latest.get(`${actor} ${call}${place}`);
       if (before) before.isRepeated = true;
-      const named = { actor, call, nth: (before?.nth ?? 0) + 1, isRepeated: before !== undefined };
-      latest.set(`${actor} ${call}`, named);
+      const nth = (before?.nth ?? 0) + 1;
+      const named = { actor, call, place, nth, isRepeated: before !== undefined };
+      latest.set(`${actor} ${call}${place}`, named);
       byNumber.set(number, named);
     }
     const operation = byNumber.get(number);
@@ -49,6 +56,18 @@ export function nameOperations(trace: Trace): ReadonlyMap<number, NamedOperation
   }
   cache.set(trace, byEvent);
   return byEvent;
+}
+
+/** Follows the calls between a node's parts back to one of the guide's `callers`. */
+function findCaller(trace: Trace, begin: DisplayEvent): string | undefined {
+  const callers = trace.data.guide?.steps?.callers;
+  if (!callers) return undefined;
+  for (let one = begin; one.node === begin.node && one.at === begin.at;) {
+    if (callers.includes(one.part)) return one.part;
+    if (one.cause < 0) break;
+    one = trace.event(one.cause);
+  }
+  return undefined;
 }
 
 /** "A’s second get of car" */
@@ -68,7 +87,7 @@ export function describeResult(trace: Trace, end: number): Wording | null {
   if (!operation) return null;
   const event = trace.event(end);
   const outcome = describeOutcome(event);
-  const brief = isLeftOpen(event) ? 'is still open' : outcome.replace(/^returns \(.*/, 'completes');
+  const brief = isLeftOpen(event) ? 'is still open' : outcome;
   const label = `${event.type} ${brief.replace('ends with an unknown outcome', 'is unresolved')}`;
   return { sentence: `${formatOperation(operation)} ${outcome}`, label };
 }
@@ -91,8 +110,8 @@ export function formatPosition(nth: number): string {
   return ['first', 'second', 'third', 'fourth', 'fifth'][nth - 1] ?? formatOrdinal(nth);
 }
 
-function formatCall({ call, nth, isRepeated }: NamedOperation): string {
-  return isRepeated ? `${formatPosition(nth)} ${call}` : call;
+function formatCall({ call, place, nth, isRepeated }: NamedOperation): string {
+  return `${isRepeated ? `${formatPosition(nth)} ` : ''}${call}${place}`;
 }
 
 function formatError(error: Json): string {
@@ -100,10 +119,19 @@ function formatError(error: Json): string {
 }
 
 function formatResult(value: Json): string {
-  const words = formatValue(value);
+  const words = formatWords(value);
   if (words === '') return 'an empty result';
-  if ([value].flat().some(isObject)) return `(${words})`;
-  return words.includes(' ') ? `“${words}”` : words;
+  const items = [value].flat();
+  if (!items.some(isObject)) return words.includes(' ') ? `“${words}”` : words;
+  if (items.length > 1) return `${items.length} items`;
+  const record = getFields(items[0] ?? null);
+  if (Object.hasOwn(record, 'result')) return formatResult(record['result'] ?? null);
+  const fields = Object.entries(record)
+    .filter(([, held]) => !isObject(held) && formatValue(held) !== '')
+    .map(([field, held]) => `${field} ${formatWords(held)}`);
+  return fields.length === 0
+    ? 'a record'
+    : `a record with ${formatList(fields.slice(0, MAX_FIELDS))}`;
 }
 
 /** Names the key if the caller gave it as an argument, and otherwise a single `value`. */

@@ -7,7 +7,7 @@ import { locateEdits, type LocatedEdit } from './edits.ts';
 export interface TurningPoints {
   /** In the order of their events. */
   readonly edits: readonly LocatedEdit[];
-  /** The first role change and the first result that the edits alter, where there is one. */
+  /** The first role change, leader and result that the edits alter, where there is one. */
   readonly firstChanges: readonly Change[];
   readonly differences: Differences;
 }
@@ -22,10 +22,15 @@ export function findTurningPoints(
   unedited: Trace,
 ): TurningPoints {
   const differences = findDifferences(trace, unedited);
-  const kinds = ['role', 'result'] as const;
+  const [role, result] = [
+    findFirstChange(differences, 'role'),
+    findFirstChange(differences, 'result'),
+  ];
+  const { leader } = differences;
+  const isLeader = leader !== undefined && role?.now === leader.now;
   return {
     edits: locateEdits(trace, edits, unedited),
-    firstChanges: kinds.flatMap((kind) => findFirstChange(differences, kind) ?? []),
+    firstChanges: [isLeader ? undefined : role, leader, result].filter((one) => one !== undefined),
     differences,
   };
 }

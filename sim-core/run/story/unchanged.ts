@@ -17,6 +17,23 @@ export function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
   return FIELDS.every((field) => a[field] === b[field]);
 }
 
+/** Faults that change no node's state, and have an effect only through a message or a write. */
+const PASSIVE_FAULTS: readonly string[] = ['partition', 'heal', 'slowSync'];
+
+/**
+ * True if the edited run is the unedited run plus passive faults, which therefore affected nothing.
+ * The unedited run must have no such fault, because its story could speak of them.
+ */
+export function hasOnlyIdleFaults(trace: Trace, unedited: Trace): boolean {
+  let other = 0;
+  for (let event = 0; event < trace.length; event++) {
+    if (PASSIVE_FAULTS.includes(trace.kind(event))) continue;
+    if (other >= unedited.length || !isSameEvent(trace.event(event), unedited.event(other++)))
+      return false;
+  }
+  return other === unedited.length;
+}
+
 /**
  * Returns a test for an event and its counterpart in the unedited run. It passes if:
  *
@@ -77,7 +94,8 @@ function listFates(trace: Trace): ReadonlyMap<string, string> {
   return fates;
 }
 
-function getMessageKey(trace: Trace, event: number): string | null {
+/** Identifies the message of a send, a delivery or a fault in transit. */
+export function getMessageKey(trace: Trace, event: number): string | null {
   const kind = trace.kind(event);
   if (kind !== 'send' && kind !== 'deliver' && !isInTransit(kind)) return null;
   const ends = [trace.lane(event), trace.peerLane(event)];

@@ -5,7 +5,7 @@ import type { Verdict } from '../../checkers/claim.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { getRank, getTone, type Tone } from '../../lesson/verdict-tone.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { toLabel } from './beat.ts';
+import { fitsLabel, toLabel } from './beat.ts';
 
 export interface TonedVerdict extends Verdict {
   readonly tone: Tone;
@@ -36,6 +36,16 @@ export function stateVerdict(trace: Trace, verdict: TonedVerdict): string {
   return headline === null || sentence.includes(headline) ? sentence : `${headline}. ${sentence}`;
 }
 
+/** Longer details are left to the verdict panel. */
+const MAX_DETAILS = 130;
+
+/** Like `stateVerdict`, but without a long list of the values that a claim read. */
+export function stateVerdictBriefly(trace: Trace, verdict: TonedVerdict): string {
+  const head = /^“.*?” is false(?: when the run ends)?(?=: )/.exec(verdict.sentence)?.[0];
+  const isLong = head !== undefined && verdict.sentence.length > MAX_DETAILS;
+  return stateVerdict(trace, isLong ? { ...verdict, sentence: `The claim ${head}.` } : verdict);
+}
+
 /** Says how a verdict differs from that of the unedited run. */
 export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict, yours: string) {
   const name = nameClaim(trace, now.claim);
@@ -49,15 +59,28 @@ export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict,
   if (now.outcome === 'unknown') return `Without ${yours}, the claim is violated.`;
   const happened = getOwn(trace.data.guide?.happened ?? {}, was.claim);
   return happened !== undefined || was.kind === 'never'
-    ? `Only the run without ${yours} has the verdict “${happened ?? name}”.`
-    : `Only the run without ${yours} violates the claim “${name}”.`;
+    ? `With ${yours}, this no longer happens: “${happened ?? name}”.`
+    : `With ${yours}, the claim “${name}” is no longer violated.`;
 }
 
+/** Quotes the unedited run's verdict if the same violation has other nodes or values there. */
+export function describeShiftedVerdict(now: Verdict, was: Verdict | undefined, yours: string) {
+  const omitTimes = ({ sentence }: Verdict): string => sentence.replace(/[\d.]+ m?s\b/g, '');
+  if (was?.outcome !== 'violated' || now.outcome !== 'violated') return '';
+  if (omitTimes(was) === omitTimes(now) || was.sentence.length > MAX_DETAILS) return '';
+  return `Without ${yours}: ${was.sentence}`;
+}
+
+/** A caption that says what happened, or else names the claim. */
 export function labelVerdict(trace: Trace, verdict: TonedVerdict): string {
-  const happened = getOwn(trace.data.guide?.happened ?? {}, verdict.claim);
-  const isNamed = verdict.outcome === 'violated' && happened !== undefined;
-  if (isNamed) return toLabel(capitalise(happened));
-  return verdict.tone === 'violated' ? 'The claim is violated' : 'The verdict';
+  const { claim, kind, outcome, tone } = verdict;
+  if (outcome !== 'violated') return toLabel(`Verdict: ${nameClaim(trace, claim)}`);
+  const happened = getOwn(trace.data.guide?.happened ?? {}, claim);
+  const name = nameClaim(trace, claim);
+  const isEvent = kind === 'never' && !trace.data.guide?.words?.isLiteral;
+  const plain = isEvent ? name : `${tone === 'violated' ? 'Violated' : 'Verdict'}: ${name}`;
+  const labels = happened === undefined ? [plain] : [happened, plain];
+  return toLabel(capitalise(labels.find(fitsLabel) ?? happened ?? plain));
 }
 
 function nameClaim({ data: { guide } }: Trace, claim: string): string {

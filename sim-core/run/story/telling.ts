@@ -1,0 +1,134 @@
+/** The parts that the stories of edited and unedited runs share: verdicts, witnesses, outlines. */
+import type { Intervention } from '../../kernel/interventions.ts';
+import type { Scenario } from '../../lesson/scenario.ts';
+import type { RunSpec } from '../../spec/spec.ts';
+import { isFaultEvent } from '../../trace/faults/descriptors.ts';
+import type { Trace } from '../../trace/trace.ts';
+import { describeStepUntil } from '../describe-steps.ts';
+import { extractSteps } from '../extract-steps.ts';
+import { describeWitnessSteps } from '../witness-steps.ts';
+import type { MatchedBeat } from './authored.ts';
+import { addSentence, toBeat, type LocatedBeat, type WatchedRun } from './beat.ts';
+import type { StoryDraft } from './draft.ts';
+import { describeEvent } from './event-sentences.ts';
+import { isMinor } from './milestones.ts';
+import { listOutline } from './outline.ts';
+import { isNotable, labelVerdict, stateVerdict, stateVerdictBriefly } from './verdicts.ts';
+import type { TonedVerdict } from './verdicts.ts';
+
+export interface StorySource {
+  readonly scenario: Scenario;
+  readonly spec: RunSpec;
+  /** The interventions that applied. */
+  readonly edits: readonly Intervention[];
+  readonly run: WatchedRun;
+  /** Called at most once, and only if an edit applied. */
+  readonly runUnedited: () => WatchedRun;
+}
+
+export interface Telling extends StorySource {
+  readonly trace: Trace;
+  /** The most severe first. */
+  readonly verdicts: readonly TonedVerdict[];
+  readonly isLesson: boolean;
+  readonly story: Scenario['lesson']['variants'][number]['story'];
+  readonly draft: StoryDraft;
+}
+
+/** The outline fills a story up to this many steps. */
+const OUTLINE_STEPS = { lesson: 5, protocol: 8, witness: 3 } as const;
+/** In an outline, a longer description of a protocol's step is cut down to its message. */
+const MAX_STEP_LENGTH = 160;
+/** The number of a witness's last events that a lesson's generated story tells. */
+const WITNESS_STEPS = 6;
+
+/** A protocol without a violation tells the first possibility that occurred. */
+export function findWorst({ verdicts, isLesson }: Telling): TonedVerdict | undefined {
+  return (isLesson ? verdicts.slice(0, 1) : verdicts).find(isNotable);
+}
+
+export function isAuthored(matched: readonly MatchedBeat[], { claim }: TonedVerdict): boolean {
+  return matched.some((beat) => beat.told !== null && beat.claim === claim);
+}
+
+/**
+ * States a verdict at the end of its witness. A verdict without a witness, or with one that ends
+ * before the edit that changed the verdict, closes the story instead.
+ */
+export function tellVerdict(telling: Telling, verdict: TonedVerdict, turn = '', since = 0): void {
+  const { trace, draft, isLesson } = telling;
+  const event = verdict.witness.at(-1) ?? -1;
+  const text =
+    `${(isLesson ? stateVerdictBriefly : stateVerdict)(trace, verdict)} ${turn}`.trimEnd();
+  if (event < since) {
+    if (event >= 0) draft.offerEvent({ event }, Infinity);
+    draft.close(text);
+    return;
+  }
+  const label = labelVerdict(trace, verdict);
+  const isViolated = verdict.outcome === 'violated';
+  const fields = { isAboutClaim: true, ...(isViolated && { label }) };
+  // An edit keeps its caption.
+  const isEdit = draft.list().some((one) => one.event === event && one.text.startsWith('You '));
+  if (draft.extend(event, text, isEdit ? { isAboutClaim: true } : fields)) return;
+  // The witness of an event that never happens is wherever the run ends.
+  const isArbitrary = verdict.kind === 'eventually' && verdict.outcome !== 'holds';
+  const wording = isArbitrary || draft.hasEvent(event) ? null : describeEvent(trace, event);
+  const told = wording ? toBeat(event, wording) : { event, text, label };
+  // A lesson's verdict that an operation has ended already says how.
+  const isRepeat = isLesson && verdict.outcome === 'holds' && trace.kind(event) === 'end';
+  draft.add({ ...(wording && !isRepeat ? addSentence(told, text) : { ...told, text }), ...fields });
+}
+
+/** A protocol's step shows the changes of state, because those are what its claims read. */
+export function tellWitness(telling: Telling, verdict?: TonedVerdict): void {
+  const { trace, draft, isLesson } = telling;
+  const witness = verdict?.witness ?? [];
+  if (isLesson) {
+    const events = witness.filter((event) => isWait(trace, event) || !isFiller(telling, event));
+    for (const event of events.slice(-WITNESS_STEPS).reverse()) draft.offerEvent({ event });
+  } else if (witness.length > 0) {
+    for (const { sentence, event } of describeWitnessSteps(trace, witness).reverse()) {
+      draft.offer(tellStep(trace, event, sentence));
+    }
+  }
+}
+
+function isWait(trace: Trace, event: number): boolean {
+  return trace.kind(event) === 'fact' && ['wants', 'awaits'].includes(trace.type(event));
+}
+
+/**
+ * True for a minor event of an edited lesson. A classic algorithm reports few facts, so its
+ * messages count.
+ */
+export function isFiller({ trace, isLesson, edits }: Telling, event: number): boolean {
+  const [kind, type] = [trace.kind(event), trace.type(event)];
+  if (trace.data.guide?.words?.isLiteral && (kind === 'send' || kind === 'deliver')) return false;
+  return isLesson && edits.length > 0 && isMinor({ kind, type });
+}
+
+/** A protocol's witness tells enough, unless it is very short. */
+export function fillOutline(telling: Telling, verdict?: TonedVerdict): void {
+  const { trace, draft, isLesson, edits } = telling;
+  const hasWitness = verdict !== undefined && verdict.witness.length > 0;
+  const limit = OUTLINE_STEPS[isLesson ? 'lesson' : hasWitness ? 'witness' : 'protocol'];
+  if (draft.length >= limit) return;
+  const steps = trace.data.guide?.words?.isLiteral ? extractSteps(trace) : [];
+  for (const event of listOutline(trace)) {
+    if (draft.length >= limit) return;
+    // The outline adds only faults to an edited lesson, unless it has a single step.
+    const isEnough = isLesson && edits.length > 0 && draft.length > 1;
+    if (isFiller(telling, event) || (isEnough && !isFaultEvent(trace.kind(event)))) continue;
+    const position = steps.findIndex((step) => step.event === event);
+    const step = trace.kind(event) === 'deliver' ? steps[position] : undefined;
+    const whole = step ? describeStepUntil(trace, step, steps[position + 1]) : '';
+    const isBrief = whole !== '' && whole.length <= MAX_STEP_LENGTH;
+    const sentence = isBrief ? whole : describeEvent(trace, event)?.sentence;
+    if (sentence && !draft.hasText(`${sentence}.`)) draft.offer(tellStep(trace, event, sentence));
+  }
+}
+
+function tellStep(trace: Trace, event: number, sentence: string): LocatedBeat {
+  return toBeat(event, { sentence, label: describeEvent(trace, event)?.label ?? sentence });
+}
