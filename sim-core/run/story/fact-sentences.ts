@@ -63,7 +63,8 @@ export function nameClient(trace: Trace, event: DisplayEvent): string {
   const { index, node, type, request, data } = event;
   if (type !== 'committed' && type !== 'read') return '';
   const client = /^(.+)#\d+$/.exec(String(getFields(data)['for'] ?? request))?.[1];
-  if (client !== undefined) return client === node ? '' : ` for ${client}`;
+  if (client !== undefined)
+    return client === node || client === getActor(event) ? '' : ` for ${client}`;
   const { kind, peer } = trace.event(findTrigger(trace, index));
   const isOwnInput = kind === 'deliver' && peer !== node && !('for' in getFields(data));
   return isOwnInput ? ` (on a message from ${peer})` : '';

@@ -38,10 +38,11 @@ export function stateVerdict(trace: Trace, verdict: TonedVerdict): string {
 
 /** Longer details are left to the verdict panel. */
 const MAX_DETAILS = 130;
+const VALUE_LIST = /^“.*?” is false(?: when the run ends)?(?=: )/;
 
 /** Like `stateVerdict`, but without a long list of the values that a claim read. */
 export function stateVerdictBriefly(trace: Trace, verdict: TonedVerdict): string {
-  const head = /^“.*?” is false(?: when the run ends)?(?=: )/.exec(verdict.sentence)?.[0];
+  const head = VALUE_LIST.exec(verdict.sentence)?.[0];
   const isLong = head !== undefined && verdict.sentence.length > MAX_DETAILS;
   return stateVerdict(trace, isLong ? { ...verdict, sentence: `The claim ${head}.` } : verdict);
 }
@@ -67,18 +68,23 @@ export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict,
 export function describeShiftedVerdict(now: Verdict, was: Verdict | undefined, yours: string) {
   const omitTimes = ({ sentence }: Verdict): string => sentence.replace(/[\d.]+ m?s\b/g, '');
   if (was?.outcome !== 'violated' || now.outcome !== 'violated') return '';
+  // A list of the values that a claim read may differ in details that do not matter.
+  if (VALUE_LIST.test(was.sentence)) return '';
   if (omitTimes(was) === omitTimes(now) || was.sentence.length > MAX_DETAILS) return '';
   return `Without ${yours}: ${was.sentence}`;
 }
 
 /** A caption that says what happened, or else names the claim. */
 export function labelVerdict(trace: Trace, verdict: TonedVerdict): string {
-  const { claim, kind, outcome, tone } = verdict;
-  if (outcome !== 'violated') return toLabel(`Verdict: ${nameClaim(trace, claim)}`);
-  const happened = getOwn(trace.data.guide?.happened ?? {}, claim);
+  const { claim, kind, outcome } = verdict;
   const name = nameClaim(trace, claim);
-  const isEvent = kind === 'never' && !trace.data.guide?.words?.isLiteral;
-  const plain = isEvent ? name : `${tone === 'violated' ? 'Violated' : 'Verdict'}: ${name}`;
+  if (outcome === 'unknown') return toLabel(`Undecided: ${name}`);
+  if (outcome === 'holds')
+    return toLabel(`${kind === 'never' ? 'Not observed' : 'Holds'}: ${name}`);
+  const happened = getOwn(trace.data.guide?.happened ?? {}, claim);
+  const isEvent = kind === 'never';
+  const event = trace.data.guide?.words?.isLiteral ? `Observed: ${name}` : name;
+  const plain = isEvent ? event : `Violated: ${name}`;
   const labels = happened === undefined ? [plain] : [happened, plain];
   return toLabel(capitalise(labels.find(fitsLabel) ?? happened ?? plain));
 }
