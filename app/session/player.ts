@@ -243,7 +243,7 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
 }
 
 /** Goes to an event and selects it, with all of `events` in view. */
-export function goToAll(event: number, events: readonly number[], trace: Trace): PlayerChange {
+function goToAll(event: number, events: readonly number[], trace: Trace): PlayerChange {
   return (before) => ({ ...goTo(event, trace)(before), view: findViewOf(events, trace, before) });
 }
 

@@ -133,7 +133,7 @@ it('state machine changes are listed in step order, including removed parts', ()
     { step: 0, lane: 0, part: 'b', field: '', value: { x: 'y' } },
     { step: 1, lane: 1, part: 'a', field: '', value: 'off' },
     { step: 2, lane: 0, part: 'a', field: '', value: 'off' },
-    { step: 2, lane: 0, part: 'b', field: '', value: null },
+    { step: 2, lane: 0, part: 'b', field: '', value: null, isRemoved: true },
   ]);
 });
 

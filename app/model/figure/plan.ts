@@ -35,7 +35,7 @@ export interface Figure extends StoryPlan {
 }
 
 /** What a frame draws. It hides every other message, and `near` lists those in front. */
-export interface FrameFocus {
+interface FrameFocus {
   /** Send events of the messages that are drawn faintly: the past, and distant causes. */
   readonly faint: ReadonlySet<number>;
   /** The last event of the previous frame. Marks up to it are dimmed. */
