@@ -130,8 +130,13 @@ it('limits the number of arrows, dots and bars at any zoom and pan', () => {
         expect(arrows.length).toBeLessThanOrEqual(600);
         expect(dots.length).toBeLessThanOrEqual(2500);
         expect(bars.length).toBeLessThanOrEqual(400);
-        if (arrows.length < traceIndex.messages.count(view.from, view.until))
-          expect(leftOut).not.toBe('');
+        // A message that never arrives is only a stub at its send.
+        const { starts, ends } = traceIndex.messages;
+        const inView = traceIndex.spans.messages.filter(({ fate }, number) => {
+          const until = fate === 'underway' ? starts[number] : ends[number];
+          return starts[number] <= view.until && until >= view.from;
+        });
+        if (arrows.length < inView.length) expect(leftOut).not.toBe('');
       },
     ),
     { numRuns: 25 },
