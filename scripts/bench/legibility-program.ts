@@ -37,11 +37,21 @@ const STEPPER = '[role="group"][aria-label="Steps of the story"]';
 const COUNTEREXAMPLE = 'section[aria-label="The shortest run"]';
 
 async function openLink(link: string): Promise<void> {
-  await waitForIdle();
+  await waitUntil(() => 'lightcone' in window);
   const automation = Reflect.get(window, 'lightcone');
-  await automation.open(link, { trust: true });
+  // The previous screen's counterexample must not be taken for this one's.
+  if (document.querySelector(COUNTEREXAMPLE)) await automation.open('#/');
+  let isOpen = false;
+  const opening = automation.open(link, { trust: true }).finally(() => (isOpen = true));
+  await Promise.race([opening, waitUntil(() => isOpen || hasCounterexample())]);
   const { problem } = automation.state();
   if (problem) throw new Error(problem);
+}
+
+/** True once Explore has its final counterexample. Its other sections may still be computing. */
+function hasCounterexample(): boolean {
+  const has = (selector: string) => !!document.querySelector(`${COUNTEREXAMPLE} ${selector}`);
+  return has(SURFACE) && !has('progress');
 }
 
 /** @param count the number of diagrams that the screen must have */
@@ -71,9 +81,9 @@ async function readDiagrams(count: number): Promise<ShownDiagram[]> {
   // Explore is a long page, which a reader scrolls until the diagram is in view.
   const surface = document.querySelector(`${COUNTEREXAMPLE} ${SURFACE}`);
   surface?.closest('figure')?.scrollIntoView({ block: 'center', behavior: 'instant' });
+  await waitForRest();
   const before = listShownDiagrams(findFigure());
-  await new Promise(requestAnimationFrame);
-  await waitForIdle();
+  await waitForRest();
   const diagrams = listShownDiagrams(findFigure());
   if (diagrams.some(({ scene }, index) => scene !== before[index]?.scene)) {
     return readDiagrams(count);
@@ -90,9 +100,14 @@ function findButton(within: Element | null, name: string): HTMLElement | undefin
 /** Does nothing if the screen lacks the button. */
 async function press(button: HTMLElement | undefined): Promise<void> {
   button?.click();
-  await waitForIdle();
+  await waitForRest();
 }
 
-async function waitForIdle(): Promise<void> {
-  while (!document.body.hasAttribute('data-idle')) await new Promise(requestAnimationFrame);
+async function waitForRest(): Promise<void> {
+  await new Promise(requestAnimationFrame);
+  await waitUntil(() => document.body.hasAttribute('data-idle') || hasCounterexample());
+}
+
+async function waitUntil(isDone: () => boolean): Promise<void> {
+  while (!isDone()) await new Promise(requestAnimationFrame);
 }

@@ -11,8 +11,8 @@ import { describeScreen, summarise, type ScoredScreen, type ScreenScore } from '
 const WINDOW = { width: 1280, height: 720 } as const;
 const SCREENS = pickSize(200, SCREEN_KINDS.length);
 
-/** Ends the wait for a screen that never opens. Explore needs minutes to shrink some runs. */
-const TIMEOUT_MILLISECONDS = 900_000;
+/** Ends the wait for a screen that never opens. */
+const TIMEOUT_MILLISECONDS = 600_000;
 
 export function benchLegibility(browser: Browser, seed: number): Promise<Figures> {
   return withBuiltPage(ROOT, async ({ home }) => {
