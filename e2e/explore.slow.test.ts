@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
+import { expectSeed } from './header-actions.ts';
 import { waitForIdle, open, verdict } from './page-actions.ts';
 
 const RUN = 'store/put-versus-update?variant=both-update&seed=1';
@@ -43,7 +44,7 @@ test('the probability is shown, and each of 10,000 dots opens a run', async ({ p
   await expect(verdict(page, 'A silent conflict occurred')).toHaveCount(
     ending === 'happened' ? 1 : 0,
   );
-  await expect(page.getByRole('textbox', { name: /seed/i })).toHaveValue(seed);
+  await expectSeed(page, Number(seed));
   await page.goBack();
   await expect(seeds.getByRole('heading')).toHaveText(title);
 });

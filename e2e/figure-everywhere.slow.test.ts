@@ -42,18 +42,20 @@ for (const width of [360, 1280]) {
   });
 }
 
-test('a presentation numbers its caption', async ({ page }) => {
+test('a presentation starts with its first step, and numbers its caption', async ({ page }) => {
   await open(page, `${LESSON}?show&present`);
-  await expect(page.getByRole('contentinfo').getByRole('status')).toHaveText(/^3\D/);
-  await page.keyboard.press('PageUp');
-  await page.keyboard.press('PageUp');
-  await expect(page.getByRole('contentinfo').getByRole('status')).toHaveText(/^[12]\D/);
+  const caption = page.getByRole('contentinfo').getByRole('status');
+  await expect(caption).toHaveText(/^1\D/);
+  await page.keyboard.press('PageDown');
+  await expect(caption).toHaveText(/^2\D/);
 });
 
-test('a presentation shows both steps of one event', async ({ page }) => {
-  await open(page, '#/kvs/blocked-reactor?show&present');
+test('a presentation tells two steps of one event one after the other', async ({ page }) => {
+  await open(page, '#/kvs/blocked-reactor?present&story.step=2');
   const captions = page.getByRole('contentinfo').getByRole('status').getByRole('paragraph');
-  await expect(captions).toHaveText([/^2\D/, /^3\D/]);
+  await expect(captions).toHaveText([/^2\D/]);
+  await page.keyboard.press('PageDown');
+  await expect(captions).toHaveText([/^3\D/]);
 });
 
 test('a comparison keeps the Story axis and marks where the outcomes part', async ({ page }) => {

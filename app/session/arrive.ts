@@ -74,7 +74,9 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
   if (view.against && view.step !== undefined && !view.present) {
     return { player: { ...player, step: view.step, playing: false }, notices };
   }
-  return { player: atStep(run, player, view.step, notices), notices };
+  // A presentation starts with its first step, unless the link says where to look.
+  const begins = view.present && hasNoTarget(view) && view.from === undefined && findFrame(run, 1);
+  return { player: atStep(run, player, view.step ?? (begins ? 1 : undefined), notices), notices };
 
   /** Validates a link field. The first option is the default. */
   function oneOf<T extends string>(

@@ -52,13 +52,26 @@ export function ControlledStepper(props: ControlledStepperProps) {
   );
 }
 
+/** A frame of a long story has more steps than the bar has room for. It then tells its last. */
+const MAX_SENTENCES = 2;
+
 function Sentences({ run, steps }: Pick<StepperProps, 'run'> & { steps: readonly Step[] }) {
-  return steps.map((step) => (
+  const sentences = steps.map((step) => (
     <p key={step.number}>
       <StepNumber step={step} />
       <StepText run={run} step={step} />
     </p>
   ));
+  if (steps.length <= MAX_SENTENCES) return sentences;
+  return (
+    <>
+      <details>
+        <summary>{`Steps ${steps[0]?.number} to ${steps.at(-2)?.number}`}</summary>
+        {sentences.slice(0, -1)}
+      </details>
+      {sentences.at(-1)}
+    </>
+  );
 }
 
 function summarise({ verdicts: [worst] }: OpenRecording, steps: number): string {

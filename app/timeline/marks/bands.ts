@@ -4,6 +4,7 @@ import {
   getThreadActivity,
   type BlockedInterval,
 } from '../../model/trace-index/thread-activity.ts';
+import { listClearSpots } from './arrow-layout.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Box, Label } from '../../model/canvas/geometry.ts';
 import { getLaneValues } from '../../model/trace-index/lane-values.ts';
@@ -235,25 +236,26 @@ export function intervalBox(
 
 /** Places the first label that fits inside the band, or else above it. */
 export function placeBandLabel(
-  { plot, placer, furniture }: Drawing,
+  drawing: Drawing,
   row: Row,
   box: Box,
   { inside, above, least, shortest }: BandLabels,
 ): Label | null {
+  const { plot, placer, furniture } = drawing;
   if (furniture !== 'whole' || row.folded) return null;
   const x = Math.max(box.left, plot.area.left) + PADDING;
   const space = Math.min(box.right, plot.area.right) - x - PADDING;
+  const slide = (label: Label): Label | null => {
+    const spots = listClearSpots(drawing, label, 'words', x + space + PADDING) ?? [label];
+    return findFirst(spots, (spot) => placer.place(label.text, 'words', spot));
+  };
   const within = (text: string): Label | null => {
     if (plot.half < 7 || textWidth(text, 'words') > space) return null;
-    return placer.place(text, 'words', { x, y: (box.top + box.bottom) / 2, align: 'left' });
+    return slide({ text, x, y: (box.top + box.bottom) / 2, align: 'left' });
   };
   const over = (): Label | null => {
     if (above === '' || textWidth(above, 'words') * least > space) return null;
-    return placer.place(above, 'words', {
-      x: x - PADDING,
-      y: box.top - LINE_HEIGHT / 2 - 1,
-      align: 'left',
-    });
+    return slide({ text: above, x: x - PADDING, y: box.top - LINE_HEIGHT / 2 - 1, align: 'left' });
   };
   const along = (text: string): Label | null => {
     const y = (box.top + box.bottom) / 2;

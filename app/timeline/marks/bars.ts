@@ -22,6 +22,8 @@ import {
 } from '../../model/canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
+import { isStruckInFrame, listClearSpots } from './arrow-layout.ts';
+import { getFigure } from '../../model/figure/figure.ts';
 import { findDiscsIn } from './steps.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
@@ -201,11 +203,23 @@ function addLabels(
     const taken = [occupied.get(bar.begun) ?? EMPTY_RANGE, ...findDiscsIn(drawing, bar)];
     const left = Math.min(...taken.map((range) => range.left));
     const right = Math.max(...taken.map((range) => range.right));
-    const placed = label(drawing, bar, { left, right });
+    const own = label(drawing, bar, { left, right });
+    const placed = own?.text ? own : (placeOverWitness(drawing, bar) ?? own);
     if (placed || !isHistory) return { ...bar, label: placed };
     // In a history, a label over the order's tick is better than none.
     return { ...bar, label: placeInnerLabel(drawing, bar, EMPTY_RANGE) };
   });
+}
+
+/** A frame labels the operations of its witness, even on bars that are too slim for their text. */
+function placeOverWitness(drawing: Drawing, bar: BarMark): Label | null {
+  const { traceIndex, plot } = drawing;
+  const evidence = getFigure(traceIndex.trace)?.frame?.evidence ?? [];
+  if (!evidence.includes(bar.begun) && !evidence.includes(bar.ended)) return null;
+  const operation = traceIndex.spans.operations[bar.operation]!;
+  const text = getBarLabels(traceIndex, operation).at(-1) || operation.name;
+  const x = Math.min(bar.left + PADDING, plot.area.right - textWidth(text, 'code'));
+  return { text, x: Math.max(x, plot.area.left + PADDING), y: centreY(bar), align: 'left' };
 }
 
 function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMark | null {
@@ -242,12 +256,17 @@ function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange)
   if (!operation) return null;
   const labels = getBarLabels(drawing.traceIndex, operation);
   const [whole = '', ...shorter] = labels;
+  const placeClear = (text: string): Label | null => {
+    const label = placeInside(drawing, text, bar, occupied);
+    return label && !isStruckInFrame(drawing, label, 'code') ? label : null;
+  };
   return (
-    placeInside(drawing, whole, bar, occupied) ??
+    placeClear(whole) ??
     findFirst(
       shorter.length > 0 ? shorter : labels,
-      (text) => placeInside(drawing, text, bar, occupied) ?? placeBeside(drawing, bar, text),
-    )
+      (text) => placeClear(text) ?? placeBeside(drawing, bar, text),
+    ) ??
+    findFirst(labels, (text) => placeInside(drawing, text, bar, occupied))
   );
 }
 
@@ -268,11 +287,12 @@ const EMPTY_RANGE: OccupiedRange = { left: Infinity, right: -Infinity };
  * Places a label at the start of the bar if it fits before the occupied range, or else after it.
  */
 function placeInside(
-  { plot, fontSize }: Drawing,
+  drawing: Drawing,
   text: string,
   bar: BarMark,
   occupied: OccupiedRange,
 ): Label | null {
+  const { plot, fontSize } = drawing;
   if (bar.bottom - bar.top < MIN_LABEL_HEIGHT) return null;
   const left = Math.max(bar.left, plot.area.left);
   const right = Math.min(bar.right, plot.area.right);
@@ -283,11 +303,13 @@ function placeInside(
   const end = start < occupied.left ? Math.min(right, occupied.left) : right;
   const maxSize = Math.min(fontSize, bar.bottom - bar.top - 8);
   const size = fitFontSize(text, 'code', end - start - 2 * PADDING, maxSize);
-  return { text, x: start + PADDING, y: centreY(bar), align: 'left', size };
+  const label = { text, x: start + PADDING, y: centreY(bar), align: 'left', size } as const;
+  return listClearSpots(drawing, label, 'code', end)?.[0] ?? label;
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */
-function placeBeside({ plot, placer }: Drawing, bar: BarMark, text: string): Label | null {
+function placeBeside(drawing: Drawing, bar: BarMark, text: string): Label | null {
+  const { plot, placer } = drawing;
   const isLow = centreY(bar) > (plot.rows[0]?.y ?? 0);
   const off = (lines: number): number => {
     const away = LABEL_OFFSET + lines * LINE_HEIGHT;
@@ -304,7 +326,8 @@ function placeBeside({ plot, placer }: Drawing, bar: BarMark, text: string): Lab
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
-  return findFirst(spots, (spot) => placer.place(text, 'code', spot));
+  const clear = spots.filter((spot) => !isStruckInFrame(drawing, { ...spot, text }, 'code'));
+  return findFirst(clear, (spot) => placer.place(text, 'code', spot));
 }
 
 function centreY({ top, bottom }: BarMark): number {

@@ -22,6 +22,7 @@ import { findFirst, type LabelAnchor } from '../../model/canvas/label-placer.ts'
 import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { findMessageBehind } from '../../model/figure/key-messages.ts';
+import { getFigure } from '../../model/figure/figure.ts';
 import { isMessageHidden } from './arrow-layout.ts';
 import { findDiscsIn } from './steps.ts';
 
@@ -42,8 +43,9 @@ export const executions = {
   layOut(drawing: Drawing): readonly ExecutionMark[] {
     const { plot, traceIndex, placer, request } = drawing;
     const { left, right } = plot.area;
+    const evidence = getFigure(traceIndex.trace)?.frame?.evidence ?? [];
     const marks = getExecutions(traceIndex.trace).flatMap(({ event, kind, nth }) => {
-      if (kind === 'first' && !request.has(event)) return [];
+      if (kind === 'first' && !request.has(event) && !evidence.includes(event)) return [];
       if (kind === 'recalled' && !request.has(event) && hasHiddenCause(drawing, event)) return [];
       const x = plot.xOf(event);
       const row = x < left || x > right ? null : plot.rowOf(event);

@@ -23,6 +23,13 @@ export function countCrossings(
   }, 0);
 }
 
+/** Returns how often the arrows pass a lane that is neither the sender's nor the receiver's. */
+export function countPasses({ trace }: TraceIndex, messages: readonly MessageSpan[]): number {
+  return messages.reduce((sum, { sent }) => {
+    return sum + Math.max(0, Math.abs(trace.lane(sent) - trace.peerLane(sent)) - 1);
+  }, 0);
+}
+
 type Line = readonly [Point, Point];
 
 function isCrossing(one: Line, other: Line): boolean {

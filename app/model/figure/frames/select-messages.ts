@@ -9,7 +9,7 @@ import { getCalls } from '../../trace-index/calls.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { findKeyMessages, findMessageBehind, hasThreadLanes } from '../key-messages.ts';
 import { findStepMessages } from '../plan.ts';
-import { countCrossings } from './crossings.ts';
+import { countCrossings, countPasses } from './crossings.ts';
 import { findHandlerStart, listHandlerSends, type Frame } from './frames.ts';
 
 export interface FrameSubject extends Frame {
@@ -30,8 +30,10 @@ export interface MessageSelection {
 }
 
 /** What a reader takes in at a glance. The messages that a frame must show may exceed it. */
-const BUDGET = { arrows: 18, crossings: 5 } as const;
-const KEY_BUDGET = { arrows: 28, crossings: 7 } as const;
+const BUDGET = { arrows: 14, crossings: 5, passes: 18 } as const;
+/** A frame that shares its axis with another run's has half the room. */
+const SHARED_BUDGET = { arrows: 10, crossings: 4, passes: 12 } as const;
+const KEY_BUDGET = { arrows: 28, crossings: 7, passes: Infinity } as const;
 /** Numbers of earlier messages to try as context, if those since the previous step do not fit. */
 const CONTEXT = [8, 4, 2] as const;
 /** Maximum number of messages in the window to consider. */
@@ -85,9 +87,14 @@ function select(
   const isInWindow = ({ until }: MessageSpan): boolean => until < 0 || trace.at(until) >= from;
   const isPast = ({ until }: MessageSpan): boolean => until >= 0 && until <= subject.past;
   const front = new Set<MessageSpan>();
-  const add = (group: readonly MessageSpan[], budget: Budget = BUDGET): boolean => {
+  const usual: Budget = subject.from === undefined ? BUDGET : SHARED_BUDGET;
+  const add = (group: readonly MessageSpan[], budget = usual): boolean => {
     const all = [...new Set([...front, ...group])];
-    const fits = all.length <= budget.arrows && countCrossings(traceIndex, all) <= budget.crossings;
+    const fits =
+      all.length === front.size ||
+      (all.length <= budget.arrows &&
+        countPasses(traceIndex, all) <= budget.passes &&
+        countCrossings(traceIndex, all) <= budget.crossings);
     if (fits) for (const message of group) front.add(message);
     return fits;
   };
@@ -115,6 +122,8 @@ function select(
 interface Budget {
   readonly arrows: number;
   readonly crossings: number;
+  /** An arrow that passes a lane may strike the text on it. */
+  readonly passes: number;
 }
 
 /** Returns the messages that led to these, the nearest first, as far back as the window goes. */

@@ -10,6 +10,7 @@ import { findFirst } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { getDrawings } from '../../../model/figure/drawings.ts';
+import { isStruckInFrame } from '../arrow-layout.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import { eventsOfKind } from '../dots.ts';
 
@@ -23,6 +24,8 @@ const MAX_NOTES = 60;
 const MAX_LENGTH = 32;
 /** Distances from the lane's edge to a label's centre, in pixels. A negative one is above it. */
 const OFFSETS = [-11, 11, -25, 25];
+
+const ALIGNS = ['center', 'left', 'right'] as const;
 
 const cache = new WeakMap<Trace, readonly number[]>();
 
@@ -42,12 +45,14 @@ export const notes = {
       const row = plot.rowOf(event);
       if (!row || row.folded) return [];
       const [text, color] = describeNote(trace.event(event));
-      const label = findFirst(OFFSETS, (offset) => {
-        const y = row.y + Math.sign(offset) * row.half + offset;
-        return findFirst(['center', 'left', 'right'] as const, (align) =>
-          placer.place(shorten(text, MAX_LENGTH), 'words', { x: plot.xOf(event), y, align }),
-        );
+      const spots = OFFSETS.flatMap((offset) => {
+        const place = { x: plot.xOf(event), y: row.y + Math.sign(offset) * row.half + offset };
+        return ALIGNS.map((align): Label => ({ text: shorten(text, MAX_LENGTH), ...place, align }));
       });
+      const clear = spots.filter((spot) => !isStruckInFrame(drawing, spot, 'words'));
+      const label = findFirst([...clear, ...spots], (spot) =>
+        placer.place(spot.text, 'words', spot),
+      );
       return label ? { label, color, weight: getEmphasis(drawing, event) } : [];
     });
   },
