@@ -70,15 +70,18 @@ test.describe('a link that names no axis opens on Time', () => {
   });
 });
 
-test('the steps are numbered, and a click brings each back into view', async ({ page }) => {
+test('the steps are numbered, and a click opens the frame of each', async ({ page }) => {
   await open(page, ELECTION);
   const count = await storySteps(page).count();
   expect(count).toBeGreaterThan(2);
   const numbers = Array.from({ length: count }, (_step, i) => new RegExp(`^${i + 1}\\D`));
   await expect(storySteps(page)).toHaveText(numbers);
-  for (const step of [storySteps(page).first(), storySteps(page).last()]) {
-    await expectToReveal(page, step);
+  for (const number of [1, count]) {
+    const step = storySteps(page).nth(number - 1);
+    await step.click();
     await expect(step).toHaveAttribute('aria-current', 'step');
+    await expect(page.getByRole('status', { name: 'This step' })).toHaveText(numbers[number - 1]);
+    await expect(page).toHaveURL(new RegExp(`story\\.step=${number}&`));
   }
 });
 

@@ -157,7 +157,7 @@ test('the search is kept if the user leaves before the URL is updated', async ({
 test('an unknown theme shows a notice and all lessons', async ({ page }) => {
   await open(page, '#/?theme=nix');
   await expect(page.getByRole('status').filter({ hasText: 'Unknown theme “nix”' })).toBeVisible();
-  await expect(topic(page)).toHaveValue('');
+  await expect(topic(page)).toBeHidden();
   await expect(page.getByRole('link', { name: 'A counter' })).toBeVisible();
 });
 

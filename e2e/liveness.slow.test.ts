@@ -43,7 +43,7 @@ test('the duelling proposers are found and shown as a lasso', async ({ page }) =
   await section.getByRole('link', { name: 'Open the lasso as a run' }).click();
   await expect(verdict(page, 'Livelock')).toBeVisible();
   await expect(page.getByRole('img', { name: `Livelock: ${DUEL}` })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'loop of a livelock' })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('loop of a livelock');
   await expect(
     page.getByRole('option', { name: /26.*The loop of the livelock begins/ }),
   ).toBeAttached();

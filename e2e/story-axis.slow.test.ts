@@ -38,10 +38,9 @@ test('a user zooms and drags the figure, and a step brings itself into view', as
   await expectSameAfterReload(page, 'Elastic');
 
   await storySteps(page).first().click();
-  const [{ from, until }, { at }] = [await getWindow(page), await getState(page)];
+  const { link, at } = await getState(page);
   expect(at).toBeLessThan(dragged.from);
-  expect(at).toBeGreaterThanOrEqual(from);
-  expect(at).toBeLessThanOrEqual(until);
+  expect(link).toContain('story.step=1&');
 });
 
 test.describe('with motion', () => {

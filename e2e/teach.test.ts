@@ -8,7 +8,7 @@ import { waitForIdle, open, verdict } from './page-actions.ts';
 
 test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/teach');
-  await page.getByRole('link', { name: 'Distributed systems in fourteen weeks' }).click();
+  await page.getByRole('link', { name: 'a course built around real systems' }).click();
   await expect(page.getByRole('heading', { name: '1. Order and time' })).toBeVisible();
   await expect(page.getByRole('link', { name: 'A follower too far behind' })).toBeVisible();
   await page.getByRole('button', { name: 'Copy and edit' }).click();

@@ -43,7 +43,9 @@ test('the next-verdict key shows the witness', async ({ page }) => {
 
 test('a request executed twice is drawn as one thread before it is selected', async ({ page }) => {
   await open(page, VIOLATED);
-  await legend(page, 'request path').click();
+  await expect(legend(page, 'request path')).toBeVisible();
+  await page.getByRole('button', { name: 'Legend', exact: true }).click();
+  await page.getByRole('button', { name: 'request path: go to next' }).click();
   await expect(inspector(page)).toContainText(
     'A#1 was sent once, duplicated once in flight, executed twice, replied to twice',
   );

@@ -3,7 +3,7 @@
  * stored on this device for the next visit.
  */
 import { CARDS } from '../../scenarios/cards.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { LocatedBeat, RunPayload } from '../../sim-core/run/display-run.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
 import { startsWithQuestion } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
@@ -169,6 +169,9 @@ export function applyCourseHiding(shown: RunPayload): RunPayload {
   const unclaimed = variants.map(({ kind: _kind, ...variant }) => ({ ...variant, expect: {} }));
   return {
     ...withTextHidden,
+    beats: withTextHidden.beats.filter((beat: LocatedBeat) => {
+      return !beat.isAboutClaim || beat.authored !== undefined;
+    }),
     verdicts: [],
     solved: false,
     lesson: { ...withTextHidden.lesson, claims: [], variants: unclaimed },
@@ -177,7 +180,9 @@ export function applyCourseHiding(shown: RunPayload): RunPayload {
 
 /** Placeholders for a lesson's hidden explanations. */
 const HIDDEN_TEXT = {
-  beats: [{ text: 'This course hides the story. Work it out yourself.', event: 0 }],
+  beats: [
+    { text: 'This course hides the story. Work it out yourself.', event: 0, showsRace: true },
+  ],
   lesson: {
     text: ['This course leaves the explanation to you and your teacher.'],
     advice: 'Write down your own advice first.',

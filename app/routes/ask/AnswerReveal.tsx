@@ -24,6 +24,7 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
   if (toggled && toggled.run !== run) setToggled(null);
   const isOpen = toggled?.isOpen ?? opensItself;
   const isCorrect = given && isCorrectAnswer(question, given.picked);
+  const firstAnswer = given?.firstPicked?.map((choice) => question.choices[choice]?.text ?? '?');
   return (
     <section className={styles['head']} aria-label="What happened">
       <div className={styles['line']}>
@@ -43,6 +44,11 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
       </div>
       <div className={styles['unfolded']}>
         {isOpen && <MarkedQuestion asking={asking} mode={mode} />}
+        {firstAnswer && (
+          <p>
+            <strong>Your first answer counts:</strong> <Prose text={firstAnswer.join('; ')} />
+          </p>
+        )}
         {given && <AnswersNotice />}
       </div>
     </section>
@@ -51,7 +57,6 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
 
 function MarkedQuestion({ asking, mode }: Omit<StageProps, 'run'>) {
   const { question, given } = asking;
-  const firstAnswer = given?.firstPicked?.map((choice) => question.choices[choice]?.text ?? '?');
   return (
     <div className={answerStyles['answer']}>
       <div className={answerStyles['title']}>
@@ -61,11 +66,6 @@ function MarkedQuestion({ asking, mode }: Omit<StageProps, 'run'>) {
         {!given && mode === 'whole' && <SkipSwitch />}
       </div>
       <MarkedChoices asking={asking} />
-      {firstAnswer && (
-        <p>
-          <strong>Your first answer counts:</strong> <Prose text={firstAnswer.join('; ')} />
-        </p>
-      )}
     </div>
   );
 }
