@@ -64,6 +64,7 @@ test.describe('on a short screen', () => {
     await page.goto(link);
     await waitForIdle(page);
     await expect(currentStep(page)).toBeInViewport({ ratio: 1 });
+    await dockInspector(page);
     await page.keyboard.press('Home');
     for (let presses = 0; presses < 120; presses++) await page.keyboard.press('ArrowRight');
     await expect(currentStep(page)).toBeInViewport({ ratio: 1 });
