@@ -82,10 +82,7 @@ function reportValid(
   };
 }
 
-/**
- * Reports a violation: "A read nothing, B read nothing: no order that respects each client’s
- * program order gets further than …".
- */
+/** Reports a violation with one longest order. Others may be as long, and stop elsewhere. */
 function reportViolation(
   model: AnyModel,
   longest: readonly StuckOrder[],
@@ -96,7 +93,7 @@ function reportViolation(
   const blocked = next.map((operation) => describePast(model, operation)).join(', ');
   const noOrder = 'no order that respects each client’s program order';
   const progress = last
-    ? `gets further than ${describeWithClient(model, last)}`
+    ? `explains every response. A longest one ends with ${describeWithClient(model, last)}`
     : 'can begin with any of these';
   const witness = buildWitness([...order.slice(-MAX_HIGHLIGHTED), ...next]);
   return {

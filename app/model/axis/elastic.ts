@@ -15,10 +15,10 @@ import type { TimeView } from './view.ts';
 export interface Demand extends TimeView {
   readonly width: number;
   /**
-   * When space is short, text shrinks first, then ordinary messages, then key marks. A fixed demand
-   * neither shrinks nor grows.
+   * When space is short, text shrinks first, then messages, then key marks and margins. A fixed
+   * demand neither shrinks nor grows.
    */
-  readonly rank: 'fixed' | 'key' | 'message' | 'text';
+  readonly rank: 'fixed' | 'key' | 'margin' | 'message' | 'text';
 }
 
 export interface ElasticProblem {
@@ -130,7 +130,7 @@ function widenGaps(
 function scaleDemand({ width, rank }: Demand, ease: number): number {
   if (rank === 'fixed') return width;
   if (rank === 'text') return width * Math.min(ease * ease, 1 + (ease - 1) / 3);
-  return width * (rank === 'key' && ease < 1 ? ease ** 0.3 : ease);
+  return width * (rank !== 'message' && ease < 1 ? ease ** 0.3 : ease);
 }
 
 /** Returns the largest number up to `max` that fits, by bisection. */

@@ -88,7 +88,7 @@ function findCompressed({ x, y }: PiecewiseLine, rates: Float64Array, plan: Stor
   if (demands.some(({ rank }) => rank === 'fixed')) return [];
   const demandRates = demands
     .filter(({ from, until }) => window.from <= from && from < until && until <= window.until)
-    .filter(({ rank }) => rank !== 'text')
+    .filter(({ rank }) => rank === 'key' || rank === 'message')
     .map(({ from, until }) => (until - from) / (interpolate(x, y, until) - interpolate(x, y, from)))
     .sort((a, b) => a - b);
   // Waits and the distances between steps are demands too, and slower than most messages.

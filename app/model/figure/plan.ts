@@ -138,6 +138,10 @@ function selectArrows(
     ...steps.flatMap((step) => findStepMessages(traceIndex, step)),
     ...events.flatMap((event) => findKeyMessages(traceIndex, event)),
   ];
+  // A counterexample that delivers nothing is about the messages that it leaves in flight.
+  if (trace.data.isStepwise && keyMessages.length === 0) {
+    keyMessages.push(...traceIndex.spans.messages.slice(0, MAX_PLAIN_MESSAGES));
+  }
   // Without a story, the witness alone must explain the run, so its operations are shown whole.
   const operations = steps.length > 0 ? [] : traceIndex.spans.operations;
   const invocations = operations.filter(({ ended }) => events.includes(ended));

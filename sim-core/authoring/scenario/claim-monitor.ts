@@ -60,7 +60,7 @@ export class ClaimMonitor implements Monitor {
       if (!this.judgement) return holds(`${name} is true when the run ends.`, 1);
       const { duration } = claim.build.declaration;
       if (system.getTime() !== duration) return this.judgement;
-      const busy = `The run was still busy after ${duration / 1000} ms, which sim.duration sets.`;
+      const busy = `The run was cut off after ${duration / 1000} ms, which sim.duration sets.`;
       return {
         code: 'still-busy',
         ...this.judgement,

@@ -57,7 +57,7 @@ describe('a claim about the end of a run', () => {
       sim.atEnd('done', () => a.state.done);`);
     expect(getVerdict(protocol.run(), 'done').sentence).toBe(
       '“done” is false when the run ends: a.done = false. a is still sleeping. ' +
-        'The run was still busy after 2000 ms, which sim.duration sets.',
+        'The run was cut off after 2000 ms, which sim.duration sets.',
     );
   });
 });

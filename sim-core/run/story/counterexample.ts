@@ -28,7 +28,9 @@ export function tellSteps(
     const next = found[position + 1];
     const own = witness.findLast((one) => step.event <= one && one < (next?.event ?? Infinity));
     const isFault = isFaultStep(trace, step);
-    const decisive = isFault ? step.event : lasso ? undefined : own;
+    // The arrow's label already says what a step receives.
+    const hasNews = own !== undefined && !lasso && !['step', 'deliver'].includes(trace.kind(own));
+    const decisive = isFault ? step.event : hasNews ? own : undefined;
     const label = decisive === undefined ? undefined : describeEvent(trace, decisive)?.label;
     return { event: step.event, text: `${describeStepUntil(trace, step, next)}.`, label, isFault };
   });
@@ -45,7 +47,7 @@ export function tellSteps(
   const statement = stateVerdict(trace, verdict);
   const closing = { label: labelVerdict(trace, verdict), isAboutClaim: true };
   const isLater = goesOn && end >= (found[steps.length]?.event ?? Infinity);
-  if (last && !isLater) return beats.with(-1, { ...closing, ...addSentence(last, statement) });
+  if (last && !isLater) return beats.with(-1, { ...addSentence(last, statement), ...closing });
   return end < 0 ? beats : [...beats, { ...closing, event: end, text: statement }];
 }
 

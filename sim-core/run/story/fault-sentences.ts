@@ -100,7 +100,7 @@ function describeAction(fault: Fault): readonly [action: string, details?: strin
     case 'unclog':
       return [`release ${describeLinks(fault)}`, '', 'release messages'];
     case 'swizzle':
-      return ['clog the links', ` of ${formatList(fault.nodes)} in turn`];
+      return ['clog the links', ` of ${formatList(fault.nodes)}, in a random order`];
     case 'reset':
       return ['break the connection', ` between ${formatList(fault.between)}`];
     case 'weather':

@@ -71,6 +71,7 @@ function listKeyChanges({ differences, runs: { trace, edits } }: EditedTelling):
   const nodes = edits.map(({ event }) => trace.event(event)).flatMap((one) => [one.node, one.peer]);
   return [
     all.find(({ now }) => now.kind === 'result' && nodes.includes(now.event.node)),
+    changed.find(({ now }) => now.event.type === 'resigns'),
     changed.find(({ now, was }) => was !== undefined && isLeftOpen(now.event)),
     findFirstChange(differences, 'mark'),
     changed.findLast(({ now }) => now.kind === 'mark'),
@@ -88,7 +89,7 @@ function describeAbsences(differences: Differences, yours: string): string | nul
 }
 
 /**
- * States the most severe verdict, one that the edits change, and other violations. Returns those
+ * States the most severe verdict, those that the edits change, and other violations. Returns those
  * that end in the handler of an authored sentence, which then states them.
  */
 function tellVerdicts(edited: EditedTelling, worst?: TonedVerdict): TonedVerdict[] {
@@ -96,14 +97,14 @@ function tellVerdicts(edited: EditedTelling, worst?: TonedVerdict): TonedVerdict
   const { trace, verdicts, draft } = telling;
   const findFormer = (now: TonedVerdict) => former.find(({ claim }) => claim === now.claim);
   const hasTurned = (now: TonedVerdict) => (findFormer(now) ?? now).outcome !== now.outcome;
-  const turned = verdicts.find((one) => one !== worst && hasTurned(one));
+  const turned = verdicts.filter(hasTurned);
   const violations = verdicts.filter((one) => one.outcome === 'violated' && isNotable(one));
   const others = violations.filter((one, place) => {
     const isAlike = ({ sentence, witness }: TonedVerdict) =>
       sentence === one.sentence || witness.at(-1) === one.witness.at(-1);
     return one.witness.length > 0 && violations.findIndex(isAlike) === place;
   });
-  const chosen = [...new Set([worst, turned, ...others])].filter((one) => one !== undefined);
+  const chosen = [...new Set([worst, ...turned, ...others])].filter((one) => one !== undefined);
   const covered: TonedVerdict[] = [];
   for (const now of chosen.slice(0, MAX_VERDICTS)) {
     if (isAuthored(matched, now) || (now !== worst && draft.length >= MAX_STEPS - 1)) continue;

@@ -59,8 +59,9 @@ export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict,
     return `Without ${yours}, the verdict on “${name}” is different.`;
   if (now.outcome === 'unknown') return `Without ${yours}, the claim is violated.`;
   const happened = getOwn(trace.data.guide?.happened ?? {}, was.claim);
+  // The edit may only have put the run outside the claim's premise, so this speaks of the verdict.
   return happened !== undefined || was.kind === 'never'
-    ? `With ${yours}, this no longer happens: “${happened ?? name}”.`
+    ? `With ${yours}, the checker no longer reports “${happened ?? name}”.`
     : `With ${yours}, the claim “${name}” is no longer violated.`;
 }
 

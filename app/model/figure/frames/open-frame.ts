@@ -29,8 +29,8 @@ interface FramedRun extends FigureSource {
   readonly lesson?: { readonly picture?: DiagramOptions };
 }
 
-/** Pixels before the first event, and after the last one, where the lanes show the final values. */
-const MARGIN_WIDTH = { before: 24, after: 70 } as const;
+/** Pixels before the first event, and after the last for final values and messages in flight. */
+const MARGIN_WIDTH = { before: 24, after: 70, afterSend: 170 } as const;
 /** The margins take almost no time, so that they hold no other event. In microseconds. */
 const MARGIN = { before: 0.75, after: 1 } as const;
 const FAINT_WIDTH = 10;
@@ -75,8 +75,15 @@ function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly 
     new Set(messages.map(({ sent }) => sent));
   const arrows = timeArrows(traceIndex, front, getTime);
   const marked = [...steps.map(({ event }) => event), ...evidence].map(getTime);
+  const isSending = front.length > 0 && front.every(({ until }) => until < 0);
+  const after = isSending ? MARGIN_WIDTH.afterSend : MARGIN_WIDTH.after;
   const demands: Demand[] = [
-    ...demandForArrows(trace, arrows, toSends(key), story),
+    ...demandForArrows(
+      trace,
+      arrows.filter(({ from }) => from < story.until),
+      toSends(key),
+      story,
+    ),
     ...demandForSteps(traceIndex, marked, story),
     ...demandForLaneText(traceIndex, options, story),
     ...demandForDrawings(trace, story),
@@ -84,8 +91,8 @@ function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly 
       return { from: arrow.from, until: arrow.until, width: FAINT_WIDTH, rank: 'message' };
     }),
     ...demandForExchange(arrows, story),
-    { from: window.from, until: story.from, width: MARGIN_WIDTH.before, rank: 'key' },
-    { from: story.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'key' },
+    { from: window.from, until: story.from, width: MARGIN_WIDTH.before, rank: 'margin' },
+    { from: story.until, until: window.until, width: after, rank: 'margin' },
   ];
   return {
     steps,

@@ -63,7 +63,8 @@ export function selectMessages(traceIndex: TraceIndex, subject: FrameSubject): M
 }
 
 /** Returns the messages of the steps and of the evidence, the most direct first. */
-function listRequired(traceIndex: TraceIndex, { steps, evidence }: FrameSubject): MessageSpan[] {
+function listRequired(traceIndex: TraceIndex, subject: FrameSubject): MessageSpan[] {
+  const { steps, evidence, past } = subject;
   const { trace, spans, spanByEvent } = traceIndex;
   const events = [...steps.map(({ event }) => event).reverse(), ...evidence];
   const direct = events.flatMap((event) => findKeyMessages(traceIndex, event).slice(0, 1));
@@ -74,7 +75,9 @@ function listRequired(traceIndex: TraceIndex, { steps, evidence }: FrameSubject)
   const received = steps.flatMap(({ event }) => {
     return spans.messages[spanByEvent[findHandlerStart(trace, event)] ?? -1] ?? [];
   });
-  return [...new Set([...direct, ...received, ...named, ...sent])];
+  // A counterexample is minimal, so each of its messages matters.
+  const minimal = trace.data.isStepwise ? spans.messages.filter((one) => one.sent > past) : [];
+  return [...new Set([...direct, ...received, ...named, ...sent, ...minimal])];
 }
 
 function select(
@@ -111,6 +114,9 @@ function select(
   ];
   const isComplete = add(withCauses(recent));
   if (!isComplete) {
+    // A compared run may have no step of its own in this frame.
+    if (front.size === 0)
+      for (const one of recent.toSorted(bySendDescending)) add(withCauses([one]));
     for (const group of listRelated(traceIndex, [...front], recent)) add(withCauses(group));
   }
   const earlier = others.filter(isPast);
@@ -181,6 +187,10 @@ function listRelated(
   ];
   const senders = new Set(drawn.map(({ sent }) => trace.cause(sent)));
   const siblings = candidates.filter(({ sent }) => senders.has(trace.cause(sent)));
-  const lost = candidates.filter(({ fate }) => fate === 'lost').sort((a, b) => b.sent - a.sent);
+  const lost = candidates.filter(({ fate }) => fate === 'lost').sort(bySendDescending);
   return [...[...drawn, ...siblings].map(withEffects), ...lost.slice(0, 3).map((one) => [one])];
+}
+
+function bySendDescending(a: MessageSpan, b: MessageSpan): number {
+  return b.sent - a.sent;
 }

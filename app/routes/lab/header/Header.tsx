@@ -58,7 +58,7 @@ export function Header({ run }: { readonly run: OpenRun }) {
         <ChangesChip run={run} />
         <Replayed />
         <VerdictChip run={run} />
-        {!isChallenge && <ShowBugButton run={run} />}
+        {!isChallenge && run.spec.interventions.length === 0 && <ShowBugButton run={run} />}
       </div>
       <AfterDiagram>
         <Help />
