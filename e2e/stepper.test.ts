@@ -5,7 +5,8 @@ import { open } from './page-actions.ts';
 
 /** The leader, S4, crashes soon after its election. */
 const CRASH =
-  '#/raft/election?variant=five&seed=3&x=2.i65WSixRsjIyNDUxNddRSslXslJKSyzNKVHSgdJW1Up5-SmpQPFgE6BgSWUBiJ1clFicoVRbGwsA';
+  '#/raft/election?variant=five&seed=3' +
+  '&x=2.i65WSixRsjIyNDUxNddRSslXslJKSyzNKVHSgdJW1Up5-SmpQPFgE6BgSWUBiJ1clFicoVRbGwsA';
 
 test('a crashed leader’s successor is a step', { tag: '@smoke' }, async ({ page }) => {
   await open(page, CRASH);

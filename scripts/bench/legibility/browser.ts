@@ -26,7 +26,7 @@ export function benchLegibility(browser: Browser, seed: number): Promise<Figures
 }
 
 /** The screens share a page, because a new one costs two CPU seconds. */
-export async function* scoreScreens(
+async function* scoreScreens(
   browser: Browser,
   home: string,
   screens: readonly Screen[],
