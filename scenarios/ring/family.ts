@@ -26,7 +26,7 @@ export const FAMILY: Family = {
       facts: {
         'believes the ring is stopped': 'is stopped for a resize',
         'believes the ring is running': 'returns to normal operation',
-        'believes members': 'adopts the member list {value}',
+        'believes members': 'starts to work with the member list {value}',
         'believes sync_to': '',
       },
     },
@@ -102,7 +102,7 @@ export const FAMILY: Family = {
       'two-member-lists-at-work': 'Two members used different lists',
       'master-believes-all-is-well': 'The Master did not notice that a member had stopped',
       'executed-twice': 'A job was run twice',
-      'ring-stopped-for-ever': 'The whole ring stopped and never resumed',
+      'ring-stopped-for-ever': 'The ring got stuck',
       'living-member-dropped': 'A live member was declared dead',
       'two-masters': 'Two Masters acted at once',
       'sync_to-below-done': 'The new list reassigned a job that had already run',
