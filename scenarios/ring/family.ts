@@ -26,7 +26,7 @@ export const FAMILY: Family = {
       facts: {
         'believes the ring is stopped': 'is stopped for a resize',
         'believes the ring is running': 'returns to normal operation',
-        'believes members': 'starts to work with the member list {value}',
+        'believes members': 'regards the ring as running, with the members {value}',
         'believes sync_to': '',
       },
     },
