@@ -25,7 +25,7 @@ const WINDOWS = [
   { width: 390, height: 844 },
 ];
 
-test('the diagram has 60% of the window, and the legend has one row', async ({ page }) => {
+test('the diagram has most of the window, and the legend has one row', async ({ page }) => {
   await open(page, CROWDED);
   for (const size of WINDOWS) {
     await page.setViewportSize(size);

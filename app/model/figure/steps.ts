@@ -31,6 +31,9 @@ export function listSteps(run: StepSource): readonly Step[] {
     .flatMap(({ witness }) => witness.slice(-1))
     // A witness may end where a partition heals, which is not the harm.
     .filter((event) => run.trace.lane(event) >= 0);
+  const hasOnlyLiveness = run.verdicts.every(({ tone, kind }) => {
+    return tone !== 'violated' || kind === 'eventually';
+  });
   return run.beats
     .filter(({ event }) => event >= 0)
     .sort((a, b) => a.event - b.event)
@@ -43,7 +46,9 @@ export function listSteps(run: StepSource): readonly Step[] {
       const isHarm =
         violations.includes(beat.event) ||
         (run.trace.data.isStepwise === true && beat.isAboutClaim === true && violations.length > 0);
-      const isViolation = isHarm && next?.event !== beat.event && !isCause;
+      // The witness of something that never happens is no harm in itself.
+      const isBystander = !beat.isAboutClaim && beat.authored === undefined && hasOnlyLiveness;
+      const isViolation = isHarm && !isBystander && next?.event !== beat.event && !isCause;
       return { ...beat, number: i + 1, isViolation };
     });
 }

@@ -97,7 +97,7 @@ export const bars = {
     {
       kind: 'to come',
       label: 'call pending',
-      swatch: [{ path: 'M25 2H1v10h24', color: 'ok', fill: 'okSoft' }],
+      swatch: [{ path: 'M25 2H1v10h24', color: 'soft', fill: 'paper' }],
       isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'to come'),
     },
     {
@@ -338,7 +338,7 @@ const OUTCOMES = {
   ok: { line: 'ok', fill: 'okSoft', dash: [] },
   fail: { line: 'fail', fill: 'failSoft', dash: [4, 2] },
   info: { line: 'unknown', fill: 'unknownSoft', dash: [] },
-  'to come': { line: 'ok', fill: 'okSoft', dash: [] },
+  'to come': { line: 'soft', fill: 'paper', dash: [] },
 } as const;
 
 function paintBar(brush: Brush, bar: BarMark, palette: Palette): void {
@@ -352,6 +352,16 @@ function paintBar(brush: Brush, bar: BarMark, palette: Palette): void {
     // Leave the right side open, because the end is unknown.
     const torn = ragged.length - 2;
     strokePath(brush, [...ragged.slice(torn), ...ragged.slice(0, 2)], pen);
+  } else if (bar.outcome === 'to come') {
+    const { left, right, top, bottom } = bar;
+    const open = [
+      { x: right, y: top },
+      { x: left, y: top },
+      { x: left, y: bottom },
+      { x: right, y: bottom },
+    ];
+    fillBox(brush, bar, palette[fill]);
+    strokePath(brush, open, pen);
   } else {
     fillBox(brush, bar, palette[fill], radius);
     strokeBox(brush, bar, pen, radius);

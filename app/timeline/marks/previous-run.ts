@@ -36,7 +36,13 @@ export const previousRun = {
       plot,
       previousRun,
     );
-    const mark = { arrows: layout.arrows(), bars: layout.bars(), dots: layout.dots() };
+    // A figure has room only for the first differences. The other axes show them all.
+    const most = plot.timeScale.axis === 'story' ? MAX_IN_FIGURE : Infinity;
+    const all = layout.arrows();
+    const arrows =
+      all.length > most ? all.toSorted((a, b) => a.points[0]!.x - b.points[0]!.x) : all;
+    const dots = layout.dots().slice(0, 2 * most);
+    const mark = { arrows: arrows.slice(0, most), bars: layout.bars(), dots };
     return mark.arrows.length + mark.bars.length + mark.dots.length > 0 ? mark : null;
   },
 
@@ -75,6 +81,7 @@ export const previousRun = {
 
 /** Maximum number of arrows and of bars. The longest are kept. */
 const MAX_MARKS = 250;
+const MAX_IN_FIGURE = 8;
 /** Fraction of the path that is drawn for a lost message. */
 const LOST_FRACTION = 0.82;
 
@@ -109,7 +116,8 @@ class PreviousRunLayout {
 
   arrows(): PreviousRunMark['arrows'] {
     const { traceIndex, plot } = this;
-    const { trace, spans, messages } = traceIndex;
+    const { trace, spans } = traceIndex;
+    const messages = plot.timeScale.axis === 'story' ? traceIndex.significant : traceIndex.messages;
     const { left, right } = plot.area;
     return messages.longest(plot.visible, MAX_MARKS).flatMap((number) => {
       const message = spans.messages[number];

@@ -4,6 +4,7 @@ import { boxAround, crossesBox, distance, overlaps, towards } from '../../model/
 import type { Box, Label, Point, Polyline } from '../../model/canvas/geometry.ts';
 import { FONT_SIZE, measureEms } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
+import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getArrowLayout } from './arrow-layout.ts';
 import { STEP_RADIUS, steps, type StepMark } from './steps.ts';
@@ -46,6 +47,7 @@ export const captions = {
 const PADDING = { x: 6, y: 2 } as const;
 /** Costs of a position, in pixels of distance from the disc. */
 const COST = { crossing: 55, keyCrossing: 85, secondLine: 9, smaller: 22, max: 520 } as const;
+const FRAME_FACTOR = 4;
 /** A card further than this from its disc repeats the step's number. */
 const MAX_NEAR = 54;
 /** Vertical distances from the disc's centre to the card's near edge. */
@@ -142,8 +144,11 @@ function priceObstacles(drawing: Drawing, box: Box, disc: StepMark): number {
     return Infinity;
   }
   const passed = rows.filter(({ y }) => (y - disc.anchor.y) * (y - box.top) < 0).length;
+  // A frame has the step's sentence below it, so its caption may move further away.
+  const factor = getFigure(drawing.traceIndex.trace)?.frame ? FRAME_FACTOR : 1;
   return getArrowLayout(drawing).front.reduce((sum, { points, isKey }) => {
-    return sum + (crossesBox(points, box) ? (isKey ? COST.keyCrossing : COST.crossing) : 0);
+    const cost = factor * (isKey ? COST.keyCrossing : COST.crossing);
+    return sum + (crossesBox(points, box) ? cost : 0);
   }, passed * COST.keyCrossing);
 }
 

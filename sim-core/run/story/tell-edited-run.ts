@@ -123,9 +123,16 @@ function tellVerdicts(edited: EditedTelling, worst?: TonedVerdict): TonedVerdict
   return covered;
 }
 
-/** A verdict about a call that never returns is stated where the story says that it is open. */
+/**
+ * A verdict about a call that never returns is stated where the story says that it is open. One
+ * about something else that never happens is stated at the end, not at an unrelated result.
+ */
 function postpone({ telling: { trace, draft } }: EditedTelling, verdict: TonedVerdict) {
   const last = verdict.witness.at(-1) ?? -1;
+  const isAtResult = last >= 0 && trace.kind(last) === 'end' && trace.why(last) === 'ok';
+  if (isAtResult && verdict.kind === 'eventually' && verdict.outcome === 'violated') {
+    return { ...verdict, witness: [trace.length - 1] };
+  }
   if (last < 0 || trace.kind(last) !== 'begin') return verdict;
   const { node, n } = trace.event(last);
   const ends = draft.list().map(({ event }) => trace.event(event));

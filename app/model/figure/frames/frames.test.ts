@@ -69,3 +69,23 @@ it('lets the first steps of a long story share frames', () => {
   expect(groupEvenly([1, 2, 3, 4, 5, 6], 4)).toEqual([[1, 2], [3, 4], [5], [6]]);
   expect(groupEvenly([1, 2], 4)).toEqual([[1], [2]]);
 });
+
+it('draws every acknowledgement that a drawn commit waited for', () => {
+  const run = open('raft/leader-in-the-minority', 'keeps-on', 1);
+  const replies = getFrames(run).flatMap((frame) => {
+    const { trace, spans, view } = openFrame(run, frame);
+    const { near, frame: focus } = getFigure(trace);
+    const drawn = spans.messages.filter(({ sent }) => near.has(sent) || focus.faint.has(sent));
+    const isAck = ({ sent }) => trace.type(sent) === 'AppendEntriesReply';
+    const acks = (reply) => drawn.filter((one) => isAck(one) && one.until < reply.sent);
+    return drawn
+      .filter(
+        ({ sent }) => trace.type(sent) === 'ClientReply' && trace.at(sent) > view.from + 10_000,
+      )
+      .filter(({ sent }) => trace.event(sent).text.includes('OK'))
+      .map((reply) => new Set(acks(reply).map(({ sent }) => trace.lane(sent))).size);
+  });
+  expect(replies.length).toBeGreaterThan(0);
+  // The leader and two followers are a majority of five.
+  expect(Math.min(...replies)).toBeGreaterThanOrEqual(2);
+});

@@ -138,12 +138,14 @@ function listCausesIn(
   messages: Iterable<MessageSpan>,
   isInWindow: (message: MessageSpan) => boolean,
 ): MessageSpan[] {
-  const { trace, spans } = traceIndex;
+  const { trace } = traceIndex;
   const found = new Set(messages);
   const given = found.size;
   for (const { sent } of found) {
-    const cause = spans.messages[findMessageBehind(traceIndex, trace.cause(sent))];
-    if (cause && isInWindow(cause)) found.add(cause);
+    // The last reply of a quorum is the trigger, but the earlier replies are causes too.
+    for (const cause of findKeyMessages(traceIndex, trace.cause(sent))) {
+      if (isInWindow(cause)) found.add(cause);
+    }
   }
   return [...found].slice(given);
 }
