@@ -37,9 +37,7 @@ test('a failing run is shrunk, and its fix model-checked', async ({ page }) => {
 
   await shortest.getByRole('link', { name: 'Open as a run' }).click();
   await waitForIdle(page);
-  await expect(
-    verdict(page, 'The handler was called before all workers had replied'),
-  ).toBeVisible();
+  await expect(verdict(page, 'The handler was called without every worker’s reply')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Witness' })).toBeVisible();
   // Leaving Explore terminates its Web Workers. Only the lab's remains.
   await expect.poll(() => countSimulationWorkers(page)).toBeLessThanOrEqual(1);

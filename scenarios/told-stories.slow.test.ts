@@ -162,7 +162,7 @@ describe('the consequences', () => {
     const edits = [faultAt(26.17, crash('process')), faultAt(36.17, restart('process'))];
     expect(show(run, ...edits).beats.at(-1)).toMatchObject({
       text: expect.stringContaining('A has waited for lock since 58.975 ms'),
-      label: 'The lock was never released',
+      label: 'A thread was left waiting for the lock',
     });
   });
 

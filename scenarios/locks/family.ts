@@ -81,7 +81,7 @@ export const FAMILY: Family = {
     },
     happened: {
       'waits-for-itself': 'A thread waited for itself',
-      'others-wait-for-ever': 'The lock was never released',
+      'others-wait-for-ever': 'A thread was left waiting for the lock',
       'half-a-file-read': 'A reader saw a half-written file',
       'writer-starves': 'Readers repeatedly overtook a writer',
       'reader-starves': 'Writers repeatedly overtook a reader',

@@ -15,7 +15,7 @@ it.each([
 
 it('a run ends although P would greet a crashed subscriber forever', () => {
   expect(judge('slow-joiner hello', faultAt(1, crash('B')))).toEqual({
-    'publishing-begins': 'Nothing was published.',
+    'publishing-begins': 'No number was published.',
   });
 });
 

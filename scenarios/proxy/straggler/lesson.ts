@@ -101,7 +101,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
-          text: 'Two workers have replied. The master has finished round 1 and starts round 2.',
+          text: 'The master has two replies. It has finished round 1 and starts round 2.',
           label: '2 of 3 replies end round 1',
           looksBeyond: true,
         },
@@ -152,7 +152,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'on_update_1' },
-          text: 'Two workers have replied, which ends round 1.',
+          text: 'The master has two replies, which ends round 1.',
           label: '2 of 3 replies end round 1',
         },
         {

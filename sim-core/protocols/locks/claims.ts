@@ -95,7 +95,7 @@ export function everyThreadEnds(): Claim {
           const witness = [begun, ...(crash === undefined ? [] : [crash])];
           const why = crash === undefined ? '' : ': its process crashed';
           const premises = done + open.size;
-          return judgeMissingEvent(`${name} never finished its turn${why}.`, run, {
+          return judgeMissingEvent(`${name} began a turn and never finished it${why}.`, run, {
             witness,
             premises,
           });

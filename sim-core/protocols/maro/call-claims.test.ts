@@ -98,7 +98,7 @@ it('names the worker that had to wait for another', () => {
   const next = begins('M', 'send', 'W2', 'M#2');
   const result = judgeEvents(claim, [...sends, ends('M', 'send', 'M#1'), next]);
   expect(result).toMatchObject({ outcome: 'violated', witness: [2, 3] });
-  expect(result.sentence).toBe('W2 got its task only after W1 had replied.');
+  expect(result.sentence).toBe('The send to W2 began only after W1 had replied.');
   expect(outcome(claim, begins('M', 'scatter', 'W1 W2', 'M#1'))).toBe('holds');
 });
 

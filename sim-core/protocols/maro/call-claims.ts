@@ -105,7 +105,11 @@ export function waitsForTheDead(): Claim {
         });
         if (!lost) continue;
         const peer = describeDeadPeer(lost[0], dead);
-        const sentence = `${describeCall(call)} waits for a reply from ${peer}.`;
+        const state =
+          named.length === 0
+            ? `is still waiting, and ${lost[0]} has died`
+            : `waits for a reply from ${peer}`;
+        const sentence = `${describeCall(call)} ${state}.`;
         const witness = toWitness([call.begun, lost[1]]);
         return run.cut ? unknown(sentence, witness) : violated(sentence, witness, length);
       }
@@ -193,7 +197,7 @@ export function ackTakenForTheResult(): Claim {
         if (call.request === '' || work?.outcome === 'ok') return null;
         const workStatus = work
           ? `the work ${work.ended < 0 ? 'is still in progress' : 'was lost in a crash'}`
-          : 'no work has started';
+          : 'the work has not started';
         const sentence = `${describeCall(call)} has returned, but ${workStatus}.`;
         return violated(sentence, [...(work ? [work.begun] : []), event.index]);
       },
@@ -215,7 +219,7 @@ export function waitsForItsTurn(master: NodeId): Claim {
       if (!work) return holds('No worker got a task.', 0);
       return holds('No worker had to wait for another one’s reply.', 1);
     }
-    const sentence = `${next.key} got its task only after ${first.key} had replied.`;
+    const sentence = `The send to ${next.key} began only after ${first.key} had replied.`;
     return violated(sentence, [first.ended, next.begun], sends.length);
   });
 }
@@ -233,7 +237,7 @@ export function goesOnAtOnce(master: NodeId): Claim {
     }
     if (read && read.begun < masterWork.begun) {
       return violated(
-        `${master} started its own work only after it got a reply.`,
+        `${master} started its own work only after ${read.node} had read the message.`,
         [read.begun, masterWork.begun],
         1,
       );
@@ -269,9 +273,8 @@ export function allAsk(nodes: readonly NodeId[]): Claim {
     const witness = toWitness(nodes.flatMap((name) => findRequest(name)?.begun ?? []));
     if (silent.length === 0)
       return holds(`${formatList(nodes)} sent a request.`, nodes.length, witness);
-    return judgeMissingEvent(`${formatList(silent)} never began to wait for a reply.`, run, {
-      witness,
-    });
+    const sentence = `${formatList(silent)} never began a blocking send or broadcast.`;
+    return judgeMissingEvent(sentence, run, { witness });
   });
 }
 

@@ -110,7 +110,7 @@ it('names the workers that missed a broadcast', () => {
   const says = event('begin', { node: 'M', type: 'broadcast', data: { key: 'worker', args: {} } });
   expect(outcome(claim, says, works('W1', 'round 1'), works('W2', 'round 1'))).toBe('holds');
   expect(judgeEvents(claim, [says, works('W1', 'round 1')]).sentence).toBe(
-    'W2 did not get the broadcast.',
+    'W2 never handled the broadcast.',
   );
 });
 

@@ -220,7 +220,7 @@ export function workerIsOnline(workers: readonly NodeId[]): Claim {
       .flatMap((name) => listWork(calls, name))
       .find(({ outcome }) => outcome === 'ok');
     if (done) return holds(`${done.node} has done ${done.key}.`, 1, [done.ended]);
-    return judgeMissingEvent('No worker did anything.', run);
+    return judgeMissingEvent('No worker finished a task.', run);
   });
 }
 
@@ -243,7 +243,7 @@ export function broadcastIsMissed(workers: readonly NodeId[], task: string): Cla
         const all = living.length < workers.length ? 'All running workers' : 'All workers';
         return holds(`${all} got the broadcast.`, living.length, [broadcast.begun]);
       }
-      const sentence = `${formatList(missing)} did not get the broadcast.`;
+      const sentence = `${formatList(missing)} never handled the broadcast.`;
       return violated(sentence, [broadcast.begun], workers.length);
     }),
   );

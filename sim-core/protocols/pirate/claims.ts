@@ -177,9 +177,8 @@ export function jobGivenToADeadWorker(pool: Pool): Claim {
           }
           const { request, peer, index } = first;
           const gone = `The queue gave ${request} to a closed socket.`;
-          const sentence =
-            first === dropped ? gone : `${peer} was given ${request} but never read it.`;
-          return violated(sentence, [index]);
+          const replaced = `The queue gave ${request} to a socket that ${peer} has replaced.`;
+          return violated(first === dropped ? gone : replaced, [index]);
         },
       };
     },
@@ -224,7 +223,7 @@ export function workersWaitForever(pool: Pool): Claim {
           const jobs = `${count(given, 'job')} to its workers`;
           if (given > 0) return holds(`${since} and has given ${jobs}.`, received.length);
           const requests = count(received.length, 'request');
-          const sentence = `${since}. It then received ${requests}, but knows of no worker.`;
+          const sentence = `${since}. It then received ${requests}, but gave out no job.`;
           return violated(sentence, [restart.index, first.index], received.length);
         },
       };

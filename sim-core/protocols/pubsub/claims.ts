@@ -71,7 +71,7 @@ export function nothingLeftOut(subscribers: readonly NodeId[]): Claim {
 export function publishingBegins(): Claim {
   return createDeliveryClaim(PUBLISHING_BEGINS, [], ({ published: [first] }, run) => {
     if (first) return holds(`${first.number} was published.`, 1, [first.event]);
-    return judgeMissingEvent('Nothing was published.', run, {
+    return judgeMissingEvent('No number was published.', run, {
       witness: [run.events - 1],
       premises: 1,
     });

@@ -64,7 +64,7 @@ export function rejectedSilently(): Claim {
             (a, b) => a - b,
           );
           return violated(
-            `${waiting.node} was rejected, but got neither an error nor a reply.`,
+            `${waiting.node} was rejected, but its program got neither an error nor a reply.`,
             witness,
           );
         },

@@ -24,7 +24,7 @@ describe('a short request', () => {
   it('violates the claim if it is late and another request ran first', () => {
     expect(judgeEvents(shortRequestsWait('B', 2), events)).toMatchObject({
       outcome: 'violated',
-      sentence: 'B waited 0.005 ms behind A#1.',
+      sentence: 'B’s call took 0.005 ms and waited behind A#1.',
       witness: [0, 5],
     });
     expect(judgeEvents(shortRequestsWait('B', 5), events)).toMatchObject({

@@ -56,7 +56,8 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
           ended++;
           const took = event.at - begun.at;
           if (took <= within || blocker === '') return;
-          const sentence = `${client} waited ${formatTime(took)} behind ${blocker}.`;
+          const duration = `${client}’s call took ${formatTime(took)}`;
+          const sentence = `${duration} and waited behind ${blocker}.`;
           violation ??= violated(sentence, [begun.index, event.index]);
         },
         verdict() {

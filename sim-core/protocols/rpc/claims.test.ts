@@ -52,13 +52,15 @@ describe('a verdict about clients', () => {
     expect(describeVerdict(clientGivesUp(), ...one, ...two)).toBe(
       '1 of 2 requests was abandoned, by B.',
     );
-    expect(describeVerdict(someAreAnswered(), ...one, ...two)).toBe('1 of 2 requests was served.');
+    expect(describeVerdict(someAreAnswered(), ...one, ...two)).toBe(
+      '1 of 2 requests was answered in time.',
+    );
     expect(describeVerdict(threeSendsAtMost())).toBe('No request was sent.');
   });
 
   it('reports when a waiting client called, and that it got no reply', () => {
     const events = [callBegins('A'), callBegins('B'), callEnds('B')];
-    const sentence = 'A made a request at 0 ms and is still waiting at 0.002 ms.';
+    const sentence = 'A’s call began at 0 ms and is still open at 0.002 ms.';
     expect(judgeEvents(waitsForever(), events)).toMatchObject({ outcome: 'violated', sentence });
     expect(judgeEvents(anotherIsServed('A'), events)).toMatchObject({
       outcome: 'violated',

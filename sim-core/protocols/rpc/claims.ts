@@ -96,8 +96,8 @@ export function waitsForever(): Claim {
         verdict({ lastEventAt = last }) {
           const [waiting] = calls.open.values();
           if (!waiting) return holds(describeCompleted(calls.made), calls.made);
-          const since = `${waiting.node} made a request at ${formatTime(waiting.at)}`;
-          const sentence = `${since} and is still waiting at ${formatTime(lastEventAt)}.`;
+          const since = `${waiting.node}’s call began at ${formatTime(waiting.at)}`;
+          const sentence = `${since} and is still open at ${formatTime(lastEventAt)}.`;
           // The request may have been lost in a server crash.
           const laterCrashes = crashes.filter((crash) => crash > waiting.index).slice(0, 1);
           return violated(sentence, [waiting.index, ...laterCrashes], calls.made);
@@ -280,7 +280,7 @@ export function someAreAnswered(): Claim {
           served.length > 0 ? 'holds' : serializeState([calls, calls.made > calls.open.size]),
         verdict(run) {
           if (calls.made === 0) return holds('There was no request.', 0);
-          const sentence = `${describeFraction(served.length, calls.made)} served.`;
+          const sentence = `${describeFraction(served.length, calls.made)} answered in time.`;
           return served.length > 0
             ? holds(sentence, calls.made, served.slice(-1))
             : judgeMissingEvent(sentence, run);

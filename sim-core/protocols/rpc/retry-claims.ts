@@ -113,7 +113,7 @@ export function responseAfterReconnect(): Claim {
           const [waiting] = asked;
           if (!waiting) return holds('No client waited for a reply on a new connection.', 0);
           const [client, witness] = waiting;
-          return judgeMissingEvent(`${client} got no reply on its new connection.`, run, {
+          return judgeMissingEvent(`No call of ${client} succeeded after it reconnected.`, run, {
             witness,
           });
         },

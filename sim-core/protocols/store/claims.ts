@@ -157,7 +157,7 @@ function contradicted(
   const { node, key, value } = read;
   const [seen, believed] = [String(value), String(belief.value)];
   const surprise = `${node} read ${seen} after its own write of ${believed} succeeded`;
-  const sentence = `${surprise}. It was never told that ${key} was overwritten.`;
+  const sentence = `${surprise}. It had not been told that ${key} had changed.`;
   const between = overwritten === undefined ? [] : [overwritten];
   const witness = [belief.event, ...between, read.ended].sort((a, b) => a - b);
   return violated(sentence, witness);
@@ -192,7 +192,7 @@ export function conflictRefused(): Claim {
       ? holds(`${node}'s ${name} of ${key} was rejected: ${error}.`, 1, [ended])
       : null,
   );
-  return eventually(CONFLICT_REFUSED, evidence, 'No call was rejected.');
+  return eventually(CONFLICT_REFUSED, evidence, 'No call was rejected because of a conflict.');
 }
 
 export function overwritesOnlyWhatItSaw(): Claim {
@@ -298,8 +298,7 @@ export function bothClientsReadBack(clients: readonly string[]): Claim {
       },
       state: () => wrote,
       fine: () => 'Every client read the entry after its write.',
-      otherwise: (who) =>
-        `${who} could not read back ${who.includes(' ') ? 'their' : 'its'} own write.`,
+      otherwise: (who) => `${who} never had a write answered and then read a value.`,
     };
   });
 }

@@ -23,7 +23,7 @@ describe('an acknowledged write', () => {
     const story = [...putsCar, crashes, calls('B#1', 'get', 'car'), reads('B#1', 'car', 0)];
     expect(judgeEvents(lost, story)).toEqual({
       outcome: 'violated',
-      sentence: "A's put of car was acknowledged, but server has lost it.",
+      sentence: "A's put of car was acknowledged, but a later call found server without it.",
       witness: [2, 3, 5],
       premises: 1,
     });

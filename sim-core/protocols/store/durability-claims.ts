@@ -84,7 +84,7 @@ class LostMonitor implements Monitor {
     if (!floor || floor.version <= found) return;
     const { node, name, key, ended } = floor.write;
     const acknowledged = `${node}'s ${name} of ${key} was acknowledged`;
-    const sentence = `${acknowledged}, but ${event.node} has lost it.`;
+    const sentence = `${acknowledged}, but a later call found ${event.node} without it.`;
     const crashed = this.crash > ended ? [this.crash] : [];
     this.broken ??= violated(sentence, [ended, ...crashed, event.index], this.writes);
   }

@@ -26,6 +26,7 @@ import { entryStore } from '../../checkers/models/entry-store.ts';
 import { eachEventually, eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { getSession } from './authors.ts';
+import { getField } from './claims.ts';
 import {
   A_PUT_SUCCEEDS,
   ACKNOWLEDGED_PUT_OVERWRITTEN,
@@ -84,7 +85,7 @@ export function getGivesUp(contents: Contents): Claim {
     if (!findEarlierWrite(call, before, contents)) return null;
     if (!RING_ERRORS.includes(call.error)) return 'fine';
     const failed = `${call.node}'s ${call.name} of ${call.key} failed: ${call.error}`;
-    return { sentence: `${failed}. The entry existed the whole time.`, witness: [] };
+    return { sentence: `${failed}. The entry had not been removed.`, witness: [] };
   });
 }
 
@@ -109,7 +110,8 @@ export function neverTwoSuccessfulPuts(contents: Contents): Claim {
     const existing = call.name === 'put' && findEarlierWrite(call, before, contents);
     if (!existing) return null;
     if (call.outcome !== 'ok') return 'fine';
-    const sentence = `${call.node}'s put of ${call.key} succeeded, but it held ${existing.value}.`;
+    const put = `${call.node}'s put of ${call.key} succeeded`;
+    const sentence = `${put}, although it had held ${existing.value} and had not been removed.`;
     return { sentence, witness: getWitness(existing) };
   });
 }
@@ -238,7 +240,8 @@ export function writesDoNotWait(): Claim {
           if (event.why !== 'info') writes++;
           const took = event.at - start.at;
           if (took <= MAX_WAIT) return;
-          const replyText = event.why === 'info' ? 'had no reply' : 'got its reply';
+          const isUnanswered = event.why === 'info' || getField(event, 'error') === 'timeout';
+          const replyText = isUnanswered ? 'had no reply' : 'got its reply';
           const sentence = `${event.node}'s ${event.type} ${replyText} after ${formatTime(took)}.`;
           violation ??= violated(sentence, [start.index, event.index]);
         },
@@ -253,7 +256,7 @@ export function aPutSucceeds(): Claim {
   const evidence = onOperationEnd(({ name, outcome, node, key, ended }) =>
     name === 'put' && outcome === 'ok' ? holds(`${node} has put ${key}.`, 1, [ended]) : null,
   );
-  return eventually(A_PUT_SUCCEEDS, evidence, 'No put succeeded.');
+  return eventually(A_PUT_SUCCEEDS, evidence, 'No put returned ok.');
 }
 
 /** @param clients the clients that must eventually read the entry */
@@ -261,7 +264,7 @@ export function found(clients: readonly NodeId[]): Claim {
   return eachEventually(FOUND, clients, () => ({
     shows: ({ name, outcome }) => name === 'get' && outcome === 'ok',
     fine: () => 'Every client read the entry.',
-    otherwise: (who) => `${who} never read the entry.`,
+    otherwise: (who) => `${who} never got the entry’s value.`,
   }));
 }
 
@@ -279,7 +282,7 @@ export function everyoneIsAnswered(calls: Readonly<Record<NodeId, number>>): Cla
       },
       state: () => replies,
       fine: () => 'Every call of every client got a reply.',
-      otherwise: (who) => `Not every call of ${who} got a reply.`,
+      otherwise: (who) => `Not every planned call of ${who} got a reply.`,
     };
   });
 }

@@ -16,7 +16,7 @@ describe('a letter is lost', () => {
     const story = [posts, ...took('x'), empties];
     expect(judgeEvents(letterLost('A', []), story)).toEqual({
       outcome: 'violated',
-      sentence: 'The letter y was taken out, and A never saw it.',
+      sentence: 'The letter y is no longer in the box, and A never saw it.',
       witness: [0, 3],
       premises: 2,
     });
@@ -47,6 +47,6 @@ it('every letter counts as posted once each sender confirms it', () => {
   expect(judgeEvents(everyLetterArrives(['B']), story).outcome).toBe('holds');
   expect(judgeEvents(everyLetterArrives(['B', 'C']), story)).toMatchObject({
     outcome: 'violated',
-    sentence: 'C never posted a letter.',
+    sentence: 'C never had a letter acknowledged.',
   });
 });

@@ -53,7 +53,7 @@ export function letterLost(owner: string, before: readonly string[]): Claim {
             return holds(`${count(letters.length, 'letter')}, ${where}.`, taken.size);
           }
           const events = [posted.get(lost) ?? -1, taken.get(lost) ?? -1].filter((at) => at >= 0);
-          const sentence = `The letter ${lost} was taken out, and ${owner} never saw it.`;
+          const sentence = `The letter ${lost} is no longer in the box, and ${owner} never saw it.`;
           // The reply with the letter may still be in flight.
           if (cut && isOwnerWaiting) return unknown(sentence, toWitness(events));
           return violated(sentence, toWitness(events), taken.size);
@@ -79,9 +79,8 @@ export function everyLetterArrives(writers: readonly string[]): Claim {
           const witness = toWitness(posted.values());
           const others = writers.filter((writer) => !posted.has(writer));
           if (others.length === 0) return holds('Every letter was posted.', posted.size, witness);
-          return judgeMissingEvent(`${others.join(' and ')} never posted a letter.`, run, {
-            witness,
-          });
+          const sentence = `${others.join(' and ')} never had a letter acknowledged.`;
+          return judgeMissingEvent(sentence, run, { witness });
         },
       };
     },

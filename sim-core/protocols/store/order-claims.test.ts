@@ -83,7 +83,7 @@ it('counts a client’s read only after all its writes', () => {
   const claim = everybodyReads({ A: 2 });
   expect(judgeEvents(claim, [...reordered, ...readsBack('501')]).outcome).toBe('holds');
   expect(judgeEvents(claim, [first, ends('A#1'), ...readsBack('501')]).sentence).toBe(
-    'A never read the entry after all its writes.',
+    'A did not get ok for every planned write and then for a read.',
   );
 });
 

@@ -125,7 +125,7 @@ export function everybodyReads(writes: { readonly [client: string]: number }): C
       },
       state: () => written,
       fine: () => 'Every client read the entry after its writes.',
-      otherwise: (who) => `${who} never read the entry after all its writes.`,
+      otherwise: (who) => `${who} did not get ok for every planned write and then for a read.`,
     };
   });
 }

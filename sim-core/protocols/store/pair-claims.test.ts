@@ -60,7 +60,7 @@ describe('a reader gets a pair', () => {
 
   it('unless it accepts none, which is unknown if the run was cut off', () => {
     const story = [accepts('B', 'roadster', 'roadster')];
-    const never = { outcome: 'violated', sentence: 'C never got a pair.' };
+    const never = { outcome: 'violated', sentence: 'C never accepted a pair.' };
     expect(judgeEvents(readerGetsAPair(['B', 'C']), story)).toMatchObject(never);
     expect(judgeEvents(readerGetsAPair(['B', 'C']), story, true).outcome).toBe('unknown');
   });

@@ -59,7 +59,7 @@ export function mismatchNoticed(): Claim {
     if (!isDiscarded(event)) return null;
     return holds(`${event.node} saw a possible mismatch and read again.`, 1, [event.index]);
   });
-  return eventually(MISMATCH_NOTICED, evidence, 'Every reader accepted its first read.');
+  return eventually(MISMATCH_NOTICED, evidence, 'No reader discarded a read.');
 }
 
 /** @param readers the clients that must accept a pair */
@@ -78,7 +78,9 @@ export function readerGetsAPair(readers: readonly string[]): Claim {
           const witness = toWitness(taken.values());
           const others = readers.filter((reader) => !taken.has(reader));
           if (others.length === 0) return holds('Every reader got a pair.', taken.size, witness);
-          return judgeMissingEvent(`${others.join(' and ')} never got a pair.`, run, { witness });
+          return judgeMissingEvent(`${others.join(' and ')} never accepted a pair.`, run, {
+            witness,
+          });
         },
       };
     },

@@ -27,7 +27,7 @@ describe('every change arrives', () => {
     const list = [...writes('A#1', 'tea 3, milk 1'), ...writes('B#1', 'tea 2, milk 2')];
     expect(judgeEvents(claim, [...list, ...reads('till#1', 'tea 2, milk 2')])).toEqual({
       outcome: 'violated',
-      sentence: 'A got ok for “tea 3”, but till never read it.',
+      sentence: 'A got ok for “tea 3”, but no later read by till showed it.',
       witness: [1, 5],
       premises: 2,
     });

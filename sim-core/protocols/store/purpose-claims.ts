@@ -26,7 +26,8 @@ export function everyChangeArrives(consumer: string, changes: readonly string[])
       return holds(done.length === 0 ? none : read, done.length);
     }
     const { change, written, after } = missing;
-    const sentence = `${written.node} got ok for “${change}”, but ${consumer} never read it.`;
+    const acknowledged = `${written.node} got ok for “${change}”`;
+    const sentence = `${acknowledged}, but no later read by ${consumer} showed it.`;
     const witness = [written.ended, ...after.map(({ ended }) => ended)];
     return violated(sentence, witness, done.length);
   });

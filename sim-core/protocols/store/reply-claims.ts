@@ -95,7 +95,8 @@ export function clientKnowsInTheEnd(): Claim {
           const author = authors.of(about);
           const isOwn = author?.by === event.node;
           if (isOwn === (believes !== null)) return;
-          const [thinks, is] = believes ? ['its own', 'another’s'] : ['another’s', 'its own'];
+          const actual = author ? 'another’s' : 'not';
+          const [thinks, is] = believes ? ['its own', actual] : ['another’s', 'its own'];
           const sentence = `${event.node} thinks that ${about} is ${thinks}, but it is ${is}.`;
           violation ??= violated(
             sentence,

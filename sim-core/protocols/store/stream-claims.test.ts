@@ -52,8 +52,7 @@ describe('a conflict', () => {
       judgeEvents(mixedContentWouldBeSeen(), [...opens, ...first, otherCut, ...rejected]),
     ).toEqual({
       outcome: 'violated',
-      sentence:
-        'A had read 6 characters of film when it changed, so the rest is from another version.',
+      sentence: 'A was 6 characters into film when it found that the entry had changed.',
       witness: [6, 8],
       premises: 1,
     });

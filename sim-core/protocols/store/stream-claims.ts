@@ -72,8 +72,8 @@ export function mixedContentWouldBeSeen(): Claim {
     check({ call, changed }) {
       const offset = Number(call.args['offset']);
       if (call.error !== 'conflict' || offset === 0) return null;
-      const read = `${call.node} had read ${count(offset, 'character')} of ${call.key}`;
-      const sentence = `${read} when it changed, so the rest is from another version.`;
+      const read = `${call.node} was ${count(offset, 'character')} into ${call.key}`;
+      const sentence = `${read} when it found that the entry had changed.`;
       return violated(sentence, toWitness([changed, call.ended]));
     },
     fine: ({ pieces }) => holds(`${count(pieces, 'chunk')} read, none after a change.`, pieces),

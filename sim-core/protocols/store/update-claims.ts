@@ -200,7 +200,7 @@ function incrementsEnd(words: ClaimInfo, clients: readonly string[]): Claim {
   return eachEventually(words, clients, () => ({
     shows: ({ name, outcome }) => WRITES.includes(name) && outcome === 'ok',
     fine: () => 'Every client wrote its increment.',
-    otherwise: (who) => `${who} never wrote an increment.`,
+    otherwise: (who) => `${who} never had an increment acknowledged.`,
   }));
 }
 
