@@ -4,12 +4,14 @@ import { assert } from '../sim-core/base/assert.ts';
 import { ms } from '../sim-core/base/time.ts';
 import type { Beat } from '../sim-core/lesson/lesson.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { crash, heal, isolate, pause, restart } from '../sim-core/network/faults.ts';
+import { crash, heal, isolate, pause, restart, resume } from '../sim-core/network/faults.ts';
 import { runForDisplay } from '../sim-core/run/display-run.ts';
 import { extractSteps } from '../sim-core/run/extract-steps.ts';
 import type { Intervention } from '../sim-core/spec/spec.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
+import { scenario as lamport } from './classics/lamport-clocks/scenario.ts';
 import { scenario as announcement } from './kvs/global-notification/scenario.ts';
+import { scenario as clerk } from './kvs/request-response/scenario.ts';
 import { scenario as slowHandler } from './kvs/slow-handler/scenario.ts';
 import { FAMILY as locks } from './locks/family.ts';
 import { scenario as reentrant } from './locks/reentrant/scenario.ts';
@@ -18,6 +20,7 @@ import { scenario as figure8 } from './raft/figure-8/scenario.ts';
 import { scenario as staleRead } from './raft/stale-read/scenario.ts';
 import { FAMILY as ring } from './ring/family.ts';
 import { scenario as suspicion } from './ring/false-suspicion/scenario.ts';
+import { scenario as slowJoiner } from './ring/slow-joiner/scenario.ts';
 import { scenario as counter } from './store/counter/scenario.ts';
 import { FAMILY as store } from './store/family.ts';
 import { scenario as migration } from './store/migration-hole/scenario.ts';
@@ -238,5 +241,37 @@ describe('a violation', () => {
     const captions = replay.beats.filter(({ label }) => label !== undefined);
     expect(captions.length).toBeGreaterThan(1);
     expect(captions.length).toBeLessThanOrEqual(6);
+  });
+});
+
+describe('a generated sentence', () => {
+  it('has one line, even if a value has several', () => {
+    const commit = { from: 'B', to: 'rank1', type: 'kvs.commit', n: 0, copy: 0 };
+    const run = { scenario: clerk, variant: 'event', seed: 422 };
+    const { beats, texts } = show(run, { do: 'delay', by: ms(600), ...commit });
+    expect(texts.join(' ')).toContain('“A request / B request”');
+    expect(beats.map(({ label }) => label).join(' ')).not.toContain('\n');
+  });
+
+  it('names the claim that holds without the edit', () => {
+    const sync = { from: 'Master', to: 'C', type: 'SYNC', n: 2, copy: 0 };
+    const run = { scenario: slowJoiner, variant: 'sleep', seed: 350 };
+    expect(show(run, { do: 'drop', ...sync }).texts.join(' ')).toContain(
+      'Without your edit, the claim “the ring resumes” holds.',
+    );
+  });
+
+  it('does not pair repeated marks by their values', () => {
+    const run = { scenario: lamport, variant: 'max-plus-one', seed: 583 };
+    const text = show(run, drop('P2', 'P3', 'm')).texts.join(' ');
+    expect(text).toContain('You drop P2’s m');
+    expect(text).not.toMatch(/later than|earlier than|does not happen/);
+  });
+
+  it('does not pair repeated messages by their numbers', () => {
+    const run = { scenario: migration, variant: 'copy-then-join', seed: 32 };
+    const { texts } = show(run, faultAt(30.535, pause('N3')), faultAt(152.366, resume('N3')));
+    expect(texts).toContain('You pause N3.');
+    expect(texts.join(' ')).not.toMatch(/later than|earlier than/);
   });
 });

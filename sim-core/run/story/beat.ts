@@ -88,7 +88,12 @@ export function continuesHandler(trace: Trace, event: number): boolean {
 
 /** Like `formatValue`, but a long value ends with a whole word. */
 export function formatWords(value: Json | undefined): string {
-  return formatValue(value).replace(/[,;]? \S*…$/, ' …');
+  return joinLines(formatValue(value)).replace(/[,;]? \S*…$/, ' …');
+}
+
+/** A stored value may have several lines, but a sentence or a caption has one. */
+export function joinLines(text: string): string {
+  return text.replace(/^[\r\n]+|[\r\n]+(?=…?$)/g, '').replace(/[\r\n]+/g, ' / ');
 }
 
 /** A lesson's sentences are read as markup, but the values in a generated one are not. */

@@ -34,6 +34,8 @@ export interface Differences {
   readonly last: number;
   /** The kinds of milestones that either run has. */
   readonly kinds: ReadonlySet<MilestoneKind>;
+  /** Series that both runs have, and one repeats. Only a count or a value pairs their members. */
+  readonly repeated: ReadonlySet<string>;
 }
 
 export function findDifferences(trace: Trace, unedited: Trace): Differences {
@@ -49,7 +51,19 @@ export function findDifferences(trace: Trace, unedited: Trace): Differences {
   const kinds = new Set([...own, ...others].map(({ kind }) => kind));
   const [missing, leader] = [[...unpaired.values()], findNewLeader(own, others)];
   const last = own.findLast(({ event }) => !isLeftOpen(event) && !isMinor(event))?.event.index;
-  return { trace, unedited, changed, moved, missing, leader, last: last ?? -1, kinds };
+  const repeated = findRepeatedSeries(own, others);
+  return { trace, unedited, changed, moved, missing, leader, last: last ?? -1, kinds, repeated };
+}
+
+function findRepeatedSeries(own: Milestone[], others: Milestone[]): Set<string> {
+  const countSeries = (milestones: Milestone[]): Map<string, number> => {
+    const counts = new Map<string, number>();
+    for (const { series } of milestones) counts.set(series, (counts.get(series) ?? 0) + 1);
+    return counts;
+  };
+  const former = countSeries(others);
+  const repeated = [...countSeries(own)].filter(([series, n]) => n * (former.get(series) ?? 0) > 1);
+  return new Set(repeated.map(([series]) => series));
 }
 
 function findNewLeader(own: Milestone[], others: Milestone[]): Change | undefined {
@@ -75,7 +89,9 @@ export function tellChange(differences: Differences, change: Change, edits: stri
 
 /** Returns a sentence about the first milestone of a kind that no longer occurs, or null. */
 export function describeAbsence(differences: Differences, kind: MilestoneKind, edits: string) {
-  const missing = differences.missing.filter((one) => one.kind === kind && !isMinor(one.event));
+  const missing = differences.missing
+    .filter((one) => one.kind === kind && !isMinor(one.event))
+    .filter(({ operation, series }) => operation || !differences.repeated.has(series));
   const first = missing.find(({ event }) => event.type === 'leads') ?? missing[0];
   if (!first) return null;
   const { sentence } = describeMilestone(differences.unedited, first);
@@ -115,10 +131,11 @@ function describeContrast(differences: Differences, change: Change, without: str
     const isAlike = outcome === describeOutcome(now.event);
     return `; ${without} ${isAlike ? 'the details of its result differ' : `it ${outcome}`}`;
   }
-  if (was) return describeShift(now.event.at - was.event.at, without);
+  const isRepeated = differences.repeated.has(now.series);
+  if (was) return isRepeated ? '' : describeShift(now.event.at - was.event.at, without);
   if (now.operation) return `; ${without} it is never called`;
   const rival = findRival(differences, now);
-  if (!rival) return now.kind === 'role' ? '' : `; ${without} it does not`;
+  if (!rival) return now.kind === 'role' || isRepeated ? '' : `; ${without} it does not`;
   return `; ${without}, ${continueWith(describeMilestone(differences.unedited, rival).sentence)}`;
 }
 

@@ -21,6 +21,8 @@ export interface Milestone {
   readonly nth: number;
   /** Milestones of one topic are alternatives, like two leaders of one term. */
   readonly topic: string;
+  /** Shared by the repeats of a milestone. A mark's repeats may have other values. */
+  readonly series: string;
   readonly operation?: NamedOperation;
 }
 
@@ -50,7 +52,8 @@ export function listMilestones(trace: Trace): Milestone[] {
     if (operation) {
       const { actor, call, place, nth } = operation;
       const [event, topic] = [trace.event(index), `${actor} ${call}${place}`];
-      milestones.push({ kind: 'result', event, id: `${topic} ${nth}`, nth, topic, operation });
+      const id = `${topic} ${nth}`;
+      milestones.push({ kind: 'result', event, id, nth, topic, series: topic, operation });
     }
     if (trace.kind(index) !== 'fact' || ROUTINE.includes(trace.type(index))) continue;
     const event = trace.event(index);
@@ -64,7 +67,10 @@ export function listMilestones(trace: Trace): Milestone[] {
     if (event.type === 'believes') roles.set(getTopic(event), sentence);
     const nth = (counts.get(sentence) ?? 0) + 1;
     counts.set(sentence, nth);
-    milestones.push({ kind, event, id: `${sentence} ${nth}`, nth, topic: getTopic(event) });
+    const topic = getTopic(event);
+    const mark = event.type === 'marked' ? getFields(event.data)['label'] : undefined;
+    const series = typeof mark === 'string' ? `${topic} ${mark}` : sentence;
+    milestones.push({ kind, event, id: `${sentence} ${nth}`, nth, topic, series });
   }
   return milestones;
 }

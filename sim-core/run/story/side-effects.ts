@@ -68,6 +68,8 @@ export function tellChangedMessage(runs: Comparison): LocatedBeat | null {
   const transport = trace.data.guide?.transport ?? [];
   const describeSend = (run: Trace, end: number) =>
     describeEvent(run, findSend(run, end))?.sentence;
+  const isRepeated = (run: Trace, end: number): boolean =>
+    [...listEnds(run).values()].some((other) => other !== end && run.type(other) === run.type(end));
   for (const [key, now] of listEnds(trace)) {
     const was = former.get(key);
     if (was === undefined || edited.has(key) || transport.includes(trace.type(now))) continue;
@@ -77,6 +79,9 @@ export function tellChangedMessage(runs: Comparison): LocatedBeat | null {
     const wording = describeEvent(trace, now);
     // After the first difference, a number may belong to another message.
     if (!wording || describeSend(trace, now) !== describeSend(unedited, was)) return null;
+    // Only its number pairs a message of a recurring type that is sent at another time.
+    const isSentAlike = trace.at(findSend(trace, now)) === unedited.at(findSend(unedited, was));
+    if (!isSentAlike && (isRepeated(trace, now) || isRepeated(unedited, was))) return null;
     const fate = wasLost ? `is ${describeFate(unedited.event(was))}` : 'arrives';
     const without = `without ${yours}`;
     const contrast = isLost === wasLost ? describeShift(by, without) : `; ${without} it ${fate}`;

@@ -6,7 +6,7 @@ import { isModelId } from '../../lesson/model-id.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import { findSteps } from '../steps.ts';
 import { matchBeats } from './authored.ts';
-import { disarmMarkup, type LocatedBeat } from './beat.ts';
+import { disarmMarkup, joinLines, type LocatedBeat } from './beat.ts';
 import { tellSteps } from './counterexample.ts';
 import { StoryDraft } from './draft.ts';
 import { tellEditedRun } from './tell-edited-run.ts';
@@ -26,7 +26,8 @@ export function tellStory(source: StorySource): LocatedBeat[] {
   if (steps) for (const beat of tellSteps(run.trace, steps, verdicts)) draft.add(beat);
   else if (edits.length > 0) tellEditedRun(telling);
   else tellUneditedRun(telling);
-  return isLesson ? draft.finish().map(disarm) : draft.finish();
+  const beats = draft.finish().map(toOneLine);
+  return isLesson ? beats.map(disarm) : beats;
 }
 
 function tellUneditedRun(telling: Telling): void {
@@ -46,6 +47,12 @@ function tellUneditedRun(telling: Telling): void {
   if (!isSparse) return;
   if (isLesson) tellWitness(telling, worst);
   fillOutline(telling, worst);
+}
+
+function toOneLine(beat: LocatedBeat): LocatedBeat {
+  if (beat.authored !== undefined) return beat;
+  const { text, label } = beat;
+  return { ...beat, text: joinLines(text), ...(label && { label: joinLines(label) }) };
 }
 
 function disarm(beat: LocatedBeat): LocatedBeat {

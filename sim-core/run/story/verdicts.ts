@@ -50,14 +50,16 @@ export function stateVerdictBriefly(trace: Trace, verdict: TonedVerdict): string
 /** Says how a verdict differs from that of the unedited run. */
 export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict, yours: string) {
   const name = nameClaim(trace, now.claim);
+  const isNamed = stateVerdictBriefly(trace, now).includes(`“${name}”`);
+  const claim = isNamed ? 'the claim' : `the claim “${name}”`;
   if (now.outcome !== 'holds' && was.outcome === 'holds') {
     const isEvent = now.outcome === 'violated' && now.kind === 'never';
-    const former = was.premises > 0 ? 'the claim holds' : 'the claim is not exercised';
+    const former = `${claim} ${was.premises > 0 ? 'holds' : 'is not exercised'}`;
     return `Without ${yours}, ${isEvent ? 'that does not happen' : former}.`;
   }
   if (was.outcome !== 'violated' || now.outcome === 'violated')
     return `Without ${yours}, the verdict on “${name}” is different.`;
-  if (now.outcome === 'unknown') return `Without ${yours}, the claim is violated.`;
+  if (now.outcome === 'unknown') return `Without ${yours}, ${claim} is violated.`;
   const happened = getOwn(trace.data.guide?.happened ?? {}, was.claim);
   // The edit may only have put the run outside the claim's premise, so this speaks of the verdict.
   return happened !== undefined || was.kind === 'never'
