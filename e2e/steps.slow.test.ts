@@ -22,7 +22,7 @@ test('the story lists the link’s steps, and they can be removed', async ({ pag
   await expect(page.getByRole('banner')).toContainText('follows 8 steps');
   await expect(storySteps(page).filter({ hasText: /S1 votes for S\d/ })).toHaveCount(2);
   await expect(page.getByRole('list', { name: 'How it ended' })).toContainText(
-    'are both leader in term 1',
+    'were both elected in term 1',
   );
   await expect(hint.or(page.getByRole('group', { name: /^Actions on/ }))).toHaveCount(0);
   await dockInspector(page);

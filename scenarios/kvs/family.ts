@@ -133,7 +133,7 @@ export const FAMILY: Family = {
       'served-twice': 'A request was served twice',
       'request-forgotten': 'A request was never served',
       'number-given-twice': 'Two commits got the same version',
-      'refused-for-another': 'A valid commit was rejected because of another',
+      'refused-for-another': 'A valid commit was rejected',
       'watcher-never-told': 'A watcher was never notified of the change',
       'others-are-cut-off': 'A client of another broker was cut off',
       'done-and-not-told': 'A commit took effect, but its client got an error',

@@ -51,8 +51,9 @@ export const FAMILY: Family = {
     happened: {
       'split-vote': 'A vote was split',
       'committed-entry-lost': 'A committed entry was lost',
-      'its-client-is-told-nothing': 'The minority’s client got no reply during the partition',
-      'committed-while-walled-off': 'An entry was committed without a majority',
+      'its-client-is-told-nothing':
+        'The minority’s client was left without a reply during the partition',
+      'committed-while-walled-off': 'The minority’s entry was committed during the partition',
       'two-leaders-in-a-term': 'Two servers were leader in one term',
       'refused-by-own-lock': 'A client was denied a lock that it holds',
       'applied-twice': 'A command was executed twice',
@@ -62,13 +63,14 @@ export const FAMILY: Family = {
       'result-recorded-twice': 'A job got two results',
       'no-leader-for-long': 'There was no leader for 100 ms or longer',
       'healthy-leader-deposed': 'A healthy leader was deposed',
-      'no-leader-lasts': 'Elections never ended',
-      'leads-for-ever-without-a-majority': 'A leader without a majority never stepped down',
-      'commits-with-broken-connections': 'No more commands were committed',
-      'answered-for-another-command': 'A client got an ack for another client’s command',
+      'no-leader-lasts': 'No leader lasted after the links broke',
+      'leads-for-ever-without-a-majority': 'A leader that could not commit stayed on',
+      'commits-with-broken-connections': 'No new command was executed after the last break',
+      'answered-for-another-command':
+        'A client got an ack for a command that had not been executed',
       'read-older-than-acknowledged': 'A client read a stale value',
       'committed-on-both-sides': 'Both sides of the partition committed commands',
-      'nothing-commits-meanwhile': 'Commits stalled until the new server caught up',
+      'nothing-commits-meanwhile': 'Commits stalled while a server was joining',
     },
     didNotHappen: {
       'split-vote': 'No vote was split',

@@ -18,7 +18,7 @@ const emptied: Beat = {
 
 const twoOwners: Beat = {
   when: { violated: 'two-owners' },
-  text: 'B sees that no process is running Q, so it starts creating the same table as A.',
+  text: 'B finds no record that Q is running, so it starts creating the same table as A.',
   label: 'A and B both build table Q',
   looksBeyond: true,
 };

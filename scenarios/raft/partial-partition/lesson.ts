@@ -213,7 +213,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'leads', after: broken },
-          text: prose`Three of four servers have voted for {node} in term {term}, so it has reached
+          text: prose`At least three servers have voted for {node} in term {term}, so it has reached
             a majority.`,
           label: 'Leader with 3 of 4 votes',
         },

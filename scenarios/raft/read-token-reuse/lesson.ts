@@ -24,7 +24,7 @@ const before: readonly Beat[] = [
   },
   {
     when: partitioned,
-    text: prose`One follower has confirmed, and S1 has replied to A. Now a partition separates S1
+    text: prose`A follower has confirmed, and S1 has replied to A. Now a partition separates S1
       from both followers. Messages in flight are delayed until the partition heals.`,
     label: 'S1 is cut off',
     messages: [{ kind: 'deliver', node: 'S1', type: 'AppendEntriesReply', after: partitioned }],

@@ -14,8 +14,8 @@ import { raftThesis, safe } from '../safe.ts';
 
 const written: Beat = {
   when: { kind: 'send', node: 'S1', type: 'ClientReply', data: { status: 'OK', response: 'j' } },
-  text: 'A’s write of *j* is on two of three servers, so S1 acknowledges it.',
-  label: 'Two copies: j is committed',
+  text: 'A’s write of *j* is on at least two of three servers, so S1 acknowledges it.',
+  label: 'Majority: j is committed',
   messages: matchReplication({ index: 11, term: 1 }, ['S2', 'S3']),
 };
 

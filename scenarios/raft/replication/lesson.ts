@@ -143,7 +143,7 @@ export const lesson: Lesson = {
       story: [
         ...leaderCrash(
           'it has the command itself and does not wait for the others.',
-          'Ok with only 1 copy',
+          'Ok without waiting',
           0,
         ),
         {

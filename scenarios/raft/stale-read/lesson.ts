@@ -224,7 +224,7 @@ export const lesson: Lesson = {
         readBefore,
         {
           when: { kind: 'pause', node: 'S1' },
-          text: prose`S1 holds a lease: the others have just heard from it and will elect no other
+          text: prose`S1 holds a lease: a majority has just heard from it and will elect no other
             leader for a while. Now its machine is paused, and its clock stops too.`,
           label: 'S1 and its clock pause',
           looksBeyond: true,

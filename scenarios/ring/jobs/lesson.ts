@@ -182,8 +182,8 @@ export const lesson: Lesson = {
         },
         {
           when: { ...RESUMES, node: 'A' },
-          text: 'They have caught up. A resumes, and also gets jobs that would have been D’s.',
-          label: 'All caught up; A resumes',
+          text: 'The Master believes that all have caught up. A resumes, with some of D’s jobs.',
+          label: 'A resumes',
           looksBeyond: true,
         },
       ],

@@ -16,7 +16,7 @@ const loss = { kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 3 } } as co
 const before: readonly Beat[] = [
   {
     when: released,
-    text: 'All members have stopped and have the new list. The Master sends *resume*.',
+    text: 'The Master believes that all members have the new list, and sends *resume*.',
     label: 'Master tells all to resume',
   },
   {

@@ -18,8 +18,8 @@ const PARTITION: Pattern = { kind: 'partition' };
 
 const sendsList: Beat = {
   when: { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } },
-  text: 'All members have stopped, and the Master sends them the new list.',
-  label: 'All stopped; new list sent',
+  text: 'The Master believes that all members have stopped, and sends them the new list.',
+  label: 'Master sends the new list',
 };
 
 const crashes: Beat = { when: CRASH, text: 'The Master crashes.', label: 'Master crashes' };

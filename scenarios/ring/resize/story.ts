@@ -12,7 +12,7 @@ export const begins: Beat = {
 
 export const cuts: Beat = {
   when: { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } },
-  text: prose`Phase 2. All have stopped. The old list applies up to job {value}, the fastest
+  text: prose`Phase 2. All have replied. The old list applies up to job {value}, the fastest
     member’s last, and the new list after it. Slower members must catch up first.`,
   label: 'Master sends the new list',
 };

@@ -22,7 +22,7 @@ describe('a user', () => {
       outcome: 'violated',
       witness: [0],
       premises: 1,
-      sentence: 'The colleague has waited for a reply since 0 ms.',
+      sentence: 'The colleague’s request has been open since 0 ms.',
     });
     const crashed = [gets('colleague'), crashes('A'), ends('colleague', 'info', 'crashed')];
     expect(judgeEvents(waitsForEver(), crashed)).toMatchObject({ outcome: 'holds', premises: 0 });

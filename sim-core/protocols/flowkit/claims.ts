@@ -89,8 +89,8 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
         verdict({ cut }) {
           const completedText = `${formatEach(asked, 'request', 'completed')}.`;
           if (!open) return holds(asked === 0 ? 'There was no request.' : completedText, asked);
-          const sentence =
-            `${getUserName(open)} has waited for a reply ` + `since ${formatTime(open.at)}.`;
+          const request = `${getUserName(open)}’s request`;
+          const sentence = `${request} has been open since ${formatTime(open.at)}.`;
           return cut ? unknown(sentence, [open.index]) : violated(sentence, [open.index], asked);
         },
       };
@@ -173,7 +173,7 @@ export function anotherAsks(): Claim {
       },
     };
   };
-  return eventually(ANOTHER_ASKS, observer, 'Only one user asked.');
+  return eventually(ANOTHER_ASKS, observer, 'Fewer than two users asked for the result.');
 }
 
 /** @param operation the operation that submits a query */

@@ -70,10 +70,7 @@ export function twoJobs(): Claim {
         const before = threads.get(by);
         threads.set(by, event);
         if (before === undefined) return 'fine';
-        return violated(`${by} occupies two threads, and one of them only waits.`, [
-          before.index,
-          event.index,
-        ]);
+        return violated(`${by} occupies two threads at once.`, [before.index, event.index]);
       },
     };
   });

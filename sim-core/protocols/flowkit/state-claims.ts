@@ -49,7 +49,7 @@ export function oldOwnerEndsNewRun(): Claim {
         const run = runs.get(query);
         if (!run || (state !== 'completed' && state !== 'errored')) return null;
         if (run.by === by) return 'fine';
-        const sentence = `${by} marks ${query} as ${state}, but ${run.by} is running it.`;
+        const sentence = `${by} marks ${query} as ${state}, but ${run.by} started the last run.`;
         return violated(sentence, [run.event, event.index]);
       },
     };
@@ -220,7 +220,7 @@ export function neverRunAgain(): Claim {
         verdict(run) {
           const [[query, event] = ['', -1]] = accepted;
           if (accepted.size > 0) {
-            return judgeMissingEvent(`${query} was accepted but never computed.`, run, {
+            return judgeMissingEvent(`${query} was accepted again, but not rerun.`, run, {
               witness: [event],
             });
           }

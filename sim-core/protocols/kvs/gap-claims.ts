@@ -68,7 +68,7 @@ export function ranksCatchUp(ranks: number): Claim {
           if (latest === 0 || laggingCount === 0)
             return holds(`All ranks have version ${latest}.`, ranks);
           return judgeMissingEvent(
-            `${count(laggingCount, 'rank')} never reached version ${latest}.`,
+            `At the end, version ${latest} is not confirmed on ${count(laggingCount, 'rank')}.`,
             run,
           );
         },

@@ -150,7 +150,7 @@ export function itIsAnnounced(): Claim {
   const observer = onOperationEnd(({ outcome, node, ended }) =>
     outcome === 'ok' ? holds(`${node}’s announcement was acknowledged.`, 1, [ended]) : null,
   );
-  return eventually(IT_IS_ANNOUNCED, observer, 'There was no announcement.');
+  return eventually(IT_IS_ANNOUNCED, observer, 'No announcement was acknowledged.');
 }
 
 export function messages(): Measure {

@@ -53,7 +53,7 @@ export function badCommitRejected(bad: NodeId): Claim {
     onOperationEnd(({ node, outcome, error, ended }) =>
       node === bad && outcome === 'fail' ? holds(`${bad} got ${error}.`, 1, [ended]) : null,
     ),
-    `${bad} never got an error for its invalid commit.`,
+    `${bad} never got a rejection of its invalid commit.`,
   );
 }
 

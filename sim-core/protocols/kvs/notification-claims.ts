@@ -111,7 +111,7 @@ export function reachesTheEnd(followed: FollowedJob): Claim {
     if (written.length === states.length) {
       return holds(`${about} went through ${count(written.length, 'state')}.`, 1, witness);
     }
-    return judgeMissingEvent(`${about} never reached its final state.`, run, {
+    return judgeMissingEvent(`Not every state of ${about} was acknowledged.`, run, {
       premises: 1,
       witness,
     });

@@ -86,7 +86,7 @@ export function learnsTheLast(polledKey: PolledKey, words: ClaimInfo = LEARNS_TH
     const value = values.at(-1) ?? '';
     if (isLost) return holds(describeLostWrite(key), 0);
     if (last?.value === value) return holds(`${looker} knows that ${key} is ${value}.`, 1);
-    return judgeMissingEvent(`${looker} never learned that ${key} is ${value}.`, run, {
+    return judgeMissingEvent(`${looker} does not end up believing that ${key} is ${value}.`, run, {
       premises: 1,
     });
   });

@@ -36,7 +36,7 @@ export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
       if (unserved.length === 0) return holds('Every request was served.', written.length);
       const who = unserved.map(({ client }) => client).join(' and ');
       const witness = toWitness(unserved.map(({ writtenAt }) => writtenAt));
-      return judgeMissingEvent(`${who} never got a response.`, run, { witness, premises: 1 });
+      return judgeMissingEvent(`No response was stored for ${who}.`, run, { witness, premises: 1 });
     }),
   );
 }

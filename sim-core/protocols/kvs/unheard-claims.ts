@@ -78,7 +78,8 @@ export function valueChanges({ key, value, writer }: KeyChange): Claim {
         state: () => serializeState([written >= 0, lost]),
         verdict(run) {
           if (lost.key() !== null) return judgeMissingEvent(describeLostWrite(key), run);
-          if (written < 0) return judgeMissingEvent(`${key} never became ${value}.`, run);
+          if (written < 0)
+            return judgeMissingEvent(`${writer} got no ack for setting ${key} to ${value}.`, run);
           return holds(`${key} is ${value}.`, 1, [written]);
         },
       };

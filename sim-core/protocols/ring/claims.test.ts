@@ -31,7 +31,7 @@ describe('a ring', () => {
       expect(judgeEvents(claim, [resumes('A')])).toMatchObject({
         outcome: 'holds',
         premises: 0,
-        sentence: 'No member was told to stop.',
+        sentence: 'No member stopped for a resize.',
       });
     }
   });

@@ -93,7 +93,7 @@ export function theRingFinishes(
         state: () => serializeState([results.state(), missing, ring]),
         verdict(run) {
           const [stopped] = ring.findBelievers(RING_STOPPED);
-          if (stopped) return judgeMissingEvent(`${stopped.node} never resumed.`, run);
+          if (stopped) return judgeMissingEvent(`${stopped.node} is still stopped.`, run);
           if (missing.size === 0) return holds(`All ${jobs} jobs have results.`, jobs);
           return judgeMissingEvent(`${formatJobs([...missing])} never recorded.`, run);
         },

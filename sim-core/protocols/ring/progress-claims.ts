@@ -46,7 +46,7 @@ class FaultLog {
   }
 }
 
-const NONE_STOPPED = 'No member was told to stop.';
+const NONE_STOPPED = 'No member stopped for a resize.';
 
 /** Violated if a member is still stopped at the end. A crashed member does not count as stopped. */
 export function memberStoppedForever(): Claim {
@@ -73,8 +73,9 @@ export function memberStoppedForever(): Claim {
             return holds(stops === 0 ? NONE_STOPPED : sentence, stops);
           }
           const who = formatList(stopped.map(({ node }) => node));
-          const verb = stopped.length === 1 ? 'has' : 'have';
-          const sentence = `${who} ${verb} been stopped since ${formatTime(first.at)}.`;
+          const state =
+            stopped.length === 1 ? 'has been stopped' : `are still stopped, ${first.node}`;
+          const sentence = `${who} ${state} since ${formatTime(first.at)}.`;
           const witness = faults.getWitness(stopped);
           return cut ? unknown(sentence, witness) : violated(sentence, witness, stops);
         },

@@ -61,7 +61,7 @@ class ElectionSafety implements Monitor {
     const first = this.winners.get(term);
     if (!first) this.winners.set(term, { node: event.node, event: event.index });
     else if (first.node !== event.node) {
-      const sentence = `${first.node} and ${event.node} are both leader in term ${term}.`;
+      const sentence = `${first.node} and ${event.node} were both elected in term ${term}.`;
       this.broken ??= violated(sentence, [first.event, event.index]);
     }
   }
@@ -181,7 +181,7 @@ function reportMismatch(
   const logs =
     event.node === first.node
       ? `${event.node} has had`
-      : `${first.node} and ${event.node} both have`;
+      : `${first.node} and ${event.node} have both had`;
   const sentence = `${logs} an ${describeEntry(event)}, but the logs differ up to that entry.`;
   return violated(sentence, [first.event, event.index]);
 }
@@ -252,10 +252,12 @@ class LeaderCompleteness implements Monitor {
   private hold({ term, node, event }: ElectionWin, commit: CommittedEntry, isInLog: boolean): void {
     this.compared++;
     if (isInLog) return;
-    const entryText =
-      `entry ${commit.index} of term ${commit.term}, ` + `which ${commit.node} had applied`;
+    const isLate = event < commit.event;
+    const applied = `${commit.node} ${isLate ? 'applied later' : 'had applied'}`;
+    const entryText = `entry ${commit.index} of term ${commit.term}, which ${applied}`;
+    const leader = `${node} ${isLate ? 'was elected' : 'is leader'} in term ${term}`;
     const witness = [commit.event, event].sort((a, b) => a - b);
-    this.broken ??= violated(`${node} is leader in term ${term} without ${entryText}.`, witness);
+    this.broken ??= violated(`${leader} without ${entryText}.`, witness);
   }
 }
 

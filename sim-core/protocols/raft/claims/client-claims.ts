@@ -220,7 +220,7 @@ export function minorityClientGetsNoReply(client: NodeId, sides?: Sides): Claim 
         verdict() {
           const { calls, replied, begun, until, hasCrashed } = tracker;
           if (hasCrashed && !replied) return holds(`${client} crashed during the partition.`, 0);
-          const noReplyText = `${client} sent a command and waited for the rest of the partition.`;
+          const noReplyText = `${client} sent a command, and got no reply to it while partitioned.`;
           if (calls > 0 && !replied)
             return violated(noReplyText, [begun, until].filter(isEvent), calls);
           const sentence = `${client} got a reply before the partition healed.`;

@@ -33,7 +33,7 @@ export function aCommandCommits(): Claim {
   return eventually(
     A_COMMAND_COMMITS,
     statelessObserver(['applied'], commits, { ignoresOtherEvents: true }),
-    'No client’s command was ever committed.',
+    'No server ever applied a client’s command.',
   );
 }
 
@@ -81,7 +81,7 @@ class StillAnswers implements Monitor {
     const { node, event } = this.lastCrash;
     if (this.found) return this.found;
     if (this.sent.size === 0) return holds(`No command was sent after ${node} crashed.`, 0);
-    const sentence = `No new command got a reply after ${node} crashed.`;
+    const sentence = `No new command succeeded after ${node} crashed.`;
     return judgeMissingEvent(sentence, run, { witness: [event], premises: this.sent.size });
   }
 

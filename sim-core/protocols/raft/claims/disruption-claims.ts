@@ -144,7 +144,7 @@ class NoLeaderLasts implements Monitor {
     if (!this.hasCampaigned) return holds('No server started an election.', 0);
     if (this.lasting) return holds(`${this.lasting} stayed leader for long enough.`, 1);
     const leaders = count(this.elected.length, 'new leader');
-    const sentence = `${leaders} since the links broke, and none of them lasted.`;
+    const sentence = `${leaders} since the links broke, and none led for long enough.`;
     // Three elections are enough to show the pattern.
     return violated(sentence, [this.broke, ...this.elected.slice(0, 3)]);
   }

@@ -48,7 +48,7 @@ class NoLeaderForLong implements Monitor {
 
   verdict(): Judgement {
     const { successors } = this;
-    const broken = this.broken ?? this.judgeGap('no other leader was elected', []);
+    const broken = this.broken ?? this.judgeGap('no leader was elected after that', []);
     if (broken) return { ...broken, premises: Math.max(1, successors) };
     if (successors === 0) return holds('The situation did not arise in this run.', 0);
     const times = successors === 1 ? '' : `, ${count(successors, 'time')}`;

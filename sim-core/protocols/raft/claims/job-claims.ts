@@ -88,13 +88,13 @@ export function executedTwice(): Claim {
         state: () => serializeState([replay.state(), toKeySet(added), toKeySet(results)]),
         verdict(run) {
           const missing = [...added.keys()].filter((job) => !results.has(job));
-          if (added.size === 0) return judgeMissingEvent('No job was submitted.', run);
+          if (added.size === 0) return judgeMissingEvent('No submitted job was recorded.', run);
           const witness = toWitness([...added.values(), ...results.values()]);
           const premises = added.size;
           if (missing.length === 0) {
             return holds(`${formatEach(premises, 'job', 'finished')}.`, premises, witness);
           }
-          const sentence = `${missing.join(', ')} never got a result.`;
+          const sentence = `No result was recorded for ${missing.join(', ')}.`;
           return judgeMissingEvent(sentence, run, { witness, premises });
         },
       };

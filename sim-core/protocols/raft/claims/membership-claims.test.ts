@@ -102,7 +102,7 @@ describe('nothing-commits-meanwhile', () => {
     const trace = [...crashed, promoted, ...copied];
     expect(judgeEvents(nothingCommitsMeanwhile(), trace)).toMatchObject({
       outcome: 'violated',
-      sentence: 'S3 crashed, and a command waited 0.004 ms for S4.',
+      sentence: 'S3 crashed, and a command took 0.004 ms to commit, by when S4 had it.',
       witness: [3, 4, 8],
     });
   });

@@ -203,7 +203,8 @@ class NothingCommitsMeanwhile implements Monitor {
     if (!hasEntry(this.logs.of(newServer), index, event.text)) this.without++;
     else if (this.votesEarly) {
       const time = formatTime(event.at - taken.at);
-      const sentence = `${crash.node} crashed, and a command waited ${time} for ${newServer}.`;
+      const wait = `a command took ${time} to commit, by when ${newServer} had it`;
+      const sentence = `${crash.node} crashed, and ${wait}.`;
       const witness = [crash.index, taken.index, event.index].sort((a, b) => a - b);
       this.broken ??= violated(sentence, witness);
     }

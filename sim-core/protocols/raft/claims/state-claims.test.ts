@@ -16,7 +16,7 @@ describe('same-log-other-state', () => {
     const trace = [...one, appends('S2', '1/1 x'), becomes('S2', 1, 6)];
     expect(judgeEvents(sameLogOtherState(), trace)).toMatchObject({
       outcome: 'violated',
-      sentence: 'S1 and S2 have the same log, but after entry 1 they have 5 and 6.',
+      sentence: 'S1 and S2 applied the same log, but after entry 1 they had 5 and 6.',
       witness: [1, 3],
     });
   });

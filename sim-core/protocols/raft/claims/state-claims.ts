@@ -76,6 +76,6 @@ function reportDivergence(position: number, first: ReportedState, last: Reported
   const sentence =
     first.node === last.node
       ? `${last.node} applied the same log twice, but after entry ${position} it had`
-      : `${first.node} and ${last.node} have the same log, but after entry ${position} they have`;
+      : `${first.node} and ${last.node} applied the same log, but after entry ${position} they had`;
   return violated(`${sentence} ${first.state} and ${last.state}.`, [first.event, last.event]);
 }
