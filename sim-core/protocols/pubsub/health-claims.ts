@@ -91,7 +91,7 @@ export function shutdownHangs(node: NodeId): Claim {
         },
         state: () => [stopRequest !== null, hasStopped, givenUp.length > 0],
         verdict() {
-          if (stopRequest === null) return holds(`${node} was never asked to stop.`, 0);
+          if (stopRequest === null) return holds(`${node} never received a request to stop.`, 0);
           if (hasStopped) return holds(`${node} was asked to stop, and did.`, 1);
           return violated(`${node} was asked to stop, but did not.`, [stopRequest, ...givenUp]);
         },
