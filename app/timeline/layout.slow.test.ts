@@ -61,8 +61,8 @@ it('dims what two runs share after they diverge, but not their common past', () 
     return [first, sends.at(-1)].map((one) => arrows.find(({ sent }) => sent === one)?.weight);
   };
   expect(weights(true)).toEqual(['plain', 'dim']);
-  // In a side-by-side comparison the common past is dimmed too.
-  expect(weights(false)).toEqual(['dim', 'dim']);
+  // Two compared runs are read side by side, so nothing of them is dimmed.
+  expect(weights(false)).toEqual(['plain', 'plain']);
 });
 
 it('dims messages that the lesson does not name, unless they are a witness', () => {

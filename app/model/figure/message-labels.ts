@@ -37,7 +37,9 @@ function computeLabels(trace: Trace, sent: number): MessageLabels {
   }
   const { type, data, short } = event.said ?? { ...event, short: undefined };
   const texts = custom.length > 0 ? custom : getMessageLabels(type, data, short);
-  return { texts, isError: isErrorReply(type, data) };
+  // A bare number could be a value, a log index or a step.
+  const named = texts.map((text) => (/^[\d.]+$/.test(text) ? `${type} ${text}` : text));
+  return { texts: named, isError: isErrorReply(type, data) };
 }
 
 /** More receivers are counted. */

@@ -77,7 +77,7 @@ const OFF_LANE = [0, 1, -1, 2, -2]
     { x, y: -1.15 },
     { x, y: 1.15 },
   ])
-  .concat({ x: 1, y: 0 }, { x: -1, y: 0 }, { x: 2, y: 0 });
+  .concat([1, -1, 2, -2, 3, -3].map((x) => ({ x, y: 0 })));
 const ON_LANE = [{ x: 0, y: 0 }, ...OFF_LANE];
 const BESIDE_LOSS = [{ x: 1, y: 0 }, { x: 2, y: 0 }, ...OFF_LANE];
 

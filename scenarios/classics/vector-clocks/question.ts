@@ -6,7 +6,7 @@ import sampled from './outcomes.json' with { type: 'json' };
 
 export const question = defineQuestion({
   variants: ['merge-only-the-sender', 'entrywise-max'],
-  stop: { ...marks('send'), nth: 4 },
+  stop: { ...marks('send'), nth: 2 },
   text: 'Each process sends two messages, and increments its own entry at each event.',
   order: [3, 0, 2, 1],
   sampled,

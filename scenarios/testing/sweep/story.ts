@@ -4,7 +4,7 @@ import { assert } from '../../../sim-core/base/assert.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { runForDisplay, type RunPayload } from '../../../sim-core/run/display-run.ts';
 import type { Intervention } from '../../../sim-core/spec/spec.ts';
-import { openTrace } from '../../../sim-core/trace/trace.ts';
+import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 
 export function checkStory(scenario: Scenario): void {
   const { id, seed, variants } = scenario.lesson;
@@ -21,7 +21,7 @@ export function checkStory(scenario: Scenario): void {
       expect(beats.length, variant.id).toBeGreaterThan(0);
       const trace = openTrace(data);
       const middle = beats[beats.length >> 1]?.event ?? 0;
-      const node = trace.event(middle).node || (trace.nodes[0]?.name ?? '');
+      const node = chooseVictim(trace, trace.event(middle).node);
       const at = Math.max(1, trace.at(middle) - 1);
       const edited = show(variant.id, [{ do: 'fault', at, fault: { type: 'crash', node } }]);
       const texts = edited.beats.map(({ text }) => text);
@@ -34,4 +34,12 @@ export function checkStory(scenario: Scenario): void {
       }
     }
   });
+}
+
+/** An edit cannot crash a node that is down, so this avoids the nodes that the run crashes. */
+function chooseVictim(trace: Trace, preferred: string): string {
+  const events = Array.from({ length: trace.length }, (_, event) => event);
+  const crashed = events.filter((one) => trace.kind(one) === 'crash').map((one) => trace.lane(one));
+  const names = trace.nodes.filter((_, lane) => !crashed.includes(lane)).map(({ name }) => name);
+  return names.includes(preferred) ? preferred : (names[0] ?? preferred);
 }
