@@ -142,10 +142,12 @@ describe('labels', () => {
   });
 
   it('count events by the run that they occur in', () => {
-    expect(describeCounts({ above: 12, below: 0, changed: 3 })).toBe(
-      '12 events only above, 3 changed.',
+    expect(describeCounts(pair(), { above: 12, below: 0, changed: 3 })).toBe(
+      `12 events only in “${PUT.variant.title}”, 3 changed.`,
     );
-    expect(describeCounts({ above: 0, below: 1, changed: 0 })).toBe('1 event only below.');
+    expect(describeCounts(pair(), { above: 0, below: 1, changed: 0 })).toBe(
+      `1 event only in “${SWAP.variant.title}”.`,
+    );
   });
 
   it('list verdicts by claim, with differences first', () => {
