@@ -179,7 +179,7 @@ describe('the consequences', () => {
 describe('an authored sentence', () => {
   const stands: Beat = { when: { kind: 'fact', type: 'stands' }, text: '{node} asks for votes.' };
   const leads: Beat = { when: { kind: 'fact', type: 'leads' }, text: 'Somebody wins.' };
-  const forever: Beat = { ...leads, text: '{node} leads for ever.', looksBeyond: true };
+  const forever: Beat = { ...leads, text: '{node} leads forever.', looksBeyond: true };
   const flagged = withStory(RAFT, [stands, leads, forever]);
   const listAuthored = (run: typeof RAFT, ...edits: Intervention[]) =>
     show(run, ...edits).beats.flatMap(({ text, authored }) => (authored === undefined ? [] : text));

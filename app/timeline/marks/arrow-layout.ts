@@ -97,7 +97,7 @@ function styleForFrame({ traceIndex }: Drawing, arrows: ArrowMark[]): ArrowMark[
 const SLIDE = { tries: 48, step: 9 } as const;
 
 /**
- * Returns the positions, from a label's own to `right`, at which no arrow of a frame strikes it.
+ * Returns the positions, from a label's own to `right`, at which no arrow of a frame crosses it.
  * Returns null outside a frame, where the arrows are too many and the search too slow for panning.
  */
 export function listClearSpots(
@@ -109,10 +109,10 @@ export function listClearSpots(
   if (!getFigure(drawing.traceIndex.trace)?.frame) return null;
   return Array.from({ length: SLIDE.tries }, (_, n) => ({ ...label, x: label.x + n * SLIDE.step }))
     .filter((spot) => labelBox(spot.text, face, spot).right <= right)
-    .filter((spot) => !isStruckInFrame(drawing, spot, face));
+    .filter((spot) => !isCrossedInFrame(drawing, spot, face));
 }
 
-export function isStruckInFrame(drawing: Drawing, label: Label, face: FontFace): boolean {
+export function isCrossedInFrame(drawing: Drawing, label: Label, face: FontFace): boolean {
   if (!getFigure(drawing.traceIndex.trace)?.frame) return false;
   const box = labelBox(label.text, face, label);
   return getArrowLayout(drawing).front.some(({ points }) => crossesBox(points, box));

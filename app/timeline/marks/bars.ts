@@ -22,7 +22,7 @@ import {
 } from '../../model/canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
-import { isStruckInFrame, listClearSpots } from './arrow-layout.ts';
+import { isCrossedInFrame, listClearSpots } from './arrow-layout.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { findDiscsIn } from './steps.ts';
 import { getRoute, type Route } from './order-route.ts';
@@ -258,7 +258,7 @@ function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange)
   const [whole = '', ...shorter] = labels;
   const placeClear = (text: string): Label | null => {
     const label = placeInside(drawing, text, bar, occupied);
-    return label && !isStruckInFrame(drawing, label, 'code') ? label : null;
+    return label && !isCrossedInFrame(drawing, label, 'code') ? label : null;
   };
   return (
     placeClear(whole) ??
@@ -326,7 +326,7 @@ function placeBeside(drawing: Drawing, bar: BarMark, text: string): Label | null
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
-  const clear = spots.filter((spot) => !isStruckInFrame(drawing, { ...spot, text }, 'code'));
+  const clear = spots.filter((spot) => !isCrossedInFrame(drawing, { ...spot, text }, 'code'));
   return findFirst(clear, (spot) => placer.place(text, 'code', spot));
 }
 

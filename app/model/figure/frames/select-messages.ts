@@ -128,7 +128,7 @@ function select(
 interface Budget {
   readonly arrows: number;
   readonly crossings: number;
-  /** An arrow that passes a lane may strike the text on it. */
+  /** An arrow that passes a lane may cross the text on it. */
   readonly passes: number;
 }
 
