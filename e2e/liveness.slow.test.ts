@@ -45,7 +45,7 @@ test('the duelling proposers are found and shown as a lasso', async ({ page }) =
   await expect(page.getByRole('img', { name: `Livelock: ${DUEL}` })).toBeVisible();
   await expect(page.getByRole('list', { name: 'Legend' })).toContainText('loop of a livelock');
   await expect(
-    page.getByRole('option', { name: /26.*The loop of the livelock begins/ }),
+    page.getByRole('option', { name: /26.*the loop of the livelock begins/ }),
   ).toBeAttached();
   await expect(page.getByRole('list', { name: 'How it ended' })).toContainText(DUEL);
 });

@@ -7,6 +7,7 @@ import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { crash, heal, isolate, pause, restart, resume } from '../sim-core/network/faults.ts';
 import { runForDisplay } from '../sim-core/run/display-run.ts';
 import { extractSteps } from '../sim-core/run/extract-steps.ts';
+import { WHOLE_RUN } from '../sim-core/run/story/beat.ts';
 import type { Intervention } from '../sim-core/spec/spec.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
 import { scenario as lamport } from './classics/lamport-clocks/scenario.ts';
@@ -113,9 +114,10 @@ describe('the consequences', () => {
   });
 
   it('include an operation that is no longer called', () => {
-    expect(show(STORE, faultAt(0.001, crash('A'))).texts[0]).toBe(
-      'You crash A. Without your edit, A’s get of counter returns 10; here it is never called.',
-    );
+    expect(show(STORE, faultAt(0.001, crash('A'))).texts.slice(0, 2)).toEqual([
+      'You crash A.',
+      'Without your edit, A’s get of counter returns 10; here it is never called.',
+    ]);
   });
 
   it('include an exit, and the restart before the node’s next step', () => {
@@ -146,10 +148,10 @@ describe('the consequences', () => {
     const run = { scenario: staleRead, variant: 'read-index', seed: 1 };
     const vote = { from: 'S2', to: 'S1', type: 'RequestVote', n: 0, copy: 0 };
     expect(show(run, { do: 'delay', by: ms(600), ...vote }).texts.join(' ')).toContain(
-      'It now arrives; without your edit it is dropped by the partition.',
+      ', and it arrives; without your edit it is dropped by the partition.',
     );
     expect(show(run, { do: 'drop', ...vote }).texts.join(' ')).toContain(
-      'Even without your edit, it is dropped by the partition.',
+      '; even without your edit, it is dropped by the partition.',
     );
   });
 
@@ -171,7 +173,10 @@ describe('the consequences', () => {
 
   it('are said to be none only if no role, result or verdict changes', () => {
     const none = /are the same as without your edit/;
-    expect(show(RAFT, faultAt(600, crash('S1'))).texts.join(' ')).toMatch(none);
+    expect(show(RAFT, faultAt(600, crash('S1'))).beats.at(-1)).toMatchObject({
+      event: WHOLE_RUN,
+      text: expect.stringMatching(none),
+    });
     expect(show(RAFT, LEADER_CRASHES).texts.join(' ')).not.toMatch(none);
   });
 });
@@ -232,11 +237,11 @@ describe('a violation', () => {
     expect(show(STORE).beats.every(({ authored }) => authored !== undefined)).toBe(true);
   });
 
-  it('is stated by the last step of a counterexample, which has one beat per step', () => {
+  it('concludes a counterexample, which has one beat per step', () => {
     const steps = extractSteps(trace).map(({ step }) => step);
     const replay = show(STORE, { do: 'steps', steps });
     const stated = replay.verdicts.find(({ outcome }) => outcome === 'violated')!;
-    expect(replay.beats).toHaveLength(steps.length);
+    expect(replay.beats.findIndex(({ event }) => event === WHOLE_RUN)).toBe(steps.length);
     expect(replay.texts.at(-1)).toContain(stated.sentence);
     const captions = replay.beats.filter(({ label }) => label !== undefined);
     expect(captions.length).toBeGreaterThan(1);
@@ -245,6 +250,22 @@ describe('a violation', () => {
 });
 
 describe('a generated sentence', () => {
+  it('states a verdict apart from the result that causes it', () => {
+    expect(show(STORE, drop('server', 'B', 'reply', 1)).texts.slice(-2)).toEqual([
+      'B’s update of counter ends with an unknown outcome (timeout); without your edit it succeeds.',
+      'The claim “everybody counts” is violated: B never had an increment acknowledged; without your edit, the claim holds.',
+    ]);
+  });
+
+  it('counts the links of a network change instead of listing them', () => {
+    const nodes = ['A', 'B', 'server'];
+    const links = nodes.flatMap((from) => nodes.flatMap((to) => (to === from ? [] : { from, to })));
+    const rules = links.map((link) => ({ type: 'loss', chance: { num: 1, of: 99 }, ...link }));
+    expect(show(STORE, faultAt(1, { type: 'weather', rules })).texts).toContain(
+      'You change the network: loss 1 in 99 on 6 links.',
+    );
+  });
+
   it('has one line, even if a value has several', () => {
     const commit = { from: 'B', to: 'rank1', type: 'kvs.commit', n: 0, copy: 0 };
     const run = { scenario: clerk, variant: 'event', seed: 422 };
@@ -257,7 +278,7 @@ describe('a generated sentence', () => {
     const sync = { from: 'Master', to: 'C', type: 'SYNC', n: 2, copy: 0 };
     const run = { scenario: slowJoiner, variant: 'sleep', seed: 350 };
     expect(show(run, { do: 'drop', ...sync }).texts.join(' ')).toContain(
-      'Without your edit, the claim “the ring resumes” holds.',
+      '; without your edit, the claim “the ring resumes” holds.',
     );
   });
 

@@ -9,6 +9,22 @@ export function describeRule(rule: Rule): string {
   return `${describeEffect(rule)}${describeScope(rule)}`;
 }
 
+/** More links with the same rule are counted instead of named. */
+const MAX_NAMED_LINKS = 2;
+
+/** "loss 1 in 50 from A to B, duplication 1 in 10 on 6 links" */
+export function describeRules(rules: readonly Rule[]): string {
+  const effects = [...new Set(rules.map(describeEffect))];
+  const phrases = effects.flatMap((effect) => {
+    const alike = rules.filter((rule) => describeEffect(rule) === effect);
+    const scopes = [...new Set(alike.map(describeScope))];
+    const areLinks = alike.every(({ from, to }) => from !== undefined && to !== undefined);
+    const isCounted = areLinks && scopes.length > MAX_NAMED_LINKS;
+    return (isCounted ? [` on ${scopes.length} links`] : scopes).map((scope) => effect + scope);
+  });
+  return phrases.join(', ');
+}
+
 /** "3 in 10" */
 export function formatRatio({ num, of }: Ratio): string {
   return `${num} in ${of}`;

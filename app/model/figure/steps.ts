@@ -24,6 +24,11 @@ export function getStorySteps(run: StepSource): readonly Step[] {
   return memoize(cache, run, () => listSteps(run));
 }
 
+/** Returns the story's remark about the whole run, which follows the steps. */
+export function findConclusion({ beats }: Pick<StepSource, 'beats'>): LocatedBeat | undefined {
+  return beats.find(({ event }) => event < 0);
+}
+
 /** Returns the beats that occur in the run. Beats at one event keep the lesson's order. */
 export function listSteps(run: StepSource): readonly Step[] {
   const violations = run.verdicts
@@ -48,7 +53,9 @@ export function listSteps(run: StepSource): readonly Step[] {
         (run.trace.data.isStepwise === true && beat.isAboutClaim === true && violations.length > 0);
       // The witness of something that never happens is no harm in itself.
       const isBystander = !beat.isAboutClaim && beat.authored === undefined && hasOnlyLiveness;
-      const isViolation = isHarm && !isBystander && next?.event !== beat.event && !isCause;
+      const here = all.filter(({ event }) => event === beat.event);
+      const isChosen = beat === (here.find(({ isAboutClaim }) => isAboutClaim) ?? here.at(-1));
+      const isViolation = isHarm && !isBystander && isChosen && !isCause;
       return { ...beat, number: i + 1, isViolation };
     });
 }

@@ -10,15 +10,18 @@ import type { ImageExtras } from './image-extras.ts';
 const TEXT = { size: 15, line: 21, indent: 2 * STEP_RADIUS + 10 } as const;
 const GAP = 5;
 
+/** A sentence that follows the steps, and has no disc. */
+export type Conclusion = Pick<Step, 'text'>;
+
 /** The list is painted from the brush's origin. */
-export function layOutStepList(steps: readonly Step[], width: number): ImageExtras {
+export function layOutStepList(steps: readonly (Step | Conclusion)[], width: number): ImageExtras {
   const marks: StepMark[] = [];
   const lines: Label[] = [];
   let top = 0;
   for (const step of steps) {
     const centre = { x: STEP_RADIUS, y: top + GAP + TEXT.line / 2 };
     const texts = wrapText(stripMarkup(step.text), width - TEXT.indent);
-    marks.push({ ...centre, anchor: centre, step });
+    if ('number' in step) marks.push({ ...centre, anchor: centre, step });
     texts.forEach((text, line) => {
       const y = centre.y + line * TEXT.line;
       lines.push({ text, x: TEXT.indent, y, align: 'left', size: TEXT.size });

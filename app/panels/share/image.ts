@@ -24,9 +24,9 @@ import { getInset } from '../../timeline/insets/inset.ts';
 import { logsWidth } from '../../timeline/logs/width.ts';
 import { layOutExtras } from './image-extras.ts';
 import type { ImageFrame } from './image-frames.ts';
-import { layOutStepList } from './image-steps.ts';
+import { layOutStepList, type Conclusion } from './image-steps.ts';
 import { line } from '../../model/canvas/geometry.ts';
-import { listSteps, type Step } from '../../model/figure/steps.ts';
+import { findConclusion, listSteps, type Step } from '../../model/figure/steps.ts';
 import { findStoryView } from '../../model/run/story-view.ts';
 import { PARTING_LABEL } from '../../model/run/parting.ts';
 import { computeGutter, fitLaneNames } from '../../timeline/plot/gutter.ts';
@@ -123,7 +123,7 @@ interface Subject extends Pick<OpenRecording, 'trace' | 'verdicts'> {
   readonly run: OpenRecording;
   readonly frame: ImageFrame | undefined;
   readonly inset: ReturnType<typeof getInset>;
-  readonly steps: readonly Step[];
+  readonly steps: readonly (Step | Conclusion)[];
 }
 
 /** A frame has no inset and no later verdict, because they would show the future. */
@@ -131,7 +131,9 @@ function chooseSubject(run: OpenRecording, { of, frames }: ImageOptions): Subjec
   const frame = of === 'screen' ? frames?.get(run) : undefined;
   const { trace, verdicts } = frame?.frame ?? run;
   const inset = frame ? null : getInset(run);
-  return { run, frame, trace, verdicts, inset, steps: frame?.steps ?? listSteps(run) };
+  const conclusion = findConclusion(run);
+  const steps = frame?.steps ?? [...listSteps(run), ...(conclusion ? [conclusion] : [])];
+  return { run, frame, trace, verdicts, inset, steps };
 }
 
 function layOutScene(

@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { capitalise, count } from '../../../sim-core/base/format.ts';
 import { findFrame, findNeighbourStep, getFrames } from '../../model/figure/frames/frames.ts';
-import { getStorySteps, type Step } from '../../model/figure/steps.ts';
+import { findConclusion, getStorySteps, type Step } from '../../model/figure/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { describeVerdict } from '../../model/text/claim-text.ts';
 import { player } from '../../session/player.ts';
@@ -47,7 +47,7 @@ export function ControlledStepper(props: ControlledStepperProps) {
       onBack={frame === frames[0] ? onBefore : move(-1)}
       next={frame ? next : (after ?? next)}
     >
-      {frame ? <Sentences run={run} steps={frame.steps} /> : <p>{summarise(run, total)}</p>}
+      {frame ? <Sentences run={run} steps={frame.steps} /> : <Summary run={run} steps={total} />}
     </StepperBar>
   );
 }
@@ -72,6 +72,11 @@ function Sentences({ run, steps }: Pick<StepperProps, 'run'> & { steps: readonly
       {sentences.at(-1)}
     </>
   );
+}
+
+function Summary({ run, steps }: Pick<StepperProps, 'run'> & { steps: number }) {
+  const conclusion = findConclusion(run);
+  return <p>{conclusion ? <StepText run={run} step={conclusion} /> : summarise(run, steps)}</p>;
 }
 
 function summarise({ verdicts: [worst] }: OpenRecording, steps: number): string {

@@ -3,7 +3,7 @@ import { useId, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { currentEvent, player } from '../../session/player.ts';
 import { getShownStep, showStep } from '../../session/story-steps.ts';
-import { getStorySteps, type Step } from '../../model/figure/steps.ts';
+import { findConclusion, getStorySteps, type Step } from '../../model/figure/steps.ts';
 import { KindBadge } from './KindBadge.tsx';
 import { StepNumber } from './StepNumber.tsx';
 import { StepText } from './StepText.tsx';
@@ -21,6 +21,7 @@ export function Beats({ run }: { readonly run: OpenRun }) {
   const step = useStore(player, (state) => getShownStep(run, state));
   const now = occurred.findLast(({ event, number }) => (step ? number === step : event <= reached));
   const otherwise = explainNoRace(run);
+  const conclusion = findConclusion(run);
   const steps = useScrollToStep(run, now);
   const id = useId();
   const listBox = {
@@ -46,6 +47,11 @@ export function Beats({ run }: { readonly run: OpenRun }) {
           />
         ))}
       </ol>
+      {conclusion && (
+        <p>
+          <StepText run={run} step={conclusion} />
+        </p>
+      )}
       {otherwise && (
         <p className={styles['otherwise']}>
           <Prose text={otherwise} />

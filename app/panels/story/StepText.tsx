@@ -4,7 +4,12 @@ import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { hasStory } from '../../model/run/race.ts';
 import { Prose } from './Prose.tsx';
 
-export function StepText({ run, step }: { readonly run: OpenRecording; readonly step: Step }) {
+interface StepTextProps {
+  readonly run: OpenRecording;
+  readonly step: Pick<Step, 'text'>;
+}
+
+export function StepText({ run, step }: StepTextProps) {
   const hasMarkup = hasSpec(run) && hasStory(run.lesson);
   return <span>{hasMarkup ? <Prose text={step.text} /> : step.text}</span>;
 }

@@ -6,6 +6,9 @@ import { runForDisplay, type RunPayload } from '../../../sim-core/run/display-ru
 import type { Intervention } from '../../../sim-core/spec/spec.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 
+/** The end of a sentence that another follows. */
+const FULL_STOP = /[.?!] [A-Z“]/;
+
 export function checkStory(scenario: Scenario): void {
   const { id, seed, variants } = scenario.lesson;
   const show = (variant: string, interventions: readonly Intervention[]): RunPayload => {
@@ -24,16 +27,21 @@ export function checkStory(scenario: Scenario): void {
       const node = chooseVictim(trace, trace.event(middle).node);
       const at = Math.max(1, trace.at(middle) - 1);
       const edited = show(variant.id, [{ do: 'fault', at, fault: { type: 'crash', node } }]);
-      const texts = edited.beats.map(({ text }) => text);
+      const texts = edited.beats.filter(({ event }) => event >= 0).map(({ text }) => text);
       const crashes = texts.filter((text) => text.startsWith(`You crash ${node}`));
       expect(crashes, variant.id).toHaveLength(1 - edited.notApplied.length);
       if (crashes.length > 0) expect(texts.length, variant.id).toBeLessThanOrEqual(11);
-      for (const { text, label = '' } of [...beats, ...edited.beats]) {
+      for (const { text, label = '', authored } of [...beats, ...edited.beats]) {
+        if (authored === undefined) expect(omitQuotations(text), variant.id).not.toMatch(FULL_STOP);
         const words = `${text} ${label}`.replace(/`[^`]*`/g, '');
         expect(words, variant.id).not.toMatch(/\{[a-z][\w.]*\}|undefined|\[object|NaN/);
       }
     }
   });
+}
+
+function omitQuotations(text: string): string {
+  return text.replace(/“[^”]*”/g, '“”');
 }
 
 /** An edit cannot crash a node that is down, so this avoids the nodes that the run crashes. */

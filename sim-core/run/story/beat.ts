@@ -7,7 +7,9 @@ import type { Trace } from '../../trace/trace.ts';
 import { formatValue } from '../describe-steps.ts';
 
 export interface LocatedBeat {
+  /** One sentence, if it is generated. */
   readonly text: string;
+  /** `WHOLE_RUN` for the story's conclusion, which is not a step. */
   readonly event: number;
   /** Caption in the diagram. */
   readonly label?: string;
@@ -34,6 +36,8 @@ export interface Wording {
   readonly label: string;
 }
 
+export const WHOLE_RUN = -1;
+
 const MAX_LABEL_LENGTH = 40;
 
 export function toBeat(event: number, { sentence, label }: Wording): LocatedBeat {
@@ -59,8 +63,18 @@ export function toWording(actor: string, action: string): Wording {
   return { sentence: `${actor} ${action}`, label: capitalise(action) };
 }
 
-export function addSentence(beat: LocatedBeat, sentence: string): LocatedBeat {
-  return { ...beat, text: `${beat.text} ${sentence}` };
+/** Continues a beat's sentence. The clause starts with its punctuation, and has no full stop. */
+export function addClause(beat: LocatedBeat, clause: string): LocatedBeat {
+  return { ...beat, text: `${beat.text.replace(/\.$/, '')}${clause}.` };
+}
+
+/** A node's name keeps its capital, so only these words are known to lose theirs. */
+const ORDINARY_START =
+  /^(?:The|An|At|All|Both|Each|Every|No|Nobody|Nothing|It|Its|There|One|Two|Jobs?|Tasks?|Messages|Entry|Version|When|After) /;
+
+/** Returns a sentence as the continuation of another. */
+export function toClause(sentence: string): string {
+  return sentence.replace(ORDINARY_START, (word) => word.toLowerCase()).replace(/\.$/, '');
 }
 
 const TRIGGERS: ReadonlySet<string> = new Set(

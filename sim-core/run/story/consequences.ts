@@ -6,7 +6,7 @@ import { getFields } from '../../base/fields.ts';
 import { formatTime } from '../../base/time.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { toBeat, type LocatedBeat, type Wording } from './beat.ts';
+import { toBeat, toClause, type LocatedBeat, type Wording } from './beat.ts';
 import { describeEvent, wordFact } from './event-sentences.ts';
 import { isMinor, listMilestones, type Milestone, type MilestoneKind } from './milestones.ts';
 import { describeOutcome, formatOperation, formatPosition } from './operations.ts';
@@ -96,7 +96,7 @@ export function describeAbsence(differences: Differences, kind: MilestoneKind, e
   if (!first) return null;
   const { sentence } = describeMilestone(differences.unedited, first);
   const here = first.operation ? 'it is never called' : 'that does not happen';
-  return `Without ${edits}, ${continueWith(sentence)}; here ${here}.`;
+  return `Without ${edits}, ${toClause(sentence)}; here ${here}.`;
 }
 
 function isSameResult({ event: a }: Milestone, { event: b }: Milestone): boolean {
@@ -136,7 +136,7 @@ function describeContrast(differences: Differences, change: Change, without: str
   if (now.operation) return `; ${without} it is never called`;
   const rival = findRival(differences, now);
   if (!rival) return now.kind === 'role' || isRepeated ? '' : `; ${without} it does not`;
-  return `; ${without}, ${continueWith(describeMilestone(differences.unedited, rival).sentence)}`;
+  return `; ${without}, ${toClause(describeMilestone(differences.unedited, rival).sentence)}`;
 }
 
 /** ", 5 ms later than without your edit" */
@@ -153,9 +153,4 @@ function findRival({ missing, changed }: Differences, now: Milestone): Milestone
     rivals.find((rival) => getLabel(rival) === getLabel(now)) ??
     rivals.find((rival) => !labels.has(getLabel(rival)))
   );
-}
-
-/** A sentence starts with a node's name, which keeps its case, or with "At". */
-function continueWith(sentence: string): string {
-  return sentence.replace(/^At /, 'at ');
 }

@@ -1,11 +1,11 @@
-/** The story of a run that is given as steps: one beat for each step. */
+/** The story of a run that is given as steps: one beat for each step, and the verdict. */
 import type { Steps } from '../../kernel/interventions.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { describeStepUntil } from '../describe-steps.ts';
 import { extractSteps } from '../extract-steps.ts';
 import { isFaultStep } from '../witness-steps.ts';
-import { addSentence, toLabel, type LocatedBeat } from './beat.ts';
+import { addClause, toLabel, WHOLE_RUN, type LocatedBeat } from './beat.ts';
 import { describeEvent } from './event-sentences.ts';
 import { labelVerdict, stateVerdict, type TonedVerdict } from './verdicts.ts';
 
@@ -47,7 +47,8 @@ export function tellSteps(
   const statement = stateVerdict(trace, verdict);
   const closing = { label: labelVerdict(trace, verdict), isAboutClaim: true };
   const isLater = goesOn && end >= (found[steps.length]?.event ?? Infinity);
-  if (last && !isLater) return beats.with(-1, { ...addSentence(last, statement), ...closing });
+  const conclusion = { event: WHOLE_RUN, text: statement, isAboutClaim: true };
+  if (last && !isLater) return [...beats.with(-1, { ...last, ...closing }), conclusion];
   return end < 0 ? beats : [...beats, { ...closing, event: end, text: statement }];
 }
 
@@ -58,9 +59,9 @@ function isFaultBeat({ isFault }: { readonly isFault: boolean }): boolean {
 function markLoop(beats: readonly LocatedBeat[], from: number): LocatedBeat[] {
   const first = beats.findIndex(({ event }) => event >= from);
   return beats.map((beat, index) => {
-    const before = index === first ? 'The loop of the livelock begins. ' : '';
+    const before = index === first ? '; the loop of the livelock begins here' : '';
     const isLast = first >= 0 && index === beats.length - 1;
-    const after = isLast ? ` The loop returns to step ${first + 1}.` : '';
-    return { ...beat, text: `${before}${beat.text}${after}` };
+    const after = isLast ? `; the loop returns to step ${first + 1}` : '';
+    return addClause(beat, `${before}${after}`);
   });
 }

@@ -1,7 +1,7 @@
 /** A story while it is put together. The most important beats are added first. */
 import type { Trace } from '../../trace/trace.ts';
-import { addSentence, continuesHandler, disarmMarkup, findTrigger, toBeat } from './beat.ts';
-import type { LocatedBeat } from './beat.ts';
+import { addClause, continuesHandler, disarmMarkup, findTrigger, toBeat } from './beat.ts';
+import { WHOLE_RUN, type LocatedBeat } from './beat.ts';
 import { describeEvent } from './event-sentences.ts';
 
 /** A figure has a frame for this many steps. Further steps share frames. */
@@ -12,12 +12,13 @@ const MESSAGE_KINDS: readonly string[] = ['send', 'deliver', 'step'];
 export class StoryDraft {
   private readonly beats: LocatedBeat[] = [];
   private readonly closing: string[] = [];
+  private conclusion: string | null = null;
   private showsRace = false;
 
   constructor(private readonly trace: Trace) {}
 
   get length(): number {
-    return this.beats.length + Math.min(1, this.closing.length);
+    return this.beats.length + this.closing.length;
   }
 
   /** Adds a beat that the story must have. */
@@ -53,35 +54,34 @@ export class StoryDraft {
     return trace.kind(end) === 'end' && MESSAGE_KINDS.includes(trace.kind(event)) ? end : event;
   }
 
-  /** Adds a sentence about the whole run, which has no event of its own, to the last step. */
+  /** Adds a last step for a verdict that has no event of its own. */
   close(sentence: string): void {
     this.closing.push(sentence);
   }
 
-  /** Continues the generated beat at an event with a sentence. Returns false if there is none. */
-  extend(event: number, sentence: string, fields: Partial<LocatedBeat> = {}): boolean {
-    const beat = this.beats.findLast((one) => one.event === event && one.authored === undefined);
-    if (beat && !beat.isAboutClaim)
-      this.replace(beat, { ...addSentence(beat, sentence), ...fields });
-    return beat !== undefined && !beat.isAboutClaim;
+  /** Sets the remark about the whole run that follows the steps. */
+  conclude(sentence: string): void {
+    this.conclusion = sentence;
   }
 
-  /** Continues any beat, even an authored one. */
-  append(beat: LocatedBeat, sentence: string, fields: Partial<LocatedBeat> = {}): void {
-    this.replace(beat, { ...addSentence(beat, disarmMarkup(sentence)), ...fields });
+  /** Continues the sentence of a beat, even of an authored one. */
+  append(beat: LocatedBeat, clause: string): void {
+    this.beats[this.beats.indexOf(beat)] = addClause(beat, disarmMarkup(clause));
   }
 
-  /** Returns the beats in the order of their events. */
+  /** Returns the beats in the order of their events. A verdict follows what happens at its event. */
   list(): LocatedBeat[] {
-    return this.beats.toSorted((a, b) => a.event - b.event);
+    const rank = (beat: LocatedBeat): number => Number(isVerdict(beat));
+    return this.beats.toSorted((a, b) => a.event - b.event || rank(a) - rank(b));
   }
 
   get isClosed(): boolean {
     return this.closing.length > 0;
   }
 
+  /** A verdict's step does not tell its event. */
   hasEvent(event: number): boolean {
-    return this.beats.some((beat) => beat.event === event);
+    return this.beats.some((beat) => beat.event === event && !isVerdict(beat));
   }
 
   hasText(text: string): boolean {
@@ -102,16 +102,27 @@ export class StoryDraft {
   }
 
   finish(): LocatedBeat[] {
-    const beats = this.list();
+    const beats = keepOneCaption(this.list());
     if (this.showsRace && beats[0]) beats[0] = { ...beats[0], showsRace: true };
-    const [last, text] = [beats.at(-1), this.closing.join(' ')];
-    if (text === '' || this.trace.length === 0) return beats;
-    if (last && last.authored === undefined && !last.isAboutClaim)
-      return beats.with(-1, addSentence(last, text));
-    return [...beats, { event: last?.event ?? this.trace.length - 1, text }];
+    if (this.trace.length === 0) return beats;
+    const event = beats.at(-1)?.event ?? this.trace.length - 1;
+    const ending = this.closing.map((text) => ({ event, text }));
+    if (this.conclusion !== null) ending.push({ event: WHOLE_RUN, text: this.conclusion });
+    return [...beats, ...ending.map((beat) => ({ ...beat, isAboutClaim: true }))];
   }
+}
 
-  private replace(beat: LocatedBeat, other: LocatedBeat): void {
-    this.beats[this.beats.indexOf(beat)] = other;
-  }
+function isVerdict({ isAboutClaim, authored }: LocatedBeat): boolean {
+  return isAboutClaim === true && authored === undefined;
+}
+
+/** An event with a verdict has room for one caption: an edit's, or else the first verdict's. */
+function keepOneCaption(beats: readonly LocatedBeat[]): LocatedBeat[] {
+  return beats.map((beat) => {
+    const rivals = beats.filter(({ event, label }) => event === beat.event && label !== undefined);
+    const verdict = rivals.find(isVerdict);
+    const kept = rivals.find(({ text }) => text.startsWith('You ')) ?? verdict;
+    const { label: _, ...uncaptioned } = beat;
+    return verdict && beat !== kept ? uncaptioned : beat;
+  });
 }

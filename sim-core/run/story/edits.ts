@@ -8,7 +8,7 @@ import { displayTimer } from '../../trace/display-message.ts';
 import { isInTransit, readCrash, type TraceEvent } from '../../trace/event.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { toBeat, toWording, type LocatedBeat, type Wording } from './beat.ts';
+import { toBeat, toClause, toWording, type LocatedBeat, type Wording } from './beat.ts';
 import { describeEvent, nameMessage } from './event-sentences.ts';
 import { describeFaultEdit, listSimultaneous } from './fault-sentences.ts';
 import { isSameEvent } from './unchanged.ts';
@@ -200,8 +200,8 @@ function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Word
       const nodes = new Set(listSimultaneous(trace, event).map(({ node }) => node));
       const others = [...nodes].filter((node) => node !== event.node);
       const isShared = others.length > 0 && !isInTransit(event.kind) && event.kind !== 'linkDown';
-      const rest = isShared ? `. The same kind of fault affects ${formatList(others)}` : '';
-      const details = first ? `. The first: ${first.sentence}${rest}` : '';
+      const rest = isShared ? ` (the same kind of fault affects ${formatList(others)})` : '';
+      const details = first ? `, and the first occurs: ${toClause(first.sentence)}${rest}` : '';
       const sentence = `You add random faults${details}`;
       return { sentence, label: 'You add random faults' };
     }

@@ -4,7 +4,7 @@
  */
 import { formatTime } from '../../base/time.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { toBeat, type LocatedBeat } from './beat.ts';
+import { toBeat, toClause, type LocatedBeat } from './beat.ts';
 import { MAX_STEPS, type StoryDraft } from './draft.ts';
 import { describeEvent } from './event-sentences.ts';
 
@@ -24,7 +24,9 @@ export function addFaultContext(trace: Trace, draft: StoryDraft): void {
     });
     if (start >= 0 && !isTold) draft.offerEvent({ event: start });
   }
-  for (const beat of draft.list()) tellEnd(trace, draft, beat);
+  // A verdict or an absence may be at the event of a fault, but only the first beat there tells it.
+  const told = draft.list().filter(({ event }, place, all) => all[place - 1]?.event !== event);
+  for (const beat of told) tellEnd(trace, draft, beat);
 }
 
 /** If the story is full, the step of the fault's start tells its end too. */
@@ -42,7 +44,7 @@ function tellEnd(trace: Trace, draft: StoryDraft, beat: LocatedBeat): void {
   const wording = isNeeded ? describeEvent(trace, end) : null;
   if (!wording) return;
   if (draft.length < MAX_STEPS) draft.add(toBeat(end, wording));
-  else draft.append(beat, `${wording.sentence} at ${formatTime(trace.at(end))}.`);
+  else draft.append(beat, `; ${toClause(wording.sentence)} at ${formatTime(trace.at(end))}`);
 }
 
 function findOnLane(trace: Trace, from: number, kind: string, direction: 1 | -1): number {

@@ -3,7 +3,7 @@ import { getFields } from '../../base/fields.ts';
 import { capitalise, formatList } from '../../base/format.ts';
 import { formatTime } from '../../base/time.ts';
 import { capitalise as capitaliseFault, describeFault } from '../../lesson/describe-fault.ts';
-import { describeRule, formatRange } from '../../network/describe-rule.ts';
+import { describeRules, formatRange } from '../../network/describe-rule.ts';
 import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../../network/faults.ts';
 import { readCrash, type TraceEvent } from '../../trace/event.ts';
 import { readFault } from '../../trace/faults/descriptors.ts';
@@ -30,6 +30,10 @@ export function describeFaultEvent(trace: Trace, event: TraceEvent): Wording | n
     const sides = cuts.includes(null) ? describeSides(fault) : cuts.join(', and ');
     const sentence = sides ? `a partition separates ${sides}` : `${describeFault(fault)} starts`;
     return { sentence: capitalise(sentence), label: 'Partition' };
+  }
+  if (fault.type === 'weather' && fault.rules.length > 0) {
+    const label = 'The network changes';
+    return { sentence: `${label}: ${describeRules(fault.rules)}`, label };
   }
   const sentence = capitaliseFault(describeFault(fault));
   return { sentence, label: fault.type === 'reset' ? 'The connection breaks' : sentence };
@@ -106,7 +110,7 @@ function describeAction(fault: Fault): readonly [action: string, details?: strin
     case 'weather':
       return fault.rules.length === 0
         ? ['restore the network', '’s initial conditions']
-        : ['change the network', `: ${fault.rules.map(describeRule).join(', ')}`];
+        : ['change the network', `: ${describeRules(fault.rules)}`];
     case 'clockStep':
       return [
         `move ${fault.node}’s clock`,

@@ -37,24 +37,27 @@ function listCrashes(trace: Trace): number[] {
   return events.filter((event) => trace.kind(event) === 'crash');
 }
 
-/** Says that an edited message is lost in the unedited run too, or arrives only with the edit. */
-export function describeFormerFate(runs: Comparison, { edit, event }: LocatedEdit): string | null {
+/**
+ * Says in a clause that an edited message is lost in the unedited run too, or arrives only with the
+ * edit. Returns '' otherwise.
+ */
+export function describeFormerFate(runs: Comparison, { edit, event }: LocatedEdit): string {
   const { trace, unedited, yours } = runs;
-  if (!['drop', 'delay', 'deliver', 'last'].includes(edit.do)) return null;
-  if (!isInTransit(trace.kind(event)) && trace.kind(event) !== 'deliver') return null;
+  if (!['drop', 'delay', 'deliver', 'last'].includes(edit.do)) return '';
+  if (!isInTransit(trace.kind(event)) && trace.kind(event) !== 'deliver') return '';
   const key = getMessageKey(trace, event) ?? '';
   const [now, was] = [listEnds(trace).get(key), listEnds(unedited).get(key)];
-  if (now === undefined || was === undefined) return null;
+  if (now === undefined || was === undefined) return '';
   if (!isSameEvent(trace.event(findSend(trace, now)), unedited.event(findSend(unedited, was))))
-    return null;
+    return '';
   if (unedited.kind(was) !== 'lose') {
     const isLost = edit.do !== 'drop' && edit.do !== 'deliver' && trace.kind(now) === 'lose';
-    return isLost ? `It is then ${describeFate(trace.event(now))}.` : null;
+    return isLost ? `, and it is then ${describeFate(trace.event(now))}` : '';
   }
   const fate = describeFate(unedited.event(was));
   return trace.kind(now) === 'lose'
-    ? `Even without ${yours}, it is ${fate}.`
-    : `It now arrives; without ${yours} it is ${fate}.`;
+    ? `; even without ${yours}, it is ${fate}`
+    : `, and it arrives; without ${yours} it is ${fate}`;
 }
 
 /**

@@ -2,6 +2,7 @@
 import { formatList } from '../../base/format.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import { matchBeats, trustUnchangedBeats, type MatchedBeat } from './authored.ts';
+import { addClause } from './beat.ts';
 import { describeAbsence, findFirstChange, tellChange } from './consequences.ts';
 import type { Change, Differences } from './consequences.ts';
 import { MAX_STEPS } from './draft.ts';
@@ -13,8 +14,8 @@ import type { Comparison } from './side-effects.ts';
 import { fillOutline, findWorst, isAuthored, isFiller, tellVerdict } from './telling.ts';
 import { tellWitness, type Telling } from './telling.ts';
 import { findTurningPoints } from './turning-points.ts';
-import { describeShiftedVerdict, describeTurn, isNotable, rankVerdicts } from './verdicts.ts';
-import { stateVerdictBriefly, type TonedVerdict } from './verdicts.ts';
+import { describeCures, describeShiftedVerdict, describeTurn, isNotable } from './verdicts.ts';
+import { rankVerdicts, type TonedVerdict } from './verdicts.ts';
 
 interface EditedTelling {
   readonly telling: Telling;
@@ -39,12 +40,11 @@ export function tellEditedRun(telling: Telling): void {
   const edited = { telling, runs, differences, former, matched };
 
   for (const edit of edits) {
-    draft.add(tellEdit(trace, edit));
-    const fate = describeFormerFate(runs, edit);
-    if (fate !== null) draft.extend(edit.event, fate);
+    draft.add(addClause(tellEdit(trace, edit), describeFormerFate(runs, edit)));
   }
   const absence = describeAbsences(differences, yours);
-  if (absence !== null) draft.extend(edits.at(-1)?.event ?? -1, absence);
+  const [lastEdit] = edits.slice(-1);
+  if (absence !== null && lastEdit) draft.add({ event: lastEdit.event, text: absence });
   for (const change of firstChanges) draft.add(tellChange(differences, change, yours));
   const crash = tellNewCrash(runs);
   if (crash) draft.add(crash);
@@ -55,11 +55,11 @@ export function tellEditedRun(telling: Telling): void {
   if (message) draft.offer(message);
 
   const worst = findWorst(telling);
-  const covered = tellVerdicts(edited, worst);
+  tellVerdicts(edited, worst);
   if (draft.isClosed) tellEnding(edited);
-  tellRest(edited, worst, covered);
+  tellRest(edited, worst);
   const remark = crash ? null : describeNoChange(edited);
-  if (remark !== null) addRemark(edited, remark);
+  if (remark !== null) draft.conclude(remark);
   addFaultContext(trace, draft);
 }
 
@@ -88,39 +88,43 @@ function describeAbsences(differences: Differences, yours: string): string | nul
   return untold.flatMap((kind) => describeAbsence(differences, kind, yours) ?? [])[0] ?? null;
 }
 
-/**
- * States the most severe verdict, those that the edits change, and other violations. Returns those
- * that end in the handler of an authored sentence, which then states them.
- */
-function tellVerdicts(edited: EditedTelling, worst?: TonedVerdict): TonedVerdict[] {
+/** States the most severe verdict, those that the edits change, and other violations. */
+function tellVerdicts(edited: EditedTelling, worst?: TonedVerdict): void {
   const { telling, former, matched, runs } = edited;
   const { trace, verdicts, draft } = telling;
-  const findFormer = (now: TonedVerdict) => former.find(({ claim }) => claim === now.claim);
-  const hasTurned = (now: TonedVerdict) => (findFormer(now) ?? now).outcome !== now.outcome;
+  const findFormer = (now: TonedVerdict) => former.find(({ claim }) => claim === now.claim) ?? now;
+  const hasTurned = (now: TonedVerdict) => findFormer(now).outcome !== now.outcome;
+  const isQuiet = (now: TonedVerdict) => now.outcome === 'holds' && !isNotable(now);
   const turned = verdicts.filter(hasTurned);
-  const violations = verdicts.filter((one) => one.outcome === 'violated' && isNotable(one));
+  const cured = turned.filter(isQuiet).map(findFormer).filter(isViolated).slice(0, MAX_VERDICTS);
+  const violations = verdicts.filter((one) => isViolated(one) && isNotable(one));
   const others = violations.filter((one, place) => {
-    const isAlike = ({ sentence, witness }: TonedVerdict) =>
-      sentence === one.sentence || witness.at(-1) === one.witness.at(-1);
+    const isAlike = ({ witness }: TonedVerdict) => witness.at(-1) === one.witness.at(-1);
     return one.witness.length > 0 && violations.findIndex(isAlike) === place;
   });
-  const chosen = [...new Set([worst, ...turned, ...others])].filter((one) => one !== undefined);
-  const covered: TonedVerdict[] = [];
-  for (const now of chosen.slice(0, MAX_VERDICTS)) {
-    if (isAuthored(matched, now) || (now !== worst && draft.length >= MAX_STEPS - 1)) continue;
-    const was = findFormer(now);
-    if (was && hasTurned(now)) {
-      const turn = describeTurn(trace, now, was, runs.yours);
-      if (now.outcome === 'holds' && !isNotable(now)) draft.close(turn);
-      else tellVerdict(telling, postpone(edited, now), turn, runs.edits[0]?.event);
-      continue;
-    }
-    const shift = describeShiftedVerdict(now, was, runs.yours);
-    const isCovered = matched.some(({ told }) => told?.event === now.witness.at(-1) && told);
-    if (isCovered && shift === '') covered.push(now);
-    else tellVerdict(telling, postpone(edited, now), shift);
+  const chosen = [...(worst ? [worst] : []), ...turned.filter((one) => !isQuiet(one)), ...others]
+    .filter(
+      ({ sentence }, place, all) => all.findIndex((one) => one.sentence === sentence) === place,
+    )
+    .slice(0, MAX_VERDICTS);
+  const hasRoom = (): boolean => draft.length < MAX_STEPS - (cured.length > 0 ? 2 : 1);
+  for (const now of chosen) {
+    if (isAuthored(matched, now) || (now !== worst && !hasRoom())) continue;
+    const [was, placed] = [findFormer(now), postpone(edited, now)];
+    if (hasTurned(now))
+      tellVerdict(telling, placed, describeTurn(trace, now, was, runs.yours), runs.edits[0]?.event);
+    else
+      tellVerdict(
+        telling,
+        placed,
+        now === worst ? describeShiftedVerdict(now, was, runs.yours) : '',
+      );
   }
-  return covered;
+  if (cured.length > 0) draft.close(describeCures(trace, cured, runs.yours));
+}
+
+function isViolated({ outcome }: TonedVerdict): boolean {
+  return outcome === 'violated';
 }
 
 /**
@@ -142,22 +146,16 @@ function postpone({ telling: { trace, draft } }: EditedTelling, verdict: TonedVe
 
 /** A sentence about the whole run comes after the run's last milestone. */
 function tellEnding({ telling: { draft }, differences: { last } }: EditedTelling): void {
-  if (last > (draft.list().at(-1)?.event ?? -1)) draft.offerEvent({ event: last }, MAX_STEPS + 1);
+  if (last > (draft.list().at(-1)?.event ?? -1)) draft.offerEvent({ event: last });
 }
 
 /** Adds the author's sentences that are still true, and what else there is room for. */
-function tellRest(edited: EditedTelling, worst: TonedVerdict | undefined, covered: TonedVerdict[]) {
+function tellRest(edited: EditedTelling, worst: TonedVerdict | undefined): void {
   const { telling, matched, runs } = edited;
   const { trace, draft } = telling;
   for (const { told, place } of matched) {
     if (told && draft.length < MAX_STEPS) draft.add(told);
     else draft.omit(place);
-  }
-  for (const verdict of covered) {
-    const beat = draft.list().findLast(({ event }) => event === verdict.witness.at(-1));
-    const [headline = ''] = stateVerdictBriefly(trace, verdict).split(/(?<=\.) (?=[A-Z])/);
-    if (beat) draft.append(beat, headline, { isAboutClaim: true });
-    else if (verdict === worst) tellVerdict(telling, verdict);
   }
   if (worst && !isAuthored(matched, worst)) tellWitness(telling, worst);
   for (const beat of runs.edits.flatMap((edit) => tellRetry(trace, edit))) draft.offer(beat);
@@ -187,10 +185,4 @@ function describeNoChange({ telling, differences, former, runs }: EditedTelling)
   const hasMoved = moved.some(({ now }) => now.kind === 'role' || now.kind === 'result');
   const subject = `${hasMoved ? 'Apart from their timing, the' : 'The'} ${formatList(nouns)}`;
   return `${subject} are the same as without ${runs.yours}.`;
-}
-
-/** A remark about the whole run goes to the last step, even if that is the author's. */
-function addRemark({ telling: { draft } }: EditedTelling, remark: string): void {
-  const last = draft.list().at(-1);
-  if (last) draft.append(last, remark);
 }

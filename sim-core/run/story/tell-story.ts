@@ -14,7 +14,7 @@ import { fillOutline, findWorst, isAuthored, tellVerdict, tellWitness } from './
 import type { StorySource, Telling } from './telling.ts';
 import { rankVerdicts } from './verdicts.ts';
 
-/** Returns the beats in the order of their events. */
+/** Returns the beats in the order of their events, and then the conclusion, if there is one. */
 export function tellStory(source: StorySource): LocatedBeat[] {
   const { scenario, spec, edits, run } = source;
   const verdicts = rankVerdicts(run, scenario.lesson, spec.variant);
@@ -23,10 +23,8 @@ export function tellStory(source: StorySource): LocatedBeat[] {
   const story = scenario.lesson.variants.find(({ id }) => id === spec.variant)?.story ?? [];
   const draft = new StoryDraft(run.trace);
   const telling = { ...source, trace: run.trace, verdicts, isLesson, story, draft };
-  if (steps) for (const beat of tellSteps(run.trace, steps, verdicts)) draft.add(beat);
-  else if (edits.length > 0) tellEditedRun(telling);
-  else tellUneditedRun(telling);
-  const beats = draft.finish().map(toOneLine);
+  if (!steps) (edits.length > 0 ? tellEditedRun : tellUneditedRun)(telling);
+  const beats = (steps ? tellSteps(run.trace, steps, verdicts) : draft.finish()).map(toOneLine);
   return isLesson ? beats.map(disarm) : beats;
 }
 

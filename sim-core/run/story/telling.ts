@@ -8,12 +8,12 @@ import { describeStepUntil } from '../describe-steps.ts';
 import { extractSteps } from '../extract-steps.ts';
 import { describeWitnessSteps } from '../witness-steps.ts';
 import type { MatchedBeat } from './authored.ts';
-import { addSentence, toBeat, type LocatedBeat, type WatchedRun } from './beat.ts';
-import type { StoryDraft } from './draft.ts';
+import { toBeat, toLabel, type LocatedBeat, type WatchedRun } from './beat.ts';
+import { MAX_STEPS, type StoryDraft } from './draft.ts';
 import { describeEvent } from './event-sentences.ts';
 import { isMinor } from './milestones.ts';
 import { listOutline } from './outline.ts';
-import { isNotable, labelVerdict, stateVerdict, stateVerdictBriefly } from './verdicts.ts';
+import { isNotable, labelVerdict, omitValues, stateVerdict } from './verdicts.ts';
 import type { TonedVerdict } from './verdicts.ts';
 
 export interface StorySource {
@@ -52,32 +52,24 @@ export function isAuthored(matched: readonly MatchedBeat[], { claim }: TonedVerd
 }
 
 /**
- * States a verdict at the end of its witness. A verdict without a witness, or with one that ends
- * before the edit that changed the verdict, closes the story instead.
+ * States a verdict in a step of its own, at the end of its witness. A verdict without a witness, or
+ * with one that ends before the edit that changed the verdict, closes the story instead.
  */
-export function tellVerdict(telling: Telling, verdict: TonedVerdict, turn = '', since = 0): void {
+export function tellVerdict(telling: Telling, verdict: TonedVerdict, contrast = '', since = 0) {
   const { trace, draft, isLesson } = telling;
   const event = verdict.witness.at(-1) ?? -1;
-  const text =
-    `${(isLesson ? stateVerdictBriefly : stateVerdict)(trace, verdict)} ${turn}`.trimEnd();
-  if (event < since) {
-    if (event >= 0) draft.offerEvent({ event }, Infinity);
-    draft.close(text);
-    return;
-  }
-  const label = labelVerdict(trace, verdict);
-  const isViolated = verdict.outcome === 'violated';
-  const fields = { isAboutClaim: true, ...(isViolated && { label }) };
-  // An edit keeps its caption.
-  const isEdit = draft.list().some((one) => one.event === event && one.text.startsWith('You '));
-  if (draft.extend(event, text, isEdit ? { isAboutClaim: true } : fields)) return;
-  // The witness of an event that never happens is wherever the run ends.
+  const text = stateVerdict(trace, isLesson ? omitValues(verdict) : verdict, contrast);
+  // A lesson's checker says what happens at the event, but a protocol's only lists values. The
+  // witness of an event that never happens is wherever the run ends.
   const isArbitrary = verdict.kind === 'eventually' && verdict.outcome !== 'holds';
-  const wording = isArbitrary || draft.hasEvent(event) ? null : describeEvent(trace, event);
-  const told = wording ? toBeat(event, wording) : { event, text, label };
-  // A lesson's verdict that an operation has ended already says how.
-  const isRepeat = isLesson && verdict.outcome === 'holds' && trace.kind(event) === 'end';
-  draft.add({ ...(wording && !isRepeat ? addSentence(told, text) : { ...told, text }), ...fields });
+  const needsEvent = event < since || (trace.data.guide?.words?.isLiteral && !isArbitrary);
+  const isCall = event >= 0 && trace.kind(event) === 'begin';
+  if (event >= 0 && (needsEvent || isCall)) draft.offerEvent({ event }, MAX_STEPS - 1);
+  if (event < since) return draft.close(text);
+  const wording =
+    verdict.outcome === 'violated' || isArbitrary ? null : describeEvent(trace, event);
+  const label = wording ? toLabel(wording.label) : labelVerdict(trace, verdict);
+  draft.add({ event, text, label, isAboutClaim: true });
 }
 
 /** A protocol's step shows the changes of state, because those are what its claims read. */

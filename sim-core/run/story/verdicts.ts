@@ -1,11 +1,11 @@
 /** Verdicts in a story. A checker's own sentence names the values that its claim read. */
 import { getOwn } from '../../base/fields.ts';
-import { capitalise } from '../../base/format.ts';
+import { capitalise, formatList } from '../../base/format.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { getRank, getTone, type Tone } from '../../lesson/verdict-tone.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { fitsLabel, toLabel } from './beat.ts';
+import { fitsLabel, toClause, toLabel } from './beat.ts';
 
 export interface TonedVerdict extends Verdict {
   readonly tone: Tone;
@@ -29,52 +29,77 @@ export function isNotable({ tone }: TonedVerdict): boolean {
   return tone !== 'holds' && tone !== 'absent' && tone !== 'untested';
 }
 
-/** Returns whole sentences: what happened, and the checker's details. */
-export function stateVerdict(trace: Trace, verdict: TonedVerdict): string {
-  const sentence = /[.?!]$/.test(verdict.sentence) ? verdict.sentence : `${verdict.sentence}.`;
-  const headline = findHeadline(trace, verdict);
-  return headline === null || sentence.includes(headline) ? sentence : `${headline}. ${sentence}`;
-}
-
-/** Longer details are left to the verdict panel. */
-const MAX_DETAILS = 130;
+/** The stepper shows this much in two lines. */
+const MAX_SENTENCE = 175;
 const VALUE_LIST = /^“.*?” is false(?: when the run ends)?(?=: )/;
 
-/** Like `stateVerdict`, but without a long list of the values that a claim read. */
-export function stateVerdictBriefly(trace: Trace, verdict: TonedVerdict): string {
-  const head = VALUE_LIST.exec(verdict.sentence)?.[0];
-  const isLong = head !== undefined && verdict.sentence.length > MAX_DETAILS;
-  return stateVerdict(trace, isLong ? { ...verdict, sentence: `The claim ${head}.` } : verdict);
+/**
+ * Returns one sentence: what happened, and the checker's details.
+ * @param contrast says what is different without the edits, as a clause
+ */
+export function stateVerdict(trace: Trace, verdict: TonedVerdict, contrast = ''): string {
+  const details = toOneSentence(verdict.sentence);
+  const headline = findHeadline(trace, verdict);
+  const isStated = headline === null || details.includes(headline);
+  const joint = details.includes(': ') ? ';' : ':';
+  const statement = isStated ? details : `${headline}${joint} ${toClause(details)}`;
+  return `${statement}${contrast && `; ${contrast}`}.`;
 }
 
-/** Says how a verdict differs from that of the unedited run. */
+/** Leaves the rest of a checker's explanation to the verdict panel. A quotation may have stops. */
+function toOneSentence(text: string): string {
+  return (/^(?:“[^”]*”|"[^"]*"|.)*?(?=[.?!]$|\. [A-Z]|$)/su.exec(text)?.[0] ?? text).trimEnd();
+}
+
+/** Leaves out a long list of the values that a claim read. */
+export function omitValues(verdict: TonedVerdict): TonedVerdict {
+  const head = VALUE_LIST.exec(verdict.sentence)?.[0];
+  const isLong = head !== undefined && verdict.sentence.length > MAX_SENTENCE;
+  return isLong ? { ...verdict, sentence: `The claim ${head}.` } : verdict;
+}
+
+/** Says in a clause what the verdict is in the unedited run, where its outcome differs. */
 export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict, yours: string) {
   const name = nameClaim(trace, now.claim);
-  const isNamed = stateVerdictBriefly(trace, now).includes(`“${name}”`);
+  const isNamed = stateVerdict(trace, now).includes(`“${name}”`);
   const claim = isNamed ? 'the claim' : `the claim “${name}”`;
   if (now.outcome !== 'holds' && was.outcome === 'holds') {
     const isEvent = now.outcome === 'violated' && now.kind === 'never';
     const former = `${claim} ${was.premises > 0 ? 'holds' : 'is not exercised'}`;
-    return `Without ${yours}, ${isEvent ? 'that does not happen' : former}.`;
+    return `without ${yours}, ${isEvent ? 'that does not happen' : former}`;
   }
-  if (was.outcome !== 'violated' || now.outcome === 'violated')
-    return `Without ${yours}, the verdict on “${name}” is different.`;
-  if (now.outcome === 'unknown') return `Without ${yours}, ${claim} is violated.`;
-  const happened = getOwn(trace.data.guide?.happened ?? {}, was.claim);
-  // The edit may only have put the run outside the claim's premise, so this speaks of the verdict.
-  return happened !== undefined || was.kind === 'never'
-    ? `With ${yours}, the checker no longer reports “${happened ?? name}”.`
-    : `With ${yours}, the claim “${name}” is no longer violated.`;
+  return `without ${yours}, ${claim} is ${was.outcome === 'violated' ? 'violated' : 'undecided'}`;
 }
 
-/** Quotes the unedited run's verdict if the same violation has other nodes or values there. */
+/**
+ * Names, in one sentence, the violations of the unedited run that the edited run lacks. An edit may
+ * only have put the run outside a claim's premise, so this speaks of the verdicts.
+ */
+export function describeCures(trace: Trace, former: readonly TonedVerdict[], yours: string) {
+  const [events, claims]: [string[], string[]] = [[], []];
+  for (const { claim, kind } of former) {
+    const happened = getOwn(trace.data.guide?.happened ?? {}, claim);
+    const isEvent = happened !== undefined || kind === 'never';
+    (isEvent ? events : claims).push(`“${happened ?? nameClaim(trace, claim)}”`);
+  }
+  const subject =
+    claims.length === 1 ? `claim ${claims[0]} is` : `claims ${formatList(claims)} are`;
+  const clauses = [
+    ...(events.length > 0 ? [`the checker no longer reports ${events.join(' or ')}`] : []),
+    ...(claims.length > 0 ? [`the ${subject} no longer violated`] : []),
+  ];
+  return `With ${yours}, ${clauses.join(', and ')}.`;
+}
+
+/** Says in a clause that the unedited run has the same violation, with other nodes or values. */
 export function describeShiftedVerdict(now: Verdict, was: Verdict | undefined, yours: string) {
   const omitTimes = ({ sentence }: Verdict): string => sentence.replace(/[\d.]+ m?s\b/g, '');
   if (was?.outcome !== 'violated' || now.outcome !== 'violated') return '';
   // A list of the values that a claim read may differ in details that do not matter.
-  if (VALUE_LIST.test(was.sentence)) return '';
-  if (omitTimes(was) === omitTimes(now) || was.sentence.length > MAX_DETAILS) return '';
-  return `Without ${yours}: ${was.sentence}`;
+  if (VALUE_LIST.test(was.sentence) || omitTimes(was) === omitTimes(now)) return '';
+  const isBrief = now.sentence.length + was.sentence.length <= MAX_SENTENCE / 2;
+  if (isBrief) return `without ${yours}, ${toClause(toOneSentence(was.sentence))}`;
+  return `without ${yours}, the verdict is the same but its details differ`;
 }
 
 /** A caption that says what happened, or else names the claim. */

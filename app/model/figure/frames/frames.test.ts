@@ -89,3 +89,11 @@ it('draws every acknowledgement that a drawn commit waited for', () => {
   // The leader and two followers are a majority of five.
   expect(Math.min(...replies)).toBeGreaterThanOrEqual(2);
 });
+
+it('keeps the picture for a step that adds no event', () => {
+  const run = RUNS['a lost update'];
+  const repeated = { ...run, beats: [...run.beats, { ...run.beats[1], text: 'It is wrong.' }] };
+  const [, first, second] = getFrames(repeated);
+  expect(second.steps[0].text).toBe('It is wrong.');
+  expect(second).toMatchObject({ past: first.past, last: first.last });
+});

@@ -11,7 +11,7 @@ import { getStorySteps, type Step } from '../steps.ts';
 
 export interface Frame {
   readonly steps: readonly Step[];
-  /** The last event of the previous frame, or -1. */
+  /** The last event that is dimmed, because an earlier frame has shown it, or -1. */
   readonly past: number;
   /** The last event that the frame shows. */
   readonly last: number;
@@ -26,15 +26,15 @@ export function getFrames(run: FigureSource): readonly Frame[] {
   return memoize(cache, run, () => {
     const traceIndex = getTraceIndex(run.trace, run.spans);
     const groups = groupEvenly(getStorySteps(run), MAX_FRAMES);
-    let past = -1;
+    let [past, shown] = [-1, -1];
     return groups.map((steps, index) => {
       const next = groups[index + 1]?.[0];
       const own = findLastEvent(traceIndex, steps, next);
       // A witness may end after the last step.
-      const last = Math.max(past, own, ...(next ? [] : listEvidence(run)));
-      const frame = { steps, past, last };
-      past = last;
-      return frame;
+      const last = Math.max(shown, own, ...(next ? [] : listEvidence(run)));
+      // A step that adds no event, such as a verdict, keeps the picture of the step before it.
+      if (last > shown) [past, shown] = [shown, last];
+      return { steps, past, last };
     });
   });
 }
