@@ -16,6 +16,7 @@ import { scenario as clerk } from './kvs/request-response/scenario.ts';
 import { scenario as slowHandler } from './kvs/slow-handler/scenario.ts';
 import { FAMILY as locks } from './locks/family.ts';
 import { scenario as reentrant } from './locks/reentrant/scenario.ts';
+import { SCENARIOS as MODELS } from './models/scenarios.ts';
 import { scenario as election } from './raft/election/scenario.ts';
 import { scenario as figure8 } from './raft/figure-8/scenario.ts';
 import { scenario as staleRead } from './raft/stale-read/scenario.ts';
@@ -255,6 +256,13 @@ describe('a generated sentence', () => {
       'B’s update of counter ends with an unknown outcome (timeout); without your edit it succeeds.',
       'The claim “everybody counts” is violated: B never had an increment acknowledged; without your edit, the claim holds.',
     ]);
+  });
+
+  it('uses a model’s phrase for a node’s own state', () => {
+    const scenario = MODELS.find(({ lesson }) => lesson.id === 'models/lamport-mutex');
+    const { texts } = show({ scenario, variant: 'overtaking', seed: 598 });
+    expect(texts).toContain('p3 enters the critical section.');
+    expect(texts).toContain('p3 leaves the critical section.');
   });
 
   it('counts the links of a network change instead of listing them', () => {

@@ -53,6 +53,14 @@ export const lamportMutex: Model = {
     { id: 'as-published', about: 'Each link delivers messages in order.' },
     { id: 'overtaking', about: 'Messages may be reordered.', violates: 'mutex', percent: 2 },
   ],
+  guide: {
+    steps: {
+      facts: {
+        'believes itself true': 'enters the critical section',
+        'believes itself': 'leaves the critical section',
+      },
+    },
+  },
   size: { of: 'processes', usual: 3 },
   published: { states: 724_274, depth: 60, by: `TLC, MCLamportMutex.cfg in ${EXAMPLES}` },
   build(variant, size = 3) {

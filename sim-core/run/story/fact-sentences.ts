@@ -23,7 +23,7 @@ export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | nu
   const { type, data } = event;
   const words = trace.data.guide?.words;
   const fields = getFields(displayValues(data, words));
-  const named = findPhrase(trace, type, fields);
+  const named = findPhrase(trace, event, fields);
   if (named === '') return null;
   if (named !== undefined) return { actor: event.node, action: named, isNamed: true };
   if (type === 'marked' || type === 'drawn' || type === 'failed') {
@@ -45,12 +45,13 @@ export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | nu
 }
 
 /** Returns the guide's most specific phrase for a fact. */
-function findPhrase(trace: Trace, type: string, fields: Fields): string | undefined {
+function findPhrase(trace: Trace, { type, node }: DisplayEvent, fields: Fields): string | undefined {
   const phrases = trace.data.guide?.steps?.facts;
   if (!phrases) return undefined;
   const name = formatValue(fields['about'] ?? fields['label'] ?? fields['name']);
   const value = show(fields['value']);
-  const keys = [`${type} ${name} ${value}`, `${type} ${name}`, type];
+  const names = name === node ? [name, 'itself'] : [name];
+  const keys = [...names.flatMap((one) => [`${type} ${one} ${value}`, `${type} ${one}`]), type];
   const phrase = keys.map((key) => getOwn(phrases, key)).find((one) => one !== undefined);
   if (!phrase) return phrase;
   const { data = null } = fields;
