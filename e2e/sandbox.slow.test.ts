@@ -98,6 +98,33 @@ async function expectUnconfirmed(tab: Page): Promise<void> {
   expect(await tab.evaluate(() => document.body.dataset['fingerprint'] ?? null)).toBeNull();
 }
 
+/**
+ * Returns code that runs `change` before each response. The engine evaluates a protocol several
+ * times, so the code replaces the method only once. Nested floods would multiply, and never end.
+ */
+function intercept(change: string): string {
+  return unguarded(`const post = (globalThis.realPost ??= MessagePort.prototype.postMessage);
+    MessagePort.prototype.postMessage = function (data) { ${change}; post.call(this, data); };`);
+}
+
+const TAMPERING = [
+  // Five times the limit.
+  ['if (data) for (let n = 0; n < 5000; n++) post.call(this, n)', 'too many messages'],
+  ['if (data?.run) data.run.trace.cause[1] = 5', 'causes before their effects'],
+  ['if (data?.run) data.run.spec.code = "1.AAAA"', 'the requested code'],
+] as const;
+
+/** Until the next reload, the sandbox has no time limit that a slow machine could reach first. */
+const HOLD_WATCHDOG = 'window.setInterval = () => 0; 0';
+
+async function expectStopped(tab: Page, prelude: string, message: string): Promise<void> {
+  expect(await open(tab, linkTo(prelude), true)).toMatchObject({ place: 'playground' });
+  expect(await readText(tab)).toContain(message);
+  expect(await readText(tab)).not.toMatch(/bug in Lightcone|Lightcone failed/);
+  await tab.reload();
+  await expectUnconfirmed(tab);
+}
+
 plainTest.describe('Chromium', () => defineTests('Chromium'));
 plainTest.describe('Firefox', () => defineTests('Firefox'));
 
@@ -183,31 +210,14 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     }
   });
 
-  test('endless loops, floods and forgeries are stopped', async ({ tab }) => {
-    const intercept = (body: string): string =>
-      unguarded(`const post = MessagePort.prototype.postMessage;
-        MessagePort.prototype.postMessage = function (data) { ${body}; post.call(this, data); };`);
-    const cases = [
-      [
-        // Firefox gives up on this regular expression, so an uncounted loop follows it.
-        `try { /^(a+)+$/.test('a'.repeat(60) + 'b'); } catch {} ${unguarded('for (;;);')}`,
-        'seconds without a result',
-      ],
-      [
-        // Five times the limit. Firefox may need longer than the sandbox's timeout for many more.
-        intercept('if (data) for (let n = 0; n < 5000; n++) post.call(this, n)'),
-        'too many messages',
-      ],
-      [intercept('if (data?.run) data.run.trace.cause[1] = 5'), 'causes before their effects'],
-      [intercept('if (data?.run) data.run.spec.code = "1.AAAA"'), 'the requested code'],
-    ] as const;
-    for (const [prelude, message] of cases) {
-      expect(await open(tab, linkTo(prelude), true)).toMatchObject({ place: 'playground' });
-      expect(await readText(tab)).toContain(message);
-      expect(await readText(tab)).not.toMatch(/bug in Lightcone|Lightcone failed/);
-      await tab.reload();
-      await expectUnconfirmed(tab);
+  test('floods, forgeries and endless loops are stopped', async ({ tab }) => {
+    for (const [change, message] of TAMPERING) {
+      await tab.evaluate(HOLD_WATCHDOG);
+      await expectStopped(tab, intercept(change), message);
     }
+    // Firefox gives up on this regular expression, so an uncounted loop follows it.
+    const backtracking = `try { /^(a+)+$/.test('a'.repeat(60) + 'b'); } catch {}`;
+    await expectStopped(tab, backtracking + unguarded('for (;;);'), 'seconds without a result');
     expect(await open(tab, linkTo(), true)).toMatchObject({ place: 'lab' });
   });
 

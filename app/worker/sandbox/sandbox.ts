@@ -96,6 +96,8 @@ export class Sandbox implements SimulationWorker {
     const earned = ((now - this.receivedAt) / 1000) * MESSAGES_PER_SECOND;
     this.allowance = Math.min(this.allowance + earned, MAX_BURST) - 1;
     this.receivedAt = now;
+    // The time that the frame and the engine took to start is not the protocol's.
+    if (!this.hasStarted) this.silentSeconds = 0;
     this.hasStarted = true;
     if (this.allowance < 0) return this.fail(FLOOD);
     const request = this.requests.get((data as Partial<WorkerResponse> | null)?.id ?? NaN);
