@@ -7,7 +7,14 @@ import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { collectBrowserErrors, freshTest, plainTest, test } from './fixtures.ts';
 import { expectSeed } from './header-actions.ts';
-import { chooseAction, findLanePoint, findMessagePoint, type Point } from './lab-actions.ts';
+import {
+  chooseAction,
+  closeActions,
+  findLanePoint,
+  findMessagePoint,
+  openSubmenu,
+  type Point,
+} from './lab-actions.ts';
 import {
   dockInspector,
   waitForIdle,
@@ -86,6 +93,7 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   await page.keyboard.press('Control+Shift+z');
   await expect(edits(page).getByRole('listitem')).toHaveText([/^A crashes at 58.067 ms/]);
   await page.keyboard.press('Control+z');
+  await waitForIdle(page);
 
   await page.getByRole('grid', { name: 'Events' }).focus();
   await page.keyboard.press('[');
@@ -94,10 +102,11 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
     /^A partition between server and A at/,
   ]);
 
+  await waitForIdle(page);
   await page.keyboard.press('Shift+F10');
   const menu = page.getByRole('menu', { name: /^reply 1, server → A/ });
   await expect(menu).toBeVisible();
-  await page.keyboard.press('Escape');
+  await closeActions(page);
   await expect(page.getByRole('grid', { name: 'Events' })).toBeFocused();
 
   await page.keyboard.press('Control+k');
@@ -111,6 +120,7 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   await expect(edits(page).getByRole('listitem').nth(1)).toHaveText(
     /^B crashes, tearing its unsynced writes at/,
   );
+  await waitForIdle(page);
   await page.keyboard.press('Control+k');
   await page.keyboard.type('seed 12');
   await page.keyboard.press('Enter');
@@ -140,7 +150,7 @@ test('by keyboard alone: open the actions in the diagram and in a table', async 
   await open(page, `${RACE}&selected=44`);
   await diagram(page).press('Enter');
   await expect(page.getByRole('menu', { name: /^reply 1, server → A/ })).toBeFocused();
-  await page.keyboard.press('Escape');
+  await closeActions(page);
   await expect(diagram(page)).toBeFocused();
   await page.keyboard.press('Enter');
   await page.getByRole('menu').press('ArrowUp');
@@ -148,7 +158,7 @@ test('by keyboard alone: open the actions in the diagram and in a table', async 
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('menuitem', { name: 'Deliver last' })).toBeVisible();
   await expect(page.getByRole('menuitem', { name: /^Drop/ })).toBeFocused();
-  await page.keyboard.press('Escape');
+  await closeActions(page);
   await page.getByRole('grid', { name: 'Events' }).press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Delay by 10 ms' }).press('Enter');
   await expect(edits(page).getByRole('listitem')).toHaveText([
@@ -177,9 +187,7 @@ freshTest(
     await waitForIdle(page);
     expect(await page.getByRole('menu').count()).toBe(1);
     await chooseAction(page, 'More');
-    await page
-      .getByRole('menuitem', { name: 'Loss and latency, from the start' })
-      .press('ArrowRight');
+    await openSubmenu(page, 'Loss and latency, from the start');
     await page.getByRole('menuitem', { name: 'Latency: 20 to 80 ms' }).press('Enter');
     await expect(previousRunNote(page)).toContainText(/^\d+ events .* from before/);
   },
@@ -223,7 +231,7 @@ test('an intent makes two timers collide, and is listed as an edit', async ({ pa
   await waitForIdle(page);
   await laneName(page, 'S1').click();
   await chooseAction(page, 'More');
-  await page.getByRole('menuitem', { name: /^Targeted faults/ }).press('ArrowRight');
+  await openSubmenu(page, /^Targeted faults/);
   const collide = page.getByRole('menuitem', {
     name: /^Fire S\d’s and S\d’s electionTimeout together$/,
   });

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { getState } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
-import { chooseView } from './lab-actions.ts';
+import { chooseView, closeActions } from './lab-actions.ts';
 import { dockInspector, waitForIdle, inspector, open, pauseClock } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
@@ -106,6 +106,30 @@ freshTest(
   },
 );
 
+freshTest('a menu that loads late does not close what was opened since', async ({ page }) => {
+  const held = new Promise<Route>((hold) => void page.route(/EditMenu-.*\.js$/, hold));
+  await open(page, LAB);
+  await page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click();
+  const script = await held;
+  await page.getByRole('button', { name: 'View', exact: true }).click();
+  const topology = page.getByRole('radio', { name: 'Topology' });
+  await expect(topology).toBeVisible();
+  await script.continue();
+  await waitForIdle(page);
+  expect([await page.getByRole('menu').count(), await topology.count()]).toEqual([0, 1]);
+});
+
+test('a menu that closes leaves the focus in the popover that replaces it', async ({ page }) => {
+  await open(page, LAB);
+  await page.getByRole('list', { name: 'Nodes' }).getByRole('button').first().click();
+  await waitForIdle(page);
+  // As after a tap, the menu is still open when the button gets its click.
+  await page.getByRole('button', { name: 'View', exact: true }).dispatchEvent('click');
+  await waitForIdle(page);
+  await expect(page.getByRole('menu')).toBeHidden();
+  expect(await page.getByRole('dialog', { name: 'View' }).count()).toBe(1);
+});
+
 freshTest('a link shows an error if the worker fails to load', async ({ page, browserErrors }) => {
   await page.route(/worker-.*\.js$/, (route) => route.abort());
   await page.goto(`./${LAB}`);
@@ -154,6 +178,7 @@ test('synthetic clicks from extensions cause no errors', async ({ page }) => {
     page.getByRole('list', { name: 'Nodes' }).getByRole('button').first(),
   ];
   for (const element of pressed) await pressWithoutPointer(element);
+  await closeActions(page);
   await chooseView(page, 'Topology');
   const topology = page.getByRole('region', { name: 'Topology' });
   await pressWithoutPointer(topology.getByRole('button', { name: /^server/ }).first());

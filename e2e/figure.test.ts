@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { test } from './fixtures.ts';
-import { chooseAction, chooseView, expectAxis, storySteps } from './lab-actions.ts';
+import { chooseAction, chooseView, expectAxis, hoverAt, storySteps } from './lab-actions.ts';
 import { dockInspector, inspector, open, waitForIdle } from './page-actions.ts';
 
 const ELECTION = '#/raft/election?seed=3';
@@ -199,7 +199,7 @@ async function listTooltips(page: Page): Promise<ReadonlyMap<string, Point>> {
   const element = (await diagram(page).elementHandle())!;
   const tooltips = new Map<string, Point>();
   for (let x = 0; x < box.width; x += 12) {
-    await page.mouse.move(box.x + x, box.y + y);
+    await hoverAt(page, { x: box.x + x, y: box.y + y });
     const text = await element.innerText();
     if (text !== '' && !tooltips.has(text)) tooltips.set(text, { x, y });
   }

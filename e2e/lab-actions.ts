@@ -8,7 +8,10 @@ export interface Point {
 }
 
 export async function openViewMenu(page: Page): Promise<Locator> {
+  // Whatever is still loading could take the focus, and so close the menu.
+  await waitForIdle(page);
   await viewButton(page).click();
+  await waitForIdle(page);
   return page.getByRole('dialog', { name: 'View' });
 }
 
@@ -35,7 +38,7 @@ export async function expectAxis(page: Page, name: string): Promise<void> {
 export async function chooseSpeed(page: Page, speed: number): Promise<void> {
   const menu = await openViewMenu(page);
   await menu.getByRole('combobox', { name: 'Speed' }).selectOption(String(speed));
-  await page.keyboard.press('Escape');
+  await closeViewMenu(page);
   await expect(menu).toBeHidden();
 }
 
@@ -49,6 +52,20 @@ export async function chooseAction(page: Page, ...path: (string | RegExp)[]): Pr
   await waitForIdle(page);
 }
 
+/** Presses Escape in the menu of actions, once the menu has loaded and listens for keys. */
+export async function closeActions(page: Page): Promise<void> {
+  await expect(page.getByRole('menu')).toBeVisible();
+  await waitForIdle(page);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('menu')).toBeHidden();
+}
+
+/** Opens a submenu by key. The mouse moves away first, because a hover would move the focus. */
+export async function openSubmenu(page: Page, name: string | RegExp): Promise<void> {
+  await page.mouse.move(0, 0);
+  await page.getByRole('menuitem', { name }).press('ArrowRight');
+}
+
 /** Returns a point of the page on a node's lane, at a fraction of the diagram's width. */
 export async function findLanePoint(page: Page, node: string, fraction: number): Promise<Point> {
   const names = page.getByRole('list', { name: 'Nodes' });
@@ -58,12 +75,18 @@ export async function findLanePoint(page: Page, node: string, fraction: number):
   return { x: box.x + box.width * fraction, y: name.y + name.height / 2 };
 }
 
+/** Moves the mouse, and waits for the later task in which React renders a hover. */
+export async function hoverAt(page: Page, { x, y }: Point): Promise<void> {
+  await page.mouse.move(x, y);
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+}
+
 /** Moves the mouse between two lanes until an arrow lights up, and returns that arrow's middle. */
 export async function findMessagePoint(page: Page, upper: string, lower: string): Promise<Point> {
   const [start, end] = [await findLanePoint(page, upper, 0), await findLanePoint(page, lower, 1)];
   const highlight = diagram(page).locator('polyline');
   for (let x = start.x + 60; x < end.x; x += 16) {
-    await page.mouse.move(x, (start.y + end.y) / 2);
+    await hoverAt(page, { x, y: (start.y + end.y) / 2 });
     if ((await highlight.count()) === 0) continue;
     const box = (await highlight.boundingBox())!;
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };

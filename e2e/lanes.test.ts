@@ -1,7 +1,7 @@
 /** Arranging the diagram's lanes, and switching its axis. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { chooseAction, chooseView, openViewMenu } from './lab-actions.ts';
+import { chooseAction, chooseView, openSubmenu, openViewMenu } from './lab-actions.ts';
 import { waitForIdle, open } from './page-actions.ts';
 
 const RACE = '#/raft/replication?seed=1';
@@ -16,7 +16,7 @@ test('lane headers hide, collapse and pin lanes, by mouse and by keyboard', asyn
 
   await laneHeader(page, 'S5').focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('menuitem', { name: 'Arrange the lane' }).press('ArrowRight');
+  await openSubmenu(page, 'Arrange the lane');
   await page.getByRole('menuitem', { name: 'Pin to the top' }).press('Enter');
   await expect(laneHeaders(page)).toHaveText(['S5', 'A', 'S1', 'S3', 'S4']);
   await expect(laneHeader(page, 'S5 pinned')).toBeFocused();

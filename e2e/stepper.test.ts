@@ -1,7 +1,7 @@
 /** The stepper of the lab. It tells an edited run, and its step is in the link. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { open } from './page-actions.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 /** The leader, S4, crashes soon after its election. */
 const CRASH =
@@ -13,6 +13,7 @@ test('a crashed leader’s successor is a step', { tag: '@smoke' }, async ({ pag
   const stepper = page.getByRole('group', { name: 'Steps of the story' });
   const sentence = page.getByRole('status', { name: 'This step' });
   await stepper.getByRole('button', { name: 'Step through' }).click();
+  await waitForIdle(page);
   const told = [];
   const total = Number(/\/ (\d+)/.exec(await stepper.innerText())?.[1]);
   for (let step = 1; step <= total; step++) {

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
+import { closeActions } from './lab-actions.ts';
 import { waitForIdle, inspector, open } from './page-actions.ts';
 
 /** The leader has just sent the client's second write to the others. */
@@ -51,7 +52,7 @@ test('the mouse selects nodes and messages, and drags nodes', async ({ page }) =
   await page.mouse.click(x, y);
   await expect(inspector(page)).toContainText('sent');
   await expect(page.getByRole('menu')).toContainText('Duplicate');
-  await page.keyboard.press('Escape');
+  await closeActions(page);
   await page.getByRole('radio', { name: 'Columns' }).click();
   await expect(page.getByRole('button', { name: 'Reset positions' })).toBeHidden();
 });
@@ -68,7 +69,7 @@ test('the topology works by keyboard', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(inspector(page)).toContainText('S1');
   await expect(page.getByRole('menu', { name: /^S1, at/ })).toBeFocused();
-  await page.keyboard.press('Escape');
+  await closeActions(page);
   await expect(server).toBeFocused();
   const first = message(page).first();
   await first.focus();
@@ -81,7 +82,7 @@ test('the topology works by keyboard', async ({ page }) => {
   expect((await getState(page)).at).toBe(at);
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menu')).toBeVisible();
-  await page.keyboard.press('Escape');
+  await closeActions(page);
 });
 
 test.describe('on a phone', () => {
@@ -93,7 +94,7 @@ test.describe('on a phone', () => {
     await expect(node(page, 'S3')).toHaveAttribute('aria-pressed', 'true');
     expect((await getState(page)).selected).not.toBeNull();
     await expect(page.getByRole('menu')).toContainText('Isolate');
-    await page.keyboard.press('Escape');
+    await closeActions(page);
     await expectNoAxeViolations(page);
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);

@@ -5,6 +5,7 @@
 import { lazy, Suspense, use, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
 import { load } from '../ui/page/loads.ts';
+import { PendingMenu } from '../ui/controls/PendingMenu.tsx';
 import { OverlayBoundary } from '../ui/failures/Section.tsx';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../model/run/arrangement.ts';
@@ -174,7 +175,7 @@ function Head({ row, drag, ...props }: HeadProps) {
       )}
       {open && (
         <OverlayBoundary>
-          <Suspense fallback={null}>
+          <Suspense fallback={<PendingMenu onCancel={() => setOpen(false)} />}>
             <LaneMenu lane={lane} onClose={() => setOpen(false)} {...props} />
           </Suspense>
         </OverlayBoundary>

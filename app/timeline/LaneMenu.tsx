@@ -1,5 +1,6 @@
 /** Lane menu, opened from the lane's header. Loaded on first use. */
 import { DropdownMenu } from 'radix-ui';
+import { useRef } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../model/run/arrangement.ts';
 import { findTerms } from '../model/text/terms.ts';
@@ -16,6 +17,7 @@ export interface LaneMenuProps {
 
 export default function LaneMenu({ onClose, ...props }: LaneMenuProps) {
   const { lane, trace } = props;
+  const hasLeft = useRef(false);
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -28,9 +30,10 @@ export default function LaneMenu({ onClose, ...props }: LaneMenuProps) {
           align="start"
           sideOffset={4}
           collisionPadding={8}
+          onInteractOutside={() => (hasLeft.current = true)}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
-            focusLaneHead(lane);
+            if (!hasLeft.current) focusLaneHead(lane);
           }}
         >
           <LaneItems {...props} />

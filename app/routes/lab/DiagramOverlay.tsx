@@ -3,13 +3,19 @@ import { lazy, Suspense, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { load } from '../../ui/page/loads.ts';
 import { PendingLoad } from '../../ui/page/PendingLoad.tsx';
+import { PendingMenu } from '../../ui/controls/PendingMenu.tsx';
 import { OverlayBoundary } from '../../ui/failures/Section.tsx';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import { hasSpec, isEditable, type OpenRecording } from '../../model/run/open-run.ts';
 import { PreviousRunChip } from '../../panels/editing/PreviousRunChip.tsx';
 import { HasActions } from '../../timeline/actions.ts';
-import { editorStore, getOpenMenu, showCommands } from '../../panels/editing/editor-state.ts';
+import {
+  closeMenu,
+  editorStore,
+  getOpenMenu,
+  showCommands,
+} from '../../panels/editing/editor-state.ts';
 import styles from './over-diagram.module.css';
 
 const EditMenu = lazy(load(() => import('../../panels/editing/EditMenu.tsx')));
@@ -42,10 +48,10 @@ export function EditMenus({ run }: { readonly run: OpenRecording }) {
       about={menu ?? commands}
       onFail={() => editorStore.setState(showCommands(false))}
     >
-      <Suspense fallback={<PendingLoad />}>
+      <Suspense fallback={<PendingMenu onCancel={() => editorStore.setState(closeMenu)} />}>
         {menu && <EditMenu key={JSON.stringify([menu.at, menu.target])} menu={menu} />}
-        {commands && <Commands run={run} />}
       </Suspense>
+      <Suspense fallback={<PendingLoad />}>{commands && <Commands run={run} />}</Suspense>
     </OverlayBoundary>
   );
 }
