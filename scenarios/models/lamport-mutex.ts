@@ -56,7 +56,7 @@ export const lamportMutex: Model = {
   guide: {
     steps: {
       facts: {
-        'believes itself true': 'enters the critical section',
+        'believes itself yes': 'enters the critical section',
         'believes itself': 'leaves the critical section',
       },
     },
