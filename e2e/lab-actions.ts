@@ -78,7 +78,12 @@ export async function findLanePoint(page: Page, node: string, fraction: number):
 /** Moves the mouse, and waits for the later task in which React renders a hover. */
 export async function hoverAt(page: Page, { x, y }: Point): Promise<void> {
   await page.mouse.move(x, y);
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+  // React has queued that task as a message, so this message arrives after it.
+  await page.evaluate(() => {
+    const { port1, port2 } = new MessageChannel();
+    port2.postMessage(null);
+    return new Promise<void>((done) => (port1.onmessage = () => done()));
+  });
 }
 
 /** Moves the mouse between two lanes until an arrow lights up, and returns that arrow's middle. */
