@@ -22,7 +22,7 @@ function findFaults(scenario: Scenario, { id: variant, story }: Variant): string
   return watch.found(result.verdicts).flatMap((event, beat) => {
     if (event < 0) return [];
     const check = (template: string, limit: number): string[] => {
-      const filled = fillSentence(template, trace.event(event));
+      const filled = fillSentence(template, trace, event, story[beat]!.earlier);
       if (filled === null) return [`${variant}, not filled: ${template}`];
       return filled.length > limit ? [`${variant}, too long: ${filled}`] : [];
     };

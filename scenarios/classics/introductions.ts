@@ -11,7 +11,12 @@ const paxos: Introduction = {
   summary: prose`A proposer needs a majority twice: first promises, and then acceptances. Any two
     majorities share an acceptor, so a later proposer hears of a chosen value and proposes it
     again.`,
-  run: { scenario: 'classics/paxos', variant: 'distinguished-proposer', seed: 18, parameters: {} },
+  run: {
+    scenario: 'classics/paxos',
+    variant: 'distinguished-proposer',
+    seed: 2554,
+    parameters: {},
+  },
   story: [
     {
       when: { kind: 'send', type: 'prepare', node: 'P1', data: { ballot: 1 } },
@@ -21,8 +26,8 @@ const paxos: Introduction = {
     },
     {
       when: { kind: 'deliver', type: 'promise', node: 'P1', nth: 2 },
-      text: prose`Each acceptor promises to accept no ballot below 1, and reports no accepted value.
-        A3 and A2 are a majority, so P1 may propose its own value.`,
+      text: prose`A2 and A3, a majority, promise to accept no ballot below 1 and report no accepted
+        value, so P1 may propose its own.`,
       messages: matchThree('promise'),
     },
     {
@@ -33,13 +38,13 @@ const paxos: Introduction = {
     },
     {
       when: { kind: 'fact', type: 'drawn', node: 'learner', data: { text: 'x is chosen' } },
-      text: prose`A2 and A1 have promised no higher ballot, so they accept *x* and tell the learner.
-        They are a majority, so *x* is chosen.`,
-      messages: ['A2', 'A1'].map((node) => ({ kind: 'send', type: 'accepted', node })),
+      text: prose`A1 and A2 have promised no higher ballot, so they accept *x* and tell the learner,
+        and this majority makes *x* chosen.`,
+      messages: ['A1', 'A2'].map((node) => ({ kind: 'send', type: 'accepted', node })),
     },
     {
       when: { kind: 'deliver', type: 'chosen', node: 'P1' },
-      text: 'The learner tells P1 that its proposal is chosen. No later ballot can replace *x*.',
+      text: 'The learner tells P1 that *x* is chosen, and no later ballot can replace it.',
       label: 'P1 is done',
     },
   ],
@@ -69,14 +74,14 @@ const twoPhaseCommit: Introduction = {
     },
     {
       when: { kind: 'deliver', type: 'vote', data: { yes: true }, nth: 2 },
-      text: prose`P2, P1 and P3 vote yes. A yes is a promise to commit if asked, so each is now in
+      text: prose`P2, P1 and P3 vote yes, which is a promise to commit if asked, so each is now in
         doubt and may not decide alone.`,
       label: 'Votes arrive',
       messages: matchThree('vote'),
     },
     {
       when: { kind: 'fact', type: 'drawn', node: 'coordinator', data: { text: 'logs commit' } },
-      text: prose`Phase 2: the coordinator has all three votes. It writes *commit* to its log, and
+      text: prose`Phase 2: the coordinator has all three votes, so it writes *commit* to its log and
         then sends that decision to P1, P2 and P3.`,
       messages: matchThree('decision'),
     },

@@ -15,21 +15,21 @@ export const introduction: Introduction = {
   story: [
     {
       when: { kind: 'fact', type: 'believes', node: 'governor', data: { ...limit, value: '300' } },
-      text: prose`The governor watches \`power.limit\` at rank1. A watch returns the current value,
-        *300*, and then reports each change.`,
+      text: prose`The governor starts a watch on \`power.limit\` at rank1, which returns the current
+        value, *300*, and then reports each change.`,
       label: 'Watches the limit',
     },
     {
       when: { kind: 'fact', type: 'adopted', node: 'rank1', data: { version: 1 } },
-      text: prose`The logger writes another key. rank0 commits it as version 1 and announces that
+      text: prose`rank0 commits the logger’s write of another key as version 1 and announces that
         version, which rank1 adopts.`,
       label: 'Adopts version 1',
       messages: [{ kind: 'send', type: 'kvs.commit', node: 'logger' }],
     },
     {
       when: { kind: 'send', type: 'kvs.relaycommit', node: 'rank1' },
-      text: prose`The admin sets \`power.limit\` to *200*. A replica cannot commit, so rank1
-        forwards the write to rank0.`,
+      text: prose`The admin sets \`power.limit\` to *200*, and rank1 forwards the write to rank0,
+        because a replica cannot commit.`,
       label: 'Forwards the write',
     },
     {
@@ -44,8 +44,8 @@ export const introduction: Introduction = {
     },
     {
       when: { kind: 'fact', type: 'believes', node: 'governor', data: { ...limit, value: '200' } },
-      text: prose`An announcement has no values, so rank1 fetches the new data from rank0. rank1
-        then reports *200* to the governor.`,
+      text: prose`An announcement has no values, so rank1 fetches the new data from rank0 and then
+        reports *200* to the governor.`,
       label: 'Sees 200',
       messages: [1, 2].flatMap((nth) => [
         { kind: 'send', type: 'kvs.load', nth },

@@ -23,15 +23,15 @@ export const introduction: Introduction = {
   story: [
     {
       when: { kind: 'deliver', type: 'ClientReply', node: 'A', data: { status: 'NOT_LEADER' } },
-      text: prose`A asks S1 to write 1, and S1 refuses. All three servers start as followers, and
-        only a leader accepts a command.`,
+      text: prose`S1 refuses A’s write of 1, because all three servers start as followers and only a
+        leader accepts a command.`,
       label: 'No leader yet',
       messages: [{ kind: 'send', type: 'ClientRequest', peer: 'S1' }],
     },
     {
       when: { kind: 'fact', type: 'stands', node: 'S2', data: { term: 1 } },
-      text: prose`S2’s random election timeout expires first. S2 becomes a candidate in term 1,
-        votes for itself, and asks S1 and S3 for their votes.`,
+      text: prose`S2’s random election timeout expires first, so S2 becomes a candidate in term 1,
+        votes for itself and asks S1 and S3 for their votes.`,
       label: 'S2 is a candidate',
       messages: [
         { kind: 'send', type: 'RequestVote', peer: 'S1' },
@@ -40,15 +40,15 @@ export const introduction: Introduction = {
     },
     {
       when: { kind: 'fact', type: 'leads', node: 'S2', data: { term: 1 } },
-      text: prose`S3’s vote gives S2 two votes of three, a majority. S2 is the leader of term 1, and
-        starts its log with an empty entry.`,
+      text: prose`S3’s vote gives S2 a majority, two of three, so S2 becomes the leader of term 1
+        and starts its log with an empty entry.`,
       label: 'S2 is the leader',
       messages: [{ kind: 'deliver', type: 'RequestVoteReply', peer: 'S3' }],
     },
     {
       when: appended,
-      text: prose`A tries again, now at S2. S2 appends the write of 1 to its log as entry 2, and
-        sends that entry to S1 and S3.`,
+      text: prose`A tries again at S2, which appends the write of 1 to its log as entry 2 and sends
+        that entry to S1 and S3.`,
       label: 'S2 appends entry 2',
       messages: [
         { kind: 'send', type: 'AppendEntries', peer: 'S1', after: appended },
@@ -62,8 +62,8 @@ export const introduction: Introduction = {
     },
     {
       when: committed,
-      text: prose`S1’s acknowledgement tells S2 that a majority has entry 2. The entry is committed,
-        so S2 applies the write and replies to A.`,
+      text: prose`S1’s acknowledgement tells S2 that a majority has entry 2, so S2 commits the
+        entry, applies the write and replies to A.`,
       label: 'Entry 2 is committed',
       messages: [
         { kind: 'deliver', type: 'AppendEntriesReply', peer: 'S1', data: { matchIndex: 2 } },

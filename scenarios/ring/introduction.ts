@@ -16,8 +16,8 @@ export const introduction: Introduction = {
   story: [
     {
       when: { kind: 'deliver', type: 'RESULT', peer: 'B', data: { job: 3 } },
-      text: prose`Each member finds its own jobs from the list. A runs job 2, C job 1 and B job 3,
-        and each sends its result to the Master.`,
+      text: prose`The list gives job 2 to A, job 1 to C and job 3 to B, so each runs its own job and
+        sends the result to the Master.`,
       label: 'Three results',
       messages: [1, 2, 3].map((nth) => ({ kind: 'send', type: 'RESULT', nth })),
     },
@@ -29,15 +29,15 @@ export const introduction: Introduction = {
     },
     {
       when: { kind: 'deliver', type: 'SYNC', node: 'Master', data: { phase: 1 }, nth: 4 },
-      text: prose`Each member finishes its current job, stops, and reports that job’s number. The
-        highest is A’s job 7.`,
+      text: prose`Each member finishes its current job, stops and reports that job’s number, of
+        which A’s 7 is the highest.`,
       label: 'All have stopped',
       messages: matchPhase(1, 'peer'),
     },
     {
       when: { kind: 'send', type: 'SYNC', node: 'C', data: { phase: 2 } },
-      text: prose`Phase 2: the Master sends the new list, which applies after job 7. C still owes
-        job 6, so C runs it before acknowledging the list.`,
+      text: prose`Phase 2: the Master sends the new list, which applies after job 7, so C must run
+        job 6 before it acknowledges the list.`,
       label: 'C catches up',
       messages: matchPhase(2, 'node'),
     },
@@ -50,7 +50,7 @@ export const introduction: Introduction = {
     },
     {
       when: { kind: 'deliver', type: 'RESULT', peer: 'D', data: { job: 9 } },
-      text: 'All four members now use the new list. D runs job 9, its first.',
+      text: 'All four members now use the new list, and D runs its first job, job 9.',
       label: 'D’s first result',
     },
   ],

@@ -22,23 +22,22 @@ export const introduction: Introduction = {
     },
     {
       when: { kind: 'send', type: 'request', node: 'C' },
-      text: 'C makes a call. It sends a request to S, and blocks until a reply arrives.',
+      text: 'C makes a call: it sends a request to S, and blocks until a reply arrives.',
       label: 'C calls S',
     },
     {
       when: { kind: 'fact', type: 'executed', node: 'S', data: { request: 'C#1' } },
-      text: prose`S works on C’s request, and sends the result in a reply. S has now executed 1
-        request.`,
+      text: 'S executes its first request, C’s, and sends the result in a reply.',
       label: 'S executes it',
     },
     {
       when: { kind: 'end', type: 'call', node: 'C', why: 'ok' },
-      text: 'The reply reaches C, and the call returns. Only now does C know that S executed it.',
+      text: 'The reply reaches C and the call returns, so only now does C know that S executed it.',
       label: 'C continues',
     },
     {
       when: { kind: 'end', type: 'call', node: 'D', why: 'ok' },
-      text: 'D calls S in the same way. S has executed 2 requests, each exactly once.',
+      text: 'D calls S in the same way, so S has executed 2 requests, each exactly once.',
       label: 'D has its reply',
       messages: [{ kind: 'send', type: 'request', node: 'D' }],
     },

@@ -18,8 +18,8 @@ export const introduction: Introduction = {
     },
     {
       when: { kind: 'end', type: 'update', node: 'A', why: 'ok' },
-      text: prose`The server stores *503.5* and replies. Only now does A know that its write took
-        effect.`,
+      text: prose`The server stores *503.5* and replies, and only now does A know that its write
+        took effect.`,
       label: 'Acknowledged',
     },
     {
@@ -29,7 +29,7 @@ export const introduction: Introduction = {
     },
     {
       when: { kind: 'fact', type: 'committed', node: 'server', data: { value: '504.5' } },
-      text: prose`B’s \`update\` replaces *503.5* with *504.5*. The server replies to B, and does
+      text: prose`B’s \`update\` replaces *503.5* with *504.5*, and the server replies to B but does
         not tell A.`,
       label: 'Stores 504.5',
     },

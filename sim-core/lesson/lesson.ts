@@ -295,8 +295,13 @@ export interface Beat {
   readonly where?: FieldComparison;
   /** The sentence is skipped if this pattern matched earlier, because it would then be false. */
   readonly unless?: Pattern;
-  /** `{node}`, `{peer}` and `{field}`, for a field of the event's data, are filled in. */
+  /** `{node}`, `{peer}`, `{part}` and `{field}`, for a field of the event's data, are filled in. */
   readonly text: string;
+  /**
+   * Names for other events, so that the text can say `{write.peer}`. Each is the latest match up to
+   * the beat's own event. Only a pattern's fields count, not its `nth`, `after` or `enters`.
+   */
+  readonly earlier?: { readonly [name: string]: Pattern };
   /**
    * True if the text or the label tells more than the event and its causal past: later events,
    * concurrent ones, or that something never happens. An edited run does not show such a sentence.

@@ -83,7 +83,7 @@ const story: readonly Beat[] = [
   })),
   {
     when: { kind: 'lose', type: 'reply' },
-    text: 'The reply to {node} is lost. {node} cannot know whether its call was executed.',
+    text: 'The reply to {node} is lost, so {node} cannot know whether its call was executed.',
     looksBeyond: true,
   },
   {

@@ -73,7 +73,7 @@ export const lesson = defineLesson(declared, {
     step(
       sends('order'),
       'The commander orders',
-      'Commander C sends an order to each lieutenant. The order to {peer} is to {v}.',
+      'Commander C sends an order to each lieutenant, and tells {peer} to {v}.',
     ),
     step(
       draws('lie'),
@@ -83,12 +83,12 @@ export const lesson = defineLesson(declared, {
     step(
       draws('flag'),
       '{node} decides',
-      '{node} takes the majority and {text}. A missing message counts as retreat.',
+      '{node} takes the majority, in which a missing message counts as retreat, and {text}.',
     ),
     step(
       { violated: 'loyal-lieutenants-agree' },
       'They disagree',
-      'Two loyal lieutenants have decided differently.',
+      '{node} is loyal and decides to {label}, unlike a loyal lieutenant before him.',
     ),
     step(
       { violated: 'a-loyal-commander-is-obeyed' },

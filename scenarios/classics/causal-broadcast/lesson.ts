@@ -1,7 +1,7 @@
 /** Lesson: FIFO, causal and total order. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { draws, looksBeyond, step } from '../events.ts';
+import { draws, looksBeyond, receives, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -80,11 +80,14 @@ export const lesson = defineLesson(declared, {
       'Bob answers',
       'Bob has delivered Q1, and broadcasts his answer.',
     ),
-    step(
-      draws('span start'),
-      'A post is held back',
-      '{node} receives a post too early, and keeps it in the hold-back queue.',
-    ),
+    {
+      ...step(
+        draws('span start'),
+        'A post is held back',
+        '{node} receives {post.text} too early, and keeps it in the hold-back queue.',
+      ),
+      earlier: { post: receives('post') },
+    },
     step(
       { violated: 'fifo-q1-before-q2' },
       'Q2 before Q1',

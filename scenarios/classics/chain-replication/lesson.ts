@@ -85,14 +85,14 @@ export const lesson = defineLesson(declared, {
     step(
       receives('update'),
       'The head has the update',
-      'The update with value {value} reaches {node}, the head. It has not committed yet.',
+      'The update with value {value} reaches {node}, the head, but has not committed yet.',
     ),
     step(readsOne, 'A read returns 1', 'The reader sees the first update.'),
     step({ kind: 'crash' }, '{node} crashes', '{node} crashes, and loses its history.'),
     step(
       returns('read', { data: { value: 0 }, after: readsOne }),
       'A later read returns 0',
-      'An earlier read returned 1. This read began after it, but returns the older value, 0.',
+      'This read returns the older value, 0, although it began after a read that returned 1.',
     ),
     step(
       { violated: 'linearizable' },

@@ -77,7 +77,7 @@ export const lesson = defineLesson(declared, {
     step(
       marks('choose', { node: 'S2' }),
       'S2 timestamps T2',
-      'T2 has started after T1 committed. S2 takes its timestamp, {data}, from another clock.',
+      'T2 has started after T1 committed, and S2 takes its timestamp, {data}, from its own clock.',
     ),
     step(
       { violated: 'external-consistency' },

@@ -105,7 +105,7 @@ export const lesson = defineLesson(declared, {
       step(
         { violated: 'every-process-finishes' },
         'A process does not finish',
-        'A process that gets no reply from the leader, or that crashes, does not finish.',
+        '{node} does not finish, because it gets no reply from the leader or has crashed.',
       ),
     ),
   ],

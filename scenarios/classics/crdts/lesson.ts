@@ -96,7 +96,7 @@ export const lesson = defineLesson(declared, {
       step(
         { violated: 'a-removed-item-stays-removed' },
         'The milk is still there',
-        'A cart ends with the milk, although the last edit removed it.',
+        'The milk is still in a cart at the end, although the phone’s last edit removed it.',
       ),
     ),
     looksBeyond(

@@ -78,8 +78,8 @@ export const lesson = defineLesson(declared, {
     step(
       marks('receive'),
       'The first receive',
-      `{node} gives its receive timestamp {data}. A receive happens after its send, so it should get
-        a larger timestamp.`,
+      `{node} gives its receive timestamp {data}, which should be larger than that of the send,
+        because the send happened before it.`,
     ),
     step(
       { violated: 'a-b-implies-l-a-l-b' },
@@ -90,8 +90,8 @@ export const lesson = defineLesson(declared, {
     step(
       { violated: 'l-a-l-b-implies-a-b' },
       'Ordered, but concurrent',
-      `{node}’s {label} gets timestamp {data}. Another event has a different timestamp, although no
-        chain connects the two.`,
+      `{node}’s {label} gets timestamp {data}, which orders it against an event that no chain
+        connects it to.`,
     ),
   ],
 });

@@ -5,13 +5,13 @@ export const story = [
   step(
     draws('quorum'),
     'A majority for {name}',
-    `{node} has promises for {name} from {nodes.0} and {nodes.1}. With this majority, it may start
-      phase 2.`,
+    `{node} has promises for {name} from {nodes.0} and {nodes.1}, a majority, so it may start phase
+      2.`,
   ),
   step(
     draws('quorum', { nth: 2 }),
     'A majority for {name}',
-    `{node} completes phase 1 of {name} with {nodes.0} and {nodes.1}. This majority overlaps the
+    `{node} completes phase 1 of {name} with {nodes.0} and {nodes.1}, a majority that overlaps the
       first one.`,
   ),
   step(
@@ -37,7 +37,7 @@ export const story = [
   step(
     { violated: 'agreement' },
     '{data} is chosen too',
-    `{node} {label} with the value {data}. A majority has now accepted a second value, which breaks
-      agreement.`,
+    `{node} {label} with the value {data}, so a majority has now accepted a second value, which
+      breaks agreement.`,
   ),
 ];

@@ -93,13 +93,13 @@ export const lesson = defineLesson(declared, {
     step(
       sends('reject', { node: 'S2', data: { view: 2 } }),
       'The old view is rejected',
-      'S2 rejects a request from view 1. The rejection says that {peer} has been replaced.',
+      'S2 rejects a request from view 1, and so tells {peer} that it has been replaced.',
     ),
     looksBeyond(
       step(
         { violated: 'acknowledged-writes-survive' },
         'A write is lost',
-        'The new primary lacks a write that the old one acknowledged.',
+        'The new primary, S2, lacks a write that S1 acknowledged.',
       ),
     ),
     looksBeyond(

@@ -71,7 +71,11 @@ export const lesson = defineLesson(declared, {
       '{node} has the write',
       'The write of {value} reaches its first replica, {node}, and is not yet complete.',
     ),
-    step(readsOne, 'A read returns 1', 'This read’s quorum includes a replica with the new value.'),
+    step(
+      readsOne,
+      'A read returns 1',
+      'The reader gets {value}, because its quorum includes a replica with the new value.',
+    ),
     step(
       sends('store', { node: 'reader' }),
       'The reader stores it too',
@@ -81,7 +85,7 @@ export const lesson = defineLesson(declared, {
     step(
       returns('read', { data: { value: 0 }, after: readsOne }),
       'A later read returns 0',
-      'An earlier read returned 1. This read began after it, but returns the older value, 0.',
+      'This read returns the older value, 0, although it began after a read that returned 1.',
     ),
     step(
       { violated: 'linearizable' },

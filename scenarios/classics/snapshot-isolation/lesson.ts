@@ -96,17 +96,20 @@ export const lesson = defineLesson(declared, {
     step(
       flags('goes home'),
       '{node} goes home',
-      '{node} saw the other doctor on call, and has committed.',
+      '{node}’s transaction saw both doctors on call, and has committed.',
     ),
     step(
       flags('is aborted'),
       'A transaction is aborted',
       'The database has aborted {node}’s transaction, so {node} stays on call for now.',
     ),
-    step(
-      { violated: 'a-doctor-is-on-call' },
-      'Nobody is on call',
-      'The second transaction commits too, because it writes a different row.',
-    ),
+    {
+      ...step(
+        { violated: 'a-doctor-is-on-call' },
+        'Nobody is on call',
+        '{commit.peer}’s transaction commits too, because it writes a different row.',
+      ),
+      earlier: { commit: receives('commit') },
+    },
   ],
 });

@@ -70,7 +70,7 @@ export const lesson = defineLesson(declared, {
     step(
       draws('cut', { nth: 2 }),
       'A marker arrives',
-      '{node} gets its first marker. It records its balance and sends markers too.',
+      '{node} gets its first marker, so it records its balance and sends markers too.',
     ),
     step(
       draws('cut', { nth: 3 }),
@@ -80,7 +80,8 @@ export const lesson = defineLesson(declared, {
     step(
       { violated: 'the-snapshot-has-all-the-money' },
       'The total is wrong',
-      'The snapshot is complete, but it misses a transfer or counts one twice.',
+      `{node}’s report of {data} completes the snapshot, but the total misses a transfer or counts
+        one twice.`,
     ),
   ],
 });

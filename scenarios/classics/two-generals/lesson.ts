@@ -1,7 +1,7 @@
 /** Lesson: The two generals problem. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { draws, looksBeyond, receives, sends, step } from '../events.ts';
+import { draws, looksBeyond, marks, receives, sends, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -83,7 +83,7 @@ export const lesson = defineLesson(declared, {
     step(
       { kind: 'lose' },
       'A messenger is captured',
-      'The enemy captures a messenger from {peer} to {node}. {peer} cannot tell.',
+      'The enemy captures a messenger from {peer} to {node}, and {peer} cannot tell.',
     ),
     looksBeyond(
       step(
@@ -92,12 +92,13 @@ export const lesson = defineLesson(declared, {
         'At dawn, each general decides from the messages that he has received.',
       ),
     ),
-    looksBeyond(
-      step(
+    looksBeyond({
+      ...step(
         { violated: 'both-attack-or-neither' },
         'One attacks alone',
-        'One general attacks, and the other waits.',
+        '{attack.node} attacks, but {wait.node} waits.',
       ),
-    ),
+      earlier: { attack: marks('attack'), wait: marks('wait') },
+    }),
   ],
 });

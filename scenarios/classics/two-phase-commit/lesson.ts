@@ -1,7 +1,7 @@
 /** Lesson: Two-phase commit. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { draws, looksBeyond, sends, step } from '../events.ts';
+import { draws, looksBeyond, marks, sends, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -80,7 +80,7 @@ export const lesson = defineLesson(declared, {
     step(
       draws('span start'),
       'A yes vote: in doubt',
-      '{node} votes yes. It has now promised to commit if it is asked to.',
+      '{node} votes yes, which is a promise to commit if it is asked to.',
     ),
     step(
       { kind: 'crash', node: 'coordinator' },
@@ -98,17 +98,21 @@ export const lesson = defineLesson(declared, {
       'The coordinator announces the outcome: {outcome}.',
     ),
     step(sends('vote', { nth: 3 }), '{node} votes {yes}', '{node} casts the third vote: {yes}.'),
-    step(
-      { violated: 'all-decide-alike' },
-      'The outcome is split',
-      'One participant has committed, and another has aborted.',
-    ),
-    looksBeyond(
-      step(
+    {
+      ...step(
+        { violated: 'all-decide-alike' },
+        'The outcome is split',
+        '{commit.node} has committed, but {abort.node} has aborted.',
+      ),
+      earlier: { commit: marks('commit'), abort: marks('abort') },
+    },
+    looksBeyond({
+      ...step(
         { violated: 'all-decide' },
         'Blocked forever',
-        'A participant never learns the outcome.',
+        '{voter.node} has voted yes, and never learns the outcome.',
       ),
-    ),
+      earlier: { voter: draws('span start') },
+    }),
   ],
 });

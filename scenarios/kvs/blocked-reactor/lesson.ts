@@ -90,7 +90,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'awaits', node: 'rank1' },
-          text: prose`\`jobs\` has sent its request to \`nodes\` and blocks. Its only thread now
+          text: prose`\`jobs\` has sent its request to \`nodes\` and blocks, so its only thread now
             accepts only the response.`,
           label: 'jobs calls nodes and blocks',
         },
@@ -101,8 +101,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'deadlock' },
-          text: prose`Both services are now blocked. Both requests will arrive, but neither
-            service reads one until it has its own response.`,
+          text: prose`\`jobs\` and \`nodes\` are now both blocked, because neither reads the other’s
+            request until it has its own response.`,
           label: 'Neither can answer the other',
           messages: [
             { kind: 'deliver', node: 'rank2', type: 'nodes.free' },
@@ -137,8 +137,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'A' },
-          text: prose`The response from \`nodes\` is just another message. Its request ID
-            identifies the saved request, and \`jobs\` responds to A.`,
+          text: prose`The response from \`nodes\` is just another message, whose request ID lets
+            \`jobs\` find the saved request and respond to A.`,
           label: 'A gets its response',
         },
       ],
@@ -166,7 +166,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'close', node: 'rank1' },
-          text: prose`The response arrives. The handler resumes, responds to A and exits.`,
+          text: 'The response arrives, so the handler resumes, responds to A and exits.',
           label: 'The handler resumes',
         },
       ],

@@ -30,8 +30,8 @@ const firstCommit: readonly Pattern[] = [
 /** A reads the page whose commit returned an error, and finds it stored. */
 const pageFound: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A' },
-  text: prose`A reads the page before retrying, and finds it there. The error did not mean that the
-    commit had failed.`,
+  text: prose`A reads the page before retrying and finds it there, so the error did not mean that
+    the commit had failed.`,
   label: 'The page was written anyway',
 };
 
@@ -121,7 +121,7 @@ export const lesson: Lesson = {
         {
           when: commits({ key: 'A', value: 'page 1' }),
           unless: { kind: 'crash', node: 'rank1' },
-          text: prose`A’s first page reaches rank0 and is written. The ack has to return through
+          text: prose`A’s first page reaches rank0 and is written, but the ack has to return through
             rank1.`,
           label: 'Page 1 is committed',
           messages: firstCommit,
@@ -129,21 +129,21 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'crash', node: 'rank1' },
-          text: 'rank1 crashes. No client is connected to it.',
+          text: 'rank1, which has no clients of its own, crashes.',
           label: 'rank3’s parent crashes',
           messages: [{ kind: 'lose', type: 'kvs.namespace-primary-setroot' }],
         },
         {
           when: { kind: 'end', node: 'C', data: { error: 'EHOSTUNREACH' } },
-          text: prose`C asks rank3 for its version, but the only path there is down. C gets the
+          text: prose`C asks rank3 for its version, but the only path there is down, so C gets the
             error “host unreachable”.`,
           label: 'C cannot reach rank3',
           looksBeyond: true,
         },
         {
           when: { kind: 'crash', node: 'rank3' },
-          text: prose`rank3 did not fail. But the restarted rank1 does not recognise rank3 and
-            has ordered it to disconnect. rank3 restarts and loses its clients.`,
+          text: prose`rank3 did not fail, but it restarts and loses its clients, because the
+            restarted rank1 does not recognise it and has ordered it to disconnect.`,
           label: 'Healthy rank3 must restart',
           looksBeyond: true,
         },
@@ -167,18 +167,18 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'rank2' },
-          text: 'rank2 crashes. It has no children.',
+          text: 'rank2, which has no children, crashes.',
           label: 'A leaf crashes',
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', after: { kind: 'crash', node: 'rank2' } },
-          text: 'A keeps writing. Ranks 0, 1 and 3 are unaffected.',
+          text: 'A keeps writing, because ranks 0, 1 and 3 are unaffected.',
           label: 'A is unaffected',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'B', why: 'ok', after: { kind: 'restart', node: 'rank2' } },
-          text: 'rank2 has restarted and B has reconnected. No other client was cut off.',
+          text: 'rank2 has restarted, and B, the only client that was cut off, has reconnected.',
           label: 'B has reconnected',
           looksBeyond: true,
         },
@@ -205,7 +205,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'crash', node: 'rank1' },
-          text: 'rank1 crashes. No response can reach A now.',
+          text: 'rank1 crashes, so no response can reach A now.',
           label: 'Crashes before the ack',
           looksBeyond: true,
         },

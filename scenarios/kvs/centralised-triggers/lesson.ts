@@ -12,22 +12,22 @@ import { believes } from '../patterns.ts';
 
 const moves: Beat = {
   when: { kind: 'end', node: 'db', type: 'commit', why: 'ok' },
-  text: prose`The service has moved. It writes its new host and port in one commit, so no version
+  text: prose`The service has moved, and writes its new host and port in one commit, so no version
     has only one of them.`,
   label: 'Host and port in one commit',
 };
 
 const movesAgain: Beat = {
   when: { kind: 'begin', node: 'db', type: 'commit', nth: 2 },
-  text: 'The service moves again. The new address replaces the old one.',
+  text: 'The service moves again, and the new address replaces the old one.',
   label: 'db moves again',
   looksBeyond: true,
 };
 
 const missed: Beat = {
   when: { kind: 'fact', type: 'watches' },
-  text: prose`A starts watching and receives the current address. It learns nothing about earlier
-    addresses.`,
+  text: prose`A starts watching and receives the current address, but learns nothing about earlier
+    ones.`,
   label: 'A joins, and gets no history',
   looksBeyond: true,
 };
@@ -41,8 +41,8 @@ const fullHistory: Beat = {
 
 const tornRead: Beat = {
   when: { violated: 'stale-pair-of-triggers' },
-  text: prose`A has received only one of the two updates, and connects to a new host with an old
-    port, or the reverse. Nothing ever listened there.`,
+  text: prose`A has received only one of the two updates, so it connects to a mix of old and new
+    host and port, where nothing ever listened.`,
   label: 'A mixes two addresses',
   // The update that A did not wait for.
   messages: ['n2:7001', 'n3:7002', 'n4:7003'].map((value) => ({

@@ -12,8 +12,7 @@ import { commits, SHARES_VERSION } from '../patterns.ts';
 
 const secondCommit: Beat = {
   when: { kind: 'begin', type: 'commit', nth: 2 },
-  text: prose`{node} sends the second commit. A commit has to wait if rank0 is still storing an
-    earlier one.`,
+  text: '{node} sends the second commit, which has to wait if rank0 is still storing the first.',
   label: '{node} commits too',
 };
 
@@ -25,8 +24,8 @@ const merged: Beat = {
 
 const sharedVersion: Beat = {
   when: { violated: 'number-given-twice' },
-  text: prose`{node} gets an ack with the same version number as another client. Their commits were
-    waiting at the same time, so rank0 merged them into one version.`,
+  text: prose`{node} is the second client to get version {value.rootseq}, because rank0 merged the
+    commits that were waiting at the same time.`,
   label: 'Two clients, one position',
   looksBeyond: true,
 };
@@ -135,8 +134,8 @@ export const lesson: Lesson = {
         sharedVersion,
         {
           when: { kind: 'end', node: 'X', type: 'commit', why: 'fail' },
-          text: prose`X appends to a directory, which is invalid, and gets the error \`EISDIR\`. No
-            other commit fails because of it.`,
+          text: prose`X’s invalid append to a directory gets the error \`EISDIR\`, and no other
+            commit fails because of it.`,
           label: 'X’s commit is invalid',
           looksBeyond: true,
         },
@@ -161,8 +160,8 @@ export const lesson: Lesson = {
         sharedVersion,
         {
           when: { violated: 'refused-for-another' },
-          text: prose`{node} gets \`EISDIR\` although its commit was valid. It was merged with X’s
-            commit.`,
+          text: prose`{node} gets \`EISDIR\` although its commit was valid, because it was merged
+            with X’s commit.`,
           label: 'Valid, but fails with X’s',
         },
       ],
@@ -186,8 +185,8 @@ export const lesson: Lesson = {
 
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 4 },
-          text: prose`The four clients get four different numbers. Each commit needs a write of its
-            own, so a waiting client waits longer.`,
+          text: prose`The four clients get four different numbers, but each commit needs a write of
+            its own, so they may wait longer.`,
           label: 'Four commits, four versions',
           looksBeyond: true,
         },

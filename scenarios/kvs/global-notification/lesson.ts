@@ -114,26 +114,27 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'committed' },
-          text: prose`rank0 has committed the key. It sends every rank the new version number and
+          text: prose`rank0 has committed the key, and sends every rank the new version number and
             the names of the changed keys.`,
           label: 'Announces the key, no value',
           looksBeyond: true,
         },
         {
           when: { kind: 'send', type: 'kvs.load' },
-          text: prose`{node} hears of the new version but does not have the value. It asks its
-            parent, {peer}, which may have to ask its own parent.`,
+          text: prose`{node} hears of the new version but lacks the value, so it asks its parent,
+            {peer}, which may have to ask its own parent.`,
           label: 'Must fetch the value',
         },
         {
           when: { violated: 'told-that-and-not-what' },
-          text: prose`{node} had to fetch, and now has the value. The earlier notification said only
-            that something had changed, which was not enough to act on.`,
+          text: prose`{node} now has the value, which it had to fetch because the notification said
+            only that something had changed.`,
           label: 'Knows only after a fetch',
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 7 },
-          text: 'Seven ranks have the value. All but rank0 needed a request and a response for it.',
+          text: prose`Seven ranks have the value, and all but rank0 needed a request and a response
+            for it.`,
           label: 'Six ranks had to fetch it',
           looksBeyond: true,
         },
@@ -159,7 +160,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'send', type: 'maintenance' },
-          text: prose`The event carries the whole announcement. Each rank forwards it to its
+          text: prose`The event carries the whole announcement, and each rank forwards it to its
             children.`,
           label: 'The event carries the value',
           looksBeyond: true,

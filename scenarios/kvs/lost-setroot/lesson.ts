@@ -19,14 +19,14 @@ const eventLost = { kind: 'lose', type: 'kvs.namespace-primary-setroot' } as con
 const lost: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'committed', data: { key: 'power.limit' } },
-    text: prose`The limit is now 200. rank0 announces the new version, and lists the changed key and
-      the admin’s commit.`,
+    text: prose`The limit is now 200, and rank0’s announcement of the new version lists the changed
+      key and the admin’s commit.`,
     label: 'The limit is now 200',
   },
   {
     when: eventLost,
-    text: prose`The connection breaks briefly, and the announcement is lost. rank0 expects no ack,
-      so it does not notice.`,
+    text: prose`The connection breaks briefly and the announcement is lost, but rank0 expects no ack
+      and does not notice.`,
     label: 'Its announcement is lost',
     looksBeyond: true,
   },
@@ -129,14 +129,14 @@ export const lesson: Lesson = {
         ...lost,
         {
           when: { kind: 'note', node: 'rank1' },
-          text: prose`rank1 sees a gap in the sequence numbers. It only logs the gap, and adopts
-            the next version, which has the correct limit.`,
+          text: prose`rank1 only logs the gap in the sequence numbers, and adopts the next version,
+            which has the correct limit.`,
           label: 'Catches up, tells no client',
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'info' },
-          text: prose`The limit was changed, but the admin never gets a response. The governor is
-            never notified and keeps using 300.`,
+          text: prose`The limit was changed, but the admin never gets a response, and the governor
+            is never notified and keeps using 300.`,
           label: 'No ack; governor keeps 300',
           looksBeyond: true,
         },
@@ -176,14 +176,14 @@ export const lesson: Lesson = {
             data: { value: '200' },
             after: eventLost,
           },
-          text: prose`The governor checks every version, whichever keys are announced. The
-            governor finds the new limit in the next version, which changed a different key.`,
+          text: prose`The governor checks every version, whichever keys are announced, so it finds
+            the new limit in the next version.`,
           label: 'The governor finds 200',
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'info' },
-          text: prose`Checking every version helps only the governor. The admin still waits for an
-            announcement that names its commit.`,
+          text: prose`Checking every version helps only the governor, and the admin still waits for
+            an announcement that names its commit.`,
           label: 'The admin gets no ack',
           looksBeyond: true,
         },
@@ -204,15 +204,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: eventLost,
-          text: prose`The limit is now 200, and its announcement is lost. rank0 expects no ack, so
-            it does not notice.`,
+          text: prose`The limit is now 200 and its announcement is lost, but rank0 expects no ack
+            and does not notice.`,
           label: 'The announcement is lost',
           looksBeyond: true,
         },
         {
           when: { kind: 'send', type: 'event.resend' },
-          text: prose`rank1 sees a gap in the sequence numbers. It sets the next announcement aside
-            and requests the missing one.`,
+          text: prose`rank1 sees a gap in the sequence numbers, so it sets the next announcement
+            aside and requests the missing one.`,
           label: 'rank1 notices the gap',
         },
         {

@@ -128,8 +128,8 @@ export const lesson: Lesson = {
         ...['A', 'B'].map(receivesEvent),
         {
           when: { violated: 'late-joiner-never-knows' },
-          text: prose`{node} subscribes after the event has passed. Events are not stored, so {node}
-            will never know.`,
+          text: prose`{node} subscribes after the event has passed, and will never know of it,
+            because events are not stored.`,
           label: 'Subscribes too late',
           looksBeyond: true,
         },
@@ -153,7 +153,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'step', enters: 'deaf' },
-          text: prose`{node} tried to watch a key that its rank did not have yet. The watch ends
+          text: prose`{node} tried to watch a key that its rank did not have yet, so the watch ends
             immediately with \`ENOENT\`.`,
           label: 'Too early: the watch ends',
         },
@@ -185,8 +185,8 @@ export const lesson: Lesson = {
         written,
         {
           when: { kind: 'fact', type: 'believes' },
-          text: prose`{node} knows. A worker that waits for the key is notified when it is created,
-            and one that joins later finds it. The order does not matter.`,
+          text: prose`{node} knows, and the order does not matter: a worker that waits for the key
+            is notified, and one that joins later finds it.`,
           label: '{node} knows',
         },
         {

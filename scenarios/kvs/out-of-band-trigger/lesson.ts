@@ -10,8 +10,8 @@ import { contractHolds, VERSION_HELD } from '../instance.ts';
 
 const committed: Beat = {
   when: { kind: 'fact', type: 'committed' },
-  text: prose`The new configuration is in version 1. rank0 sends a notification to each of the two
-    replicas.`,
+  text: prose`The new configuration is in version 1, and rank0 sends a notification to each of the
+    two replicas.`,
   label: 'config=new is version 1',
 };
 
@@ -140,13 +140,13 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'send', node: 'A', type: 'updated' },
-          text: prose`A’s commit has been acknowledged. A tells B to reload, with a message that
+          text: prose`A’s commit has been acknowledged, so A tells B to reload, with a message that
             bypasses the store.`,
           label: 'A tells B directly',
         },
         {
           when: { violated: 'acted-before-the-data' },
-          text: prose`B reads the key. Version 1 is still in flight to rank2, so B gets *old*.`,
+          text: 'B reads the key while version 1 is still in flight to rank2, so B gets *old*.',
           label: 'B loads the old config',
           looksBeyond: true,
         },
@@ -157,8 +157,8 @@ export const lesson: Lesson = {
             type: 'adopted',
             after: { kind: 'end', node: 'B', type: 'lookup' },
           },
-          text: prose`Now rank2 has version 1. But B has already reloaded and believes that it is
-            up to date. It got no error.`,
+          text: prose`Now rank2 has version 1, but B has already reloaded without an error and
+            believes that it is up to date.`,
           label: 'Version 1 arrives too late',
           looksBeyond: true,
         },
@@ -177,13 +177,13 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
-          text: prose`The response contains version 0. A’s rank responds as soon as it receives the
-            new root and adopts the root afterwards, so it reports its previous version.`,
+          text: prose`The response contains the previous version, 0, because A’s rank responds as
+            soon as it receives the new root and adopts it only afterwards.`,
           label: 'The ack says version 0',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
-          text: 'B waits correctly, but for the wrong version. rank2 has had version 0 all along.',
+          text: 'B waits correctly, but for version 0, which rank2 has had all along.',
           label: 'B waits for version 0',
           looksBeyond: true,
         },
@@ -209,8 +209,8 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
-          text: prose`After its commit is acknowledged, A asks rank1 for the version. The version
-            is now 1, and A sends that number with the trigger.`,
+          text: prose`After its commit is acknowledged, A asks rank1 for the version, which is now
+            1, and sends that number with the trigger.`,
           label: 'A asks and gets version 1',
         },
         {
@@ -221,7 +221,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
-          text: 'Then B reads the key. It gets *new*, whether the trigger or the data arrived first.',
+          text: prose`Then B reads the key and gets *new*, whether the trigger or the data arrived
+            first.`,
           label: 'B loads the new config',
           looksBeyond: true,
         },
@@ -239,14 +240,14 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'begin', node: 'A', type: 'publish' },
-          text: prose`A’s trigger is now an event. rank0 publishes it after the new version.`,
+          text: 'A’s trigger is now an event, which rank0 publishes after the new version.',
           label: 'The trigger is an event',
           looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`The version and the trigger came down the same ordered connection, so rank2
-            has the data when B receives the trigger. No version number is needed.`,
+            has the data in time and B needs no version number.`,
           label: 'The data arrived first',
           looksBeyond: true,
         },
@@ -264,9 +265,8 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'begin', node: 'A', type: 'reload' },
-          text: prose`B has registered a service, and A calls it with a request to rank2 through
-            rank0. The request uses the same connection as the new version, which was sent
-            earlier.`,
+          text: prose`A calls B’s service with a request that goes through rank0 to rank2, on the
+            same connection as the new version and behind it.`,
           label: 'The trigger follows the data',
           looksBeyond: true,
         },

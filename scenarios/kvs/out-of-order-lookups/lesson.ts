@@ -12,14 +12,14 @@ import { believes } from '../patterns.ts';
 
 const opened: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'open' } },
-  text: 'The door is opened. An event is sent to tell the watchman that the door has moved.',
+  text: 'The door is opened, and an event is sent to tell the watchman that the door has moved.',
   label: 'The door opens',
   looksBeyond: true,
 };
 
 const closed: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'closed' } },
-  text: 'The door is closed again. That was its initial value, which rank1 still has in its cache.',
+  text: 'The door returns to *closed*, its initial value, which rank1 still has in its cache.',
   label: 'The door closes',
   looksBeyond: true,
 };
@@ -140,8 +140,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'older-after-newer' },
-          text: prose`Now the first lookup returns the value in its own version: *open*. This
-            response arrived last, so the watchman believes it.`,
+          text: prose`Now the first lookup returns *open*, the value in its own version, and the
+            watchman believes it because it arrived last.`,
           label: 'The older reply arrives last',
           looksBeyond: true,
         },
@@ -160,8 +160,8 @@ export const lesson: Lesson = {
         closed,
         {
           when: { kind: 'begin', type: 'lookup', nth: 2 },
-          text: prose`The watchman sends the second lookup only after the first response. That may
-            be slower, but the responses are never out of order.`,
+          text: prose`The watchman sends the second lookup only after the first response, which may
+            be slower but keeps the responses in order.`,
           label: 'Reads only after the reply',
         },
       ],
@@ -179,8 +179,8 @@ export const lesson: Lesson = {
         closed,
         {
           when: { kind: 'fact', type: 'believes', node: 'watchman', data: { value: 'closed' } },
-          text: prose`The watchman accepts *closed* and notes the number of that lookup. It will
-            ignore any response with a lower number.`,
+          text: prose`The watchman accepts *closed* and notes the number of that lookup, so that it
+            can ignore any response with a lower number.`,
           label: 'The newest read wins',
         },
         {
@@ -190,8 +190,8 @@ export const lesson: Lesson = {
             type: 'kvs.load response',
             after: believes('watchman', { value: 'closed' }),
           },
-          text: prose`Only now can rank1 answer the first lookup, with *open*. The watchman ignores
-            that response because of its lower number.`,
+          text: prose`Only now can rank1 answer the first lookup with *open*, which the watchman
+            ignores because of its lower number.`,
           label: 'The late reply is ignored',
           looksBeyond: true,
         },

@@ -14,8 +14,8 @@ const alwaysHold = { ...contractHolds, 'latest-known': holds };
 
 const submits: Beat = {
   when: { kind: 'begin', type: 'commit' },
-  text: prose`{node} submits a job by writing its name, *{args.value}*, to \`sched.submitted\`. Each
-    write overwrites the previous value.`,
+  text: prose`{node} submits a job by writing its name, *{args.value}*, over the previous value of
+    \`sched.submitted\`.`,
   label: 'Submits a job in one key',
 };
 
@@ -36,15 +36,15 @@ const restarts: readonly Beat[] = [
       type: 'kvs-watch.lookup',
       after: { kind: 'restart', node: 'scheduler' },
     },
-    text: 'The scheduler restarts and watches again. It does not remember earlier notifications.',
+    text: 'The scheduler restarts and watches again, with no memory of earlier notifications.',
     label: 'It watches again',
   },
 ];
 
 const counts: Beat = {
   when: { kind: 'send', node: 'A', type: 'kvs.commit' },
-  text: prose`A writes the number of jobs so far. It does not wait for the response before it writes
-    the next number.`,
+  text: prose`A writes the number of jobs so far, and does not wait for the response before it
+    writes the next number.`,
   label: 'A writes a rising count',
 };
 
@@ -140,8 +140,8 @@ export const lesson: Lesson = {
         },
         missedValue(
           'Acknowledged, but never seen',
-          prose`{node}’s job *{value}* was acknowledged. But its commit was merged with a
-          later one, so its name is in no version. The scheduler never sees the job or starts it.`,
+          prose`{node}’s job *{value}* was acknowledged but never starts: its commit was merged with
+            a later one, so its name is in no version.`,
         ),
         {
           when: { kind: 'fact', type: 'observed', data: { version: 3 } },
@@ -166,8 +166,8 @@ export const lesson: Lesson = {
         ...restarts,
         missedValue(
           'This job is never seen',
-          prose`Nothing was merged here, but *{value}* is still lost. It was replaced before the
-            scheduler could see it. A watch reports the current value of a key, not its history.`,
+          prose`Nothing was merged, but *{value}* was replaced before the scheduler could see it,
+            and a watch reports only a key’s current value.`,
         ),
       ],
       otherwise: 'The scheduler saw every job this time.',
@@ -184,8 +184,8 @@ export const lesson: Lesson = {
         submits,
         missedValue(
           'Same value: no notification',
-          prose`A and C both submit *sim.sh*. With \`WATCH_UNIQ\`, the scheduler receives only
-          values that differ from the previous one, so it starts one job instead of two.`,
+          prose`A and C both submit *sim.sh*, but \`WATCH_UNIQ\` does not report a repeated value,
+            so the scheduler starts one job instead of two.`,
         ),
       ],
       otherwise: prose`B came between A and C, so each value differed from the previous one.`,
@@ -201,15 +201,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'commit' },
-          text: prose`{node} submits the first job by *appending* its name. Whether or not commits
-            are merged, it does not replace the other names.`,
+          text: prose`{node} submits the first job by *appending* its name, which replaces no other
+            name even if commits are merged.`,
           label: 'Appends a job to the key',
         },
         ...restarts,
         {
           when: { kind: 'fact', type: 'observed', after: { kind: 'restart', node: 'scheduler' } },
-          text: prose`The scheduler receives the whole log, so nothing is missing. But it has to
-            keep its own record of the jobs that it has already started.`,
+          text: prose`The scheduler receives the whole log, so nothing is missing, but it has to
+            keep its own record of the jobs that it has started.`,
           label: 'It gets the whole log',
           messages: [
             { kind: 'send', type: 'kvs-watch.lookup response', nth: 4, after: { kind: 'restart' } },
@@ -235,8 +235,8 @@ export const lesson: Lesson = {
         seesCount,
         missedValue(
           'Skipped, but can be inferred',
-          prose`The number {value} was merged with a later one and got no version of its own.
-          The scheduler loses no information, because a counter at 5 must have been at 4.`,
+          prose`The number {value} was merged with a later one, but the scheduler loses no
+            information, because a counter at 5 must have been at 4.`,
         ),
       ],
       otherwise: 'The scheduler saw every number, although it did not need to.',

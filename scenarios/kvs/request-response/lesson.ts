@@ -25,7 +25,7 @@ const response: Beat = {
 
 const crash: Beat = {
   when: clerkCrash,
-  text: 'The clerk crashes. It loses its memory, but the data in the store remains.',
+  text: 'The clerk crashes and loses its memory, but the data in the store remains.',
   label: 'It crashes and forgets',
 };
 
@@ -180,15 +180,15 @@ export const lesson: Lesson = {
         crash,
         {
           when: { kind: 'fact', type: 'observed', after: { kind: 'restart', node: 'clerk' } },
-          text: prose`The clerk watches the log again and receives all past requests and responses.
-            It serves nothing until it has read the whole log.`,
+          text: prose`The clerk watches the log again, and serves nothing until it has read all past
+            requests and responses.`,
           label: 'It replays the whole log',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok', after: clerkCrash },
-          text: prose`The clerk serves the pending requests. The response and its log entry are one
-            commit, so no crash can separate them.`,
+          text: prose`The clerk serves the pending requests, and writes each response and its log
+            entry in one commit, so no crash can separate them.`,
           label: 'Serves only what is pending',
           looksBeyond: true,
         },
@@ -212,7 +212,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'publish', why: 'ok', after: clerkCrash },
-          text: prose`rank0 acknowledges {node}’s event. That only means that the event has a
+          text: prose`rank0 acknowledges {node}’s event, which only means that the event has a
             sequence number, not that anyone received it.`,
           label: 'An ack is not a delivery',
         },
@@ -231,14 +231,14 @@ export const lesson: Lesson = {
         crash,
         {
           when: { kind: 'end', type: 'call', why: 'fail' },
-          text: prose`\`ENOSYS\`: the service was not registered. The request is still in the store,
-            and {node} knows that it has to retry the call.`,
+          text: prose`{node} gets \`ENOSYS\` because the service was not registered, so it knows
+            that it has to retry the call, and its request is still in the store.`,
           label: 'The call fails: retry',
         },
         {
           when: { kind: 'end', type: 'call', why: 'ok', after: clerkCrash },
-          text: prose`The clerk has restarted. It reads the log, serves the pending requests and
-            responds to {node}’s call.`,
+          text: prose`The restarted clerk reads the log, serves the pending requests and responds to
+            {node}’s call.`,
           label: 'The call succeeds',
         },
       ],

@@ -129,19 +129,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'jobs.report' },
-          text: prose`Work on A’s report starts. The thread of the \`jobs\` service handles
-            nothing else until it is done.`,
+          text: prose`The \`jobs\` service starts work on A’s report, and its thread handles nothing
+            else until it is done.`,
           label: 'The report blocks the thread',
           looksBeyond: true,
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`B only wanted the count. That takes no work, but the thread was busy.`,
+          text: prose`B only wanted the count, which takes no work, but it had to wait for the busy
+            thread.`,
           label: 'B waited for A’s report',
         },
         {
           when: { violated: 'heartbeat-heard-late' },
-          text: prose`The service handles a heartbeat long after it arrived. Any work that the
+          text: prose`The service handles a heartbeat long after it arrived, so any work that the
             heartbeat triggers is late too.`,
           label: 'A heartbeat is handled late',
         },
@@ -159,15 +160,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'slice' },
-          text: prose`Work on A’s report starts, and yields after 10 ms. The reactor handles any
-            queued messages before the next slice.`,
+          text: prose`Work on A’s report starts and yields after 10 ms, so that the reactor can
+            handle any queued messages before the next slice.`,
           label: 'Works in 10 ms slices',
           looksBeyond: true,
         },
         counted,
         {
           when: { kind: 'end', node: 'A' },
-          text: 'A has its report. The total work was the same.',
+          text: 'A has its report, after the same total amount of work.',
           label: 'A has its report',
         },
       ],

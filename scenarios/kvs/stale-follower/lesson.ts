@@ -18,8 +18,8 @@ const written: readonly Beat[] = [
   },
   {
     when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
-    text: prose`A’s commit is acknowledged, which means that rank0 and rank1 have the commit.
-      The ack says nothing about rank2.`,
+    text: prose`A’s commit is acknowledged, which means that rank0 and rank1 have it, but says
+      nothing about rank2.`,
     label: 'A’s write is acknowledged',
   },
 ];
@@ -125,14 +125,14 @@ export const lesson: Lesson = {
         ...written,
         {
           when: { violated: 'read-older-than-acknowledged' },
-          text: prose`rank2 serves B from version 0, the latest that it has. B gets *old*, with no
+          text: prose`rank2 serves B from version 0, the latest that it has, so B gets *old* with no
             indication that it is stale.`,
           label: 'B reads old from version 0',
           looksBeyond: true,
         },
         {
           when: { kind: 'fact', node: 'rank2', type: 'adopted', after: readOld },
-          text: 'Now rank2 has version 1 too. From now on B reads *new* there.',
+          text: 'Now rank2 has version 1 too, so from now on B reads *new* there.',
           label: 'Version 1 arrives late',
           looksBeyond: true,
         },
@@ -143,7 +143,7 @@ export const lesson: Lesson = {
         },
         {
           when: { ...readOld, data: { value: 'new' }, after: readOld },
-          text: 'B reads again and gets *new*. Nothing was lost.',
+          text: 'B reads again and gets *new*, so nothing was lost.',
           label: 'Only now B reads new',
         },
       ],
@@ -168,14 +168,14 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
-          text: prose`B asks rank2 to respond once it has version 1 or later. If rank2 already
-            has that version, it responds immediately.`,
+          text: prose`B asks rank2 to respond as soon as it has version 1 or later, which may be
+            immediately.`,
           label: 'B waits for version 1',
           looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
-          text: 'Only then does B read. The result cannot be older than A’s write.',
+          text: 'Only then does B read, so the result cannot be older than A’s write.',
           label: 'Only then B reads',
           looksBeyond: true,
         },
@@ -193,8 +193,8 @@ export const lesson: Lesson = {
         ...written,
         {
           when: { kind: 'end', node: 'A', type: 'getroot' },
-          text: prose`A gets the root of its version and sends it to B. The root is a hash, so it
-            identifies exactly this version forever.`,
+          text: prose`A sends B the root of its version, a hash that identifies exactly this version
+            forever.`,
           label: 'A sends B its root hash',
         },
         {
@@ -205,7 +205,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'send', node: 'rank2', type: 'kvs.load' },
-          text: prose`rank2 does not have that root in its cache. It fetches the root from its
+          text: prose`rank2 does not have that root in its cache, so it fetches the root from its
             parent, whatever its own version is.`,
           label: 'rank2 fetches that root',
         },

@@ -124,8 +124,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'older-after-newer' },
-          text: prose`A starts watching and gets 10. \`kvs-watch\` has not heard of version 1 yet,
-            so it read version 0.`,
+          text: prose`A starts watching and gets 10 from version 0, because \`kvs-watch\` has not
+            heard of version 1 yet.`,
           label: 'A reads 10 after writing 20',
           looksBeyond: true,
         },
@@ -165,8 +165,8 @@ export const lesson: Lesson = {
         written,
         {
           when: { kind: 'fact', type: 'observed', data: { watcher: 'A.2' } },
-          text: prose`The watch starts from the state of \`kvs\`: the value 20 and its version. The
-            event that reaches \`kvs-watch\` later contains nothing new for A.`,
+          text: prose`The watch starts from the value 20 and its version in \`kvs\`, so the event
+            that reaches \`kvs-watch\` later has nothing new for A.`,
           label: 'A reads its own 20',
           looksBeyond: true,
         },
@@ -176,7 +176,8 @@ export const lesson: Lesson = {
             type: 'behind',
             after: { kind: 'fact', type: 'observed', data: { watcher: 'A.2' } },
           },
-          text: 'Only now does `kvs-watch` hear of the commit. A’s watch did not depend on that.',
+          text: prose`Only now does \`kvs-watch\` hear of the commit, but A’s watch did not depend
+            on that.`,
           label: 'kvs-watch hears only now',
         },
       ],

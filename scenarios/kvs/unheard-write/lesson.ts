@@ -19,7 +19,7 @@ const allHold = {
 
 const watched: Beat = {
   when: { kind: 'fact', type: 'watches' },
-  text: 'A client starts watching `queue.limit`, and rank0 sends it the current value.',
+  text: 'rank0 starts the first watch of `queue.limit`, and sends the current value.',
   label: 'A watch on the key starts',
 };
 
@@ -100,14 +100,14 @@ export const lesson: Lesson = {
         watched,
         {
           when: { kind: 'fact', type: 'committed', data: { key: 'queue' } },
-          text: prose`The directory \`queue\` is replaced by a new one in which the limit is 20. The
-            new version lists only one key, \`queue\`.`,
+          text: prose`The directory \`queue\` is replaced by one in which the limit is 20, but the
+            new version lists only the key \`queue\`.`,
           label: 'Its directory is replaced',
         },
         {
           when: { violated: 'unheard-by-watch' },
-          text: prose`The change is committed and acknowledged. The client that uses \`WATCH\` is
-            not notified and still believes that the limit is 10.`,
+          text: prose`The change is committed and acknowledged, but the client that uses \`WATCH\`
+            is not notified and still believes that the limit is 10.`,
           label: 'WATCH is never notified',
           looksBeyond: true,
         },
@@ -138,13 +138,14 @@ export const lesson: Lesson = {
         watched,
         {
           when: { kind: 'fact', type: 'noticed' },
-          text: prose`The key is gone. \`ENOENT\` ends the watch of {node}, as it would with any
-            flags. At least the watcher learns that its watch has ended.`,
+          text: prose`The key is gone, so \`ENOENT\` ends the watch of {node} whatever its flags,
+            but at least {node} learns that its watch has ended.`,
           label: 'Key deleted: the watch ends',
         },
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
-          text: 'The key is recreated with the value 20. A client whose watch has ended is not notified.',
+          text: prose`The key is recreated with the value 20, but a watch that has ended does not
+            report it.`,
           label: 'Recreated with 20',
           looksBeyond: true,
         },
@@ -162,16 +163,15 @@ export const lesson: Lesson = {
         watched,
         {
           when: { kind: 'end', type: 'commit', why: 'ok' },
-          text: prose`First the key is written with its existing value. \`WATCH\` reports that,
-            because the key is listed. \`WATCH_UNIQ\` and \`WATCH_FULL\` compare values and report
-            nothing.`,
+          text: prose`The key is written with its existing value, which \`WATCH\` reports, while
+            \`WATCH_UNIQ\` and \`WATCH_FULL\` compare values and report nothing.`,
           label: 'Written with the same value',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
-          text: prose`Then the key is set to 20. This write names the key itself, so every watcher
-            is notified.`,
+          text: prose`Then a write that names the key itself sets it to 20, so every watcher is
+            notified.`,
           label: 'The key itself is set to 20',
           looksBeyond: true,
         },

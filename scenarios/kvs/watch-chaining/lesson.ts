@@ -36,8 +36,8 @@ const newJob: readonly Beat[] = [
   watchesForJobs,
   {
     when: committed('7'),
-    text: prose`Job 7 is created. JSC is notified immediately, but its callbacks run one at a time,
-      and the job does not wait for them.`,
+    text: prose`Job 7 is created and JSC is notified immediately, but its callbacks run one at a
+      time, and the job does not wait for them.`,
     label: 'Job 7 is created',
     looksBeyond: true,
   },
@@ -47,7 +47,8 @@ const newJob: readonly Beat[] = [
 function firstResponse(value: string, overwritten: string, label: string): Beat {
   return {
     when: { kind: 'fact', type: 'observed', data: { key: STATE, response: 1, value } },
-    text: `This watch starts with *${value}*. ${overwritten}, and a watch does not report the past.`,
+    text: prose`This watch starts with *${value}*, because ${overwritten} and a watch does not
+      report the past.`,
     label,
     looksBeyond: true,
   };
@@ -58,7 +59,7 @@ function overwrites(value: string, previous: string): Beat {
   return {
     when: committed(value),
     unless: watches(2),
-    text: `The job is *${value}*, which overwrites *${previous}*. JSC is not watching its state yet.`,
+    text: `The job is *${value}*, which overwrites *${previous}* before JSC is watching its state.`,
     label: `${value} overwrites ${previous}`,
     looksBeyond: true,
   };
@@ -216,8 +217,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'noticed' },
-          text: prose`\`ENOENT\`: JSC was too early. Job 7 had no state yet, so the watch ends, and
-            reports none of the job’s states.`,
+          text: prose`JSC was too early: job 7 had no state yet, so the watch ends with \`ENOENT\`
+            and reports none of the job’s states.`,
           label: 'Too early: the watch ends',
         },
         ...lateStarts,
@@ -244,8 +245,8 @@ export const lesson: Lesson = {
         ...unwatchedStates,
         {
           when: watches(2),
-          text: prose`JSC requests a watch on \`lwj.7.state\`, which waits if the key does not exist
-            yet. Being early is now harmless.`,
+          text: prose`JSC requests a watch on \`lwj.7.state\` that waits if the key does not exist
+            yet, so being early is harmless.`,
           label: 'Now JSC watches the state',
         },
         ...lateStarts,
@@ -271,15 +272,15 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', node: 'JSC', type: 'commit' },
-          text: prose`JSC starts its watch and then writes the confirmation. Both messages take the
-            same path, so the watch arrives first.`,
+          text: prose`JSC starts its watch and then writes the confirmation, which takes the same
+            path and so arrives second.`,
           label: 'JSC watches, then confirms',
           looksBeyond: true,
         },
         {
           when: committed('reserved'),
-          text: prose`Only now is the job *reserved*. No state is missed, but every job has to wait
-            for JSC.`,
+          text: prose`Only now is the job *reserved*, so no state is missed, but every job has to
+            wait for JSC.`,
           label: 'Only now the first state',
           looksBeyond: true,
         },
@@ -302,8 +303,8 @@ export const lesson: Lesson = {
         },
         {
           when: committed('6 complete\n7 reserved\n'),
-          text: prose`Job 7 is *reserved*. This line is appended, so it overwrites nothing, and JSC
-            is notified.`,
+          text: prose`Job 7 is *reserved*, and JSC is notified of an appended line that overwrites
+            nothing.`,
           label: 'Appended, not overwritten',
           looksBeyond: true,
         },
@@ -326,20 +327,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', node: 'wreck', type: 'publish' },
-          text: prose`Job 7 is *reserved*. \`wreck\` publishes an event that names the KVS version
-            with this state.`,
+          text: prose`Job 7 is *reserved*, and \`wreck\` publishes an event that names the KVS
+            version with this state.`,
           label: 'The event names a version',
         },
         {
           when: { kind: 'send', node: 'JSC', type: 'kvs.lookup' },
-          text: prose`JSC looks up \`lwj.7.state\` in that version instead of the latest one. A
-            version never changes, however late it is read.`,
+          text: prose`JSC looks up \`lwj.7.state\` in that version instead of the latest one,
+            because a version never changes, however late it is read.`,
           label: 'JSC reads that version',
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'believes', data: { value: 'complete' } },
-          text: prose`JSC read every state in the version in which that state was written. But JSC
-            had to subscribe before the first event, because events are not stored.`,
+          text: prose`JSC read every state in the version that wrote it, but had to subscribe before
+            the first event, because events are not stored.`,
           label: 'JSC has seen every state',
         },
       ],

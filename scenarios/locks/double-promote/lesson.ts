@@ -16,7 +16,7 @@ const reads: readonly Beat[] = ['P1', 'P2'].map((thread) => ({
 
 const firstWrite: Beat = {
   when: { kind: 'fact', type: 'committed', nth: 1 },
-  text: 'The first thread to get the write lock writes 11.',
+  text: '{part} gets the write lock first, and writes 11.',
   label: 'Writes 10 + 1',
 };
 
@@ -98,20 +98,19 @@ export const lesson: Lesson = {
         ...reads,
         {
           when: { kind: 'fact', type: 'wants', data: { mode: 'exclusive' } },
-          text: prose`{by} has to wait for the write lock. \`promote\` has already released its read
-            lock.`,
+          text: prose`{by} has to wait for the write lock, and \`promote\` has already released its
+            read lock.`,
           label: 'Waits without its read lock',
         },
         firstWrite,
         {
           when: { violated: 'update-lost' },
-          text: prose`The other thread read the old value. It adds 1 to that value and writes the
-            same result.`,
+          text: '{part} adds 1 to the old value that it read, and so also writes {value}.',
           label: 'Also writes 11, not 12',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: 12 } },
-          text: 'The other thread read the counter after that write, so it writes 12.',
+          text: '{part} read the counter after that write, so it writes 12.',
           label: 'Writes 11 + 1',
         },
       ],
@@ -129,8 +128,8 @@ export const lesson: Lesson = {
         firstWrite,
         {
           when: { violated: 'update-lost' },
-          text: prose`The counter changed while the thread held neither lock. The thread should have
-            read the counter again.`,
+          text: prose`{part} also writes {value}: the counter changed while {part} held neither
+            lock, so it should have read the counter again.`,
           label: 'Also writes 11, not 12',
         },
       ],
@@ -148,8 +147,8 @@ export const lesson: Lesson = {
         ...[...reads, firstWrite].map((beat): Beat => ({ ...beat, isContext: true })),
         {
           when: { kind: 'step', enters: 'refused' },
-          text: prose`The other thread is already waiting for promotion. This thread is rejected, so
-            it releases its lock and will read again.`,
+          text: prose`{part} is rejected because a promotion is already waiting, so it releases its
+            lock and will read again.`,
           label: 'Rejected: must read again',
           messages: [{ kind: 'call', type: 'result', data: { acquired: false } }],
           looksBeyond: true,
@@ -161,7 +160,7 @@ export const lesson: Lesson = {
             nth: 2,
             after: { kind: 'step', enters: 'refused' },
           },
-          text: 'The rejected thread has now read the first thread’s value, and adds 1 to it.',
+          text: '{part}, which was rejected, has now read the new value, and adds 1 to it.',
           label: 'Writes 11 + 1',
         },
       ],

@@ -21,7 +21,8 @@ import {
 
 const lost: Beat = {
   when: { violated: 'update-lost' },
-  text: 'A process overwrites an update that it has not read. That update is lost.',
+  text: '{write.peer} writes {value} over an update that it has not read, so that update is lost.',
+  earlier: { write: { kind: 'deliver', type: 'write', node: 'file' } },
   label: 'Overwrites an unread update',
 };
 
@@ -177,8 +178,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash' },
-          text: prose`{node} crashes with the lock, and its key remains. The other process keeps
-            retrying and is always rejected.`,
+          text: prose`{node} crashes with the lock and its key remains, so every later attempt to
+            get the lock is rejected.`,
           label: 'Crashes with the lock',
           messages: [retry, { kind: 'send', node: 'Redis', after: retry }],
           looksBeyond: true,
@@ -232,9 +233,9 @@ export const lesson: Lesson = {
         ...forEitherHolder(pauses, expires, getsToken(2), writes),
         {
           when: { violated: 'update-lost' },
-          text: prose`The next owner had read the file but not written, so the file had seen no
-            higher token and accepted the old owner’s late write. The next owner then overwrote
-            it.`,
+          text: prose`{write.peer} overwrites the old owner’s late write, which the file accepted
+            because {write.peer} had only read, and so had shown no higher token.`,
+          earlier: { write: { kind: 'deliver', type: 'write', node: 'file' } },
           label: 'The stale write was accepted',
           looksBeyond: true,
         },

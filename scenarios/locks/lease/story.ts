@@ -14,8 +14,8 @@ type Step = (holder: string, next: string) => Beat;
 
 export const pauses: Step = (holder) => ({
   when: paused(holder),
-  text: prose`{node}, which holds the lock, is paused by garbage collection or a busy machine. It
-    does not notice the pause.`,
+  text: prose`{node}, which holds the lock, is paused by garbage collection or a busy machine, and
+    does not notice.`,
   label: `${holder} is paused with the lock`,
   messages: [{ kind: 'send', node: holder }, replyTo(holder, 'Redis'), replyTo(holder, 'file')],
   looksBeyond: true,
@@ -24,7 +24,7 @@ export const pauses: Step = (holder) => ({
 export const expires: Step = (holder) => ({
   when: expired(holder),
   unless: RESUMED,
-  text: `${holder}’s lease expires during the pause. Redis deletes the key and notifies nobody.`,
+  text: `${holder}’s lease expires during the pause, so Redis deletes the key and notifies nobody.`,
   label: `${holder}’s lease expires`,
   looksBeyond: true,
 });
@@ -74,13 +74,15 @@ export const takeTurns: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'committed', node: 'file' },
     unless: { kind: 'pause' },
-    text: 'No process has been paused, and the first update is stored.',
+    text: 'Neither A nor B has been paused, and {write.peer}’s update is stored first.',
+    earlier: { write: { kind: 'deliver', type: 'write', node: 'file' } },
     label: 'No pause: the count is 1',
     looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'committed', node: 'file', data: { value: 2 } },
-    text: 'The other process read the file after the first write, so both updates count.',
+    text: '{write.peer} read the file after the first write, so both updates count.',
+    earlier: { write: { kind: 'deliver', type: 'write', node: 'file' } },
     label: 'Reads 1 and writes 2',
   },
 ];

@@ -20,7 +20,8 @@ function waitsForSecond(thread: string, lock: string, other: string): Beat {
   return {
     when: { kind: 'fact', type: 'wants', data: { by: thread, resource: lock } },
     unless: { kind: 'fact', type: 'wants', data: { by: other } },
-    text: `${thread} also needs \`${lock}\`, which ${other} holds. It waits and keeps its first lock.`,
+    text: prose`${thread} also needs \`${lock}\`, which ${other} holds, so ${thread} waits and keeps
+      its first lock.`,
     label: `${thread} waits for ${other}’s ${lock}`,
   };
 }
@@ -119,8 +120,8 @@ export const lesson: Lesson = {
         waitsForSecond('B', 'lock1', 'A'),
         {
           when: { violated: 'deadlock' },
-          text: prose`Each thread holds one lock and waits for the other. Neither will release the
-            lock that it holds.`,
+          text: prose`A and B each hold one lock and wait for the other, and neither will release
+            the lock that it holds.`,
           label: 'Each waits for the other',
           looksBeyond: true,
         },
@@ -158,7 +159,8 @@ export const lesson: Lesson = {
             data: { resource: 'lock1' },
             after: { kind: 'fact', type: 'wants' },
           },
-          text: 'The other thread has finished its transfer and released `lock1`, so {by} gets it.',
+          text: prose`The previous holder has finished its transfer and released \`lock1\`, so {by}
+            gets it.`,
           label: '{by} gets lock1 in its turn',
         },
       ],
@@ -175,8 +177,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'step', enters: 'lettingGo' },
-          text: prose`The other thread holds the second lock. This thread releases its first lock
-            and retries later.`,
+          text: prose`{part} finds its second lock taken, so it releases its first lock and retries
+            later.`,
           label: 'Gives up its first lock',
           looksBeyond: true,
         },

@@ -125,27 +125,27 @@ export const lesson: Lesson = {
       story: [
         {
           when: WRITES_FIRST,
-          text: 'A writer writes *{value}* to line 1. The file is now half new and half old.',
+          text: '{part} writes *{value}* to line 1, so the file is now half new and half old.',
           label: 'Writes line 1 of 2',
         },
         {
           when: { ...WRITES_FIRST, nth: 2 },
           unless: WRITES_SECOND,
-          text: prose`The other writer overwrites line 1 with *{value}* before the first has written
+          text: prose`{part} overwrites line 1 with *{value}* before the first writer has written
             line 2.`,
           label: 'Overwrites line 1',
         },
         {
           when: { kind: 'call', type: 'result', after: READS_FIRST },
           unless: WRITES_SECOND,
-          text: prose`Nothing makes a reader wait, so it reads *{value}* from line 1 of the
+          text: prose`Nothing makes {peerPart} wait, so it reads *{value}* from line 1 of the
             unfinished file.`,
           label: 'Reads in mid-write',
           messages: [READS_FIRST],
         },
         {
           when: { violated: 'half-a-file-read' },
-          text: 'A reader gets *{value}*: lines from two different writes, and no error.',
+          text: '{part} gets *{value}*: lines from two different writes, and no error.',
           label: 'Lines from different writes',
           messages: [WRITES_SECOND],
         },
@@ -163,8 +163,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'writer-starves' },
-          text: prose`{by} gets the lock. Later requests have now overtaken a waiting writer three
-            times.`,
+          text: prose`{by} gets the lock, so later requests have now overtaken a waiting writer
+            three times.`,
           label: 'Writer overtaken three times',
         },
       ],
@@ -180,7 +180,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'reader-starves' },
-          text: prose`{by} gets the lock. Later writers have now overtaken a waiting reader three
+          text: prose`{by} gets the lock, so later writers have now overtaken a waiting reader three
             times.`,
           label: 'Reader overtaken three times',
         },
@@ -209,8 +209,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'holds', data: { mode: 'exclusive' }, nth: 2 },
-          text: prose`All threads share one queue. Writer {by} gets the lock as soon as the threads
-            ahead of it finish.`,
+          text: prose`All threads share one queue, so writer {by} gets the lock as soon as the
+            threads ahead of it finish.`,
           label: '{by} gets its turn',
         },
       ],

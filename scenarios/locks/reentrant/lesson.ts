@@ -101,12 +101,12 @@ export const lesson: Lesson = {
         once,
         {
           when: { kind: 'step', node: 'process', part: 'A', enters: 'twice' },
-          text: prose`A owns the lock, so it may acquire it again. The count is 2.`,
+          text: 'A owns the lock, so it may acquire it again, which makes the count 2.',
           label: 'A holds it twice',
         },
         {
           when: { kind: 'fact', type: 'holds', data: { by: 'B' } },
-          text: 'A has released the lock twice, so the lock is free. B acquires it.',
+          text: 'A has released the lock twice, so the lock is free and B acquires it.',
           label: 'Released twice: B gets it',
         },
       ],
@@ -129,8 +129,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'step', node: 'process', part: 'A', enters: 'done' },
-          text: prose`A has finished. It acquired the lock twice and released it once, so the count
-            is still 1. The lock will never be free.`,
+          text: prose`A finishes after it has acquired the lock twice and released it once, so the
+            count stays at 1 and the lock will never be free.`,
           label: 'A ends with one release',
           looksBeyond: true,
         },

@@ -89,7 +89,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'acknowledgement-taken-for-the-result' },
-          text: 'The master’s call returns with the acknowledgement. The work has barely started.',
+          text: prose`The master’s call returns with the acknowledgement, when the work has barely
+            started.`,
           label: 'Takes the ack for the result',
           looksBeyond: true,
         },
@@ -121,7 +122,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'worker-exits' },
-          text: prose`The work is done. The worker addresses its second reply to itself, so its
+          text: prose`{node} finishes the work but addresses its second reply to itself, so its
             process exits and the result is lost.`,
           label: 'Replies to itself and exits',
         },
@@ -137,13 +138,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'task' },
-          text: prose`The acknowledgement arrives. The program checks its stage and waits for the
+          text: prose`The acknowledgement arrives, so the program checks its stage and waits for the
             next reply.`,
           label: 'Only an ack: keeps waiting',
         },
         {
           when: { kind: 'end', type: 'receive_by_id', nth: 2 },
-          text: 'This reply is the result. The work is done.',
+          text: 'This reply is the result, so the work is done.',
           label: 'Returns with the result',
         },
       ],

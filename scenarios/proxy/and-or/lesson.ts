@@ -84,8 +84,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'every-message-fails' },
-          text: prose`The first message is a rollout, and there is a valid rule for it. But the
-            check fails because another rule names \`worker_01\`.`,
+          text: prose`The first message is a rollout with a valid rule, but the check fails because
+            another rule names \`worker_01\`.`,
           label: 'One invalid rule throws',
         },
         {

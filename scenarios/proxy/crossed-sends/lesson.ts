@@ -11,7 +11,7 @@ function sendsFirst(node: string, other: string): Beat {
   return {
     when: { kind: 'begin', node, type: 'send' },
     unless: { kind: 'begin', node: other, type: 'send' },
-    text: `${node} sends its request. It serves no requests until ${other} has replied.`,
+    text: `${node} sends its request, and serves no requests until ${other} has replied.`,
     label: `${node} blocks until ${other} replies`,
   };
 }
@@ -92,20 +92,20 @@ export const lesson: Lesson = {
         sendsFirst('B', 'A'),
         {
           when: { violated: 'deadlock' },
-          text: 'Both have sent a request. Each waits for the other’s reply.',
+          text: 'A and B have both sent a request, and each waits for the other’s reply.',
           label: 'Both are blocked in send()',
           looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'dropped', nth: 2 },
-          text: prose`Both requests have arrived. But \`send\` accepts only its own reply, so
+          text: prose`Both requests have arrived, but \`send\` accepts only its own reply, so
             neither request will ever be served.`,
           label: 'Neither request is served',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'send', why: 'ok' },
-          text: '{node}’s request was served before the second was sent. {node} is free again.',
+          text: '{node}’s request was served before the second was sent, so {node} is free again.',
           label: 'First reply ends the wait',
           looksBeyond: true,
         },
@@ -129,7 +129,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', type: 'answer' },
-          text: prose`{peer}’s reply arrives. {node}’s loop reads it like any other message and
+          text: prose`{peer}’s reply arrives, and {node}’s loop reads it like any other message and
             continues.`,
           label: 'The loop discards a reply',
         },
@@ -152,19 +152,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', type: 'question', nth: 2 },
-          text: 'Both have sent a request, but neither is blocked on its reply.',
+          text: 'A and B have both sent a request, but neither is blocked on its reply.',
           label: 'Both send without blocking',
           looksBeyond: true,
         },
         {
           when: { kind: 'deliver', type: 'answer' },
-          text: prose`The first reply arrives at {node}. {peer} served the request before waiting
-            for its own reply.`,
+          text: prose`The first reply arrives at {node}, because {peer} served the request before
+            waiting for its own reply.`,
           label: 'A reply arrives',
         },
         {
           when: { kind: 'end', type: 'receive_by_id', nth: 2 },
-          text: 'Both have their replies.',
+          text: 'A and B both have their replies.',
           label: 'Both have their replies',
           looksBeyond: true,
         },

@@ -10,7 +10,7 @@ import { SOURCE } from '../documents.ts';
 
 const killed: Beat = {
   when: { kind: 'crash', node: 'worker_1' },
-  text: 'worker_1 is killed. Its entry stays in Redis.',
+  text: 'worker_1 is killed, but its entry stays in Redis.',
   label: 'Killed, but stays registered',
   messages: [{ kind: 'send', node: 'worker_1', type: 'HSET' }],
   looksBeyond: true,
@@ -23,15 +23,15 @@ const stale: Beat = {
     type: 'reply',
     after: { kind: 'send', node: 'master', type: 'HKEYS' },
   },
-  text: 'The master reads the list of workers. worker_1 is still on it.',
+  text: 'The master reads the list of workers, and worker_1 is still on it.',
   label: 'worker_1 is still listed',
   looksBeyond: true,
 };
 
 const listed: Beat = {
   when: { violated: 'lists-the-dead' },
-  text: prose`The master needs two workers and takes the first two on the list. One of them is dead.
-    worker_3 is alive but is not chosen.`,
+  text: prose`The master takes the first two workers on the list, so it chooses the dead worker_1
+    and not the live worker_3.`,
   label: 'Master picks dead worker_1',
   looksBeyond: true,
 };
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
         listed,
         {
           when: { kind: 'deliver', node: 'master', type: 'done' },
-          text: 'worker_2 has replied. The call needs both results, so it waits forever.',
+          text: 'worker_2 has replied, but the call needs both results, so it waits forever.',
           label: 'Still waits for worker_1',
           looksBeyond: true,
         },
@@ -124,8 +124,8 @@ export const lesson: Lesson = {
         listed,
         {
           when: { violated: 'waits-for-ever' },
-          text: prose`After a second, the call returns with one result. The master now tries to
-            exit, but a message for worker_1 is unsent and always will be.`,
+          text: prose`The call returns with one result after a second, and the master tries to exit,
+            but a message for worker_1 is unsent and always will be.`,
           label: 'Times out, but cannot exit',
           looksBeyond: true,
         },
@@ -141,7 +141,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'worker_1' },
-          text: 'worker_1 is killed. It no longer renews its entry.',
+          text: 'worker_1 is killed, so it no longer renews its entry.',
           label: 'Killed, so its entry expires',
           looksBeyond: true,
         },

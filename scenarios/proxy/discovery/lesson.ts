@@ -113,20 +113,21 @@ export const lesson: Lesson = {
             after: lastCheck,
           },
           unless: givesUp,
-          text: 'The master checks for the last time and finds only one worker. It sleeps again.',
+          text: 'The master checks for the last time, finds only one worker, and sleeps again.',
           label: 'Last check: 1 of 2 workers',
         },
         {
           when: { kind: 'begin', type: 'Proxy', node: 'worker_2', after: lastCheck },
-          text: prose`worker_2 starts. The master made its last check after 1.5 s and is asleep.`,
+          text: prose`worker_2 starts while the master is asleep after its last check, which was at
+            1.5 s.`,
           label: 'worker_2 starts after that',
           messages: [{ kind: 'send', node: 'worker_2', type: 'HSET' }],
           looksBeyond: true,
         },
         {
           when: { violated: 'gives-up' },
-          text: prose`The master wakes up and gives up without checking again. Both workers are in
-            Redis.`,
+          text: prose`The master wakes up and gives up without checking again, although both workers
+            are in Redis.`,
           label: 'Gives up without rechecking',
           looksBeyond: true,
         },
@@ -150,15 +151,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'Proxy', node: 'worker_3' },
-          text: prose`worker_3 has connected to the master. worker_3 does not know that the master
-            has connected only to the other two workers.`,
+          text: prose`worker_3 has connected to the master, and does not know that the master has
+            connected only to the other two workers.`,
           label: 'Master does not know it',
           looksBeyond: true,
         },
         {
           when: { violated: 'master-exits' },
-          text: prose`worker_3 has sent a message, and the master tries to reply. It has no socket
-            for worker_3, so it exits with code 64, “do not restart”.`,
+          text: prose`The master tries to reply to worker_3 but has no socket for it, so it exits
+            with code 64, “do not restart”.`,
           label: 'Cannot reply, so it exits',
         },
       ],
@@ -180,8 +181,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'starts-with-fewer' },
-          text: prose`The master counted two workers but then read only one name. It starts with
-            that worker.`,
+          text: prose`The master counted two workers but then read only one name, so it starts with
+            {value.0} alone.`,
           label: 'Counted 2, but got only 1',
         },
         {
@@ -202,7 +203,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'Proxy', node: 'master' },
-          text: 'The master needs two workers, and both are there. All have slept for 3 s.',
+          text: 'All have slept for 3 s, and both of the workers that the master needs are there.',
           label: 'Both workers are found',
           looksBeyond: true,
         },

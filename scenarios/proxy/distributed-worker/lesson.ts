@@ -86,13 +86,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'hello' },
-          text: 'A hello message arrives. It has no handler, so the loop skips it.',
+          text: 'A hello message arrives, and the loop skips it because it has no handler.',
           label: 'No handler, so no harm',
         },
         {
           when: { violated: 'loop-ends' },
-          text: prose`The first request arrives. Its handler is called with the wrong arguments,
-            and the process exits.`,
+          text: 'The first request’s handler is called with the wrong arguments, and {node} exits.',
           label: 'Bad handler call: it exits',
         },
         waits,
@@ -108,7 +107,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'loop-ends' },
-          text: 'The first message is a hello, and it crashes the worker.',
+          text: 'The first message is a hello, and it crashes {node}.',
           label: 'TypeError: worker_1 exits',
         },
         waits,
@@ -130,7 +129,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'on_rollout', nth: 2 },
-          text: 'The worker has replied to the first request. The loop now reads the second.',
+          text: '{node} has replied to the first request, and its loop now reads the second.',
           label: 'Request 2 is handled',
         },
         {
@@ -151,12 +150,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'rollout', nth: 2 },
-          text: 'The second request arrives. The worker reads no messages while its handler runs.',
+          text: 'The second request arrives, but {node} reads no messages while its handler runs.',
           label: 'Request 2 has to wait',
         },
         {
           when: { kind: 'begin', type: 'on_rollout', nth: 2 },
-          text: 'The handler has finished. Now the second request is handled.',
+          text: 'The handler has finished, so now the second request is handled.',
           label: 'Request 2 is handled at last',
         },
       ],

@@ -95,21 +95,22 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'lose', type: 'task', why: 'partition' },
-          text: 'A task is lost. Its datagram is sent only once, and the master gets no error.',
+          text: prose`A task is lost, because its datagram is sent only once, and the master gets no
+            error.`,
           label: 'Datagram lost, no error',
           looksBeyond: true,
         },
         {
           when: { violated: 'task-lost' },
-          text: prose`Some tasks never arrived. The master does not know this and does not resend
-            them.`,
+          text: prose`Some tasks never arrived, but the master does not know this and does not
+            resend them.`,
           label: 'Lost tasks are never resent',
           looksBeyond: true,
         },
         {
           when: { violated: 'out-of-order' },
-          text: prose`worker_1 starts {key}, which was overtaken by a later task. Each datagram has
-            its own delay.`,
+          text: prose`worker_1 starts {key}, which a later task has overtaken because each datagram
+            has its own delay.`,
           label: 'An earlier task comes later',
         },
       ],
@@ -125,7 +126,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'partition' },
-          text: prose`worker_1 is unreachable. Tasks sent to it now wait in the master’s socket.`,
+          text: 'worker_1 is unreachable, so tasks sent to it now wait in the master’s socket.',
           label: 'Tasks queue at the master',
           looksBeyond: true,
         },

@@ -93,7 +93,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'fired-without-everyone' },
-          text: prose`The master has three updates and calls its handler. The fast worker sent
+          text: prose`The master calls its handler with three updates, but the fast worker_1 sent
             more than one of them, so at least one worker is missing.`,
           label: 'Acts without every worker',
           looksBeyond: true,
@@ -123,13 +123,13 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'master', peer: 'worker_1', type: 'update', nth: 2 },
           unless: { kind: 'begin', type: 'on_update' },
-          text: 'A second update from worker_1 arrives. It does not count as another sender.',
+          text: 'A second update from worker_1 arrives, but it does not count as another sender.',
           label: 'worker_1 counts only once',
         },
         {
           when: { kind: 'begin', type: 'on_update' },
-          text: prose`The master acts on one update from each worker. Further updates from the
-            fast one wait for the next batch.`,
+          text: prose`The master acts on one update from each worker, and further updates from
+            worker_1 wait for the next batch.`,
           label: 'One update from each worker',
           looksBeyond: true,
         },
@@ -146,14 +146,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'update' },
-          text: prose`A reply to a broadcast arrives. It names only the sender’s type, \`worker\`,
-            and not the worker itself.`,
+          text: prose`{peer}’s reply to a broadcast names only the sender’s type, \`worker\`, and
+            not {peer} itself.`,
           label: 'Sender is just “worker”',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },
-          text: prose`Three replies have arrived. The master sees them all as coming from the same
-            sender.`,
+          text: prose`Three replies have arrived, but the master sees them all as coming from the
+            same sender.`,
           label: '3 replies count as 1 sender',
         },
       ],

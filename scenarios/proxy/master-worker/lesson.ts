@@ -19,13 +19,13 @@ const together: Beat = {
 
 const meanwhile: Beat = {
   when: { kind: 'begin', type: 'work', node: 'master' },
-  text: 'The call returned immediately. The master does its own work in the meantime.',
+  text: 'The call returned immediately, so the master does its own work in the meantime.',
   label: 'The master works meanwhile',
 };
 
 const collected: Beat = {
   when: { kind: 'end', type: 'receive_by_id' },
-  text: prose`The master has all the replies. The early ones were queued in its socket.`,
+  text: 'The master has all the replies, because the early ones were queued in its socket.',
   label: 'Collects all three replies',
 };
 
@@ -122,13 +122,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
-          text: prose`worker_1 is working. The master waits for it, and the other two are idle.`,
+          text: 'The master waits while worker_1 is working, and worker_2 and worker_3 are idle.',
           label: 'The other two are idle',
           looksBeyond: true,
         },
         {
           when: { violated: 'waits-for-its-turn' },
-          text: 'worker_2 only now gets its task. It could have finished by now.',
+          text: 'worker_2 only now gets its task, which it could have finished by now.',
           label: 'Only now is worker_2 asked',
           looksBeyond: true,
         },
@@ -197,7 +197,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'worker_2' },
-          text: 'worker_2 crashes. It is still on the master’s list.',
+          text: 'worker_2 crashes, but it is still on the master’s list.',
           label: 'worker_2 crashes',
           looksBeyond: true,
         },
@@ -208,8 +208,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'done', nth: 2 },
-          text: prose`Two replies have arrived, and the third never will. There is no error, because
-            the sender of a broadcast does not know who receives it.`,
+          text: prose`The third reply will never arrive, but there is no error, because the sender
+            of a broadcast does not know who receives it.`,
           label: 'The third reply never comes',
           looksBeyond: true,
         },

@@ -83,13 +83,13 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
-          text: 'The notification arrives. The messaging library does not acknowledge it.',
+          text: 'The notification arrives, and the messaging library does not acknowledge it.',
           label: 'Delivered, not acknowledged',
         },
         {
           when: { kind: 'end', type: 'work', node: 'worker_1' },
-          text: prose`worker_1 has read the message. It is a notification, so worker_1 does not
-            reply. The master never starts its own work.`,
+          text: prose`worker_1 reads the message but does not reply to a notification, so the master
+            never starts its own work.`,
           label: 'No reply: master is stuck',
           looksBeyond: true,
         },
@@ -110,13 +110,13 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'work', node: 'master' },
-          text: 'The call returned immediately. The message is still in flight.',
+          text: 'The call returned immediately, while the message is still in flight.',
           label: 'The master continues',
           looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
-          text: 'The message has arrived. The master will never know.',
+          text: 'The message has arrived, but the master will never know.',
           label: 'The master is not told',
           looksBeyond: true,
         },

@@ -92,13 +92,13 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
-          text: 'The stop message arrives. If worker_1 is busy, the message stays unread for now.',
+          text: 'The stop message arrives, and stays unread for now if worker_1 is busy.',
           label: 'Stop enters a second queue',
         },
         {
           when: { violated: 'works-after-stop' },
-          text: prose`worker_1 has finished, and two messages are waiting. It takes the task, which
-            was sent later.`,
+          text: prose`worker_1 has finished, and of the two waiting messages it takes the task,
+            which was sent later.`,
           label: 'Reads task 3 before stop',
           messages: [{ kind: 'send', node: 'master', type: 'task', nth: 3 }],
         },

@@ -107,8 +107,8 @@ export const lesson: Lesson = {
         waits,
         {
           when: { kind: 'deliver', node: 'redis', type: 'HSET', after: restarts },
-          text: prose`worker_1 restarts and registers a new address. The network link is up again,
-            but the master never rereads the list and keeps the old address.`,
+          text: prose`worker_1 restarts and registers a new address, but the master never rereads
+            the list and keeps the old one, although the link is up again.`,
           label: 'New address, master unaware',
           looksBeyond: true,
         },
@@ -132,13 +132,13 @@ export const lesson: Lesson = {
         leaves,
         {
           when: { kind: 'end', type: 'send', nth: 2 },
-          text: prose`The master reads the list before sending. worker_1 is not on it, so the task
-            is dropped and the call returns without a reply.`,
+          text: prose`The master reads the list before sending and does not find worker_1, so the
+            task is dropped and the call returns without a reply.`,
           label: 'Task 2 is dropped',
         },
         {
           when: { kind: 'end', type: 'send', nth: 4 },
-          text: 'worker_1 is on the list again and does this task. The other two are lost.',
+          text: 'worker_1 is on the list again and does this task, but the other two are lost.',
           label: 'Tasks 2 and 3 stay lost',
           looksBeyond: true,
         },
@@ -156,13 +156,13 @@ export const lesson: Lesson = {
         leaves,
         {
           when: { kind: 'end', type: 'send', nth: 2 },
-          text: 'worker_1 is not on the list. The master keeps the task until worker_1 is back.',
+          text: 'worker_1 is not on the list, so the master keeps the task until worker_1 is back.',
           label: 'Task 2 is buffered',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'send', nth: 4 },
-          text: 'worker_1 is back and gets all three tasks. One call returns three replies.',
+          text: 'worker_1 is back and gets all three tasks, so one call returns three replies.',
           label: 'All three tasks are done',
         },
       ],
@@ -178,14 +178,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'worker_1' },
-          text: 'worker_1 is killed. Its entry stays in Redis.',
+          text: 'worker_1 is killed, but its entry stays in Redis.',
           label: 'Killed, but stays registered',
           looksBeyond: true,
         },
         {
           when: { violated: 'waits-for-ever' },
-          text: prose`The master reads the list, and worker_1 is still on it. So the master sends
-            the task to a dead process and waits.`,
+          text: prose`worker_1 is dead but still on the list, so the master sends it the task and
+            waits.`,
           label: 'Sends to a dead process',
           looksBeyond: true,
         },
@@ -202,18 +202,18 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'worker_1' },
-          text: 'worker_1 is killed. The master has no reply yet.',
+          text: 'worker_1 is killed before the master has its reply.',
           label: 'Killed before the reply',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'send' },
-          text: 'The call times out after 12 s. The program retries.',
+          text: 'The call times out after 12 s, and the program retries.',
           label: 'Times out and retries',
         },
         {
           when: { violated: 'executed-twice' },
-          text: 'The task had already been done. Only the reply was lost.',
+          text: '{node} had already done the task, and only its reply was lost.',
           label: 'Task 1 is done twice',
           looksBeyond: true,
         },

@@ -124,8 +124,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'never-fires' },
-          text: prose`The only worker has replied. 60% of one rounds down to 0, and the handler is
-            never called with 0 messages.`,
+          text: prose`{node}, the only worker, has replied, but 60% of one rounds down to 0, and the
+            handler is never called with 0 messages.`,
           label: '60% of 1 rounds down to 0',
           looksBeyond: true,
         },
@@ -142,8 +142,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 2 },
           unless: { kind: 'begin', type: 'on_update' },
-          text: prose`{peer}’s reply is the second. The master acts only if two workers are at least
-            60%.`,
+          text: prose`{peer}’s reply is the second, and the master acts only if two workers are at
+            least 60%.`,
           label: 'Second reply is queued',
         },
         {
@@ -158,7 +158,7 @@ export const lesson: Lesson = {
             type: 'update',
             after: { kind: 'begin', type: 'on_update' },
           },
-          text: '{peer}’s reply arrives. Too few workers remain to form a second quorum.',
+          text: '{peer}’s reply arrives, but too few workers remain to form a second quorum.',
           label: 'Too few for a second quorum',
           looksBeyond: true,
         },
@@ -200,8 +200,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'hides-what-stands-after-it' },
-          text: prose`All workers have sent their updates. But the master uses only the first part
-            that is met. That is the alarm part, which needs 0 messages.`,
+          text: prose`All workers have sent their updates, but the master uses only the first part
+            that is met: the alarm part, which needs 0 messages.`,
           label: 'All replied, but no handler',
           looksBeyond: true,
         },

@@ -9,8 +9,8 @@ const allHold = { 'broadcast-is-missed': holds, 'waits-for-ever': holds, 'all-as
 
 const early: Beat = {
   when: { violated: 'broadcast-is-missed' },
-  text: prose`The master wakes up and broadcasts. A worker that is still asleep has not subscribed,
-    and misses the message. The call needs every reply, so it waits forever.`,
+  text: prose`The master wakes up and broadcasts, but any worker that is still asleep has not
+    subscribed, so the call waits forever for its reply.`,
   label: 'Broadcasts too early',
   looksBeyond: true,
 };
@@ -150,18 +150,18 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', node: 'master', type: 'Proxy' },
-          text: 'The master wakes up. It broadcasts only “hello”, which a worker may safely miss.',
+          text: 'The master wakes up and broadcasts only “hello”, which a worker may safely miss.',
           label: 'Starts repeating hello',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'here' },
-          text: '{peer} replies. It received a hello, so it will also receive later messages.',
+          text: '{peer} replies to a hello, so it will also receive later messages.',
           label: '{peer} has subscribed',
           looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'broadcast' },
-          text: 'Every worker has replied. The master now sends its message.',
+          text: 'Every worker has replied, so the master now sends its message.',
           label: 'All replied: safe to send',
         },
       ],

@@ -101,21 +101,21 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
-          text: 'The master has two replies. It has finished round 1 and starts round 2.',
+          text: 'The master has two replies, so it finishes round 1 and starts round 2.',
           label: '2 of 3 replies end round 1',
           looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },
           unless: { kind: 'end', type: 'work', after: { kind: 'begin', data: { key: 'train 2' } } },
-          text: prose`The reply to round 1 from the straggler, {peer}, arrives. It stays in the
+          text: prose`The reply to round 1 from the straggler, {peer}, arrives and stays in the
             master’s queue.`,
           label: 'Late round 1 update is kept',
         },
         {
           when: { violated: 'batch-mixes-rounds' },
-          text: prose`The queue holds two replies again, so the master ends the round. One of them
-            is from an earlier round.`,
+          text: prose`The queue holds two replies again, so the master ends the round, but one of
+            them is from an earlier round.`,
           label: 'Stale update is counted',
         },
       ],
@@ -157,14 +157,14 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update.1', nth: 3 },
-          text: prose`The reply from the straggler, {peer}, arrives. Its tag puts it in the queue
-            for round 1, which is over.`,
+          text: prose`The reply from the straggler, {peer}, arrives, and its tag puts it in the
+            queue for round 1, which is over.`,
           label: 'Late reply is tagged round 1',
         },
         {
           when: { kind: 'begin', type: 'on_update_2' },
-          text: prose`The master takes two replies from round 2. The late reply from round 1 is kept
-            separately and does not count here.`,
+          text: prose`The master takes two replies from round 2, and the late reply from round 1 is
+            kept separately and does not count.`,
           label: 'Only round 2 counts',
           looksBeyond: true,
         },

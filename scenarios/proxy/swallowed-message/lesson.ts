@@ -104,8 +104,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'arrived-and-never-handled' },
-          text: prose`worker_2’s request is not the reply, so it goes into the cache. Nothing reads
-            it there, so it is in effect dropped.`,
+          text: prose`worker_2’s request is not the reply, so it goes into a cache that nothing
+            reads, and is in effect dropped.`,
           label: 'Not the reply: set aside',
           looksBeyond: true,
         },
@@ -116,8 +116,8 @@ export const lesson: Lesson = {
             type: 'send',
             after: { kind: 'fact', node: 'master', type: 'dropped' },
           },
-          text: prose`The reply has arrived, and the loop continues. The loop never checks the
-            cache, so worker_2 waits forever.`,
+          text: prose`The reply has arrived and the loop continues, but it never checks the cache,
+            so worker_2 waits forever.`,
           label: 'check_in is never handled',
           looksBeyond: true,
         },

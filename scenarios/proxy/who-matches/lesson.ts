@@ -13,7 +13,8 @@ const allHold = { 'stranger-counted': holds, 'handler-is-called': holds, 'work-i
 function containsWorker(peer: string): Beat {
   return {
     when: { kind: 'deliver', node: 'master', peer, type: 'update' },
-    text: `An update from ${peer} arrives. It is not a worker, but its name contains “worker”.`,
+    text: prose`An update arrives from ${peer}, which is not a worker, although its name contains
+      “worker”.`,
     label: `“worker” is in ${peer}`,
   };
 }
@@ -82,7 +83,8 @@ export const lesson: Lesson = {
         containsWorker('worker_eval_1'),
         {
           when: { violated: 'stranger-counted' },
-          text: 'The handler for `worker` gets two updates, and at least one is not from a worker.',
+          text: prose`The handler for \`worker\` gets updates from {args.messages.0.source} and
+            {args.messages.1.source}, and at least one of them is not a worker.`,
           label: 'Counted as a worker’s update',
         },
       ],

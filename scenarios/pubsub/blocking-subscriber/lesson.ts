@@ -18,7 +18,7 @@ const heartbeat = { kind: 'deliver', node: 'M', type: 'heartbeat' } as const;
 
 const silence: Beat = {
   when: { ...heartbeat, nth: 6 },
-  text: prose`One thread of B waits for the next message. The other keeps sending heartbeats.`,
+  text: 'B’s receiving thread waits for the next message, while its main thread sends heartbeats.',
   label: 'Heartbeats continue',
   looksBeyond: true,
 };
@@ -105,28 +105,28 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', node: 'B', type: 'receive', data: { value: 3 } },
-          text: prose`B receives the third number. It sends the heartbeat that is due, and waits for
+          text: prose`B receives the third number, sends the heartbeat that is due, and waits for
             the next message.`,
           label: 'B’s only thread waits for P',
           messages: [2, 3].map((nth) => ({ ...heartbeat, nth })),
         },
         {
           when: { violated: 'heartbeat-not-sent' },
-          text: prose`M has had no heartbeat for 300 ms, and declares B dead. B is alive, but its
-            only thread is blocked waiting for a message.`,
+          text: prose`M has had no heartbeat for 300 ms and declares B dead, but B’s only thread is
+            just blocked waiting for a message.`,
           label: 'No heartbeat: B is “dead”',
           looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'B', type: 'stop' },
-          text: prose`M asks B to stop. The request has arrived, but B’s only thread is waiting for
-            a message from P and does not read it yet.`,
+          text: prose`M’s request to stop has reached B, but B’s only thread is waiting for a
+            message from P and does not read it yet.`,
           label: 'Blocked B does not read it',
           looksBeyond: true,
         },
         {
           when: { violated: 'shutdown-hangs' },
-          text: 'M gives up. It would have to kill the process now.',
+          text: 'M gives up, and would now have to kill B’s process.',
           label: 'M gives up',
         },
       ],
@@ -143,14 +143,14 @@ export const lesson: Lesson = {
         silence,
         {
           when: { kind: 'step', node: 'B', enters: 'joining' },
-          text: prose`B is asked to stop. Its main thread sets a flag and waits for the other thread
-            to exit. That thread checks the flag only after a message.`,
+          text: prose`B is asked to stop, so its main thread sets a flag and waits for the receiving
+            thread, which checks the flag only after a message.`,
           label: 'Main thread waits in join',
         },
         {
           when: { violated: 'shutdown-hangs' },
-          text: prose`No more messages arrive, so the thread never exits. The main thread is now
-            blocked too, and stops sending heartbeats.`,
+          text: prose`No more messages arrive, so B’s receiving thread never exits, and the blocked
+            main thread stops sending heartbeats.`,
           label: 'M gives up: B never exits',
           looksBeyond: true,
         },
@@ -168,13 +168,13 @@ export const lesson: Lesson = {
         silence,
         {
           when: { kind: 'step', node: 'B', enters: 'terminating' },
-          text: 'B is asked to stop. Its main thread terminates the context of all its sockets.',
+          text: 'B is asked to stop, so its main thread terminates the context of all its sockets.',
           label: 'B terminates the context',
         },
         {
           when: { kind: 'end', node: 'B', type: 'receive', why: 'fail' },
-          text: prose`The other thread gets an error instead of a message. It closes its socket and
-            exits.`,
+          text: prose`B’s receiving thread gets an error instead of a message, so it closes its
+            socket and exits.`,
           label: 'Receive fails with ETERM',
         },
         stopped,
@@ -191,7 +191,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', node: 'B', type: 'receive', why: 'fail' },
-          text: prose`No message arrives for 50 ms, so B’s call returns. B sends a heartbeat if one
+          text: prose`B’s call returns after 50 ms without a message, so B sends a heartbeat if one
             is due, checks whether it has to stop, and waits again.`,
           label: 'Poll times out after 50 ms',
         },

@@ -21,14 +21,15 @@ const first = { kind: 'begin', type: 'publish', data: { value: 1 } } as const;
 
 const missed: Beat = {
   when: { violated: 'first-messages-missed' },
-  text: prose`{node} receives {value}, and has missed the first number. Nothing reports an error:
-    P’s calls returned ok, and {node} cannot know what was sent earlier.`,
+  text: prose`{node} receives {value} and has missed the first number, but P’s calls returned ok,
+    and {node} cannot know what was sent earlier.`,
   label: 'Missed the first messages',
 };
 
 const tooLate: Beat = {
   when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', after: first },
-  text: '{peer}’s subscription reaches P only now. P did not keep its earlier messages for {peer}.',
+  text: prose`{peer}’s subscription reaches P only now, and P did not keep its earlier messages for
+    {peer}.`,
   label: '{peer} subscribes too late',
 };
 
@@ -136,14 +137,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', type: 'zmtp.error' },
-          text: prose`P was not running yet, so {node}’s connection was refused. A socket retries
-            after 100 to 200 ms, and each connection picks its own random delay.`,
+          text: prose`P was not running yet, so {node}’s connection was refused, and its socket
+            retries after a random delay of 100 to 200 ms.`,
           label: 'Refused: P is not up yet',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
-          text: prose`The second request has arrived, so A and B have started, and P starts. It does
-            not know whether they have subscribed.`,
+          text: prose`The second request shows that A and B have started, so P starts, without
+            knowing whether they have subscribed.`,
           label: 'Both are ready: P starts',
         },
         tooLate,
@@ -163,18 +164,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', node: 'P', type: 'dropped', data: { why: 'no subscriber' } },
-          text: prose`P publishes hello but has no subscriber yet. This is harmless, because only a
+          text: prose`P publishes hello but has no subscriber yet, which is harmless because only a
             hello is lost.`,
           label: 'No subscriber: hello is lost',
         },
         {
           when: { kind: 'deliver', type: 'hello' },
-          text: 'A hello reaches {node}, which proves that P has its subscription. {node} replies.',
+          text: '{node} replies to a hello, which proves that P has its subscription.',
           label: 'Hello proves subscription',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
-          text: 'Both have replied. They will receive everything that P publishes from now on.',
+          text: prose`A and B have both replied, so they will receive everything that P publishes
+            from now on.`,
           label: 'Both replied: P starts',
           looksBeyond: true,
         },
@@ -190,13 +192,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe' },
-          text: prose`{peer}’s subscription arrives. P’s program reads it like any other message,
-            and counts one of two.`,
+          text: prose`P’s program reads {peer}’s subscription like any other message, and counts one
+            of two.`,
           label: 'Subscription 1 of 2',
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', nth: 2 },
-          text: 'The second subscription arrives, from {peer}. P can start.',
+          text: 'The second subscription arrives from {peer}, so P can start.',
           label: 'Subscription 2 of 2',
         },
         {

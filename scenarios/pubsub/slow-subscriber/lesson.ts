@@ -127,20 +127,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: drops('B'),
-          text: prose`B’s queue is full. P’s socket drops this number for B, but P’s call still
-            returns ok. A receives the number normally.`,
+          text: prose`B’s queue is full, so P’s socket drops this number for B, but P’s call still
+            returns ok and A receives the number.`,
           label: 'B’s queue is full: P drops',
           looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'tcp.window', after: drops('B') },
-          text: 'B has read half of its queue. Only now is there room again.',
+          text: 'B has read half of its queue, and only now is there room again.',
           label: 'B’s queue has room again',
         },
         {
           when: { violated: 'slow-reader-has-gaps' },
-          text: prose`B receives {value}, and sees that a number is missing. It can tell only
-            because these messages are numbered, which most messages are not.`,
+          text: prose`B receives {value} and sees that a number is missing, but only because these
+            messages are numbered, which most messages are not.`,
           label: 'Slow B misses a number',
         },
       ],
@@ -162,13 +162,14 @@ export const lesson: Lesson = {
         },
         {
           when: drops('A'),
-          text: 'A’s queue is full too. A is fast, but it has not had time to read anything yet.',
+          text: prose`A’s queue is full too: A is fast, but it has not had time to read
+            anything yet.`,
           label: 'Even A’s queue is full',
           looksBeyond: true,
         },
         {
           when: { violated: 'fast-reader-has-gaps' },
-          text: 'This is the last number that A receives. The rest were dropped.',
+          text: 'This is the last number that A receives, because the rest were dropped.',
           label: 'A gets nothing after this',
           looksBeyond: true,
         },
@@ -184,14 +185,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'all-wait-for-the-slowest' },
-          text: prose`B has read half of its queue, and P’s call finally returns. A was idle in the
-            meantime.`,
+          text: prose`B has read half of its queue and P’s call finally returns, but A was idle in
+            the meantime.`,
           label: 'P was blocked by slow B',
           looksBeyond: true,
         },
         {
           when: hasAll('B'),
-          text: 'B has all the numbers. None was dropped.',
+          text: 'B has all the numbers, and none was dropped.',
           label: 'B has all 20 messages',
         },
       ],
@@ -207,19 +208,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'more' },
-          text: prose`B says how many messages it can accept: {body}. Its rule is to ask for one
-            more each time it reads one.`,
+          text: prose`B says that it can accept {body} messages, and will ask for one more each time
+            it reads one.`,
           label: 'B grants credit',
         },
         {
           when: hasAll('A'),
-          text: 'A has all the numbers. It did not have to wait for B.',
+          text: 'A has all the numbers, and did not have to wait for B.',
           label: 'A has all 20, without delay',
           looksBeyond: true,
         },
         {
           when: hasAll('B'),
-          text: 'B has all the numbers. P stored them until B asked for them.',
+          text: 'B has all the numbers, which P stored until B asked for them.',
           label: 'B has all 20, later',
         },
       ],

@@ -141,7 +141,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
-          text: 'A has committed. B learns that the row exists, so the table exists too.',
+          text: 'A has committed, so B learns that the row exists, and therefore the table too.',
           label: 'B reads A’s table',
           looksBeyond: true,
         },
@@ -159,8 +159,8 @@ export const lesson: Lesson = {
         crashBeat,
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
-          text: prose`A’s row was removed when its connection broke. B’s insert then succeeded, and
-            B did the work.`,
+          text: prose`A’s row was removed when its connection broke, so B’s insert succeeded and B
+            did the work.`,
           label: 'B has taken over',
           looksBeyond: true,
         },
@@ -200,7 +200,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'crash' },
-          text: 'A crashes in the middle of its work. Its key remains, and B will wait forever.',
+          text: 'A crashes in the middle of its work, but its key remains, so B will wait forever.',
           label: 'A crashes, its key stays',
           looksBeyond: true,
         },

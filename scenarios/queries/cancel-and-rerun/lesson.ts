@@ -102,14 +102,15 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'cancel' },
-          text: 'B cancels the run. The database is not notified and keeps working.',
+          text: 'B cancels the run, but the database is not notified and keeps working.',
           label: 'B cancels A’s run',
           messages: [callsScript('B', 'cancel')],
           looksBeyond: true,
         },
         {
           when: { ...entersState('Q', 'executing'), after: callsScript('B', 'execute') },
-          text: 'B reruns Q. The state is *executing* again and does not say whose run it is.',
+          text: prose`B reruns Q, so the state is *executing* again, but it does not say whose run
+            it is.`,
           label: 'B starts a new run of Q',
           looksBeyond: true,
         },
@@ -120,7 +121,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'old-owner-ends-the-new-run' },
-          text: 'A reports the outcome of its run. Redis applies the report to B’s run.',
+          text: 'A reports the outcome of its run, and Redis applies the report to B’s run.',
           label: 'A’s report ends B’s run',
           looksBeyond: true,
         },
@@ -149,7 +150,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'rerun' },
-          text: 'B reruns the query. This run gets the next number.',
+          text: 'B reruns the query, and this run gets the next number.',
           label: 'B reruns Q with a new number',
           messages: [callsScript('B', 'execute')],
           looksBeyond: true,
@@ -168,7 +169,8 @@ export const lesson: Lesson = {
             data: { key: 'Q-state', value: 'completed' },
             after: { kind: 'begin', type: 'rerun' },
           },
-          text: 'The run with the latest number has finished. Only that run may report an outcome.',
+          text: prose`The run with the latest number has finished, and only that run may report an
+            outcome.`,
           label: 'Only the latest run counts',
           looksBeyond: true,
         },

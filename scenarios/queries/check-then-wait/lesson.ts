@@ -19,7 +19,7 @@ const starts: Beat = {
 
 const allRead: Beat = {
   when: { kind: 'end', type: 'get', data: { value: 'from its table' }, nth: 4 },
-  text: 'All four users have waited for D and read its table. D was computed once.',
+  text: 'All four users have waited for D and read its table, so D was computed only once.',
   label: 'All four read D’s table',
   looksBeyond: true,
 };
@@ -90,20 +90,22 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'step', enters: 'isItQueued', after: callsScript('A', 'finish') },
-          text: 'A user checks whether D is executing. The reply says that it is still queued.',
+          text: prose`User {part} checks whether D is executing, and the reply says that it is still
+            queued.`,
           label: 'Is D executing? No',
         },
         starts,
         {
           when: { kind: 'step', enters: 'isItResetting' },
-          text: 'The user checks whether D is queued. It is not, because it is executing by now.',
+          text: 'User {part} checks whether D is queued, but by now it is executing.',
           label: 'Is D queued? No',
           looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'SELECT' },
-          text: prose`A user saw that D is neither executing nor queued, so FlowDB computes D for
-            that user too.`,
+          text: prose`User {query.by} saw that D is neither executing nor queued, so FlowDB computes
+            D for {query.by} too.`,
+          earlier: { query: { kind: 'deliver', type: 'SELECT' } },
           label: 'Neither, so it computes D',
         },
         {

@@ -19,7 +19,8 @@ const cleanerWaits: readonly Beat[] = [
   },
   {
     when: entersState('A', 'resetting'),
-    text: 'The cleaner locks A’s entry by marking it *resetting*. Queries that need A must wait.',
+    text: prose`The cleaner locks A’s entry by marking it *resetting*, so queries that need A must
+      wait.`,
     label: 'Cleaner locks A in Redis',
   },
   {
@@ -104,7 +105,7 @@ export const lesson: Lesson = {
         ...cleanerWaits,
         {
           when: { violated: 'deadlock' },
-          text: 'B checks A again. The cleaner is still *resetting* A, so B waits.',
+          text: 'B checks A again, and waits because the cleaner is still *resetting* A.',
           label: 'B waits for the cleaner',
           looksBeyond: true,
         },

@@ -88,14 +88,14 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`Job {by} has created its table and needs a connection for its record. All
+          text: prose`Job {by} has created its table and needs a connection for its record, but all
             connections are in use.`,
           label: '{by} needs one more',
         },
         {
           when: { violated: 'deadlock' },
-          text: prose`Now {by}, the last job, needs a second connection too. No job will release its
-            first connection.`,
+          text: prose`Now {by}, the last job, needs a second connection too, and no job will release
+            its first.`,
           label: 'All 3 wait for a connection',
           looksBeyond: true,
         },
@@ -111,8 +111,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'report' },
-          text: prose`A colleague opens a transaction and waits for Q1. That takes the spare
-            connection.`,
+          text: 'A colleague takes the spare connection to open a transaction, and waits for Q1.',
           label: 'Colleague takes the spare',
           looksBeyond: true,
         },
@@ -146,7 +145,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'executed', nth: 3 },
-          text: prose`The last table, {request}, is built. Its job also has a connection for its
+          text: prose`The last table, {request}, is built, and its job also has a connection for its
             record.`,
           label: 'All three are built',
           looksBeyond: true,

@@ -14,8 +14,8 @@ const retry: Pattern = { ...callsScript('A', 'execute'), after: { kind: 'restart
 
 const crashBeat: Beat = {
   when: { kind: 'crash', node: 'A' },
-  text: prose`A crashes. FlowDB finishes building Q’s table and then discards it, since A never
-    commits. Redis still says *executing*.`,
+  text: prose`A crashes and never commits, so FlowDB discards Q’s table once it is built, but Redis
+    still says *executing*.`,
   label: 'A crashes during Q',
   looksBeyond: true,
 };
@@ -97,22 +97,22 @@ export const lesson: Lesson = {
       story: [
         {
           when: entersState('Q', 'executing'),
-          text: 'A marks Q as *executing*. Only A will ever change that state.',
+          text: 'A marks Q as *executing*, and only A will ever change that state.',
           label: 'A marks Q as executing',
           looksBeyond: true,
         },
         crashBeat,
         {
           when: { violated: 'waits-for-ever' },
-          text: 'B needs the result of Q. Redis says that Q is executing, so B waits.',
+          text: 'B needs the result of Q, and waits because Redis says that Q is executing.',
           label: 'B waits for Q',
           messages: [callsScript('B', 'look'), replyToScript('B', 'look')],
           looksBeyond: true,
         },
         {
           when: { kind: 'restart', node: 'A' },
-          text: prose`A restarts and has forgotten that it was running Q. It needs Q too, so it
-            waits for itself.`,
+          text: prose`A restarts, has forgotten that it was running Q and needs Q too, so it waits
+            for itself.`,
           label: 'A restarts, has forgotten Q',
           messages: [retry, { kind: 'deliver', node: 'A', type: 'reply', after: retry }],
           looksBeyond: true,
@@ -125,7 +125,8 @@ export const lesson: Lesson = {
             data: { value: 'executing' },
             after: { kind: 'restart', node: 'A' },
           },
-          text: 'B polls again. No process is running Q, but its state is still *executing*.',
+          text: prose`B polls again, and Q’s state is still *executing* although no process is
+            running it.`,
           label: 'Q stays “executing” forever',
           looksBeyond: true,
         },
@@ -172,15 +173,15 @@ export const lesson: Lesson = {
         crashBeat,
         {
           when: { kind: 'timerFired', node: 'Redis', type: 'expiry' },
-          text: prose`A lease was not renewed. The state has expired, and another process may run
-            the query.`,
+          text: prose`A lease was not renewed, so its state has expired and any process may run that
+            query.`,
           label: 'A lease expires',
           messages: [callsScript('A', 'renew')],
           looksBeyond: true,
         },
         {
           when: { kind: 'pause', node: 'B' },
-          text: prose`B is only paused. Its lease on P expires anyway, and A computes P.`,
+          text: 'B is only paused, but its lease on P expires anyway, and A computes P.',
           label: 'B is paused',
           looksBeyond: true,
         },

@@ -16,8 +16,8 @@ const retried: Pattern = { kind: 'end', type: 'run', nth: 2 };
 
 const lost: Beat = {
   when: entersState('Q', 'errored'),
-  text: prose`A loses its database connection and marks the query *errored*. FlowDB goes on building
-    the table, but it is never committed.`,
+  text: prose`A loses its database connection and marks the query *errored*, while FlowDB goes on
+    building a table that is never committed.`,
   label: 'Connection lost: Q fails',
   looksBeyond: true,
 };
@@ -102,7 +102,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'get', nth: 2 },
-          text: 'The client gets 500 again. It is still the old error.',
+          text: 'The client gets 500 again, which is still the old error.',
           label: 'The old error again',
           messages: [
             { kind: 'send', type: 'GET poll', after: retried },
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
         lost,
         {
           when: entersState('Q', 'resetting'),
-          text: 'The client retries. The failed query is reset and runs again.',
+          text: 'The client retries, so the failed query is reset and runs again.',
           label: 'The retry resets Q',
           looksBeyond: true,
         },

@@ -89,7 +89,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: entersState('Q', 'known'),
-          text: 'One process has written the state. The rules are not written yet.',
+          text: '{call.peer} has written the state, but the rules are not written yet.',
+          earlier: { call: { kind: 'deliver', node: 'Redis' } },
           label: 'State written, rules not yet',
           looksBeyond: true,
         },
@@ -135,7 +136,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'store', why: 'ok' },
-          text: 'B finds the state *known* and writes nothing. The query will never run.',
+          text: 'B finds the state *known* and writes nothing, so the query will never run.',
           label: 'B accepts Q, which is stuck',
           looksBeyond: true,
         },

@@ -79,7 +79,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', part: 'pool', type: 'wants', data: { by: 'Q4' } },
-          text: 'All three threads are busy. Q4 waits for one and has no lock yet.',
+          text: 'All three threads are busy, so Q4 waits for one and has no lock yet.',
           label: 'No thread for Q4, so no lock',
         },
         {
@@ -133,7 +133,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'awaits' },
-          text: 'Redis says *queued*. The colleague waits and polls every second.',
+          text: 'Redis says *queued*, so the colleague waits and polls every second.',
           label: 'The colleague waits for Q4',
         },
         {

@@ -97,23 +97,23 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'waits-for-ever' },
-          text: 'The client sends a request. FlowAPI forwards it, and will wait forever.',
+          text: 'The client sends a request, and FlowAPI forwards it and will wait forever.',
           label: 'C will never get a reply',
           looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'A', type: 'run_query' },
-          text: 'A receives the request. FlowAPI keeps no copy.',
+          text: 'A receives the request, and FlowAPI keeps no copy.',
           label: 'Only A has the request',
         },
         {
           when: { kind: 'crash', node: 'A' },
-          text: 'A crashes. Any request that it has received but not replied to is lost.',
+          text: 'A crashes, and loses any request that it has received but not replied to.',
           label: 'A crashes',
         },
         {
           when: { kind: 'restart', node: 'A' },
-          text: 'A restarts and remembers no request. FlowAPI never sends one twice.',
+          text: 'A restarts and remembers no request, and FlowAPI never sends one twice.',
           label: 'A restarts, nothing resent',
           looksBeyond: true,
         },
@@ -149,7 +149,7 @@ export const lesson: Lesson = {
         down,
         {
           when: { kind: 'timerFired', node: 'FlowAPI', type: 'patience' },
-          text: 'FlowAPI has had no reply for two seconds. It retries over a new socket.',
+          text: 'FlowAPI has had no reply for two seconds, so it retries over a new socket.',
           label: 'FlowAPI times out, retries',
         },
         served,

@@ -92,25 +92,27 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'SELECT' },
-          text: 'A user has found no table, so FlowDB starts computing Q.',
+          text: 'The {query.by} has found no table, so FlowDB starts computing Q.',
+          earlier: { query: { kind: 'deliver', type: 'SELECT' } },
           label: 'FlowDB starts Q',
           messages: [FINDS_NO_TABLE],
         },
         {
           when: { ...FINDS_NO_TABLE, nth: 2 },
-          text: 'A second check finds no table either. No lock says that Q is being computed.',
+          text: 'A second check finds no table either, and no lock says that Q is being computed.',
           label: 'Still no table',
           looksBeyond: true,
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
-          text: 'FlowDB starts computing Q again, for the other user.',
+          text: 'FlowDB starts computing Q again, for the {query.by}.',
+          earlier: { query: { kind: 'deliver', type: 'SELECT' } },
           label: 'FlowDB starts Q again',
         },
         twice,
         {
           when: { kind: 'end', type: 'get', data: { value: 'from its table' } },
-          text: 'The table exists by now, so this user of {node} reads it.',
+          text: 'The table exists by now, so the {part} reads it through {node}.',
           label: 'A user reads the table',
         },
       ],
@@ -127,8 +129,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`The {by}’s thread waits for the lock. Once it has the lock, it checks for the
-            table again.`,
+          text: prose`The {by}’s thread waits for the lock, and checks for the table again once it
+            has the lock.`,
           label: 'The {by} waits',
         },
       ],
@@ -145,7 +147,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`The {by}’s thread waits for the lock. It has already checked for the table,
+          text: prose`The {by}’s thread waits for the lock, but has already checked for the table
             and does not check again.`,
           label: 'Waits, will not check again',
         },
@@ -164,7 +166,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'holds', data: { resource: 'RLock' }, nth: 2 },
-          text: 'Both processes hold the lock, because each has its own.',
+          text: 'A and B both hold the lock, because each has its own.',
           label: 'Each holds its own lock',
           looksBeyond: true,
         },
@@ -194,7 +196,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
-          text: 'B reads the result from the table. Q was computed once.',
+          text: 'B reads the result from the table, so Q was computed only once.',
           label: 'B reads the table',
           isContext: true,
           looksBeyond: true,

@@ -10,7 +10,7 @@ import { FLOWKIT } from '../documents.ts';
 
 const deadlockBeat: Beat = {
   when: { violated: 'deadlock' },
-  text: prose`Every thread is held by a query that needs D, and D is waiting for a thread. The
+  text: prose`Every thread is held by a query that needs D, and D is waiting for a thread, so the
     database is idle.`,
   label: 'All threads wait for D',
   looksBeyond: true,
@@ -18,7 +18,7 @@ const deadlockBeat: Beat = {
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
-  text: prose`A query needed D before D was submitted. So that query computed D itself, and D was
+  text: prose`A query needed D before D was submitted, so it computed D itself, and D was
     computed twice.`,
   label: 'D is computed twice',
 };
@@ -34,7 +34,7 @@ function buildCycle(queries: readonly string[]): Beat[] {
   const waitsFirst = (by: string): Beat => ({
     when: { kind: 'fact', type: 'awaits', data: { by, of: 'D' } },
     unless: { kind: 'fact', type: 'awaits' },
-    text: `${by} needs the result of D. It waits for D and keeps its thread.`,
+    text: `${by} needs the result of D, so it waits for D and keeps its thread.`,
     label: `${by} waits for D`,
   });
   const noThread: Beat = {
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'D' } },
-          text: prose`D has been computed. The first query that needed D submitted D first.`,
+          text: 'D has been computed, because the first query that needed D submitted D first.',
           label: 'D, queued first, is done',
         },
         {

@@ -11,7 +11,7 @@ import { entersState } from '../patterns.ts';
 
 const emptied: Beat = {
   when: { kind: 'restart', node: 'Redis' },
-  text: 'Redis restarts, but it has no persistence, so the registry is empty. A is still running Q.',
+  text: 'Redis restarts without persistence, so the registry is empty while A is still running Q.',
   label: 'Redis restarts empty',
   looksBeyond: true,
 };
@@ -135,7 +135,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'note', node: 'copy' },
-          text: 'The replica takes over. It had been cut off from the primary, so it knows nothing about Q.',
+          text: prose`The replica takes over, but it had been cut off from the primary, so it knows
+            nothing about Q.`,
           label: 'Stale replica takes over',
           looksBeyond: true,
         },
@@ -230,8 +231,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'resync' },
-          text: prose`The finished queries have been registered. The table that A is creating does
-            not exist yet.`,
+          text: prose`The finished queries have been registered, but the table that A is creating
+            does not exist yet.`,
           label: 'Resync misses the running Q',
           looksBeyond: true,
         },

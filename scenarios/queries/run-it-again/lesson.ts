@@ -102,12 +102,16 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'SELECT' },
-          text: 'A user has found no cached result, so FlowDB starts the query.',
+          text: prose`{query.by} in {query.peer} has found no cached result, so FlowDB starts the
+            query.`,
+          earlier: { query: { kind: 'deliver', type: 'SELECT' } },
           label: 'The first run of Q',
         },
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
-          text: 'Another user has found no cached result, so FlowDB starts the query again.',
+          text: prose`{query.by} in {query.peer} has found no cached result either, so FlowDB starts
+            the query again.`,
+          earlier: { query: { kind: 'deliver', type: 'SELECT' } },
           label: 'A second run of Q',
         },
         {
@@ -135,7 +139,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
-          text: 'The other process has its own lock, which is free.',
+          text: '{query.peer} has its own lock, which is free, so FlowDB starts the query again.',
+          earlier: { query: { kind: 'deliver', type: 'SELECT' } },
           label: 'Other process starts Q too',
           looksBeyond: true,
         },
@@ -153,7 +158,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: entersState('Q', 'executing'),
-          text: 'The first user’s process records in Redis that Q is executing.',
+          text: '{call.peer}, the first user’s process, records in Redis that Q is executing.',
+          earlier: { call: { kind: 'deliver', node: 'Redis' } },
           label: 'Q is marked as executing',
         },
         {

@@ -129,8 +129,8 @@ export const lesson: Lesson = {
         pollsStranger('B'),
         {
           when: { violated: 'unknown-to-the-other-backend' },
-          text: prose`The poll went to the other process. That process does not know the query, so
-            {node} gets 404.`,
+          text: 'The poll went to {reply.peer}, which does not know the query, so {node} gets 404.',
+          earlier: { reply: { kind: 'deliver', node: 'FlowAPI' } },
           label: 'C is told Q does not exist',
         },
       ],
@@ -163,7 +163,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'two-jobs' },
-          text: prose`Both requests arrived before the registry had an entry. So there are two jobs,
+          text: prose`Both requests arrived before the registry had an entry, so there are two jobs,
             and the second finds that the first is already running the query.`,
           label: 'A second job for Q',
         },

@@ -19,14 +19,15 @@ const steppedDown = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 const contactLost: readonly Beat[] = [
   {
     when: partitioned,
-    text: 'A partition isolates S3. The leader, S1, still has a majority with S2, so they continue without S3.',
+    text: prose`A partition isolates S3, but leader S1 still has a majority with S2, so they
+      continue without S3.`,
     label: 'S3 is isolated',
     looksBeyond: true,
   },
   {
     when: removed,
-    text: prose`An operator has removed S3. The others continue without S3, which never learns that
-      its removal is committed.`,
+    text: prose`An operator has removed S3, and the others continue without it, but S3 never learns
+      that its removal is committed.`,
     label: 'S3 is removed',
     looksBeyond: true,
   },
@@ -36,14 +37,14 @@ const campaigns: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands', node: 'S3', after: partitioned },
     unless: healed,
-    text: prose`S3 hears from no leader, so it starts a new term and requests votes, again and
-      again. The partition drops every request.`,
+    text: prose`S3 hears from no leader, so it keeps starting new terms and requesting votes, but
+      the partition drops every request.`,
     label: 'S3 keeps raising its term',
     looksBeyond: true,
   },
   {
     when: { ...healed, after: { kind: 'fact', type: 'stands', node: 'S3', after: partitioned } },
-    text: 'The partition heals. S3 rejoins with a higher term than the others.',
+    text: 'The partition heals, and S3 rejoins with a higher term than the others.',
     label: 'S3 rejoins',
     looksBeyond: true,
   },
@@ -84,8 +85,8 @@ const deposed: readonly Beat[] = [
   },
   {
     when: { kind: 'fact', type: 'leads', after: steppedDown },
-    text: prose`{node} is elected in term {term}. No command could be committed while there was no
-      leader.`,
+    text: prose`{node} is elected in term {term}, which ends a period in which no command could be
+      committed.`,
     label: 'No leader until now',
     looksBeyond: true,
   },
@@ -94,21 +95,21 @@ const deposed: readonly Beat[] = [
 const preVotes: readonly Beat[] = [
   {
     when: { ...healed, after: partitioned },
-    text: 'The partition heals. S3 rejoins with its term unchanged.',
+    text: 'The partition heals, and S3 rejoins with its term unchanged.',
     label: 'S3 rejoins, same term',
     looksBeyond: true,
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: true } },
-    text: prose`S3 has asked whether it would win. {node} says yes, because S3’s log is as up to
-      date as its own. {node} ignores whether there is a leader.`,
+    text: prose`{node} tells S3 that it would win, because S3’s log is as up to date as its own, and
+      {node} ignores whether there is a leader.`,
     label: 'Yes: S3’s log is up to date',
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: false } },
     unless: steppedDown,
-    text: prose`S3 has asked whether it would win. {node} says no. Without a majority of yeses, S3
-      does not start a new term.`,
+    text: prose`{node} refuses S3’s pre-vote, and without a majority of yeses S3 does not start a
+      new term.`,
     label: '{node} tells S3 no',
   },
   {

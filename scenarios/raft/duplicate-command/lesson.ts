@@ -14,13 +14,13 @@ const lost = { kind: 'lose', type: 'ClientReply', data: { status: 'OK' } } as co
 const lostReplyBeats: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'appended', data: { index: 2, term: 1 } },
-    text: prose`Leader {node} appends A’s request for the lock. The command carries a sequence
-      number, which stays the same on every duplicate and retry.`,
+    text: prose`Leader {node} appends A’s request for the lock, whose sequence number stays the same
+      on every duplicate and retry.`,
     label: 'A’s request is logged',
   },
   {
     when: lost,
-    text: '{peer}’s reply to A is lost. The command was executed, but A does not know that.',
+    text: '{peer}’s reply to A is lost, so A does not know that its command was executed.',
     label: 'The reply is lost',
     looksBeyond: true,
   },
@@ -36,7 +36,7 @@ const lostReplyBeats: readonly Beat[] = [
 const allAnswered: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok', nth: 6 },
   unless: lost,
-  text: 'A has the reply to its last command. No reply to an executed command was lost.',
+  text: 'A has the reply to its last command, and no reply to an executed command was lost.',
   label: 'Six commands, no reply lost',
   looksBeyond: true,
 };
@@ -49,7 +49,7 @@ const duplicateBeats: readonly Beat[] = [
   },
   {
     when: { violated: 'refused-by-own-lock' },
-    text: 'The reply tells A that the lock is taken. But the holder is A itself.',
+    text: 'The reply tells A that the lock is taken, but the holder is A itself.',
     label: 'Denied by its own lock',
   },
 ];
@@ -161,8 +161,8 @@ export const lesson: Lesson = {
         ...lostReplyBeats,
         {
           when: { kind: 'fact', type: 'recalled' },
-          text: prose`{node} recognises the sequence number. It uses the cached reply and executes
-            nothing.`,
+          text: prose`{node} recognises the sequence number, so it uses the cached reply and
+            executes nothing.`,
           label: 'Duplicate: not executed',
         },
       ],

@@ -28,14 +28,14 @@ const granted = {
 const campaigns: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands' },
-    text: prose`{node}’s election timer fires first. {node} moves to term {term}, votes for itself
-      and requests votes from the others.`,
+    text: prose`{node}’s election timer fires first, so {node} moves to term {term}, votes for
+      itself and requests votes from the others.`,
     label: 'Times out, votes for itself',
   },
   {
     when: { kind: 'fact', type: 'stands', data: { term: 1 }, nth: 2 },
-    text: prose`{node} times out before any request for its vote arrives. It becomes a second
-      candidate in term 1 and votes for itself. A server votes only once per term.`,
+    text: prose`{node} times out before any request arrives, so it becomes a second candidate and
+      gives its only vote in term 1 to itself.`,
     label: '{node} times out too',
   },
   {
@@ -55,8 +55,8 @@ const campaigns: readonly Beat[] = [
 function split(servers: number): Beat {
   return {
     when: { violated: 'split-vote' },
-    text: prose`{node}’s timer fires again and no candidate has a majority: the vote was split.
-      Every server may vote again in term {term}.`,
+    text: prose`The vote was split, so {node}’s timer fires again and starts term {term}, in which
+      every server may vote again.`,
     label: `Split: nobody got ${getMajority(servers)} votes`,
     looksBeyond: true,
   };
@@ -65,8 +65,8 @@ function split(servers: number): Beat {
 function elected(servers: number): readonly Beat[] {
   const leads: Beat = {
     when: { kind: 'fact', type: 'leads' },
-    text: prose`A majority has voted for {node} in term {term}. It becomes leader and starts sending
-      heartbeats, which reset the election timer of each server that gets them.`,
+    text: prose`A majority has voted for {node} in term {term}, so it becomes leader and sends
+      heartbeats, which reset each receiver’s election timer.`,
     label: `Leader with ${getMajority(servers)} of ${servers} votes`,
   };
   return [...campaigns, split(servers), leads];
@@ -187,7 +187,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
           text: prose`All servers have waited equally long again, so {node} and the others all
-            become candidates in term {term}. The same will happen in every term.`,
+            become candidates in term {term}, as they will in every term.`,
           label: 'And so on, in every term',
           looksBeyond: true,
         },

@@ -15,14 +15,14 @@ const healed = { kind: 'heal' } as const;
 const silence: readonly Beat[] = [
   {
     when: cutOff,
-    text: prose`A’s command has been executed, and the servers remember it. But A is now isolated.
-      It does not get the reply and keeps retrying.`,
+    text: prose`The servers have executed A’s command and remember it, but A is now isolated, so it
+      gets no reply and keeps retrying.`,
     label: 'Executed, but A is cut off',
     looksBeyond: true,
   },
   {
     when: { kind: 'restart', node: 'S3' },
-    text: 'S3 has restarted. A restarted server replays its log from the first entry.',
+    text: 'S3 has restarted, and replays its log from the first entry.',
     label: 'S3 restarts, replays its log',
   },
   {
@@ -129,8 +129,8 @@ export const lesson: Lesson = {
         again,
         {
           when: { violated: 'same-log-other-state' },
-          text: prose`The logs are equal, but *x* has two values: some servers had forgotten A and
-            some had not.`,
+          text: prose`The logs are equal, but after entry {index} *x* is {state} on {node} and
+            differs elsewhere, because only some servers had forgotten A.`,
           label: 'Same log, different x',
           looksBeyond: true,
         },
@@ -176,8 +176,8 @@ export const lesson: Lesson = {
             type: 'ClientReply',
             data: { status: 'SESSION_EXPIRED' },
           },
-          text: prose`A learns that its session has expired. Its command was not executed *this*
-            time. A cannot know whether it was executed earlier.`,
+          text: prose`A learns that its session has expired, so its command was not executed *this*
+            time, but A cannot know whether it was executed earlier.`,
           label: 'Outcome unknown to A',
         },
       ],

@@ -1,6 +1,7 @@
 /**
- * Story of Figure 8. The letters are those of the paper's figure. In the paper, (e) is an
- * alternative to (d). Here it is another moment of the same run.
+ * Story of Figure 8. The captions' letters are those of the paper's figure. In the paper, (e) is an
+ * alternative to (d). Here it is another moment of the same run. An edited run may keep any step
+ * without the others.
  */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import type { FieldComparison, LogStep } from '../../../sim-core/lesson/lesson.ts';
@@ -27,7 +28,7 @@ const OWN_TERM: FieldComparison = { ...OLDER_TERM, is: 'equal' };
 const firstCrash: Beat = {
   when: { kind: 'crash' },
   where: THE_LEADER,
-  text: '(a) Leader {node} can reach only some of the others with its entries. Then it crashes.',
+  text: 'Leader {node} reaches only some of the others with its entries, and then crashes.',
   label: 'Leader {node} crashes',
   messages: [findReplication(ELECTION)],
   looksBeyond: true,
@@ -36,8 +37,8 @@ const firstCrash: Beat = {
 const secondCrash: Beat = {
   when: { kind: 'crash', after: SECOND_ELECTION },
   where: THE_LEADER,
-  text: prose`(b) A later leader, {node}, crashes too. If it lacked the earlier entry, any entry of
-    its own went to the same index.`,
+  text: prose`{node}, a later leader, crashes too, and if it lacked the first leader’s entry, any
+    entry of its own went to the same index.`,
   label: 'Leader {node} crashes',
   messages: [findReplication(SECOND_ELECTION)],
   looksBeyond: true,
@@ -48,16 +49,16 @@ const counted: Beat = {
   where: OLDER_TERM,
   // Otherwise a server may only be catching up with an entry that was committed in its own term.
   unless: { kind: 'fact', type: 'applied' },
-  text: prose`(c) Entry {index}, of the *older* term {term}, is on a majority. In this variant that
-    is enough: the entry counts as committed, and {node} applies it.`,
+  text: prose`Entry {index}, of the *older* term {term}, is on a majority, so this variant counts it
+    as committed and {node} applies it.`,
   label: 'Old entry committed',
   messages: matchFirst(2, OLD_ENTRY_ACK),
 };
 
 const replaced: Beat = {
   when: { violated: 'committed-entry-overwritten' },
-  text: prose`(d) Entry {index} was applied, but {node} now stores another in its place, from a
-    leader that never had it. That leader won because its last entry had a higher term.`,
+  text: prose`{node} overwrites entry {index}, which was already applied: a leader that never had
+    the entry won because its last entry had a higher term.`,
   label: 'Committed entry overwritten',
   looksBeyond: true,
 };
@@ -66,24 +67,24 @@ const replaced: Beat = {
 const copied: Beat = {
   when: { ...APPENDED, nth: 4 },
   where: OLDER_TERM,
-  text: prose`(c) {node} gets a copy of entry {index}, of the *older* term {term}. Even on a
-    majority, that alone does not commit the entry.`,
+  text: prose`{node} gets a copy of entry {index}, of the *older* term {term}, but copies alone do
+    not commit such an entry, even on a majority.`,
   label: 'Old entry copied',
 };
 
 const copiedAgain: Beat = {
   when: { ...APPENDED, nth: 5 },
   where: OLDER_TERM,
-  text: prose`(d) {node} gets another old entry, of term {term}. It overwrites any entry that
-    conflicts with it. That does no harm, because such an entry was never committed.`,
+  text: prose`{node} gets an old entry of term {term}, which safely overwrites any conflicting
+    entry, because such an entry was never committed.`,
   label: 'Another old entry copied',
 };
 
 const settled: Beat = {
   when: APPLIED,
   where: OWN_TERM,
-  text: prose`(e) {node} applies entry {index}, which the leader of term {term} replicated on a
-    majority in *its own* term. Now no server without it and all earlier ones can be elected.`,
+  text: prose`{node} applies entry {index}, which reached a majority in *its own* term, {term}, so
+    only a server with it and all earlier entries can now be elected.`,
   label: 'Own-term entry committed',
 };
 
@@ -104,13 +105,13 @@ export const OWN_TERM_STORY: readonly Beat[] = [
 export const NO_OP_STORY: readonly Beat[] = [firstCrash, secondCrash, settled];
 
 export const LOG_STEPS: readonly LogStep[] = [
-  { step: firstCrash, caption: '(a) A leader reaches only some servers, and crashes' },
-  { step: secondCrash, caption: '(b) So does a leader of a later term' },
-  { step: counted, caption: '(c) An old entry on a majority counts as committed' },
-  { step: replaced, caption: '(d) A committed entry is overwritten' },
-  { step: copied, caption: '(c) Copying an old entry does not commit it' },
-  { step: copiedAgain, caption: '(d) Only uncommitted entries can be overwritten' },
-  { step: settled, caption: '(e) Same run: an own-term entry makes the log safe' },
+  { step: firstCrash, caption: 'Figure 8(a): a leader crashes mid-replication' },
+  { step: secondCrash, caption: 'Figure 8(b): a later leader crashes too' },
+  { step: counted, caption: 'Figure 8(c): copies alone commit an old entry' },
+  { step: replaced, caption: 'Figure 8(d): a committed entry is overwritten' },
+  { step: copied, caption: 'Figure 8(c): copies do not commit an old entry' },
+  { step: copiedAgain, caption: 'Figure 8(d): only uncommitted entries are lost' },
+  { step: settled, caption: 'Figure 8(e): an own-term entry makes the log safe' },
 ];
 
 /** Matches the first AppendEntries that arrives after this election's winner appends an entry. */

@@ -16,7 +16,7 @@ const crash = { kind: 'crash' } as const;
 const voted: readonly Beat[] = [
   {
     when: granted,
-    text: '{node} votes for {peer} in term {term}. A vote that has been sent cannot be taken back.',
+    text: '{node} votes for {peer} in term {term}, and cannot take that vote back once it is sent.',
     label: '{node} votes for {peer}',
   },
   {
@@ -30,7 +30,7 @@ const voted: readonly Beat[] = [
 const votesAgain: Beat = {
   when: { ...granted, data: { voteGranted: true, term: 1 } },
   where: { field: 'node', is: 'equal', latest: { kind: 'restart' } },
-  text: '{node} has restarted, and {peer} asks it again in term 1. {node} votes a second time.',
+  text: '{peer} asks the restarted {node} again in term 1, and {node} votes a second time.',
   label: 'Votes again in term 1',
 };
 
@@ -42,8 +42,9 @@ const elected: Beat = {
 
 const twice: Beat = {
   when: { violated: 'two-leaders-in-a-term' },
-  text: prose`{node} is elected as a second leader of term {term}. Each leader has a majority,
-    because one server has unknowingly voted twice.`,
+  text: prose`{node} is elected as a second leader of term {term}, because {vote.peer} has
+    unknowingly voted twice and given each leader a majority.`,
+  earlier: { vote: { kind: 'deliver', type: 'RequestVoteReply' } },
   label: 'Second leader, same term',
   looksBeyond: true,
 };
@@ -122,7 +123,7 @@ export const lesson: Lesson = {
         ...voted,
         {
           when: { kind: 'restart' },
-          text: '{node} restarts. It saved nothing when it voted, so it forgets its vote.',
+          text: '{node} restarts and forgets its vote, because it saved nothing when it voted.',
           label: 'Restarts, vote forgotten',
         },
         votesAgain,
@@ -147,13 +148,13 @@ export const lesson: Lesson = {
         ...voted,
         {
           when: { kind: 'restart' },
-          text: '{node} restarts. Its disk has both the term and the vote.',
+          text: '{node} restarts, and its disk has both the term and the vote.',
           label: 'Restarts, remembers its vote',
         },
         {
           ...votesAgain,
           when: { ...granted, data: { voteGranted: false, term: 1 } },
-          text: '{node} has restarted, and {peer} asks it again in term 1. {node} denies its vote.',
+          text: '{peer} asks the restarted {node} again in term 1, and {node} denies its vote.',
           label: 'Denies a second vote',
         },
         elected,

@@ -91,7 +91,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: restarts,
-          text: 'S1 stops for its restart. The others are not notified.',
+          text: 'S1 stops for its restart, and the others are not notified.',
           label: 'Leader stops unannounced',
         },
         {
@@ -138,7 +138,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'send', node: 'S1', type: 'TimeoutNow' },
-          text: 'S2’s log is up to date with S1’s. S1 asks S2 to start an election immediately.',
+          text: 'S2’s log is up to date with S1’s, so S1 asks S2 to start an election immediately.',
           label: 'S2 is up to date',
         },
         {

@@ -22,13 +22,13 @@ const silence: readonly Beat[] = [
   },
   {
     when: { kind: 'pause', node: 'W1' },
-    text: 'W1 goes silent. It is only paused, but to the others that looks like a crash.',
+    text: 'W1 is only paused, but to the others its silence looks like a crash.',
     label: 'W1 pauses',
   },
   {
     when: { kind: 'fact', node: 'Master', type: 'noticed', data: { about: 'W1' } },
-    text: prose`The Master has not heard from W1 for 150 ms and suspects that W1 has crashed. The
-      Master records its suspicion in the log, which reopens the job.`,
+    text: prose`The Master has not heard from W1 for 150 ms, so it records in the log that it
+      suspects a crash, which reopens the job.`,
     label: 'W1 presumed dead',
     looksBeyond: true,
   },
@@ -38,19 +38,19 @@ const taken = { kind: 'step', node: 'W2', enters: 'working' } as const;
 
 const continues: Beat = {
   when: taken,
-  text: 'W2 gets the job and the last reported step. It continues from there.',
+  text: 'W2 gets the job, and continues from the last reported step.',
   label: 'W2 continues the job',
 };
 
 const resumed: Beat = {
   when: { kind: 'resume', node: 'W1', after: taken },
-  text: 'W1 resumes. It believes that it still owns the job and carries on.',
+  text: 'W1 resumes and carries on, because it believes that it still owns the job.',
   label: 'W1 wakes and carries on',
 };
 
 const twice: Beat = {
   when: { violated: 'result-recorded-twice' },
-  text: 'Both workers have finished, and a second result overwrites the first.',
+  text: 'W1 and W2 have both finished, and {command.clientId}’s result overwrites the first.',
   label: 'Second result overwrites',
   looksBeyond: true,
 };
@@ -204,7 +204,7 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: taken,
-          text: 'W2 gets the job. Only W1 knows how far the job got, so W2 starts at step 1.',
+          text: 'W2 gets the job and starts at step 1, because only W1 knows how far the job got.',
           label: 'W2 starts the job over',
           looksBeyond: true,
         },
@@ -248,8 +248,8 @@ export const lesson: Lesson = {
         resumed,
         {
           when: { kind: 'fact', node: 'W1', type: 'noticed' },
-          text: prose`The log rejects W1’s report, because the job has been reassigned and W1’s
-            token is stale. W1 stops. The steps that it did in the meantime are still done twice.`,
+          text: prose`The log rejects W1’s report because its token is stale, so W1 stops, but the
+            steps that it did since the job was reassigned are still done twice.`,
           label: 'Stale token: W1 stops',
           looksBeyond: true,
         },

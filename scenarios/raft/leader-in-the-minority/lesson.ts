@@ -24,16 +24,16 @@ const deposed = { kind: 'fact', type: 'resigns', after: healed } as const;
 const twoLeaders: readonly Beat[] = [
   {
     when: partitioned,
-    text: prose`The network partitions. Leader S1, S2 and client A are on one side; S3, S4, S5 and
-      client B are on the other. No node is notified.`,
+    text: prose`A partition separates leader S1, S2 and client A from S3, S4, S5 and client B, and
+      no node is notified.`,
     label: 'Partition: 2 and 3 servers',
     looksBeyond: true,
   },
   {
     when: accepted,
     unless: healed,
-    text: prose`S1 appends A’s write of 2 to its log and replicates it. Only S2 can receive the
-      command, and two of five servers are not a majority.`,
+    text: prose`S1 appends A’s write of 2 to its log, but can replicate it only to S2, and two of
+      five servers are not a majority.`,
     label: 'Only 2 of 5: cannot commit',
     messages: matchReplication({ index: 3, term: 1 }, ['S2', 'S3']),
     looksBeyond: true,
@@ -41,8 +41,8 @@ const twoLeaders: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
-    text: prose`S3, S4 and S5 no longer hear from S1. Three of five are a majority, so they elect
-      {node} as their own leader in term {term}.`,
+    text: prose`S3, S4 and S5 no longer hear from S1, and three of five are a majority, so they
+      elect {node} in term {term}.`,
     label: 'Second leader, higher term',
     looksBeyond: true,
   },
@@ -66,7 +66,7 @@ const after: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: { ...healed, after: accepted } },
     text: prose`S1 hears from a leader with a higher term and deletes the entries that conflict with
-      that leader’s log. S1 no longer has A’s write of 2.`,
+      that leader’s log, including A’s write of 2.`,
     label: 'Write 2 is deleted',
   },
   {
@@ -78,8 +78,8 @@ const after: readonly Beat[] = [
   {
     when: { kind: 'end', node: 'A', why: 'info' },
     unless: { kind: 'crash', node: 'A' },
-    text: prose`A’s call is still pending when the run ends. It got neither *ok* nor *failed*, so A
-      cannot know whether its value was written. That is what *unknown* means.`,
+    text: prose`A’s call has got neither *ok* nor *failed* when the run ends, so its outcome is
+      *unknown*: A cannot know whether its value was written.`,
     label: 'Outcome unknown to A',
   },
 ];
@@ -88,8 +88,8 @@ const after: readonly Beat[] = [
 const stepsDown: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A', after: partitioned },
   unless: healed,
-  text: prose`S1 has not heard from a majority for an election timeout. It steps down and asks A to
-    try another server. S1 cannot say whether 2 will be written.`,
+  text: prose`S1 has not heard from a majority for an election timeout, so it steps down and sends A
+    elsewhere, without knowing whether 2 will be written.`,
   label: 'S1 stepped down, tells A',
 };
 
@@ -192,15 +192,14 @@ export const lesson: Lesson = {
         ...after,
         ...['S3', 'S4', 'S5'].map((node): Beat => ({
           when: { ...deposed, node },
-          text: prose`${node} steps down as the majority’s leader although it was healthy. It has
-            seen a higher term from a server that was in the minority.`,
+          text: prose`${node}, the majority’s healthy leader, steps down because it has seen a
+            higher term from the former minority.`,
           label: 'Healthy leader is deposed',
           looksBeyond: true,
         })),
         {
           when: { kind: 'fact', type: 'leads', after: deposed },
-          text: prose`A majority has elected {node} in term {term}. There was no leader in the
-            meantime.`,
+          text: 'A majority has elected {node} in term {term}, after a period without a leader.',
           label: 'A leader again',
           looksBeyond: true,
         },
@@ -226,16 +225,16 @@ export const lesson: Lesson = {
             after: { ...s1StepsDown, after: partitioned },
           },
           unless: healed,
-          text: prose`S1 wants to be elected again, and first asks whether the others would vote for
-            it. Only S2 gets the request, so S1 does not become a candidate and keeps its term.`,
+          text: prose`S1 first asks whether the others would vote for it, but only S2 gets the
+            request, so S1 does not become a candidate and keeps its term.`,
           label: 'PreVote reaches only S2',
           looksBeyond: true,
         },
         heals,
         {
           when: { kind: 'deliver', type: 'AppendEntries', node: 'S1', after: healed },
-          text: prose`S1 hears from {peer}, the majority’s leader in term {term}, and follows it.
-            The minority started no higher term, so {peer} stays in place.`,
+          text: prose`S1 follows {peer}, the majority’s leader in term {term}, which stays in place
+            because the minority started no higher term.`,
           label: 'S1 follows the new leader',
           looksBeyond: true,
         },

@@ -14,29 +14,29 @@ const healed = { kind: 'heal', nth: 2 } as const;
 
 const firstChange: Beat = {
   when: { kind: 'deliver', node: 'S1', type: 'RemoveServer' },
-  text: prose`S1 is isolated, and operator O asks it to remove S2. S1 appends the configuration S1,
-    S3, S4, which takes effect at once, although no other server has it.`,
+  text: prose`Operator O asks the isolated S1 to remove S2, and S1’s new configuration S1, S3, S4
+    takes effect at once, although no other server has it.`,
   label: 'S1, cut off, removes S2',
   looksBeyond: true,
 };
 
 const jointChange: Beat = {
   ...firstChange,
-  text: prose`S1 is isolated, and operator O asks it to remove S2. S1 appends a joint configuration:
-    it now needs three of the old four servers *and* two of S1, S3 and S4.`,
+  text: prose`Operator O asks the isolated S1 to remove S2, so S1 appends a joint configuration,
+    which needs three of the old four *and* two of S1, S3 and S4.`,
   label: 'S1 starts a joint change',
   looksBeyond: true,
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', node: 'S2' },
-  text: prose`S2, S3 and S4 no longer hear from S1 and elect S2. None of them knows about the
-      change in S1’s log.`,
+  text: prose`S2, S3 and S4 no longer hear from S1 and elect S2, without knowing about the change in
+    S1’s log.`,
   label: 'S2 is elected',
   looksBeyond: true,
 };
 
-const SECOND_REQUEST = 'The sides are now S1, S4 and S2, S3. Operator P asks S2 to remove S1.';
+const SECOND_REQUEST = 'The sides are now S1, S4 and S2, S3, and operator P asks S2 to remove S1.';
 
 /** @param text how S2 handles the request */
 function secondChange(label: string, text: string): Beat {
@@ -47,8 +47,8 @@ function secondChange(label: string, text: string): Beat {
 const reelected: Beat = {
   when: { kind: 'fact', type: 'leads', node: 'S1', nth: 2 },
   unless: healed,
-  text: prose`S1 is leader again, in term {term}. S4 has nothing newer than S1’s log, so it votes
-    for S1. In S1’s configuration that makes two of three.`,
+  text: prose`S4 has nothing newer than S1’s log and votes for S1, which makes two of three in S1’s
+    configuration, so S1 leads term {term}.`,
   label: 'S1 is elected by S4',
 };
 
@@ -56,7 +56,8 @@ const heals: Beat = { when: healed, text: 'The partition heals.', label: 'Heals'
 
 const recovers: Beat = {
   when: { kind: 'end', node: 'B', why: 'ok', after: healed },
-  text: 'One leader has a majority again, and B’s write is committed.',
+  text: 'Leader {reply.peer} has a majority again, and B’s write is committed.',
+  earlier: { reply: { kind: 'deliver', type: 'ClientReply', node: 'B' } },
   label: 'B’s write commits',
 };
 
@@ -161,21 +162,20 @@ export const lesson: Lesson = {
         elected,
         secondChange(
           'S2 removes S1',
-          prose`S2 sees no pending change and appends S2, S3, S4. Two of these three can
-          commit that.`,
+          'S2 sees no pending change and appends S2, S3, S4, which any two of them can commit.',
         ),
         reelected,
         {
           when: { violated: 'committed-on-both-sides' },
-          text: prose`Now both sides commit their clients’ writes: S1 with S4, and S2 with S3. Each
-            side is a majority of its own configuration.`,
+          text: prose`Now both sides commit their clients’ writes, because S1 with S4 and S2 with S3
+            are each a majority of their own configuration.`,
           label: 'Two majorities, both commit',
           looksBeyond: true,
         },
         {
           when: { violated: 'committed-entry-overwritten' },
-          text: prose`The partition has healed. S3 hears from S1, whose term is higher, and must
-            adopt S1’s log. The entries that S2 and S3 committed are gone.`,
+          text: prose`The partition has healed, and S3 must adopt the log of S1, whose term is
+            higher, so the entries that S2 and S3 committed are gone.`,
           label: 'Commits are lost',
           looksBeyond: true,
         },

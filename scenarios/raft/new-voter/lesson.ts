@@ -12,7 +12,7 @@ import { raftThesis, safe } from '../safe.ts';
 
 const added: Beat = {
   when: { kind: 'begin', node: 'O' },
-  text: prose`Operator O asks to add S4 to the three servers. S4 has an empty disk and a slow
+  text: prose`Operator O asks the three servers to add S4, which has an empty disk and a slow
     connection.`,
   label: 'S4 joins with an empty log',
 };
@@ -37,7 +37,7 @@ const logArrives: Beat = {
 
 const crashesLate: Beat = {
   when: { kind: 'crash', node: 'S3', after: arrived },
-  text: 'S3 crashes. S4 has the log by now, so three of four servers remain.',
+  text: 'S3 crashes, but S4 has the log by now, so three of four servers remain.',
   label: 'S3 crashes: 3 of 4 remain',
   looksBeyond: true,
 };
@@ -117,19 +117,19 @@ export const lesson: Lesson = {
         added,
         addRequested(
           'A majority is now 3 of 4',
-          prose`S1 appends the new configuration at once. From now on there are four
-          voters, and a majority of four is three.`,
+          prose`S1 appends the new configuration at once, so there are now four voters, and a
+            majority of four is three.`,
         ),
         crashesEarly(
           'S3 crashes: S4 is needed',
-          prose`S3 crashes. Three of the four voters remain, but one of them is S4, which
-          is still waiting for the log.`,
+          prose`S3 crashes and leaves three of the four voters, but one of them is S4, which is
+            still waiting for the log.`,
         ),
         logArrives,
         crashesLate,
         {
           when: { violated: 'nothing-commits-meanwhile' },
-          text: prose`Only now is A’s write committed. It reached S1 and S2 long ago, but had to
+          text: prose`Only now is A’s write committed: it reached S1 and S2 long ago, but had to
             wait for S4.`,
           label: 'A’s write waited for S4',
           messages: [
@@ -153,12 +153,12 @@ export const lesson: Lesson = {
         added,
         addRequested(
           'A majority is still 2 of 3',
-          prose`S1 sends S4 the log and changes nothing else yet. There are still three
-          voters, and a majority of three is two.`,
+          prose`S1 only sends S4 the log for now, so there are still three voters, and a majority of
+            three is two.`,
         ),
         crashesEarly(
           'S3 crashes: S1, S2 suffice',
-          'S3 crashes. S1 and S2 are two of three and continue without it.',
+          'S3 crashes, but S1 and S2 are two of three and continue without it.',
         ),
         logArrives,
         crashesLate,

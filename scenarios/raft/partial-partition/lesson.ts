@@ -18,8 +18,8 @@ const steppedDown = { kind: 'fact', type: 'resigns', after: broken } as const;
 
 const linksBreak: Beat = {
   when: broken,
-  text: prose`Some links between servers break permanently. All four servers keep running, and the
-    client can still reach each of them.`,
+  text: prose`Some links between servers break permanently, but all four servers keep running and
+    the client can still reach each of them.`,
   label: 'Links break',
   looksBeyond: true,
 };
@@ -141,8 +141,8 @@ export const lesson: Lesson = {
         },
         {
           when: steppedDown,
-          text: prose`{node}, the leader of term {term}, steps down. A server that cannot hear
-            {node} has started a higher term, and that term has spread to {node}.`,
+          text: prose`{node}, the leader of term {term}, steps down, because a server that cannot
+            hear {node} has started a higher term, which has spread to {node}.`,
           label: '{node} is deposed',
         },
         {
@@ -182,8 +182,8 @@ export const lesson: Lesson = {
         denied,
         {
           when: { violated: 'leads-for-ever-without-a-majority' },
-          text: prose`Leader {node} accepts this command as entry {index}, but can never commit it.
-            {node} reaches only one other server, yet does not step down.`,
+          text: prose`Leader {node} accepts entry {index} but can never commit it, because {node}
+            reaches only one other server and does not step down.`,
           label: 'Leader can never commit',
           looksBeyond: true,
         },
@@ -208,7 +208,7 @@ export const lesson: Lesson = {
         denied,
         {
           when: { kind: 'step', type: 'quorumTimeout', enters: 'follower', after: broken },
-          text: 'Leader {node} has not heard from a majority for too long. It steps down.',
+          text: 'Leader {node} has not heard from a majority for too long, so it steps down.',
           label: 'No majority: steps down',
         },
         {

@@ -16,16 +16,16 @@ const healed = { kind: 'heal' } as const;
 const before: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'A' },
-    text: prose`A reads *x*. Before replying, S1 asks S2 and S3 to confirm that S1 is still leader.
-      One confirmation is enough.`,
+    text: prose`A reads *x*, and before S1 replies, it needs S2 or S3 to confirm that it is still
+      leader.`,
     label: 'A reads with ID A#1',
     messages: [{ kind: 'send', node: 'A', type: 'ClientQuery' }],
     looksBeyond: true,
   },
   {
     when: partitioned,
-    text: prose`A follower has confirmed, and S1 has replied to A. Now a partition separates S1
-      from both followers. Messages in flight are delayed until the partition heals.`,
+    text: prose`S1 has a confirmation and has replied to A, but now a partition separates S1 from S2
+      and S3, and holds the messages in flight until it heals.`,
     label: 'S1 is cut off',
     messages: [{ kind: 'deliver', node: 'S1', type: 'AppendEntriesReply', after: partitioned }],
     looksBeyond: true,
@@ -46,20 +46,21 @@ const before: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'B', after: partitioned },
     unless: healed,
-    text: 'B reads *x* at S1, which still believes that it is leader. S1 asks the others to confirm and waits.',
+    text: prose`B reads *x* at S1, which still believes that it is leader, so it asks S2 and S3 to
+      confirm and waits.`,
     label: 'B reads at S1',
     looksBeyond: true,
   },
   {
     when: { kind: 'send', node: 'A', type: 'ClientQuery', nth: 2 },
     unless: healed,
-    text: 'The reply to A is slow. A retries with the same request ID: `A#1`.',
+    text: 'The reply to A is slow, so A retries with the same request ID: `A#1`.',
     label: 'A retries, same ID A#1',
     looksBeyond: true,
   },
   {
     when: healed,
-    text: 'The partition heals. The delayed messages arrive, oldest first.',
+    text: 'The partition heals, and the delayed messages arrive, oldest first.',
     label: 'Delayed messages arrive',
     looksBeyond: true,
   },
@@ -157,8 +158,8 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'read-older-than-acknowledged' },
-          text: prose`B reads that *x* is 1. A delayed confirmation for \`A#1\` has confirmed A’s
-            retry, and with it B’s read, which had waited longer.`,
+          text: prose`B reads that *x* is 1, because a delayed confirmation for \`A#1\` has
+            confirmed A’s retry, and with it B’s older read.`,
           label: 'Old ack lets B read stale 1',
           looksBeyond: true,
         },
@@ -177,8 +178,8 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: healed },
-          text: prose`S1 sees a higher term and steps down. It asks any waiting clients to try
-            another server.`,
+          text: prose`S1 sees a higher term, steps down, and asks any waiting clients to try another
+            server.`,
           label: 'S1 steps down',
         },
         {

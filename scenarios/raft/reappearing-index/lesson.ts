@@ -34,8 +34,8 @@ const before: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'appended', node: 'S1', after: partitioned },
     unless: healed,
-    text: prose`S1 appends A’s write of *2* to its log as entry 2. S1 will acknowledge the write
-      when entry 2 is applied, but cannot reach any other server.`,
+    text: prose`S1 appends A’s write of *2* as entry 2 and will acknowledge it when entry 2 is
+      applied, but S1 cannot reach S2 or S3.`,
     label: 'A waits for entry 2',
     looksBeyond: true,
   },
@@ -48,7 +48,7 @@ const before: readonly Beat[] = [
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
     unless: healed,
-    text: 'B’s write of *3* is on two of three servers, and B gets an ack. On those servers, B’s write is entry 2.',
+    text: 'B’s write of *3* is entry 2 on S2 and S3, which are a majority, so B gets an ack.',
     label: 'B’s write commits as entry 2',
     messages: matchReplication({ index: 2, term: 2 }, ['S2', 'S3']),
   },
@@ -164,7 +164,7 @@ export const lesson: Lesson = {
         ...before,
         {
           when: redirect,
-          text: prose`S1 is no longer leader and asks A to try another server. S1 cannot say what
+          text: prose`S1 is no longer leader and asks A to try another server, but cannot say what
             will happen to A’s write.`,
           label: 'A is redirected',
         },

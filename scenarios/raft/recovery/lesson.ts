@@ -36,15 +36,15 @@ const deposed = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 const leaderCrashes: Beat = {
   when: { kind: 'crash', node: 'S1' },
   unless: deposed,
-  text: 'Now leader S1 crashes. Two of three servers are up, which is enough to elect a new leader.',
+  text: 'Now leader S1 crashes, but S2 and S3 are up, which is enough to elect a new leader.',
   label: 'Leader crashes',
   looksBeyond: true,
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: { kind: 'crash', node: 'S1' } },
-  text: prose`{node}, the leader of term {term}, has A’s last write. A server without that write
-    could not have been elected.`,
+  text: prose`{node}, the leader of term {term}, has A’s last write, and could not have been elected
+    without it.`,
   label: 'New leader has the write',
   looksBeyond: true,
 };
@@ -174,13 +174,13 @@ export const lesson: Lesson = {
         crashes,
         restarts(
           'Restarts with an empty disk',
-          'S2 restarts with an empty disk. It does not know that it has lost anything.',
+          'S2 restarts with an empty disk, and does not know that it has lost anything.',
         ),
         leaderCrashes,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`{node} is elected without A’s last write. If S2 still had that write, it would
-            never have voted for {node}. But S2’s log is empty.`,
+          text: prose`{node} is elected without A’s last write, because S2 has lost that write and
+            so has no reason to deny its vote.`,
           label: 'Elected without the write',
           looksBeyond: true,
         },
@@ -199,7 +199,8 @@ export const lesson: Lesson = {
         crashes,
         restarts(
           'Restarts with its log',
-          'S2 restarts with its log. S2 has A’s write, so it denies its vote to any server that lacks the write.',
+          prose`S2 restarts with A’s write in its log, so it denies its vote to any server that
+            lacks the write.`,
         ),
         leaderCrashes,
         elected,
@@ -219,7 +220,7 @@ export const lesson: Lesson = {
         crashes,
         restarts(
           'Restarts from its snapshot',
-          'S2 restarts. Its disk has a snapshot of its state and the entries after it.',
+          'S2 restarts, and its disk has a snapshot of its state and the entries after it.',
         ),
         leaderCrashes,
         elected,
@@ -244,7 +245,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'S1' },
           unless: deposed,
-          text: 'Now leader S1 crashes. S3 is alone and cannot be elected.',
+          text: 'Now leader S1 crashes, so S3 is alone and cannot be elected.',
           label: 'Leader crashes: no majority',
           looksBeyond: true,
         },
@@ -256,7 +257,7 @@ export const lesson: Lesson = {
         },
         {
           ...leaderRestarts,
-          text: 'S1 restarts with its disk. Together with S3 it forms a majority again.',
+          text: 'S1 restarts with its disk, and forms a majority with S3 again.',
           looksBeyond: true,
         },
         {
@@ -267,7 +268,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'O', type: 'ChangeConfiguration', why: 'ok' },
-          text: 'The cluster is now S1, S3 and S4. It can tolerate one failure again.',
+          text: 'The cluster is now S1, S3 and S4, so it can tolerate one failure again.',
           label: 'Voters: S1, S3, S4',
           looksBeyond: true,
         },

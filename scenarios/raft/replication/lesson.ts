@@ -41,7 +41,7 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
     },
     {
       when: { kind: 'crash', node: 'A' },
-      text: 'Client A crashes. The servers keep what it has written.',
+      text: 'Client A crashes, but the servers keep what it has written.',
       label: 'A crashes',
     },
     {
@@ -52,7 +52,7 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
     },
     {
       when: { kind: 'crash', after: cutOff },
-      text: 'Leader {node} crashes. Any entry that no other server had is gone.',
+      text: 'Leader {node} crashes, and any entry that no other server had is gone.',
       label: 'Leader crashes',
     },
   ];
@@ -60,13 +60,14 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
 
 const elected: Beat = {
   when: newLeader,
-  text: 'A majority has elected {node} in term {term}. Its log is now authoritative.',
+  text: 'A majority has elected {node} in term {term}, so its log is now authoritative.',
   label: '{node} is the new leader',
 };
 
 const repliesResume: Beat = {
   when: { kind: 'end', why: 'ok', after: newLeader },
-  text: 'A gets replies again: the others continue without the crashed server.',
+  text: 'A gets replies again: the others continue without the crashed {crash.node}.',
+  earlier: { crash: { kind: 'crash' } },
   label: 'Service continues',
   messages: matchFirst(2, { kind: 'deliver', type: 'AppendEntriesReply', data: { matchIndex: 5 } }),
   looksBeyond: true,
@@ -148,8 +149,8 @@ export const lesson: Lesson = {
         ),
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`{node}, the leader of term {term}, lacks a command that was acknowledged to A.
-            That command is lost.`,
+          text: prose`{node}, the leader of term {term}, lacks a command that was acknowledged to A,
+            so that command is lost.`,
           label: 'New leader lacks the write',
           looksBeyond: true,
         },
@@ -198,8 +199,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', why: 'info', after: newLeader },
           unless: { kind: 'crash', node: 'A' },
-          text: prose`The run ends with A still waiting. Every live server has the command. But one
-            has crashed, and the leader waits for *all* of them.`,
+          text: prose`The run ends with A still waiting: every live server has the command, but the
+            leader waits for *all* servers, and one has crashed.`,
           label: 'No reply: a server is down',
           looksBeyond: true,
         },

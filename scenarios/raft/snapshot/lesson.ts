@@ -26,14 +26,14 @@ const rejected = {
 const isolation: readonly Beat[] = [
   {
     when: { kind: 'partition' },
-    text: prose`S3 is isolated. The leader, S1, still has a majority with S2, so they continue
-      without S3. When their logs grow long, they replace old entries with a snapshot.`,
+    text: prose`S3 is isolated, so leader S1 and S2 continue without it, and replace old entries
+      with a snapshot when their logs grow long.`,
     label: 'S3 is cut off',
     looksBeyond: true,
   },
   {
     when: healed,
-    text: 'S3 rejoins, and now S2 is isolated. So S1 needs S3 for every command.',
+    text: 'S3 rejoins and S2 is isolated, so S1 now needs S3 for every command.',
     label: 'S3 is back, S2 is cut off',
     looksBeyond: true,
   },
@@ -48,23 +48,24 @@ const behind: Beat = {
 const stuck: Beat = {
   when: { ...rejected, nth: 7 },
   unless: { ...rejected, kind: 'send', node: 'S3', peer: 'S1', data: { success: true } },
-  text: prose`S3 keeps rejecting S1’s entries because S3 lacks some earlier ones. S1 has discarded
-    those, and sends no snapshot.`,
+  text: prose`S3 keeps rejecting S1’s entries because it lacks some earlier ones, but S1 has
+    discarded those and sends no snapshot.`,
   label: 'S3 needs discarded entries',
   looksBeyond: true,
 };
 
 const crashes: Beat = {
   when: crashed,
-  text: 'S1 crashes and S2 rejoins. Again two of the three servers are up and can reach each other.',
+  text: prose`S1 crashes and S2 rejoins, so again two of the three servers are up and can reach each
+    other.`,
   label: 'S1 crashes, S2 is back',
   looksBeyond: true,
 };
 
 const installed: Beat = {
   when: { kind: 'fact', type: 'installed', node: 'S3' },
-  text: prose`S3 receives a snapshot up to entry {index}: the state that the entries produced, not
-    the entries themselves. S3 can follow the leader again from here.`,
+  text: prose`S3 can follow the leader again after it receives a snapshot: the state that the
+    entries up to {index} produced, not the entries themselves.`,
   label: 'S3 installs a snapshot',
 };
 
@@ -187,8 +188,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', why: 'info', after: crashed },
           unless: { kind: 'end', why: 'ok', after: crashed },
-          text: prose`A gives up. Two of three servers are up, but no command has been executed
-            since S1 crashed.`,
+          text: prose`A gives up, because no command has been executed since S1 crashed, although S2
+            and S3 are up.`,
           label: '2 of 3 up, nothing commits',
           looksBeyond: true,
         },
@@ -217,16 +218,15 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'installed', node: 'S3', nth: 2 },
           unless: crashed,
-          text: prose`Another snapshot arrives, and S3 discards its log again. Whenever such a
-            snapshot is late, S3 loses the entries that it has acknowledged since the snapshot was
-            sent.`,
+          text: prose`Another snapshot makes S3 discard its log again, so if it is late, S3 loses
+            the entries that it has acknowledged since it was sent.`,
           label: 'S3 discards its log again',
         },
         crashes,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`{node}, the leader of term {term}, lacks an acknowledged command. S1 had the
-            command, and so did S3 for a while.`,
+          text: prose`{node}, the leader of term {term}, lacks an acknowledged command that S1 had,
+            and that S3 had for a while.`,
           label: 'Lacks a committed entry',
           looksBeyond: true,
         },
@@ -257,8 +257,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { violated: 'same-log-other-state' },
-          text: prose`The same entry produces two states: one server executes B’s command a second
-            time, while the other recognises the duplicate.`,
+          text: prose`After entry {index}, {node} has {state} and another server differs: only one
+            of them recognised B’s command as a duplicate.`,
           label: 'Same log, different x',
           looksBeyond: true,
         },
@@ -288,7 +288,7 @@ export const lesson: Lesson = {
         repliesResume,
         {
           when: { kind: 'fact', type: 'recalled', data: { request: 'B#1' } },
-          text: prose`B retries a command whose reply was lost. {node} recognises the duplicate,
+          text: prose`B retries a command whose reply was lost, and {node} recognises the duplicate,
             because the snapshot includes the sessions.`,
           label: 'Duplicate: not executed',
           looksBeyond: true,

@@ -24,8 +24,8 @@ const readBefore: Beat = {
 
 const partitionStarts: Beat = {
   when: partitioned,
-  text: prose`The network partitions. Leader S1 and client A are on one side; S2, S3 and client B
-    are on the other. No node is notified.`,
+  text: prose`A partition separates leader S1 and client A from S2, S3 and client B, and no node is
+    notified.`,
   label: 'Leader S1 is cut off',
   looksBeyond: true,
 };
@@ -34,7 +34,7 @@ const newLeader: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'leads', after: partitioned },
     unless: healed,
-    text: 'The other side elects {node} in term {term}. S1 does not know that.',
+    text: 'S2 and S3 elect {node} in term {term}, and S1 does not know that.',
     label: '{node} leads; S1 is unaware',
     looksBeyond: true,
   },
@@ -59,8 +59,8 @@ const after: readonly Beat[] = [
 const waits: Beat = {
   when: { kind: 'begin', node: 'A', after: partitioned },
   unless: healed,
-  text: prose`A reads *x* again. S1 must first confirm with the others that it is still leader, and
-    gets no reply from them. So A gets no reply either.`,
+  text: prose`A reads *x* again and gets no reply, because S1 must first confirm that it is still
+    leader, and the others do not answer.`,
   label: 'S1 cannot confirm: A waits',
   looksBeyond: true,
 };
@@ -160,8 +160,8 @@ export const lesson: Lesson = {
         ...newLeader,
         {
           when: stale,
-          text: prose`A reads *x* after that write and gets 1. S1 still believed that it was leader
-            and replied from its own state.`,
+          text: prose`A reads *x* after that write and gets 1, because S1 still believed that it was
+            leader and replied from its own state.`,
           label: 'Old leader returns stale 1',
           looksBeyond: true,
         },
@@ -194,16 +194,16 @@ export const lesson: Lesson = {
         ...newLeader,
         {
           when: stale,
-          text: prose`A reads *x* after that write and gets 1. S1 will step down because it hears
-            nothing from the others, but they elected a new leader first.`,
+          text: prose`A reads *x* after that write and gets 1, because the others elected a new
+            leader before their silence made S1 step down.`,
           label: 'Old leader returns stale 1',
           looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: partitioned },
           unless: healed,
-          text: prose`S1 has not heard from a majority for an election timeout and steps down. From
-            now on it serves no reads.`,
+          text: prose`S1 has not heard from a majority for an election timeout, so it steps down and
+            serves no more reads.`,
           label: 'S1 steps down',
         },
         ...after,
@@ -224,8 +224,8 @@ export const lesson: Lesson = {
         readBefore,
         {
           when: { kind: 'pause', node: 'S1' },
-          text: prose`S1 holds a lease: a majority has just heard from it and will elect no other
-            leader for a while. Now its machine is paused, and its clock stops too.`,
+          text: prose`S1’s machine is paused and its clock stops while it holds a lease: a
+            majority’s promise to elect no other leader for a while.`,
           label: 'S1 and its clock pause',
           looksBeyond: true,
         },
@@ -234,7 +234,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'resume', node: 'S1' },
           unless: healed,
-          text: prose`S1 resumes. By its clock no time has passed, so its lease is still valid.`,
+          text: 'S1 resumes, and by its clock no time has passed, so its lease is still valid.',
           label: 'Lease still seems valid',
         },
         {
@@ -266,8 +266,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'releases', node: 'S1' },
           unless: partitioned,
-          text: prose`S1 gives up its lease before it asks S2 to start an election. The others will
-            vote for S2 at once, although they have just heard from S1.`,
+          text: prose`S1 gives up its lease before it asks S2 to start an election, because the
+            others will vote for S2 at once, although they have just heard from S1.`,
           label: 'S1 gives up its lease',
           looksBeyond: true,
         },
@@ -289,21 +289,21 @@ export const lesson: Lesson = {
         readBefore,
         {
           when: partitioned,
-          text: prose`A partition leaves S1 with client A, and S2 with client B. Only S3 is
-            reachable from both sides. With S3, S1 keeps its majority and its lease.`,
+          text: prose`A partition separates S1 and client A from S2 and client B, but both sides
+            reach S3, so S1 keeps its majority and its lease.`,
           label: 'Only S3 reaches both sides',
           looksBeyond: true,
         },
         {
           when: { kind: 'restart', node: 'S3' },
-          text: prose`S2 becomes a candidate and requests S3’s vote. Just then S3 restarts and
-            forgets that it has heard from S1.`,
+          text: prose`Just as candidate S2 requests its vote, S3 restarts and forgets that it has
+            heard from S1.`,
           label: 'S3 restarts, forgets S1',
           looksBeyond: true,
         },
         {
           when: { ...partitioned, nth: 2 },
-          text: 'S1 can no longer reach S3 either. Its lease is still valid for a moment.',
+          text: 'S1 can no longer reach S3 either, but its lease is still valid for a moment.',
           label: 'S1 loses S3 too',
           looksBeyond: true,
         },
@@ -315,15 +315,15 @@ export const lesson: Lesson = {
             data: { voteGranted: false },
             after: { kind: 'restart' },
           },
-          text: prose`S3 denies its vote. S3 may have heard from a leader just before the crash, and
-            that leader may be relying on S3.`,
+          text: prose`S3 denies its vote, because it may have heard from a leader just before the
+            crash, and that leader may be relying on S3.`,
           label: 'Just restarted: no vote',
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' }, after: partitioned },
           unless: healed,
-          text: prose`A reads *x*, and S1 replies 1 under its lease. That is correct: while the
-            lease lasts, no other server can be elected or change *x*.`,
+          text: prose`S1 correctly answers A’s read of *x* with 1, because while its lease lasts, no
+            other server can be elected or change *x*.`,
           label: 'Lease valid: 1 is correct',
           looksBeyond: true,
         },

@@ -25,15 +25,15 @@ const written: Beat = {
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: crashed },
-  text: 'The other two elect {node} in term {term}. Its log is now authoritative.',
+  text: 'The other two elect {node} in term {term}, so its log is now authoritative.',
   label: '{node} is the new leader',
 };
 
 const deletes: Beat = {
   when: truncated,
   unless: secondLeader,
-  text: prose`A message repeats entries that {node} has. {node} deletes its log from entry {index}
-    on, and inserts the message’s entries. If the message is old, newer entries are lost.`,
+  text: prose`A message repeats entries that {node} has, so {node} replaces its log from entry
+    {index} on, and loses newer entries if the message is old.`,
   label: 'Old message cuts the log',
 };
 
@@ -174,14 +174,14 @@ export const lesson: Lesson = {
             after: acknowledged,
           },
           unless: crashed,
-          text: prose`A message that starts at entry 3 reaches S3 only now. It conflicts with no
+          text: prose`A late message that starts at entry 3 reaches S3, but it conflicts with no
             entry, so S3 deletes nothing.`,
           label: 'Late message deletes nothing',
         },
         {
           when: crashed,
-          text: prose`Leader {node} crashes. However late a message arrived, it conflicted with no
-            entry, so none was deleted.`,
+          text: prose`Leader {node} crashes, and no late message has deleted an entry, because none
+            conflicted with one.`,
           label: 'Leader crashes, logs intact',
           looksBeyond: true,
         },

@@ -21,7 +21,7 @@ import { syncsTo } from '../patterns.ts';
 
 const partitioned: Beat = {
   when: { kind: 'partition' },
-  text: 'A partition cuts A off from the Master, but not from Record. A is not notified.',
+  text: 'A partition cuts A off from the Master but not from Record, and A is not notified.',
   label: 'A is cut off from the Master',
   looksBeyond: true,
 };
@@ -34,8 +34,8 @@ const reports = { kind: 'send', node: 'A', type: 'ClientRequest', after: suspect
 
 const dropped: Beat = {
   when: suspected,
-  text: prose`The Master has not heard from A for a second. The Master drops A and starts a new
-    round without A.`,
+  text: prose`The Master has not heard from A for a second, so it drops A and starts a new round
+    without it.`,
   label: 'Master declares A dead',
   messages: syncsTo(OTHERS, 1, suspected),
 };
@@ -151,15 +151,14 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'two-member-lists-at-work' },
-          text: prose`The others use a list without A. A never stopped and still uses the old
-            list.`,
+          text: 'The others use a list without A, but A never stopped and still uses the old list.',
           label: 'Others resume without A',
           messages: syncsTo(OTHERS, 3, suspected),
           looksBeyond: true,
         },
         {
           when: { violated: 'result-recorded-twice' },
-          text: 'Two members have run {key}, and both results are recorded.',
+          text: '{value} is the second member to run {key}, and both results are recorded.',
           label: 'Same job is recorded twice',
         },
       ],
@@ -184,8 +183,8 @@ export const lesson: Lesson = {
         dropped,
         {
           when: { kind: 'step', node: 'A', enters: 'out', after: suspected },
-          text: prose`A’s result was rejected because A is not a member in this round. A learns that
-            it was dropped, and stops.`,
+          text: prose`A’s result was rejected because A is not a member in this round, so A learns
+            that it was dropped, and stops.`,
           label: 'Result rejected: A stops',
         },
         {
@@ -216,7 +215,7 @@ export const lesson: Lesson = {
         partitioned,
         {
           when: { kind: 'step', node: 'A', enters: 'suspended' },
-          text: prose`A has had no confirmation from the Master for 600 ms. It stops after its
+          text: prose`A has had no confirmation from the Master for 600 ms, so it stops after its
             current job.`,
           label: 'A’s lease expires: it stops',
           looksBeyond: true,

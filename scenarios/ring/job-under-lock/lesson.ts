@@ -116,7 +116,8 @@ export const lesson: Lesson = {
         reads,
         {
           when: wants,
-          text: 'The new list has arrived. It can be written once no job is reading the old one.',
+          text: prose`The new list has arrived, but it can be written only when no job is reading
+            the old one.`,
           label: 'Writer waits for the job',
         },
         {
@@ -147,8 +148,8 @@ export const lesson: Lesson = {
         reads,
         {
           when: wants,
-          text: prose`The new list can be written once no job is reading the old one. No other job
-            starts before then.`,
+          text: prose`The new list can be written once no job is reading the old one, and no other
+            job starts before then.`,
           label: 'Writer waits for the job',
         },
         resumes,
@@ -170,7 +171,7 @@ export const lesson: Lesson = {
         reads,
         {
           when: wants,
-          text: prose`The new list waits for the job. The job may read the list again, because it
+          text: prose`The new list waits for the job, which may read the list again because it
             already holds the read lock.`,
           label: 'Writer waits for the job',
         },

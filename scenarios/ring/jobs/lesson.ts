@@ -28,8 +28,8 @@ const numbered = { kind: 'end', node: 'Client', type: 'submit', why: 'ok' } as c
 const submits: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'Client', type: 'submit' },
-    text: prose`A client submits a job. If the Master’s only thread is busy with a resize, the
-      request has to wait.`,
+    text: prose`The client submits a job, which has to wait if the Master’s only thread is busy with
+      a resize.`,
     label: 'Client submits a job',
     messages: [request],
   },
@@ -49,7 +49,8 @@ const allHold = {
 
 const leaves: Beat = {
   when: { kind: 'send', node: 'D', type: 'SYNC', data: { phase: 1 } },
-  text: 'D is leaving. It stops and reports the last job that it has run, job {data.current_job}.',
+  text: prose`D is leaving, so it stops and reports the last job that it has run, job
+    {data.current_job}.`,
   label: 'D stops, and will leave',
 };
 
@@ -149,14 +150,14 @@ export const lesson: Lesson = {
         leaves,
         {
           when: cut,
-          text: prose`The new list starts at the slowest member’s position, job {value}. No member
-            has to catch up.`,
+          text: prose`The new list starts at the slowest member’s position, job {value}, so no
+            member has to catch up.`,
           label: 'Restart from slowest member',
           messages: [{ ...replyArrives(1), peer: 'B' }],
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`D had already run {request}. But D has left, and the new list assigns the job
+          text: prose`D had already run {request}, but D has left, and the new list assigns the job
             to {node}.`,
           label: 'A reruns a job that D ran',
           looksBeyond: true,
@@ -175,14 +176,14 @@ export const lesson: Lesson = {
         leaves,
         {
           when: cut,
-          text: prose`The new list starts at the fastest member’s position, job {value}. B and C
+          text: prose`The new list starts at the fastest member’s position, job {value}, so B and C
             must finish their jobs up to there while A stays stopped.`,
           label: 'Restart from fastest member',
           looksBeyond: true,
         },
         {
           when: { ...RESUMES, node: 'A' },
-          text: 'The Master believes that all have caught up. A resumes, with some of D’s jobs.',
+          text: 'The Master believes that all have caught up, so A resumes, with some of D’s jobs.',
           label: 'A resumes',
           looksBeyond: true,
         },
@@ -205,8 +206,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'handed-in-once-run-twice' },
-          text: prose`Both requests were accepted, and each got a number. The same job has therefore
-            run twice.`,
+          text: 'Both requests were accepted and each got a number, so the same job has run twice.',
           label: 'One job runs twice',
           looksBeyond: true,
         },
@@ -241,25 +241,25 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'A', type: 'ClientReply', data: { status: 'OK' } },
-          text: 'A has run a job. The Raft servers reply once the result is in their log.',
+          text: 'A has run a job, and the Raft servers reply once the result is in their log.',
           label: 'A’s result is in Raft’s log',
         },
         {
           when: { kind: 'partition' },
-          text: prose`A has just run a job. The result is in flight when a partition cuts A off.`,
+          text: 'A has just run a job, and the result is in flight when a partition cuts A off.',
           label: 'A is cut off',
           looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'noticed', data: { value: 'A' } },
-          text: prose`The Master drops A. All of A’s jobs without a recorded result go to B and C.`,
+          text: 'The Master drops A, and all of A’s jobs without a recorded result go to B and C.',
           label: 'Master drops A',
           looksBeyond: true,
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`{node} has therefore run {request} again. When A reconnects and sends its own
-            result, that result is rejected, because the job already has one.`,
+          text: prose`{node} has therefore run {request} again, so A’s own result is rejected when A
+            reconnects and sends it.`,
           label: 'A’s job runs again',
           looksBeyond: true,
         },

@@ -115,14 +115,14 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'member-stands-for-ever' },
-          text: prose`A stays stopped. The Master waits for A’s reply and does not resend its
+          text: prose`A stays stopped, and the Master waits for A’s reply without resending its
             message, so neither makes progress.`,
           label: 'A stays stopped forever',
           looksBeyond: true,
         },
         {
           when: { ...replyArrives(3), nth: 3, after: loss },
-          text: 'B, C and D have resumed and replied. The fourth reply never comes.',
+          text: 'B, C and D have resumed and replied, but A’s reply never comes.',
           label: 'Waits forever for A’s ack',
           looksBeyond: true,
         },
@@ -152,7 +152,7 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'master-believes-all-is-well' },
-          text: prose`The Master has finished. If it had read the replies, it would have seen that
+          text: prose`The Master has finished without reading the replies, so it does not see that
             one of the four is missing.`,
           label: 'Master thinks all is well',
           looksBeyond: true,
@@ -171,7 +171,7 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { ...released, peer: 'A', after: loss },
-          text: prose`A has not replied. After 100 ms, the Master resends *resume*.`,
+          text: 'A has not replied after 100 ms, so the Master resends *resume*.',
           label: 'Master resends “resume”',
         },
         {

@@ -26,8 +26,8 @@ const crashes: Beat = { when: CRASH, text: 'The Master crashes.', label: 'Master
 
 const partitioned: Beat = {
   when: PARTITION,
-  text: prose`A partition separates the Master from its standby. The members can reach both. No
-    process has crashed.`,
+  text: prose`A partition separates the Master from its standby, but both keep running and the
+    members can reach both.`,
   label: 'Standby cut off from Master',
   looksBeyond: true,
 };
@@ -155,8 +155,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
-          text: prose`The standby has not heard from the Master for 300 ms. The standby takes over
-            and repeats the resize to be safe.`,
+          text: prose`The standby has not heard from the Master for 300 ms, so it takes over and
+            repeats the resize to be safe.`,
           label: 'Standby takes over',
           looksBeyond: true,
         },
@@ -179,16 +179,15 @@ export const lesson: Lesson = {
         partitioned,
         {
           when: { violated: 'two-masters' },
-          text: prose`The standby has not heard from the Master for 300 ms. The standby takes over
+          text: prose`The standby has not heard from the Master for 300 ms, so it takes over
             although the Master is alive.`,
           label: 'Takes over: two Masters',
           looksBeyond: true,
         },
         {
           when: { violated: 'sync_to-below-done' },
-          text: prose`Both Masters asked the members for their progress. One Master told the members
-            to resume, and they ran more jobs. The other Master now assigns some of those jobs
-            again.`,
+          text: prose`Both Masters asked for the members’ progress, but the members have since
+            resumed and run more jobs, so {node} assigns some of those jobs again.`,
           label: 'Finished jobs are reassigned',
           looksBeyond: true,
         },
@@ -207,8 +206,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
-          text: prose`The Raft servers have not heard from the Master either. They let the standby
-            take over and return the recorded decisions.`,
+          text: prose`The Raft servers have not heard from the Master either, so they let the
+            standby take over and return the recorded decisions.`,
           label: 'Raft lets standby take over',
           looksBeyond: true,
         },
@@ -231,8 +230,8 @@ export const lesson: Lesson = {
         partitioned,
         {
           when: { kind: 'send', node: 'Deputy', type: 'ClientRequest', after: PARTITION },
-          text: prose`The standby tries to take over. The Raft servers reject the takeover, because
-            the Master is still in contact with them.`,
+          text: prose`The standby tries to take over, but the Raft servers reject that because the
+            Master is still in contact with them.`,
           label: 'Raft rejects the takeover',
           messages: [
             {

@@ -20,7 +20,7 @@ const OTHERS: readonly string[] = ['B', 'C', 'D'];
 
 const crashes: Beat = {
   when: CRASH,
-  text: 'A crashes. Its connection is reset, but the Master’s socket does not report that.',
+  text: 'A crashes and its connection is reset, but the Master’s socket does not report that.',
   label: 'A crashes, unnoticed',
   looksBeyond: true,
 };
@@ -29,8 +29,8 @@ const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, 
 
 const dropped: Beat = {
   when: noticed,
-  text: prose`A has missed several health checks. The Master drops A and starts a new round without
-    A.`,
+  text: prose`A has missed several health checks, so the Master drops A and starts a new round
+    without it.`,
   label: 'Master drops A',
   messages: syncsTo(OTHERS, 1, noticed),
 };
@@ -43,8 +43,7 @@ const resumes: Beat = {
     data: { value: 'is at work' },
     after: noticed,
   },
-  text: prose`The others resume and take over A’s jobs. Jobs with a recorded result are not run
-    again.`,
+  text: 'The others resume and take over those of A’s jobs that have no recorded result.',
   label: 'B, C and D resume without A',
   messages: [...syncsTo(OTHERS, 2, noticed), ...syncsTo(OTHERS, 3, noticed)],
   looksBeyond: true,
@@ -161,7 +160,7 @@ export const lesson: Lesson = {
         {
           when: { ...replyArrives(1), peer: 'C', after: CRASH },
           unless: { ...replyArrives(1), peer: 'A' },
-          text: 'C’s reply arrives. A’s never will, and the Master has no timeout.',
+          text: 'C’s reply arrives, but A’s never will, and the Master has no timeout.',
           label: 'Waits forever for A’s reply',
           looksBeyond: true,
         },
@@ -200,8 +199,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'living-member-dropped' },
-          text: prose`{value} is alive. It is running a long job and would have replied afterwards.
-            The Master drops it, stops all the others, and reassigns its jobs.`,
+          text: prose`{value} is only busy with a long job and would have replied afterwards, but
+            the Master drops it, stops all the others and reassigns its jobs.`,
           label: 'Busy {value} is dropped',
           looksBeyond: true,
         },

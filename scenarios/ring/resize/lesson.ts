@@ -188,8 +188,8 @@ export const lesson: Lesson = {
         ...loses,
         {
           when: { violated: 'master-believes-all-is-well' },
-          text: prose`The Master does not wait for replies to SYNC 3. It believes that the ring is
-            running, but A stays stopped with its jobs.`,
+          text: prose`The Master does not wait for replies to SYNC 3, so it believes that the ring
+            is running while A stays stopped with its jobs.`,
           label: 'Master thinks all is well',
           looksBeyond: true,
         },
@@ -224,15 +224,15 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'two-member-lists-at-work' },
-          text: prose`{node} resumes with the list {resource}, but another member is at work with a
-            different list. One member never got the new list.`,
+          text: prose`{node} resumes with the list {resource} while a different list is also in use,
+            because the new list did not reach every member.`,
           label: 'Two lists are in use',
           looksBeyond: true,
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`A’s list assigns {request} to A, and the others’ list assigns it to D. Both
-            have run it.`,
+          text: prose`A and D have both run {request}, because A’s list assigns it to A and the
+            others’ list assigns it to D.`,
           label: 'A and D ran the same job',
           looksBeyond: true,
         },
@@ -262,7 +262,7 @@ export const lesson: Lesson = {
         ...loses,
         {
           when: { violated: 'member-stands-for-ever' },
-          text: '{node} also waits forever. But B and C never stopped and are unaffected.',
+          text: '{node} also waits forever, but B and C never stopped and are unaffected.',
           label: 'Never told to resume',
           looksBeyond: true,
         },
@@ -283,8 +283,8 @@ export const lesson: Lesson = {
         ...resends,
         {
           when: { ...RESUMES, node: 'A' },
-          text: prose`A has the new list and resumes. If A missed a message, the Master resent that
-            message with this round’s number.`,
+          text: prose`A has the new list and resumes, because the Master resends any message that A
+            misses, with this round’s number.`,
           label: 'A resumes with the new list',
         },
         dropped,
@@ -322,8 +322,8 @@ export const lesson: Lesson = {
         cuts,
         {
           when: { violated: 'resumed-meets-unsynchronised' },
-          text: prose`The Master sends SYNC 3 while a member is still catching up. This is harmless,
-            because the member handles SYNC messages one at a time, in order.`,
+          text: prose`The Master sends SYNC 3 before every member has caught up, which is harmless
+            because each handles SYNC messages one at a time, in order.`,
           label: '“Resume” is sent too early',
           looksBeyond: true,
         },
@@ -350,15 +350,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: stopped,
-          text: prose`Only A and D are told to stop. B and C keep working, because their jobs do not
-            move.`,
+          text: prose`Only A and D are told to stop, while B and C keep working because their jobs
+            do not move.`,
           label: 'Only A and D stop',
           looksBeyond: true,
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
-          text: prose`A has reported its progress and resumes. It was stopped for only a few
-            messages.`,
+          text: 'A has reported its progress and resumes, after a stop of only a few messages.',
           label: 'A resumes',
         },
         resumes,

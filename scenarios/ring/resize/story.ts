@@ -5,21 +5,21 @@ import { replyArrives } from '../patterns.ts';
 
 export const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-  text: prose`Phase 1. The Master tells the members to stop. A member has one thread, so it finishes
-    its current job before it reports its progress.`,
+  text: prose`Phase 1: the Master tells the members to stop, and each has only one thread, so it
+    finishes its current job before it reports its progress.`,
   label: 'Master stops all members',
 };
 
 export const cuts: Beat = {
   when: { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } },
-  text: prose`Phase 2. All have replied. The old list applies up to job {value}, the fastest
-    member’s last, and the new list after it. Slower members must catch up first.`,
+  text: prose`Phase 2: all have replied, so the new list applies after job {value}, the fastest
+    member’s last, and slower members must catch up first.`,
   label: 'Master sends the new list',
 };
 
 export const resumes: Beat = {
   when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
-  text: 'Phase 3. All members resume, and D gets some of A’s jobs.',
+  text: 'Phase 3: all members resume, and D gets some of A’s jobs.',
   label: 'D joins; all resume',
   looksBeyond: true,
 };
@@ -69,8 +69,8 @@ export const resends: readonly Beat[] = [1, 2, 3].map((phase) => ({
 
 export const staysStopped: Beat = {
   when: { violated: 'member-stands-for-ever' },
-  text: prose`{node} has stopped and is never told to resume. Members do not poll, and the Master
-    does not resend its messages.`,
+  text: prose`{node} has stopped and is never told to resume, because members do not poll and the
+    Master does not resend its messages.`,
   label: 'Never told to resume',
   looksBeyond: true,
 };
@@ -78,7 +78,7 @@ export const staysStopped: Beat = {
 /** For variants in which the Master waits for all four replies in phase 2. */
 export const waitsForA: Beat = {
   when: { ...replyArrives(2), nth: 3, after: loss(2) },
-  text: 'B, C and D have replied. The Master waits forever for A’s reply.',
+  text: 'B, C and D have replied, but the Master waits forever for A’s reply.',
   label: 'Waits forever for A’s ack',
   looksBeyond: true,
 };
@@ -86,8 +86,8 @@ export const waitsForA: Beat = {
 /** Occurs only if the user crashes a member. */
 export const dropped: Beat = {
   when: { kind: 'fact', type: 'noticed', after: { kind: 'crash' } },
-  text: prose`{value} has not replied for a second. The Master drops {value} and starts a new round.
-    The other members take over its jobs.`,
+  text: prose`{value} has not replied for a second, so the Master drops {value} and starts a new
+    round, in which the others take over its jobs.`,
   label: 'Master drops {value}',
   looksBeyond: true,
 };

@@ -15,7 +15,7 @@ const subscription = { kind: 'deliver', node: 'Master', type: 'SUBSCRIBE' } as c
 
 const subscribes: Beat = {
   when: subscription,
-  text: 'D’s subscription arrives. From now on, D receives the Master’s messages.',
+  text: 'D’s subscription arrives, so from now on D receives the Master’s messages.',
   label: 'D’s subscription arrives',
   looksBeyond: true,
 };
@@ -105,21 +105,20 @@ export const lesson: Lesson = {
         { ...subscribes, unless: begins },
         {
           when: begins,
-          text: 'The Master has slept for half a second. It now tells all members to stop.',
+          text: 'The Master has slept for half a second, and now tells all members to stop.',
           label: '“Stop” goes to subscribers',
         },
         {
           when: { ...subscription, peer: 'D', after: begins },
           unless: { ...begins, peer: 'D' },
-          text: prose`D’s subscription arrives only now. D has missed *stop*, and no one resends
-            it.`,
+          text: 'D’s subscription arrives only now, so D has missed *stop*, and no one resends it.',
           label: 'Too late: D missed “stop”',
           looksBeyond: true,
         },
         {
           when: { violated: 'ring-stopped-for-ever' },
-          text: prose`Three members have stopped. The Master waits for D’s reply, D waits for
-            *stop*, and the others wait for the Master.`,
+          text: prose`The Master waits for D’s reply, D waits for *stop*, and A, B and C have
+            stopped and wait for the Master.`,
           label: 'All wait forever for D',
           looksBeyond: true,
         },
@@ -137,7 +136,7 @@ export const lesson: Lesson = {
         subscribes,
         {
           when: begins,
-          text: 'All four have subscribed. Only now does the Master start.',
+          text: 'Only now that all four have subscribed does the Master start.',
           label: 'Starts with all subscribed',
         },
         {

@@ -27,13 +27,13 @@ const allHold = {
 const halfInstalled: readonly Beat[] = [
   {
     when: { kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 2 } },
-    text: prose`The new list for A is lost. A keeps the old list, and the others get the new one.`,
+    text: 'The new list for A is lost, so A keeps the old list while the others get the new one.',
     label: 'A’s new list is lost',
     looksBeyond: true,
   },
   {
     when: { violated: 'two-member-lists-at-work' },
-    text: 'The Master timed out and told all members to resume. Each uses its own list.',
+    text: 'The Master timed out and told all members to resume, so each uses its own list.',
     label: 'Two lists are in use',
     looksBeyond: true,
   },
@@ -169,8 +169,8 @@ export const lesson: Lesson = {
         },
         {
           when: givesUp,
-          text: prose`After a second, a reply is still missing. The Master aborts the round and
-            tells all members to resume, so that it can retry.`,
+          text: prose`A reply is still missing after a second, so the Master aborts the round and
+            tells all members to resume before it retries.`,
           label: 'Timeout: round aborted',
           messages: syncsTo(['A'], 3, givesUp),
         },
@@ -181,8 +181,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'stopped-before-phase-2' },
-          text: prose`The Master has counted A’s old reply for its new request. With the last
-            reply in, it believes that all members have stopped, but A is working.`,
+          text: prose`The Master has counted A’s old reply for its new request, so it believes that
+            all members have stopped, but A is working.`,
           label: 'A’s old reply counted as new',
           messages: syncsTo(['A'], 1, givesUp),
           looksBeyond: true,
@@ -196,8 +196,8 @@ export const lesson: Lesson = {
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
-          text: prose`{node} runs {request}, which another member has run too. Neither could know
-            about the other.`,
+          text: prose`{node} runs {request} a second time, and cannot know that it has already been
+            run elsewhere.`,
           label: 'The same job runs again',
           looksBeyond: true,
         },
@@ -227,7 +227,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'stopped-before-phase-2' },
           text: prose`The Master has counted four replies and believes that all members have
-            stopped. But two of the replies are from A.`,
+            stopped, but two of the replies are from A.`,
           label: 'A is counted twice',
           looksBeyond: true,
         },
@@ -258,7 +258,8 @@ export const lesson: Lesson = {
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
-          text: 'A’s list assigns {request} to A, and D’s list assigns it to D. Both have run it.',
+          text: prose`A and D have both run {request}, because A’s list assigns it to A and D’s list
+            assigns it to D.`,
           label: 'A and D ran the same job',
           looksBeyond: true,
         },
@@ -276,21 +277,21 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1, epoch: 1 } },
-          text: prose`A has stopped for round 1, in which D joins. This reply takes more than a
+          text: prose`A has stopped for round 1, in which D joins, but its reply takes more than a
             second, so the Master resends its request and A replies again.`,
           label: 'A’s epoch 1 reply is slow',
           looksBeyond: true,
         },
         {
           when: secondRound,
-          text: 'D leaves again, so the Master starts round 2. Its “stop” to A is delayed.',
+          text: 'D leaves again, so the Master starts round 2, but its “stop” to A is delayed.',
           label: 'Master starts epoch 2',
           looksBeyond: true,
         },
         {
           when: { ...replyArrives, data: { phase: 1, epoch: 1 }, after: secondRound },
-          text: prose`A’s old reply arrives and says that A has stopped. It has epoch 1, so the
-            Master does not count it for round 2.`,
+          text: prose`A’s old reply says that A has stopped, but it has epoch 1, so the Master does
+            not count it for round 2.`,
           label: 'Epoch 1 reply is ignored',
         },
         {
@@ -312,8 +313,8 @@ export const lesson: Lesson = {
         numbered,
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 }, nth: 5 },
-          text: prose`The Master resends to members that have not replied, in the same round. A
-            duplicated reply counts once.`,
+          text: prose`In the same round, the Master resends to members that have not replied, and
+            counts a duplicated reply once.`,
           label: 'Master resends, same epoch',
         },
         {

@@ -19,7 +19,7 @@ const crashBeats: readonly Beat[] = [
   },
   {
     when: { violated: 'waits-for-ever' },
-    text: prose`The server crashes, and C’s request is lost. C’s socket has already sent the request
+    text: prose`The server crashes, and C’s request is lost, because C’s socket has already sent it
       and has no copy.`,
     label: 'Crash: C’s request is lost',
     looksBeyond: true,
@@ -138,7 +138,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'D', why: 'ok' },
           unless: reply,
-          text: 'The server is running again, and replies to D. C is still waiting.',
+          text: 'The server is running again and replies to D, but C is still waiting.',
           label: 'D is served; C still waits',
           looksBeyond: true,
         },
@@ -161,15 +161,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'S', type: 'request' },
-          text: prose`C’s \`DEALER\` socket adds no frame in front of a message. The server’s
-            \`REP\` socket expects an empty delimiter frame there, and drops the request without an
-            error.`,
+          text: prose`The server’s \`REP\` socket silently drops C’s request, because it expects an
+            empty delimiter frame, which C’s \`DEALER\` socket does not add.`,
           label: 'No delimiter: S drops it',
         },
         {
           when: { kind: 'end', node: 'D', why: 'ok' },
-          text: prose`D’s \`REQ\` socket adds the empty frame automatically, so D gets a reply. No
-            process crashed in this run.`,
+          text: prose`D’s \`REQ\` socket adds the empty frame automatically, so D gets a reply from
+            a server that never crashed.`,
           label: 'D is served; C still waits',
           looksBeyond: true,
         },
@@ -187,14 +186,14 @@ export const lesson: Lesson = {
         crashes,
         {
           when: retry,
-          text: prose`C has had no reply for 2.5 s. It closes its socket, opens a new one and
+          text: prose`C has had no reply for 2.5 s, so it closes its socket, opens a new one and
             retries.`,
           label: 'C times out and retries',
         },
         {
           when: { kind: 'end', node: 'C', why: 'info' },
-          text: prose`C gives up after three attempts and 7.5 s. It does not know whether its
-            request was executed.`,
+          text: prose`C gives up after three attempts and 7.5 s, without knowing whether its request
+            was executed.`,
           label: 'C gives up',
         },
         answered,
@@ -213,8 +212,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: retry,
-          text: prose`C has had no reply, and retries. It now waits twice as long, plus or minus a
-            random jitter, so that clients that started together do not all retry together.`,
+          text: prose`C has had no reply, so it retries and waits twice as long, with a random
+            jitter that keeps clients from all retrying together.`,
           label: 'C retries, and waits longer',
         },
         answered,

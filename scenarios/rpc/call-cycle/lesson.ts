@@ -10,8 +10,8 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 
 const both: Beat = {
   when: { kind: 'send', type: 'g', nth: 2 },
-  text: prose`Each service has now called the other’s \`g\`. Each has only one thread, which reads
-    no requests while it waits.`,
+  text: prose`A and B have now each called the other’s \`g\`, and each has only one thread, which
+    reads no requests while it waits.`,
   label: 'Both have called, and block',
   looksBeyond: true,
 };
@@ -19,8 +19,8 @@ const both: Beat = {
 function calls(caller: string, callee: string): Beat {
   return {
     when: { kind: 'send', node: caller, type: 'g' },
-    text: prose`${caller} calls ${callee}’s \`g\`. ${caller} has only one thread, which reads no
-      requests while it waits.`,
+    text: prose`${caller} calls ${callee}’s \`g\`, and ${caller}’s only thread reads no requests
+      while it waits.`,
     label: `${caller} calls ${callee} and blocks`,
   };
 }
@@ -107,7 +107,8 @@ export const lesson: Lesson = {
         calls('B', 'A'),
         {
           when: { violated: 'deadlock' },
-          text: 'Each waits for the other’s reply. Neither will read the other’s request.',
+          text: prose`A and B each wait for the other’s reply, and neither will read the other’s
+            request.`,
           label: 'Each waits for the other',
           looksBeyond: true,
         },
@@ -132,14 +133,14 @@ export const lesson: Lesson = {
         both,
         {
           when: { violated: 'client-gives-up' },
-          text: prose`After 7.5 s {node} gives up. Only now does it read the other’s requests: three
-            copies of the same one.`,
+          text: prose`After 7.5 s {node} gives up, and only now reads the three copies of the
+            request that it kept waiting.`,
           label: 'Gives up after 7.5 s',
           looksBeyond: true,
         },
         {
           when: { violated: 'gives-up-again' },
-          text: 'Both have retried, and have blocked each other again.',
+          text: 'A and B have both retried, and have blocked each other again.',
           label: 'Blocked again: gives up',
           looksBeyond: true,
         },
@@ -161,13 +162,13 @@ export const lesson: Lesson = {
       story: [
         {
           ...both,
-          text: 'Each service has now called the other’s `g`.',
+          text: 'A and B have now each called the other’s `g`.',
           label: 'Both have called',
           looksBeyond: true,
         },
         {
           when: { kind: 'send', type: 'answer' },
-          text: '{node} reads {peer}’s request and replies. It can do that even while it waits.',
+          text: '{node} reads {peer}’s request and replies, which it can do even while it waits.',
           label: 'Replies while it waits',
         },
         finished,

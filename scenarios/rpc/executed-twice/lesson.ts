@@ -21,13 +21,13 @@ const always = {
 const silence: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'S', after: { kind: 'fact', type: 'executed' } },
-    text: 'The server crashes. The work that it has already done is not undone.',
+    text: 'The server crashes, but the work that it has already done is not undone.',
     label: 'S crashes after the work',
   },
   {
     when: { kind: 'timerFired', node: 'C', type: 'patience' },
-    text: prose`C has had no reply for 2.5 s. It cannot tell whether a message was lost, the server
-      crashed, or the server is just slow. It retries with the same request number.`,
+    text: prose`After 2.5 s without a reply, C retries with the same request number. It cannot tell
+      a lost message from a crashed or slow server.`,
     label: 'C times out and retries',
   },
 ];
@@ -193,14 +193,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'S' },
-          text: prose`The server crashes. Its disk records which requests it had started, but not
-            whether they finished.`,
+          text: prose`The server crashes, and its disk records which requests it had started, but
+            not whether they finished.`,
           label: 'S crashes; key is on disk',
         },
         {
           when: { kind: 'end', node: 'C', why: 'info' },
-          text: prose`C has retried. The server recognises the request and will not execute it a
-            second time. So C never learns whether the request was executed.`,
+          text: prose`The server recognises C’s retry and will not execute it a second time, so C
+            never learns whether the request was executed.`,
           label: 'C never learns the outcome',
           looksBeyond: true,
         },
@@ -218,14 +218,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'open', node: 'S' },
-          text: prose`The server starts a thread for C’s request. The key is stored only with the
-            result.`,
+          text: prose`The server starts a thread for C’s request, but will store the key only with
+            the result.`,
           label: 'A thread starts the work',
         },
         {
           when: { kind: 'timerFired', node: 'C', type: 'patience' },
-          text: prose`The work takes longer than C’s timeout. C retries, and another thread looks up
-            the key, which is not there yet.`,
+          text: prose`The work takes longer than C’s timeout, so C retries, and a second thread
+            looks up the key, which is not there yet.`,
           label: 'C retries; no key yet',
           looksBeyond: true,
         },

@@ -116,8 +116,8 @@ export const lesson: Lesson = {
         },
         {
           when: longRequest,
-          text: prose`The server receives A’s request and starts working. Its only thread accepts no
-            other request until it finishes.`,
+          text: prose`The server starts working on A’s request, and its only thread accepts no other
+            request until it finishes.`,
           label: 'S’s only thread works for A',
         },
         {
@@ -128,14 +128,14 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`B finally gets its reply. The work for B took 20 ms. For the rest of the time,
-            the server was working for A.`,
+          text: prose`B finally gets its reply, which took 20 ms of work, because the server spent
+            the rest of the time working for A.`,
           label: 'Late reply for 20 ms of work',
         },
         {
           when: { kind: 'end', node: 'A' },
           unless: { kind: 'deliver', node: 'S', peer: 'B', type: 'request', after: longRequest },
-          text: 'A gets its reply. No request arrived while the server was working on A’s.',
+          text: 'A gets its reply, and no request arrived while the server was working on A’s.',
           label: 'A’s request delayed no one',
           looksBeyond: true,
         },
@@ -158,8 +158,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`It was the turn of the worker with A’s request again. So B’s request went
-            there and had to wait, whether or not another worker was idle.`,
+          text: prose`B’s request had to wait behind A’s, because it was that worker’s turn again,
+            whether or not a different one was idle.`,
           label: 'B waited behind A’s request',
         },
       ],
@@ -176,8 +176,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: longRequest,
-          text: prose`A’s request goes to the first worker on S’s list of idle workers. That worker
-            stays off the list until it has replied.`,
+          text: prose`A’s request goes to the first worker on S’s list of idle workers, which stays
+            off the list until it has replied.`,
           label: 'A’s request takes a worker',
         },
         {
@@ -189,7 +189,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'B', nth: 4 },
-          text: 'B has all its replies. Each of its requests went to an idle worker.',
+          text: 'B has all its replies, because each of its requests went to an idle worker.',
           label: 'B never waited for A',
           looksBeyond: true,
         },
@@ -205,7 +205,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'open', node: 'S', after: longRequest },
-          text: 'A’s request gets its own thread. The server keeps listening.',
+          text: 'A’s request gets its own thread, and the server keeps listening.',
           label: 'A’s request gets a thread',
         },
         {
@@ -233,8 +233,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'answer-for-another' },
-          text: prose`Two threads wrote to the socket at once. ZeroMQ took one thread’s result for
-            the next frame of the other’s message, and sent it to {node}, the wrong client.`,
+          text: prose`Two threads wrote to the socket at once, so ZeroMQ joined their frames and
+            sent {body.client}’s result to {node}, the wrong client.`,
           label: 'Gets another client’s reply',
           looksBeyond: true,
         },

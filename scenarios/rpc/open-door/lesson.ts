@@ -21,7 +21,8 @@ const executes: Beat = {
 
 const answered: Beat = {
   when: { violated: 'stranger-is-served' },
-  text: 'The stranger gets a reply, just as FlowAPI does. The server did not check who sent the request.',
+  text: prose`The stranger gets a reply just as FlowAPI does, because the server did not check who
+    sent the request.`,
   label: 'Stranger gets a reply',
   looksBeyond: true,
 };
@@ -122,8 +123,8 @@ export const lesson: Lesson = {
         calls,
         {
           when: { violated: 'stranger-is-served' },
-          text: prose`The stranger has generated its own key, and knows the server’s public key.
-            That is enough.`,
+          text: prose`The stranger needs only a key that it has generated itself and the server’s
+            public key.`,
           label: 'Any client key is accepted',
         },
       ],
@@ -143,7 +144,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'FlowMachine', type: 'zmtp.error' },
-          text: 'The stranger’s key is not on the list. Its request is never sent.',
+          text: 'The stranger’s key is not on the list, so its request is never sent.',
           label: 'Stranger’s key is not listed',
           looksBeyond: true,
         },
@@ -169,14 +170,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'FlowMachine', type: 'zmtp.error' },
-          text: prose`A second FlowAPI was configured with one wrong character in the server’s key.
-            Its connection is refused, and its socket keeps retrying.`,
+          text: prose`FlowAPI 2 has one wrong character in the server’s key, so its connection is
+            refused, and its socket keeps retrying.`,
           label: 'Wrong server key: refused',
           looksBeyond: true,
         },
         {
           when: { violated: 'waits-for-ever' },
-          text: 'Its program gets no error. It waits, just as it would for a dead server.',
+          text: 'FlowAPI 2’s program gets no error and waits, just as it would for a dead server.',
           label: 'No error: waits forever',
           looksBeyond: true,
         },

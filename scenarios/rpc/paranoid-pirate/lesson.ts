@@ -28,28 +28,28 @@ const allHold = {
 const silence: readonly Beat[] = [
   {
     when: queueCrash,
-    text: 'The queue crashes. Both workers were on its list.',
+    text: 'The queue crashes while both workers are on its list.',
     label: 'Queue crashes',
     looksBeyond: true,
   },
   {
     when: { kind: 'step', enters: 'asleep', after: queueCrash },
-    text: prose`{node} has received nothing for three seconds. It declares the queue dead, and
-      sleeps for a second before it tries again. Its old socket stays open.`,
+    text: prose`After three silent seconds, {node} declares the queue dead and sleeps for a second
+      before it tries again, but its old socket stays open.`,
     label: '{node} gives up on the queue',
   },
   {
     when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT', after: queueRestart },
-    text: prose`The queue restarts with an empty list. {peer}’s socket has reconnected by itself,
-      and a heartbeat arrives. So the queue adds that socket to its list.`,
+    text: prose`The queue restarts with an empty list, and adds {peer}’s socket, which has
+      reconnected by itself and delivers a heartbeat.`,
     label: 'Old socket is listed again',
   },
 ];
 
 const slowWorker: Beat = {
   when: { kind: 'timerFired', type: 'patience' },
-  text: prose`{node} has had no reply for 2.5 s. It opens a new socket and retries. Its worker is
-    slow, not dead.`,
+  text: prose`{node} has had no reply for 2.5 s and retries on a new socket, but its worker is slow,
+    not dead.`,
   label: '{node} times out and retries',
   looksBeyond: true,
 };
@@ -145,15 +145,14 @@ export const lesson: Lesson = {
         },
         {
           when: queueCrash,
-          text: 'A has its reply, and the queue crashes. Both workers are waiting for a job.',
+          text: 'A has its reply, and the queue crashes while both workers are waiting for a job.',
           label: 'Queue crashes, loses list',
           looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'Q', type: 'request', after: queueRestart },
-          text: prose`The restarted queue gets B’s request, but its list is empty, because the
-            workers registered before the crash. They are connected and idle, and will wait
-            forever.`,
+          text: prose`The restarted queue gets B’s request, but its list is empty: the workers
+            registered before the crash, and will stay idle forever.`,
           label: 'No worker is on the list',
           looksBeyond: true,
         },
@@ -177,8 +176,8 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { violated: 'job-given-to-a-ghost' },
-          text: prose`B’s job goes to an old socket, which has been on the list longest. Its worker
-            has closed it, or will on waking up. The job is never read, and B waits for 2.5 s.`,
+          text: prose`B’s job goes to the oldest socket on the list, which its worker has closed or
+            will close on waking up, so B waits 2.5 s for a job that is never read.`,
           label: 'Job goes to a dead socket',
           looksBeyond: true,
         },
@@ -197,9 +196,8 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { violated: 'job-given-to-a-ghost' },
-          text: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails. But {peer} is
-            asleep, so its socket still exists. On waking up, {peer} will close it and lose the
-            job.`,
+          text: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails, but {peer} is
+            asleep and will close its socket, with the job in it, only on waking up.`,
           label: 'Job goes to sleeping worker',
           looksBeyond: true,
         },
@@ -235,8 +233,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'job-given-to-a-busy-worker' },
-          text: prose`{peer} already has a job, but the queue took its older heartbeat to mean
-            *ready*. A second job now waits behind the first, even if the other worker is idle.`,
+          text: prose`The queue took {peer}’s older heartbeat to mean *ready*, so a second job now
+            waits behind {peer}’s first, even if the other worker is idle.`,
           label: 'Job goes to a busy worker',
           looksBeyond: true,
         },
@@ -255,8 +253,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT' },
-          text: prose`{peer}’s heartbeat only keeps it on the list for longer. A worker is added to
-            the list only by its first message, READY, or by a reply.`,
+          text: prose`{peer}’s heartbeat only keeps it on the list for longer, because only READY or
+            a reply adds a worker to the list.`,
           label: 'Heartbeat only means alive',
         },
       ],
@@ -273,8 +271,8 @@ export const lesson: Lesson = {
         slowWorker,
         {
           when: { violated: 'executed-twice' },
-          text: prose`{node} executes job {request} a second time. The client has closed the socket
-            of its first attempt, so the reply to that socket is dropped.`,
+          text: prose`{node} executes job {request} a second time, and the reply to the first
+            attempt is dropped because the client has closed that socket.`,
           label: 'The job runs a second time',
           looksBeyond: true,
         },
@@ -297,8 +295,8 @@ export const lesson: Lesson = {
             why: 'ok',
             after: { kind: 'timerFired', type: 'patience' },
           },
-          text: prose`The queue recognised {node}’s retry by its client and number, and gave it to
-            no second worker. It forwards the slow worker’s reply to {node}’s new socket.`,
+          text: prose`The queue recognised {node}’s retry and gave it to no second worker, so it now
+            forwards the slow worker’s reply to {node}’s new socket.`,
           label: 'Job ran once; reply arrives',
           looksBeyond: true,
         },

@@ -13,13 +13,13 @@ const always = { 'response-after-reconnect': holds, 'waits-for-ever': holds };
 const outage: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'S' },
-    text: prose`The server crashes. C does not notice, and keeps sending requests.`,
+    text: 'The server crashes, but C does not notice and keeps sending requests.',
     label: 'S crashes',
     looksBeyond: true,
   },
   {
     when: { kind: 'end', node: 'C', why: 'info' },
-    text: 'C has had no reply for 2.5 s. It abandons this request and sends the next one.',
+    text: 'C has had no reply for 2.5 s, so it abandons this request and sends the next one.',
     label: 'C abandons its request',
   },
 ];
@@ -117,8 +117,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'late-reply-taken-for-the-new-one' },
-          text: prose`C gets a reply, but it belongs to an earlier request, number {value.number}. C
-            does not notice.`,
+          text: prose`C gets a reply, and does not notice that it belongs to an earlier request,
+            number {value.number}.`,
           label: 'C takes the old reply as new',
         },
       ],
@@ -136,8 +136,8 @@ export const lesson: Lesson = {
         ...outage,
         {
           when: { kind: 'fact', type: 'executed', after: { kind: 'end', node: 'C', why: 'info' } },
-          text: prose`The server has restarted, and replies. C’s socket accepts only a reply with
-            the number of C’s latest request.`,
+          text: prose`The restarted server replies, but C’s socket accepts only a reply with the
+            number of C’s latest request.`,
           label: 'S replies; C checks number',
         },
         {
@@ -184,8 +184,8 @@ export const lesson: Lesson = {
         ...outage,
         {
           when: { violated: 'sent-after-giving-up' },
-          text: prose`The server has restarted, and receives a request from a socket that C has
-            closed. It will do the work, but no client will read the reply.`,
+          text: prose`The restarted server receives request {body.number} from a socket that C has
+            closed, so it will do work whose reply nobody reads.`,
           label: 'Abandoned request arrives',
           looksBeyond: true,
         },

@@ -25,8 +25,8 @@ const firstRequests: readonly Pattern[] = [1, 2, 3, 4, 5, 6].map((nth) => {
 
 const retries: Beat = {
   when: timeout,
-  text: prose`{node} times out while its request is still at the server. It closes its socket and
-    retries, which adds another request to the queue.`,
+  text: prose`{node} times out while its request is still at the server, so it retries on a new
+    socket and adds another request to the queue.`,
   label: 'Still queued: {node} retries',
   messages: firstRequests,
   looksBeyond: true,
@@ -34,7 +34,9 @@ const retries: Beat = {
 
 const wasted: Beat = {
   when: { kind: 'fact', node: 'S', type: 'dropped', after: timeout },
-  text: 'The server finishes a request whose client has retried. The reply is dropped.',
+  text: prose`The server finishes a request that {reply.body.client} has already retried, so the
+    reply is dropped.`,
+  earlier: { reply: { kind: 'call', type: 'send', node: 'S' } },
   label: 'Too late: reply is dropped',
   looksBeyond: true,
 };
@@ -56,8 +58,8 @@ const storm: readonly Beat[] = [
   },
   {
     when: { violated: 'done-too-late' },
-    text: prose`The server has executed request {request}, which its client had abandoned. The
-      server had no way of knowing.`,
+    text: prose`The server has executed request {request}, and had no way of knowing that its client
+      had abandoned it.`,
     label: 'S runs abandoned requests',
     looksBeyond: true,
   },
@@ -199,8 +201,8 @@ export const lesson: Lesson = {
         retries,
         {
           when: { kind: 'fact', node: 'S', type: 'noticed' },
-          text: prose`Request {about} would finish after its deadline, so the server skips it and
-            notifies the client. This leaves time for requests whose replies are still wanted.`,
+          text: prose`Request {about} would finish after its deadline, so the server skips it,
+            notifies the client, and keeps the time for replies that are still wanted.`,
           label: 'Skips a request: too late',
         },
       ],

@@ -16,7 +16,7 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 
 const restarts: Beat = {
   when: { kind: 'crash', node: 'S' },
-  text: 'Six clients have sent their requests, and the server crashes. It restarts 0.3 s later.',
+  text: 'Six clients have sent their requests, and the server crashes for 0.3 s.',
   label: 'S crashes',
   looksBeyond: true,
 };
@@ -102,14 +102,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', type: 'request', nth: 6 },
-          text: '{node}’s request is the sixth to be sent. {node} has no timeout.',
+          text: '{node} sends the sixth request, and has no timeout.',
           label: 'Calls without a timeout',
           looksBeyond: true,
         },
         restarts,
         {
           when: { violated: 'waits-for-ever' },
-          text: 'The server loses a request that it had received. Its client will wait forever.',
+          text: prose`The server loses a request that it had received, so that request’s client will
+            wait forever.`,
           label: 'A lost call waits forever',
           looksBeyond: true,
         },
@@ -131,7 +132,7 @@ export const lesson: Lesson = {
         restarts,
         {
           when: { violated: 'executed-twice' },
-          text: 'A client had to retry, and its job, {request}, is executed a second time.',
+          text: 'Job {request} is executed a second time, because its client had to retry.',
           label: 'A retried job runs again',
         },
       ],
@@ -153,7 +154,7 @@ export const lesson: Lesson = {
         restarts,
         {
           when: { kind: 'step', type: 'link.down', enters: 'refused' },
-          text: prose`{node} learns immediately that its connection is broken. Its program can
+          text: prose`{node} learns immediately that its connection is broken, so its program can
             decide what to do.`,
           label: '{node} gets an error at once',
         },
@@ -171,19 +172,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'S' },
-          text: '{node}, one of the three servers, crashes. It restarts 0.3 s later.',
+          text: '{node}, one of the three servers, crashes for 0.3 s.',
           label: 'One of three servers crashes',
           looksBeyond: true,
         },
         {
           when: { kind: 'fact', type: 'leads', after: { kind: 'crash' } },
-          text: '{node} is now the leader, in term {term}. Its log contains every committed entry.',
+          text: prose`{node} is now the leader, in term {term}, and its log contains every committed
+            entry.`,
           label: 'A new leader has every entry',
         },
         {
           when: { kind: 'fact', type: 'recalled' },
-          text: prose`A client has retried request {request}. {node} finds it in that client’s
-            session, and uses the stored reply without executing the job again.`,
+          text: prose`{node} finds the retried request {request} in its client’s session, and uses
+            the stored reply without executing the job again.`,
           label: 'Retry gets the stored reply',
         },
       ],

@@ -94,8 +94,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'fooled' },
-          text: prose`A’s swap compares *roadster* with *roadster* and succeeds. A has bought a car
-            that it never saw.`,
+          text: prose`A’s swap compares *roadster* with *roadster* and succeeds, so A has bought a
+            car that it never saw.`,
           label: 'A’s CAS misses both changes',
           looksBeyond: true,
         },

@@ -124,8 +124,9 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'program-order' },
-          text: prose`An earlier price arrives after a later one and overwrites it. The server
-            executes calls in order of arrival and acknowledges both.`,
+          text: prose`The earlier price {call.content} arrives after a later one and overwrites it,
+            because the server executes calls in order of arrival.`,
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'Older price overwrites newer',
         },
         {
@@ -147,8 +148,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: second,
-          text: prose`A writes 502 without waiting. 502 follows 501 on the same connection, which
-            keeps their order.`,
+          text: prose`A writes 502 without waiting, but on the same connection as 501, which keeps
+            their order.`,
           label: '502 follows 501 in order',
         },
         {
@@ -187,7 +188,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'committed', data: { value: '602' } },
-          text: prose`B writes 602 after its own 601. Where 602 falls among A’s prices is random.`,
+          text: 'B writes 602 after its own 601, but where 602 falls among A’s prices is random.',
           label: 'B’s 602 follows its 601',
         },
         {

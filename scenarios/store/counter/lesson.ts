@@ -26,7 +26,7 @@ function retryBeat(node: string): Beat {
   const swap = { kind: 'end', node, type: 'compare_and_swap' } as const;
   return {
     when: { ...swap, why: 'ok', after: { ...swap, why: 'fail' } },
-    text: `${node} retries with the returned value and succeeds. Its increment is not lost.`,
+    text: `${node} retries with the returned value and succeeds, so its increment is not lost.`,
     label: `${node} retries and succeeds`,
   };
 }
@@ -121,7 +121,9 @@ export const lesson: Lesson = {
         })),
         {
           when: { kind: 'fact', type: 'committed', data: { value: '11' }, nth: 2 },
-          text: 'A second write of 11 overwrites the first and succeeds. One increment is lost.',
+          text: prose`{call.peer}’s write of 11 overwrites the first 11 and succeeds, so one
+            increment is lost.`,
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: '11 again, instead of 12',
         },
       ],
@@ -146,8 +148,8 @@ export const lesson: Lesson = {
         ...bothRead,
         {
           when: { kind: 'fact', type: 'noticed' },
-          text: prose`\`get_update\` returns the value it replaced, {value}, but {node} had read 10.
-            The other client’s increment is lost, and {node} can detect the loss.`,
+          text: prose`{node} had read 10, but \`get_update\` says that it replaced {value}, so
+            {node} can detect that it has overwritten an increment.`,
           label: 'Replaced 11, but had read 10',
         },
       ],
@@ -172,8 +174,8 @@ export const lesson: Lesson = {
         ...bothRead,
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: prose`{node}’s swap is rejected, because the counter has changed. The reply says it
-            is {value}.`,
+          text: prose`{node}’s swap is rejected, and the reply says that the counter has changed to
+            {value}.`,
           label: 'The late CAS is rejected',
         },
         ...['A', 'B'].map(retryBeat),

@@ -123,8 +123,8 @@ export const lesson: Lesson = {
         ...booked,
         ...forEachClient((client, other) => ({
           when: { ...hasSeat(client), after: hasSeat(other) },
-          text: prose`${client} also books, relying on its earlier read. It gets ok too, because
-            \`update\` always succeeds. The seat is booked twice, and ${other} is not notified.`,
+          text: prose`${client} also books, relying on its earlier read, and \`update\` always
+            succeeds. The seat is booked twice, and ${other} is not notified.`,
           label: `${client} books the same seat`,
           looksBeyond: true,
         })),
@@ -163,8 +163,8 @@ export const lesson: Lesson = {
         ...booked,
         ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'compare_and_swap', why: 'fail' },
-          text: prose`${client}’s swap is rejected because the seat is no longer free. The reply
-            says who has the seat.`,
+          text: prose`${client}’s swap is rejected because the seat is no longer free, and the reply
+            says who has it.`,
           label: `${client}’s CAS is rejected`,
         })),
       ],
@@ -194,8 +194,8 @@ export const lesson: Lesson = {
         })),
         {
           when: { violated: 'refused-by-own-booking' },
-          text: prose`{node}, which booked the seat, retries, and the store replies that the seat is
-            taken. If the other client got the same reply, the seat stays empty.`,
+          text: prose`{node}, which booked the seat, retries and is told that the seat is taken. If
+            its rival got the same reply, the seat stays empty.`,
           label: 'Rejected by its own booking',
           looksBeyond: true,
         },

@@ -24,20 +24,21 @@ function timeoutBeats(type: 'put' | 'update'): readonly Beat[] {
   return [
     {
       when: { kind: 'lose', node: 'server', type },
-      text: `The connection breaks while A’s \`${type}\` is in flight. The store never receives it.`,
+      text: prose`The connection breaks while A’s \`${type}\` is in flight, so the store never
+        receives it.`,
       label: `A’s ${type} is lost`,
       looksBeyond: true,
     },
     {
       when: { kind: 'lose', node: 'A', type: 'reply' },
-      text: prose`The connection breaks while the reply is in flight. The store has already executed
+      text: prose`The connection breaks while the reply is in flight, after the store has executed
         the call.`,
       label: 'Done, but the reply is lost',
       looksBeyond: true,
     },
     {
       when: gaveUp,
-      text: 'A times out. It cannot tell whether the call was executed.',
+      text: 'A times out, and cannot tell whether the call was executed.',
       label: 'A times out: outcome unknown',
     },
   ];
@@ -135,14 +136,15 @@ export const lesson: Lesson = {
         ...timeoutBeats('put'),
         {
           when: { violated: 'told-exists-by-own-put' },
-          text: prose`A retries its \`put\`, which is rejected because the key exists. A concludes
-            that another client has the car, but the car is A’s.`,
+          text: prose`A’s retried \`put\` is rejected because the key exists, so A concludes that B
+            has the car, which is in fact A’s.`,
           label: 'A’s own put blocks its retry',
         },
         ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'put', why: 'ok' },
           unless: { kind: 'lose' },
-          text: `${client}’s \`put\` arrives first and creates the entry. The car is ${client}’s.`,
+          text: prose`${client}’s \`put\` arrives first and creates the entry, so the car is
+            ${client}’s.`,
           label: `${client} gets the car`,
         })),
         ...forEachClient((client, other) => ({
@@ -199,8 +201,8 @@ export const lesson: Lesson = {
         ...timeoutBeats('update'),
         {
           when: { violated: 'retry-undoes-another' },
-          text: prose`A’s \`update\` is executed a second time. B changed the entry in between. B’s
-            *sedan* is overwritten, and B is not notified.`,
+          text: prose`A’s \`update\` is executed a second time and overwrites the *sedan* that B
+            wrote in between, but B is not notified.`,
           label: 'A’s retry undoes B’s write',
           looksBeyond: true,
         },

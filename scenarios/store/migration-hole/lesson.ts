@@ -21,7 +21,7 @@ const writtenOnN3 = { kind: 'fact', node: 'N3', type: 'committed' } as const;
 
 const joins: Beat = {
   when: { kind: 'step', node: 'N3', enters: 'migrating' },
-  text: prose`N3 has joined the store. It now owns \`car\`, and lookups of \`car\` lead to N3.`,
+  text: 'N3 has joined the store and now owns `car`, so lookups of `car` lead to N3.',
   label: 'N3 joins and now owns car',
   looksBeyond: true,
 };
@@ -29,13 +29,13 @@ const joins: Beat = {
 const copies: readonly Beat[] = [
   {
     when: { kind: 'step', node: 'N3', enters: 'copying' },
-    text: 'N3 fetches its entries before it joins. Until then N1 keeps serving them.',
+    text: 'N3 fetches its entries before it joins, while N1 keeps serving them.',
     label: 'N3 copies before it joins',
     looksBeyond: true,
   },
   {
     when: { kind: 'fact', node: 'N1', type: 'committed', after: carArrives },
-    text: 'N1 executes a write after N3 has copied `car`. N3’s copy is now stale.',
+    text: 'N1 executes a write after N3 has copied `car`, so N3’s copy is now stale.',
     label: 'N3’s copy is now stale',
     looksBeyond: true,
   },
@@ -43,7 +43,7 @@ const copies: readonly Beat[] = [
 
 const retries: Beat = {
   when: { kind: 'deliver', type: 'reply', data: { error: 'try_again' } },
-  text: prose`{peer} replies \`try_again\` because it cannot yet know whether \`car\` exists. {node}
+  text: prose`{peer} cannot yet know whether \`car\` exists, so it replies \`try_again\`, and {node}
     has to retry a little later.`,
   label: 'N3 cannot answer yet',
 };
@@ -156,15 +156,15 @@ export const lesson: Lesson = {
         joins,
         {
           when: { violated: 'present-entry-not-found' },
-          text: prose`N3 is the right node to ask, but it replies “not found”. \`car\` is still on
-            N1, because entries are sent one by one and \`car\` is the last.`,
+          text: prose`N3 is the right node to ask, but it tells {node} “not found”, because N1 sends
+            its entries one by one and \`car\` is the last.`,
           label: 'N3 does not have car yet',
           looksBeyond: true,
         },
         {
           when: { violated: 'never-two-successful-puts' },
-          text: prose`B’s put of \`car\` succeeds because N3 does not have the entry yet. Two nodes
-            now each have a \`car\`.`,
+          text: prose`B’s put of \`car\` succeeds because N3 does not have the entry yet, so N1 and
+            N3 now each have a \`car\`.`,
           label: 'B creates a second car',
           looksBeyond: true,
         },
@@ -182,8 +182,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'acknowledged-update-lost' },
-          text: prose`{node} reads the old value, *{value}*. A newer write was acknowledged and has
-            been lost.`,
+          text: prose`{node} reads the old value, *{value}*, so a newer, acknowledged write has been
+            lost.`,
           label: 'The newer write is lost',
           looksBeyond: true,
         },
@@ -207,7 +207,7 @@ export const lesson: Lesson = {
         joins,
         {
           when: { violated: 'acknowledged-update-lost' },
-          text: prose`N3 replies with its stale copy. N1 had the new value, but deleted it when N3
+          text: prose`N3 replies with its stale copy, because N1 deleted the new value when N3
             confirmed receipt of \`car\`.`,
           label: 'N3 serves its stale copy',
         },

@@ -27,22 +27,23 @@ const repaired = { ...repair, kind: 'deliver', node: 'N3', peer: 'N2' } as const
 
 const written: Beat = {
   when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
-  text: 'A’s update is acknowledged. `car` is now a *sedan*.',
+  text: 'A’s update is acknowledged, and `car` is now a *sedan*.',
   label: 'A’s write is acknowledged',
   messages: [updateCopy],
 };
 
 const gone: Beat = {
   when: { violated: 'present-entry-not-found' },
-  text: prose`A is told that \`car\` does not exist. The ring has repaired itself and A asked the
-    right node, but that node has no copy of \`car\`.`,
+  text: prose`A is told that \`car\` does not exist: the ring has repaired itself, but the new
+    owner, {reply.peer}, has no copy.`,
+  earlier: { reply: { kind: 'deliver', type: 'reply', node: 'A' } },
   label: 'The acknowledged car is gone',
   looksBeyond: true,
 };
 
 const survives: Beat = {
   when: { kind: 'end', node: 'A', type: 'get', why: 'ok' },
-  text: 'A reads *sedan*. Two nodes have crashed, and nothing is lost.',
+  text: 'A reads *sedan*, so nothing is lost although two nodes have crashed.',
   label: 'A still reads sedan',
   looksBeyond: true,
 };
@@ -134,13 +135,13 @@ export const lesson: Lesson = {
         written,
         {
           when: firstCrash,
-          text: 'N1 crashes. It owned `car`, and the only other copy is on its successor, N2.',
+          text: 'N1, the owner of `car`, crashes, and the only other copy is on its successor, N2.',
           label: 'N1 crashes: one copy is left',
           looksBeyond: true,
         },
         {
           when: repairSent,
-          text: 'N2 has detected the crash and taken over. It now sends N3 a copy of `car`.',
+          text: 'N2 has detected the crash and taken over, so it sends N3 a copy of `car`.',
           label: 'N2 starts to copy car to N3',
           messages: [repairSent],
         },
@@ -206,7 +207,7 @@ export const lesson: Lesson = {
         { when: firstCrash, text: 'N1 crashes.', label: 'N1 crashes' },
         {
           when: secondCrash,
-          text: 'N2 also crashes. N3 and N4 still have `car`.',
+          text: 'N2 also crashes, but N3 and N4 still have `car`.',
           label: 'N2 crashes: two copies left',
           looksBeyond: true,
         },
@@ -223,21 +224,21 @@ export const lesson: Lesson = {
       story: [
         {
           when: secondCrash,
-          text: 'N2, which has the replica, crashes. The other nodes have not noticed yet.',
+          text: 'N2, which has the replica, crashes, and the other nodes have not noticed yet.',
           label: 'The replica, N2, crashes',
           looksBeyond: true,
         },
         {
           when: { kind: 'fact', node: 'N1', type: 'committed' },
-          text: prose`N1 applies the update and sends a copy to N2. N2 does not reply, so A has to
-            wait.`,
+          text: prose`N1 applies the update and sends a copy to N2, which does not reply, so A has
+            to wait.`,
           label: 'N1 waits for N2’s copy',
           messages: [updateCopy],
           looksBeyond: true,
         },
         {
           when: { kind: 'deliver', node: 'N3', peer: 'N1', type: 'replicate', after: secondCrash },
-          text: 'N1 has given up on N2. N3 is next in the ring and gets the copy.',
+          text: 'N1 has given up on N2, so N3, which is next in the ring, gets the copy.',
           label: 'N3 gets the copy instead',
         },
         {

@@ -43,8 +43,9 @@ function firstListBeat(client: string, other: string): Beat {
 function secondListBeat(client: string, other: string): Beat {
   return {
     when: { ...writesOwnPrice(client), after: writesOwnPrice(other) },
-    text: prose`The second list overwrites the first. It has one new price and reverts the other.
-      The write succeeds.`,
+    text: prose`{call.peer}’s list, *{value}*, overwrites the first list and reverts its new price,
+      yet the write succeeds.`,
+    earlier: { call: { kind: 'deliver', node: 'server' } },
     label: `${client} reverts ${other}’s ${getProduct(other)} price`,
   };
 }
@@ -153,8 +154,8 @@ export const lesson: Lesson = {
       story: [
         ...forEachClient((client) => ({
           when: { kind: 'fact', type: 'committed', data: { key: getProduct(client) } },
-          text: prose`${client} writes the price of ${getProduct(client)} without reading first. No
-            other client writes that entry.`,
+          text: prose`${client} writes the price of ${getProduct(client)} without reading first,
+            because no other client writes that entry.`,
           label: `${client} writes only ${getProduct(client)}`,
         })),
         {
@@ -181,8 +182,8 @@ export const lesson: Lesson = {
         })),
         ...forEachClient((client) => ({
           when: { kind: 'fact', type: 'committed', data: { key: getProduct(client), version: 3 } },
-          text: prose`${client} writes the price of ${getProduct(client)} again. It only overwrites its
-            own write.`,
+          text: prose`${client} writes the price of ${getProduct(client)} again, which only
+            overwrites its own write.`,
           label: `${client} rewrites its own price`,
         })),
       ],

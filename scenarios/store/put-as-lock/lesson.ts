@@ -37,14 +37,16 @@ function crashesWithLock(client: string): Pattern {
 const taken = forEachClient((client, other) => ({
   when: holdsLock(client),
   unless: holdsLock(other),
-  text: `${client}’s \`put\` succeeds because the entry did not exist. ${client} holds the lock.`,
+  text: prose`${client}’s \`put\` succeeds because the entry did not exist, so ${client} holds the
+    lock.`,
   label: `${client} takes the lock`,
 }));
 
 const handedOver: readonly Beat[] = [
   {
     when: removed,
-    text: 'The owner finishes and releases the lock.',
+    text: 'The owner, {call.peer}, finishes and releases the lock.',
+    earlier: { call: { kind: 'deliver', node: 'server' } },
     label: 'The owner releases the lock',
   },
   ...forEachClient((client, other) => ({
@@ -58,20 +60,20 @@ const expired: readonly Beat[] = [
   ...taken,
   {
     when: expires,
-    text: prose`The entry expires and the store removes it. The store cannot know whether the owner
-      has crashed or is just slow.`,
+    text: prose`The entry expires and the store removes it, without knowing whether the owner has
+      crashed or is just slow.`,
     label: 'The lock expires',
   },
   ...forEachClient((owner, other) => ({
     when: { ...holdsLock(other), after: { ...expires, after: crashesWithLock(owner) } },
-    text: `${owner} has crashed, and ${other} gets the lock. This is the purpose of the expiry.`,
+    text: `${owner} has crashed, and ${other} gets the lock, which is the purpose of the expiry.`,
     label: `${other} takes over after the crash`,
     looksBeyond: true,
   })),
   {
     when: { violated: 'two-holders' },
-    text: prose`The first owner is still working, so two clients hold the lock now that {node} has
-      it too. Both puts succeeded, and neither client knows about the other.`,
+    text: prose`{node} gets the lock while the first owner is still working, so A and B both hold
+      it, and neither knows.`,
     label: 'Both clients hold the lock',
     looksBeyond: true,
   },
@@ -174,7 +176,7 @@ export const lesson: Lesson = {
         ...forEachClient((owner) => ({
           when: crashesWithLock(owner),
           unless: removed,
-          text: prose`${owner} crashes. The entry remains, because the store treats it like any
+          text: prose`${owner} crashes, and its lock remains because the store treats it like any
             other entry.`,
           label: `${owner} crashes, never unlocks`,
           looksBeyond: true,
@@ -182,7 +184,7 @@ export const lesson: Lesson = {
         ...forEachClient((owner, other) => ({
           when: { kind: 'step', node: other, enters: 'gaveUp', after: crashesWithLock(owner) },
           unless: removed,
-          text: prose`${other} gives up after many attempts. No client is left to remove the
+          text: prose`${other} gives up after many attempts, because no client is left to remove the
             entry.`,
           label: `${other} gives up: still locked`,
           looksBeyond: true,
@@ -202,8 +204,9 @@ export const lesson: Lesson = {
         ...taken,
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
-          text: prose`{node}’s \`put\` fails with \`alias_already_exists\` because the other client
-            holds the lock. {node} has to retry.`,
+          text: prose`{node}’s \`put\` fails with \`alias_already_exists\` because {owner.node}
+            holds the lock, so {node} has to retry.`,
+          earlier: { owner: { kind: 'end', type: 'put', why: 'ok' } },
           label: 'Rejected: the lock is taken',
         },
         ...handedOver,
@@ -226,8 +229,9 @@ export const lesson: Lesson = {
         ...expired,
         {
           when: { violated: 'removed-anothers-lock' },
-          text: prose`The first owner finishes and removes the lock, which now belongs to the other
-            client. A third client could take it.`,
+          text: prose`{call.peer} finishes and removes the lock, which is no longer its own, so a
+            third client could take it.`,
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'Removes the other’s lock',
           looksBeyond: true,
         },
@@ -246,8 +250,8 @@ export const lesson: Lesson = {
         ...expired,
         ...forEachClient((owner) => ({
           when: { kind: 'end', node: owner, type: 'remove_if', why: 'fail', after: expires },
-          text: prose`${owner} finishes. \`remove_if\` does not find ${owner}’s token and removes
-            nothing. ${owner} learns that it lost the lock only after doing its work.`,
+          text: prose`\`remove_if\` does not find ${owner}’s token and removes nothing, so
+            ${owner} learns that it lost the lock only after doing its work.`,
           label: `${owner} learns it lost the lock`,
         })),
       ],
@@ -270,20 +274,21 @@ export const lesson: Lesson = {
       story: [
         {
           when: replyLost,
-          text: 'The reply to {node} is lost. {node} cannot know whether its call was executed.',
+          text: 'The reply to {node} is lost, so {node} cannot know whether its call was executed.',
           label: 'The reply to {node} is lost',
           looksBeyond: true,
         },
         {
           when: { violated: 'refused-by-own-put' },
-          text: prose`{node} got no reply and retries its \`put\`, which is rejected because of its
-            own lock. {node} does not know that it holds the lock.`,
+          text: prose`{node} got no reply and retries its \`put\`, which fails because of a lock
+            that {node} does not know is its own.`,
           label: 'Rejected by its own lock',
         },
         {
           when: { violated: 'removed-anothers-lock' },
-          text: prose`A client that got no reply retries its \`remove\`. The first \`remove\` had
-            succeeded, and the lock now belongs to the other client.`,
+          text: prose`{call.peer} got no reply and retries its \`remove\`, but the first one had
+            succeeded, so the retry removes the next owner’s lock.`,
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'Retry frees the other’s lock',
           looksBeyond: true,
         },
@@ -307,7 +312,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: replyLost,
-          text: 'The reply to {node} is lost. {node} cannot know whether its call was executed.',
+          text: 'The reply to {node} is lost, so {node} cannot know whether its call was executed.',
           label: 'The reply to {node} is lost',
           looksBeyond: true,
         },
@@ -327,8 +332,8 @@ export const lesson: Lesson = {
             why: 'fail',
             after: { ...replyLost, node: client },
           },
-          text: prose`${client} had already released the lock. Its second \`remove_if\` does not
-            remove the other client’s lock.`,
+          text: prose`${client} had already released the lock, and its second \`remove_if\` cannot
+            remove the next owner’s lock.`,
           label: `${client}’s retry removes nothing`,
           looksBeyond: true,
         })),

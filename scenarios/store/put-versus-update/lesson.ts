@@ -20,14 +20,14 @@ function readsOtherValue(a: Write, b: Write): readonly Beat[] {
   return [
     {
       when: { ...reads('A', 'sedan'), after: returns('A', a, 'ok') },
-      text: prose`A reads *sedan*. Its write of *roadster* succeeded, and no reply ever said that it
-        was overwritten.`,
+      text: prose`A reads *sedan*, although its write of *roadster* succeeded and no reply ever said
+        that it was overwritten.`,
       label: 'A reads sedan, not roadster',
     },
     {
       when: { ...reads('B', 'roadster'), after: returns('B', b, 'ok') },
-      text: prose`B reads *roadster*. Its write of *sedan* succeeded, and no reply ever said that it
-        was overwritten.`,
+      text: prose`B reads *roadster*, although its write of *sedan* succeeded and no reply ever said
+        that it was overwritten.`,
       label: 'B reads roadster, not sedan',
     },
   ];
@@ -37,12 +37,14 @@ function readsOtherValue(a: Write, b: Write): readonly Beat[] {
 const replaced: readonly Beat[] = [
   {
     when: { ...committed('sedan'), after: committed('roadster') },
-    text: 'The server executes B’s `update`. It overwrites *roadster*, because *update always succeeds*.',
+    text: prose`The server executes B’s \`update\`, which overwrites *roadster* because *update
+      always succeeds*.`,
     label: 'B overwrites A’s roadster',
   },
   {
     when: { ...committed('roadster'), after: committed('sedan') },
-    text: 'The server executes A’s `update`. It overwrites *sedan*, because *update always succeeds*.',
+    text: prose`The server executes A’s \`update\`, which overwrites *sedan* because *update always
+      succeeds*.`,
     label: 'A overwrites B’s sedan',
   },
 ];
@@ -96,13 +98,13 @@ function mixedVariant({ putter, updater, updated, surprise, ...names }: MixedCon
     story: [
       {
         when: returns(putter, 'put', 'ok'),
-        text: `${putter} is first. Its \`put\` creates the entry and succeeds.`,
+        text: `${putter} is first, so its \`put\` creates the entry and succeeds.`,
         label: `${putter} creates the entry`,
       },
       {
         when: returns(putter, 'put', 'fail'),
         text: prose`The entry exists, so ${putter}’s \`put\` is rejected with
-          \`alias_already_exists\`. ${putter} knows that it was too late.`,
+          \`alias_already_exists\`, and ${putter} knows that it was too late.`,
         label: `${putter}’s put is rejected`,
       },
       {
@@ -208,8 +210,9 @@ export const lesson: Lesson = {
         ...readsOtherValue('update', 'update'),
         {
           when: { kind: 'fact', type: 'read', data: { version: 1 } },
-          text: prose`The first writer’s read arrives before the other write, and finds its own
-            value.`,
+          text: prose`{call.peer}’s read arrives before the second write, and finds {call.peer}’s
+            own value.`,
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'Read before the other write',
         },
       ],
@@ -250,20 +253,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'put', why: 'ok' },
-          text: prose`{node}’s \`put\` is the first, so it creates the entry and succeeds. {node}
-            owns the car.`,
+          text: '{node}’s `put` is the first, so it creates the entry and {node} owns the car.',
           label: '{node}’s put wins',
         },
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
-          text: prose`{node}’s \`put\` is rejected, because the key exists. {node} knows that
-            another \`put\` was first.`,
+          text: prose`{node}’s \`put\` is rejected because the key exists, so {node} knows that it
+            was not first.`,
           label: '{node}’s put is rejected',
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
-          text: prose`{node}’s \`put\` times out after a minute. {node} cannot know whether it was
-            executed.`,
+          text: prose`{node}’s \`put\` times out after a minute, and {node} cannot know whether it
+            was executed.`,
           label: 'Timeout: outcome unknown',
         },
         {
@@ -273,7 +275,7 @@ export const lesson: Lesson = {
         },
         {
           when: { ...reads('A', 'sedan'), after: returns('A', 'put', 'fail') },
-          text: 'A reads *sedan*. It expects that, because its `put` was rejected.',
+          text: 'A reads *sedan*, as it expects, because its `put` was rejected.',
           label: 'A reads sedan, as expected',
         },
       ],
@@ -300,8 +302,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: prose`{node}’s swap is rejected with \`unmatched_content\`. The reply contains the
-            current value, *{value}*.`,
+          text: prose`{node}’s swap is rejected with \`unmatched_content\`, and the reply contains
+            the current value, *{value}*.`,
           label: '{node}’s CAS is rejected',
         },
         {
@@ -333,8 +335,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok', nth: 2 },
-          text: prose`{node}’s swap also succeeds. It replaced exactly the value that {node} had
-            read, which was the other client’s *{value}*.`,
+          text: prose`{node}’s swap also succeeds, because it replaces exactly what {node} had read:
+            the first owner’s *{value}*.`,
           label: '{node}’s CAS succeeds too',
           looksBeyond: true,
         },

@@ -12,13 +12,13 @@ const outage: readonly Beat[] = [
   },
   {
     when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
-    text: prose`N3 has taken N2’s place. A’s update is stored on N1 and N3, and is acknowledged.`,
+    text: 'N3 has taken N2’s place, so A’s update is stored on N1 and N3, and is acknowledged.',
     label: 'N2 misses the write of sedan',
     messages: [{ kind: 'send', node: 'N1', type: 'replicate', data: { all: false } }],
   },
   {
     when: { kind: 'restart', node: 'N2' },
-    text: 'N2 restarts. On its disk, `car` is still a *roadster*.',
+    text: 'N2 restarts, and on its disk `car` is still a *roadster*.',
     label: 'N2 restarts with roadster',
   },
 ];
@@ -34,8 +34,7 @@ const catchUpSent: Pattern = {
 
 const caughtUp: Beat = {
   when: { kind: 'deliver', node: 'N2', type: 'replicate', data: { all: true } },
-  text: prose`N1 sees that N2 is a replica again and sends N2 the new \`car\`. The replica is now
-    up to date.`,
+  text: 'N1 sees that N2 is a replica again, and brings N2 up to date with the new `car`.',
   label: 'N2 catches up',
 };
 
@@ -135,8 +134,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'reads-the-newest' },
-          text: prose`This time B asks N2 and reads *roadster*. The update was acknowledged before
-            this read began.`,
+          text: prose`This time B asks N2 and reads *roadster*, although the update was acknowledged
+            before this read began.`,
           label: 'B reads N2’s stale roadster',
           looksBeyond: true,
         },
@@ -155,8 +154,8 @@ export const lesson: Lesson = {
         ...outage,
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'wrong_peer' } },
-          text: prose`N2 replies “wrong node”. It has a replica, but did not yet know whether the
-            replica was up to date. B asks N1 instead.`,
+          text: prose`N2 does not yet know whether its replica is up to date, so it replies “wrong
+            node”, and B asks N1 instead.`,
           label: 'N2 refuses the read',
           looksBeyond: true,
         },

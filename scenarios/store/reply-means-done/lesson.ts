@@ -13,7 +13,7 @@ import { forEachClient } from '../two-clients.ts';
 
 const acknowledged: Beat = {
   when: { kind: 'end', type: 'put', why: 'ok' },
-  text: '{node} gets ok. As far as it knows, its entry is stored.',
+  text: '{node} gets ok, so as far as it knows, its entry is stored.',
   label: '{node} gets ok',
 };
 
@@ -129,12 +129,12 @@ export const lesson: Lesson = {
       story: [
         ...forEachClient((client) => ({
           when: { kind: 'end', node: client, type: 'put', why: 'ok' },
-          text: `${client} gets ok. As far as it knows, its entry is stored.`,
+          text: `${client} gets ok, so as far as it knows, its entry is stored.`,
           label: `${client}’s write is acknowledged`,
         })),
         {
           when: { kind: 'crash' },
-          text: 'The power fails. Data that was not yet synced to disk is lost.',
+          text: 'The power fails, and data that was not yet synced to disk is lost.',
           label: 'Power cut wipes write cache',
         },
         {
@@ -162,18 +162,18 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'synced' },
-          text: 'An entry is synced to disk. The server sends the reply only now.',
+          text: 'An entry is synced to disk, and only now does the server send the reply.',
           label: 'On disk before the reply',
         },
         {
           when: { kind: 'crash' },
-          text: 'The power fails. Every acknowledged entry is on disk.',
+          text: 'The power fails, but every acknowledged entry is on disk.',
           label: 'The power fails',
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
-          text: prose`{node} got no reply. Its entry may or may not exist, so {node} has to read the
-            entry to find out.`,
+          text: prose`{node} got no reply, so it has to read its entry to find out whether the entry
+            exists.`,
           label: 'No reply: outcome unknown',
         },
       ],
@@ -190,14 +190,14 @@ export const lesson: Lesson = {
         acknowledged,
         {
           when: { kind: 'crash' },
-          text: prose`The daemon is killed. The operating system keeps running and writes the
+          text: prose`The daemon is killed, but the operating system keeps running and writes the
             buffered data.`,
           label: 'Only the process is killed',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: prose`{node} reads its entry and finds *{value}*. The daemon is the same as in the
-            variant *write cache*, and only the failure differs.`,
+          text: prose`{node} reads its entry and finds *{value}*, although only the failure differs
+            from the variant *write cache*.`,
           label: 'The entry has survived',
         },
       ],
@@ -213,7 +213,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: rejected,
-          text: 'The write is rejected with `no_memory`. The `car` needs more memory than the daemon has.',
+          text: prose`The write is rejected with \`no_memory\`, because the \`car\` needs more
+            memory than the daemon has.`,
           label: 'car is too large',
         },
         {
@@ -235,14 +236,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: secondWrite,
-          text: prose`A second entry, *{key}*, is written, but only one fits in memory. The other is
-            evicted and now exists only on disk.`,
+          text: prose`Only one entry fits in memory, so writing *{key}* evicts the first entry,
+            which now exists only on disk.`,
           label: 'One entry is evicted to disk',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok', after: secondWrite },
-          text: prose`{node} reads its entry, *{value}*. If an entry is not in memory, the daemon
-            loads it from disk.`,
+          text: prose`{node} reads its entry, *{value}*, which the daemon loads from disk if it is
+            not in memory.`,
           label: 'The entry is still readable',
         },
       ],
@@ -265,8 +266,8 @@ export const lesson: Lesson = {
         acknowledged,
         {
           when: secondWrite,
-          text: prose`The second entry, *{key}*, is written, but only one fits in memory. The first
-            is evicted, and there is no disk to keep it.`,
+          text: prose`Only one entry fits in memory, so writing *{key}* evicts the first entry, and
+            there is no disk to keep it.`,
           label: 'The first entry is evicted',
         },
         {

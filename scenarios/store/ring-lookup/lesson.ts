@@ -35,8 +35,8 @@ const forwardedLookup: Pattern = {
 
 const lookup: Beat = {
   when: { kind: 'deliver', node: 'A', type: 'successor' },
-  text: prose`A asks the only node that it knows who owns \`car\`. The owner is the key’s successor:
-    the next node on the ring.`,
+  text: prose`A asks {peer}, the only node that it knows, who owns \`car\`. The owner is the key’s
+    successor: the next node on the ring.`,
   label: 'A looks up car’s owner',
   messages: lookupMessages(1),
 };
@@ -44,22 +44,22 @@ const lookup: Beat = {
 const rejections: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'wrong_peer' } },
-    text: prose`A gets the error *wrong node* from {peer}. While the request was in flight, a node
-      joined between \`car\` and its previous owner. A repeats the lookup.`,
+    text: prose`A gets the error *wrong node* from {peer} and repeats the lookup, because a new node
+      took over \`car\` while the request was in flight.`,
     label: 'The lookup is already stale',
     messages: [...lookupMessages(2), forwardedLookup],
     looksBeyond: true,
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'unstable_hive' } },
-    text: prose`A gets \`unstable_hive\`: {peer} was still joining and did not serve requests yet. A
-      repeats the lookup.`,
+    text: prose`A gets \`unstable_hive\` and repeats the lookup, because {peer} was still joining
+      and did not serve requests yet.`,
     label: '{peer} is still joining',
     looksBeyond: true,
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'try_again' } },
-    text: prose`A gets \`try_again\`. {peer} is the right node, but \`car\` had not arrived from its
+    text: prose`A gets \`try_again\`: {peer} is the right node, but \`car\` had not arrived from its
       previous owner.`,
     label: 'car is still in transit',
   },
@@ -153,8 +153,8 @@ export const lesson: Lesson = {
         ...rejections,
         {
           when: { violated: GET_GIVES_UP.name },
-          text: prose`The library gives up after the third failure in a row. A’s program gets an
-            error, although \`car\` existed all along.`,
+          text: prose`The library gives up after the third failure in a row, so A’s program gets an
+            error although \`car\` existed all along.`,
           label: 'A gives up after three tries',
           messages: lookupMessages(3),
           looksBeyond: true,

@@ -23,12 +23,12 @@ const story: readonly Beat[] = [
   })),
   {
     when: { ...committed('504.5'), after: committed('503.5') },
-    text: 'B overwrites A’s price: 504.5 replaces 503.5. `update` always succeeds.',
+    text: 'B overwrites A’s price of 503.5 with 504.5, because `update` always succeeds.',
     label: 'B overwrites A’s 503.5',
   },
   {
     when: { ...committed('503.5'), after: committed('504.5') },
-    text: 'A overwrites B’s price: 503.5 replaces 504.5. `update` always succeeds.',
+    text: 'A overwrites B’s price of 504.5 with 503.5, because `update` always succeeds.',
     label: 'A overwrites B’s 504.5',
   },
 ];
@@ -121,14 +121,14 @@ export const lesson: Lesson = {
         ...story,
         {
           when: readsOther('A', '504.5'),
-          text: prose`A reads 504.5, although its write of 503.5 succeeded. If A expected its own
-            price, this is a conflict.`,
+          text: prose`A reads 504.5 although its write of 503.5 succeeded, which is a conflict if A
+            expected its own price.`,
           label: 'A expects 503.5, reads 504.5',
         },
         {
           when: readsOther('B', '503.5'),
-          text: prose`B reads 503.5, although its write of 504.5 succeeded. If B expected its own
-            price, this is a conflict.`,
+          text: prose`B reads 503.5 although its write of 504.5 succeeded, which is a conflict if B
+            expected its own price.`,
           label: 'B expects 504.5, reads 503.5',
         },
       ],
@@ -151,8 +151,8 @@ export const lesson: Lesson = {
         ...story,
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: prose`{node} reads the newest price, {value}, whichever client wrote it. That is
-            what it wanted.`,
+          text: prose`{node} reads what it wanted: the newest price, {value}, whichever client wrote
+            it.`,
           label: '{node} reads {value}',
         },
       ],

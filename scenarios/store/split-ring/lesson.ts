@@ -16,8 +16,8 @@ const healed = { kind: 'heal' } as const;
 
 const partitionBeat: Beat = {
   when: partitioned,
-  text: prose`A partition starts. N1, N2 and client A are on one side, and N3 and client B are on
-    the other. N3 owns the entry \`lock\`.`,
+  text: prose`A partition separates N1, N2 and client A from client B and N3, which owns the entry
+    \`lock\`.`,
   label: 'N3 and B are cut off',
   looksBeyond: true,
 };
@@ -36,14 +36,14 @@ const byMajority: Pick<Variant, 'ends' | 'expect' | 'story'> = {
     partitionBeat,
     {
       when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'unstable_hive' } },
-      text: prose`N3 is only one of three nodes, so it rejects the put. B keeps retrying while
+      text: prose`N3 is only one of three nodes, so it rejects the put, and B keeps retrying while
         the partition lasts.`,
       label: 'N3 has no majority',
       looksBeyond: true,
     },
     {
       when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
-      text: 'N1 asks N2, which agrees. Two of three is a majority, so A gets the lock.',
+      text: 'N2 agrees with N1, and two of three is a majority, so A gets the lock.',
       label: 'N1 and N2 grant A the lock',
     },
     healBeat,
@@ -159,22 +159,22 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
           unless: healed,
-          text: prose`A’s put of \`lock\` succeeds. N1 and N2 have given up on N3, and N1 has taken
-            over its range.`,
+          text: prose`A’s put of \`lock\` succeeds, because N1 and N2 have given up on N3, and N1
+            has taken over its range.`,
           label: 'A gets the lock from N1',
           looksBeyond: true,
         },
         healBeat,
         {
           when: { kind: 'deliver', type: 'migrant', node: 'N3', after: healed },
-          text: prose`The two rings have merged. N1 sends N3 the entries in N3’s range, and N1’s
+          text: prose`The two rings have merged, so N1 sends N3 the entries in N3’s range, and N1’s
             \`lock\` overwrites N3’s.`,
           label: 'N1’s lock replaces N3’s',
           looksBeyond: true,
         },
         {
           when: { violated: 'acknowledged-put-overwritten' },
-          text: 'Two clients have been granted the lock.',
+          text: 'A and B have both been granted the lock.',
           label: 'Both were granted the lock',
           looksBeyond: true,
         },

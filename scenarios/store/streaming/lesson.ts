@@ -26,13 +26,13 @@ const conflict = { kind: 'end', type: 'get_stream', why: 'fail' } as const;
 const interrupted: readonly Beat[] = [
   {
     when: { kind: 'end', type: 'get_stream', why: 'ok' },
-    text: 'A shows the first scene. The other scenes are still in the store.',
+    text: 'A shows the first scene while the other scenes are still in the store.',
     label: 'A plays the first scene',
     looksBeyond: true,
   },
   {
     when: { kind: 'fact', type: 'committed' },
-    text: 'B replaces the film with another cut. No lock prevents that.',
+    text: 'B replaces the film with another cut, and no lock prevents that.',
     label: 'B replaces the film',
   },
 ];
@@ -148,14 +148,15 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: 'A gets `conflict`. It opens a new stream and seeks to the scene that it was waiting for.',
+          text: prose`A gets \`conflict\`, so it opens a new stream and seeks to the scene that it
+            was waiting for.`,
           label: 'A resumes despite conflict',
           looksBeyond: true,
         },
         {
           when: { violated: 'mixed-content-accepted' },
-          text: prose`A reaches the end and thinks that it has seen the film. It saw the beginning
-            of one cut and the end of another.`,
+          text: prose`A thinks that it has seen the film, but it saw the beginning of one cut and
+            the end of another.`,
           label: 'A saw parts of two films',
         },
       ],
@@ -176,8 +177,8 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: prose`A gets \`conflict\` and closes the stream. It knows that it has seen only part
-            of the film.`,
+          text: prose`A gets \`conflict\` and closes the stream, so it knows that it has seen only
+            part of the film.`,
           label: 'A stops at the conflict',
         },
       ],
@@ -200,7 +201,7 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: 'A gets `conflict`. It discards what it has read and starts from the beginning.',
+          text: 'A gets `conflict`, so it discards what it has read and starts from the beginning.',
           label: 'A starts over',
         },
         {

@@ -17,8 +17,7 @@ const lost: Pattern = { kind: 'lose', node: 'A', type: 'reply' };
 
 const posted: Beat = {
   when: { kind: 'fact', type: 'believes' },
-  text: prose`{node}’s write succeeds. It added its letter with \`compare_and_swap\`, which cannot
-    overwrite another letter.`,
+  text: '{node} adds its letter with `compare_and_swap`, which cannot overwrite another letter.',
   label: '{node} posts a letter',
 };
 
@@ -120,13 +119,14 @@ export const lesson: Lesson = {
             after: { kind: 'send', node: 'server', peer: 'A' },
           },
           unless: { kind: 'deliver', peer: 'A', type: 'update' },
-          text: 'A letter arrives after the store has served A’s read.',
+          text: 'A letter from {call.peer} arrives after the store has served A’s read.',
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'Another letter arrives',
         },
         {
           when: { violated: 'letter-lost' },
-          text: prose`A empties the box. A letter that arrived after A’s read is lost, although both
-            the sender and A got ok.`,
+          text: prose`A empties the box, and so loses a letter that arrived after its read, although
+            both the sender and A got ok.`,
           label: 'A wipes an unread letter',
           looksBeyond: true,
         },
@@ -172,7 +172,8 @@ export const lesson: Lesson = {
         posted,
         {
           when: { kind: 'end', node: 'A', type: 'get_remove', why: 'ok' },
-          text: 'A has the letters, and the entry is removed. The next letter creates it again.',
+          text: prose`A has the letters, and the entry is removed until the next letter creates it
+            again.`,
           label: 'A takes all in one call',
         },
       ],
@@ -189,14 +190,14 @@ export const lesson: Lesson = {
         posted,
         {
           when: lost,
-          text: prose`The letters had left the box and were in flight to A when the connection
-            broke. They are lost.`,
+          text: prose`The letters are lost, because they had left the box and were in flight to A
+            when the connection broke.`,
           label: 'The letters are lost',
           looksBeyond: true,
         },
         {
           when: { kind: 'begin', node: 'A', type: 'get_remove', after: lost },
-          text: 'A got no reply and retries. It only gets letters that have arrived since.',
+          text: 'A got no reply and retries, but it only gets letters that have arrived since.',
           label: 'A’s retry cannot get them',
           looksBeyond: true,
         },
@@ -215,13 +216,13 @@ export const lesson: Lesson = {
         posted,
         {
           when: reads,
-          text: 'A gets a copy. The letters stay in the box while A reads them.',
+          text: 'A gets a copy, and the letters stay in the box while A reads them.',
           label: 'A reads, the letters stay',
           looksBeyond: true,
         },
         {
           when: lost,
-          text: prose`A reply is lost. That is harmless, because A can retry and no unread letter
+          text: prose`A reply is lost, which is harmless because A can retry and no unread letter
             was removed.`,
           label: 'Only the reply is lost',
           looksBeyond: true,
@@ -234,7 +235,8 @@ export const lesson: Lesson = {
             why: 'fail',
             data: { error: 'unmatched_content' },
           },
-          text: 'A gets `unmatched_content` because a letter has arrived since its read. A reads again.',
+          text: prose`A gets \`unmatched_content\` because a letter has arrived since its read, so A
+            reads again.`,
           label: 'New mail blocks the removal',
         },
         {

@@ -21,7 +21,7 @@ const reads10 = { kind: 'end', node: 'A', type: 'get', data: { value: '10' } } a
 
 const locked: Beat = {
   when: { kind: 'fact', node: 'A', type: 'holds' },
-  text: prose`A’s thread {by} holds the mutex. No other thread of A can take it until both calls
+  text: prose`A’s thread {by} holds the mutex, which no other thread of A can take until both calls
     have returned.`,
   label: '{by} locks A’s mutex',
 };
@@ -101,12 +101,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: reads10,
-          text: 'One of A’s threads reads 10 and computes 11.',
+          text: 'A’s first thread reads 10 and computes 11.',
           label: 'One thread reads 10, adds 1',
         },
         {
           when: { ...reads10, nth: 2 },
-          text: 'The other thread reads 10 through the same library and also computes 11.',
+          text: 'A’s second thread reads 10 through the same library and also computes 11.',
           label: 'The other also reads 10',
         },
         {
@@ -116,13 +116,12 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'increment-lost' },
-          text: prose`11 is written a second time, and the write succeeds. Two increments were
-            counted as one.`,
+          text: 'A writes 11 a second time and succeeds, so two increments are counted as one.',
           label: '11 again, instead of 12',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: '12' } },
-          text: 'The other thread happened to read *11*, so it writes *12*.',
+          text: 'A’s second thread happened to read *11*, so it writes *12*.',
           label: 'The other thread writes 12',
         },
       ],
@@ -157,13 +156,16 @@ export const lesson: Lesson = {
         locked,
         {
           when: { kind: 'fact', node: 'B', type: 'holds' },
-          text: 'B’s thread {by} also holds a mutex, but it is B’s own. A has a different mutex.',
+          text: prose`B’s thread {by} also holds a mutex, but it is B’s own and not the one that A
+            uses.`,
           label: 'B locks a different mutex',
           looksBeyond: true,
         },
         {
           when: { violated: 'increment-lost' },
-          text: 'Two processes have added one to the same number, each while holding its own mutex.',
+          text: prose`{call.peer} writes {value}, which the counter already holds: A and B have
+            added one to the same number, each under its own mutex.`,
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'An increment is lost',
         },
       ],
@@ -180,18 +182,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'committed', data: { value: '11' } },
-          text: 'The first swap finds the *10* that its thread read, and writes *11*.',
+          text: prose`The first swap, from {call.peer}, finds the *10* that its thread read, and
+            writes *11*.`,
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'The first CAS writes 11',
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: prose`A swap from {node} is rejected, because the counter changed to {value} after
-            its thread read it. The thread retries.`,
+          text: prose`A swap from {node} is rejected because the counter has changed to {value}
+            since its thread read it, so the thread retries.`,
           label: 'The late CAS is rejected',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: '14' } },
-          text: 'All four threads have incremented, and the counter is 14. No mutex was needed.',
+          text: 'All four threads have incremented without a mutex, and the counter is 14.',
           label: 'The counter reaches 14',
         },
       ],

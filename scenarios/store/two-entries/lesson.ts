@@ -21,8 +21,7 @@ function committed(key: string, value: string): Pattern {
 
 const halfWay: Beat = {
   when: committed('car', 'roadster'),
-  text: prose`The server executes A’s first \`update\`. The car is now a *roadster*, but the
-    motorbike is still a *tourer*.`,
+  text: 'A’s first `update` makes the car a *roadster*, but the motorbike is still a *tourer*.',
   label: 'A has changed only the car',
 };
 
@@ -154,8 +153,8 @@ export const lesson: Lesson = {
         halfWay,
         {
           when: noticesMismatch,
-          text: prose`The two halves do not match. B can detect that, because it knows what a valid
-            pair looks like. It waits before it reads again.`,
+          text: prose`B knows what a valid pair looks like, so it sees that the two halves do not
+            match, and waits before it reads again.`,
           label: 'B sees the mismatch',
         },
         {
@@ -183,8 +182,8 @@ export const lesson: Lesson = {
         halfWay,
         {
           when: { violated: 'torn-pair-accepted' },
-          text: prose`The version was 0 before and after, so B trusts what it read in between. But A
-            writes the version last and has not written it yet.`,
+          text: prose`B trusts what it read because the version was 0 before and after, but A writes
+            the version last and has not written it yet.`,
           label: 'Same version, torn pair',
           looksBeyond: true,
         },
@@ -219,7 +218,7 @@ export const lesson: Lesson = {
         },
         {
           when: committed('version', '2'),
-          text: 'The version is even again. A has finished.',
+          text: 'The version is even again, which shows that A has finished.',
           label: 'Even version: A is done',
         },
         {
@@ -240,8 +239,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: committed('car 1', 'roadster'),
-          text: prose`A puts the new halves into new entries, which B does not read yet. The old
-            entries are unchanged.`,
+          text: prose`A leaves the old entries unchanged and puts the new halves into new entries,
+            which B does not read yet.`,
           label: 'A writes to new keys',
           looksBeyond: true,
         },
@@ -252,8 +251,8 @@ export const lesson: Lesson = {
         },
         {
           when: believes,
-          text: prose`B first read which pair is the newest, and then its two halves. The halves
-            never change, so it does not matter when B reads them.`,
+          text: prose`B read which pair is the newest and then its two halves, which never change,
+            so it does not matter when B reads them.`,
           label: 'B reads a matching pair',
         },
       ],
@@ -273,7 +272,7 @@ export const lesson: Lesson = {
         },
         {
           when: believes,
-          text: 'B reads both in one call. It cannot read only one half.',
+          text: 'B reads both halves in one call, and cannot read only one.',
           label: 'B reads both in one call',
         },
       ],
@@ -289,13 +288,13 @@ export const lesson: Lesson = {
         halfWay,
         {
           when: { kind: 'send', node: 'A', type: 'updated' },
-          text: 'Both of A’s writes were acknowledged. A now sends B a direct message.',
+          text: 'Both of A’s writes were acknowledged, so A now sends B a direct message.',
           label: 'A notifies B',
         },
         {
           when: believes,
-          text: prose`Only now does B read, and both halves are new. This works as long as A does
-            not start the next change while B is reading.`,
+          text: prose`Only now does B read, so both halves are new, as long as A does not start the
+            next change while B is reading.`,
           label: 'B reads the new pair',
         },
       ],

@@ -8,8 +8,8 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 
 const half: Beat = {
   when: { violated: 'half-done' },
-  text: prose`B has already seen one entry changed, and now sees another unchanged. B sees a fleet
-    in two colours, which A never asked for.`,
+  text: prose`B has seen one entry changed and now sees another unchanged: a fleet in two colours,
+    which A never asked for.`,
   label: 'B sees a half-painted fleet',
 };
 
@@ -90,8 +90,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'N3' },
-          text: prose`N3 goes down for a restart. It will be back shortly, with everything on its
-            disk.`,
+          text: 'N3 goes down for a short restart, and keeps everything on its disk.',
           label: 'N3 goes down',
           looksBeyond: true,
         },
@@ -103,7 +102,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'A', type: 'remove_all', why: 'ok' },
-          text: '`remove_all` returns ok. Every reachable node has removed its entries.',
+          text: '`remove_all` returns ok, because every reachable node has removed its entries.',
           label: 'remove_all reports success',
           looksBeyond: true,
         },
@@ -114,8 +113,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'ok-and-not-done' },
-          text: prose`B finds the \`bike\`. The call never reached N3, yet A got ok. No other call
-            will remove this entry.`,
+          text: prose`B finds the \`bike\`, which no call will now remove: A got ok, although its
+            call never reached N3.`,
           label: 'bike has survived remove_all',
           looksBeyond: true,
         },
@@ -141,7 +140,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'committed', data: { key: 'car' } },
-          text: 'The `car` is blue. The other three are not blue yet.',
+          text: 'The `car` is blue, but the other three are not blue yet.',
           label: 'Only car is blue so far',
           looksBeyond: true,
         },
@@ -169,7 +168,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', data: { value: 'all blue' } },
-          text: 'B sees an all-blue fleet. The only other possible result was all red.',
+          text: 'B sees an all-blue fleet, and the only other possible result was all red.',
           label: 'B sees all blue',
         },
         {

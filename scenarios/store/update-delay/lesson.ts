@@ -16,7 +16,7 @@ const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds 
 
 const priceRead: Beat = {
   when: { kind: 'fact', type: 'read' },
-  text: 'The store reads the price for A. From this moment A’s copy starts to age.',
+  text: 'The store reads the price for A, and from this moment A’s copy starts to age.',
   label: 'A’s copy starts to age',
 };
 
@@ -26,7 +26,7 @@ function priceBeats(price: number): readonly Beat[] {
   return [
     {
       when: { kind: 'deliver', node: 'A', type: 'reply', data },
-      text: `A reads ${price}. Its copy has been ageing since the store sent the reply.`,
+      text: `A reads ${price}, a copy that has been ageing since the store sent the reply.`,
       label: `A reads ${price}`,
     },
     {
@@ -37,7 +37,7 @@ function priceBeats(price: number): readonly Beat[] {
         after: { kind: 'send', peer: 'A', type: 'reply', data },
       },
       unless: { kind: 'deliver', peer: 'A', type: 'update' },
-      text: `B raises the price to ${price + 1}. A is not notified.`,
+      text: `B raises the price to ${price + 1}, and A is not notified.`,
       label: `B raises the price to ${price + 1}`,
       looksBeyond: true,
     },
@@ -46,8 +46,8 @@ function priceBeats(price: number): readonly Beat[] {
 
 const boughtAtAnOldPrice: Beat = {
   when: { violated: 'acted-on-an-old-price' },
-  text: prose`A buys at the price that it saw, although B has since changed the price. A’s order is
-    accepted because \`update\` always succeeds. Neither client is notified.`,
+  text: prose`A buys at the price that it saw, although B has since changed it. \`update\` always
+    succeeds, so neither client is notified.`,
   label: 'A buys at a stale price',
   looksBeyond: true,
 };
@@ -200,7 +200,7 @@ export const lesson: Lesson = {
         priceRead,
         {
           when: { kind: 'step', node: 'A', enters: 'checking' },
-          text: 'A decides to buy and reads the price again. Then it buys immediately.',
+          text: 'A decides to buy, reads the price again, and then buys immediately.',
           label: 'A reads again before buying',
           looksBeyond: true,
         },
@@ -220,7 +220,8 @@ export const lesson: Lesson = {
         priceRead,
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: 'The order is rejected because the price has changed. The reply has the new price.',
+          text: prose`A’s order is rejected because the price has changed, and the reply has the new
+            price.`,
           label: 'Rejected: the price changed',
         },
         {

@@ -28,7 +28,7 @@ export function matchBeats(
     const claim = 'violated' in beat.when ? beat.when.violated : null;
     const place = { event, ...(!beat.isContext && { showsRace: true as const }) };
     const [text, label] = [beat.text, beat.label ?? ''].map((words) => {
-      return fillSentence(words, trace.event(event));
+      return fillSentence(words, trace, event, beat.earlier);
     });
     if (!text || !isTrusted(index)) return [{ place, claim, told: null }];
     const told = {
