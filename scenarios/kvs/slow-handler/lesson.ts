@@ -129,8 +129,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'jobs.report' },
-          text: prose`The \`jobs\` service starts work on A’s report, and its thread handles nothing
-            else until it is done.`,
+          text: prose`Work on A’s report starts, and the thread of the \`jobs\` service handles
+            nothing else until it is done.`,
           label: 'The report blocks the thread',
           looksBeyond: true,
         },

@@ -315,8 +315,8 @@ export const lesson: Lesson = {
             data: { voteGranted: false },
             after: { kind: 'restart' },
           },
-          text: prose`S3 denies its vote, because it may have heard from a leader just before the
-            crash, and that leader may be relying on S3.`,
+          text: prose`S3 denies its vote, because just before the crash it may have heard from a
+            leader that is still relying on S3.`,
           label: 'Just restarted: no vote',
         },
         {
