@@ -27,4 +27,11 @@ describe('state paths and interleavings agree in number and in violations', () =
     });
     expect(coverage.report().known?.states).toBe(94);
   });
+
+  it('a sampled run is abandoned if a disabled timer keeps it outside the model', () => {
+    const spec = { variant: 'in-the-log', parameters: {} };
+    const coverage = measureCoverage(scenario('raft/jobs'), spec);
+    coverage.advance(3);
+    expect(coverage.report()).toMatchObject({ seeds: 3, known: { states: expect.any(Number) } });
+  });
 });

@@ -52,6 +52,12 @@ interface KnownStates {
   readonly config: MinimalModel;
 }
 
+/**
+ * A run is abandoned after this many successive unknown states. A timer that the model disables,
+ * such as a heartbeat, would otherwise keep it going until its bounds.
+ */
+const MAX_DETOUR = 200;
+
 const EMPTY_SPEC = { scenario: '', variant: '', parameters: {}, interventions: [] };
 
 function trackCoverage(cluster: Cluster, known: KnownStates | null): Coverage {
@@ -61,16 +67,21 @@ function trackCoverage(cluster: Cluster, known: KnownStates | null): Coverage {
   const withoutClaims = { ...cluster, claims: [], measures: [] };
   let seeds = 0;
   let isFull = false;
+  let detour = 0;
   const visit = (hash: Hash): boolean => {
     // The state is unknown. Usually the run has exceeded a budget and is abandoned. With
     // `keepsEager`, it may only have postponed an eager step and will return to known states.
-    if (known && !known.states.has(hash)) return known.config.keepsEager === true;
+    if (known && !known.states.has(hash)) {
+      return known.config.keepsEager === true && ++detour <= MAX_DETOUR;
+    }
+    detour = 0;
     isFull ||= !seen.add(hash, MAX_BYTES);
     return !isFull;
   };
   return {
     advance(more) {
       for (const last = seeds + more; seeds < last && !isFull; seeds++) {
+        detour = 0;
         const hooks = createHooks(known?.limits ?? null, visit);
         runCluster(
           withoutClaims,

@@ -40,8 +40,9 @@ export function Coverage({ run }: ExploreTarget) {
       </p>
       {is === 'running' && (
         <Progress
-          label={`${formatNumber(seeds)} of ${formatNumber(of)} runs`}
-          fraction={seeds / of}
+          // The first run waits for a search, which may take as long as thousands of runs.
+          label={report ? `${formatNumber(seeds)} of ${formatNumber(of)} runs` : PREPARING}
+          fraction={report ? seeds / of : null}
           onStop={() => {
             stop();
             startButton.current?.focus({ preventScroll: true });
@@ -64,6 +65,8 @@ export function Coverage({ run }: ExploreTarget) {
     </Finding>
   );
 }
+
+const PREPARING = 'Counting all states of the model first …';
 
 const FIELDS = { seeds: wholeNumber(1, SEEDS) };
 
