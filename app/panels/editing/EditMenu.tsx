@@ -7,14 +7,7 @@ import type { OpenRun } from '../../model/run/open-run.ts';
 import { arrange, player } from '../../session/player.ts';
 import { focusLaneHead, LaneItems } from '../../timeline/LaneMenu.tsx';
 import type { Edit, EditGroup } from './offers/edit.ts';
-import {
-  applyEdit,
-  inspectedTarget,
-  isAtPlayhead,
-  laneOrder,
-  networkTarget,
-  withPlayhead,
-} from './apply-edit.ts';
+import { applyEdit, inspectedTarget, laneOrder, withPlayhead } from './apply-edit.ts';
 import { closeMenu, editorStore, type OpenMenu } from './editor-state.ts';
 import { getShortcut } from './edit-keys.ts';
 import { getMenuEdits } from './offers/menu-edits.ts';
@@ -32,9 +25,8 @@ export interface EditMenuProps {
  */
 export default function EditMenu({ menu: { run, target, at } }: EditMenuProps) {
   const { common, groups } = useMemo(() => {
-    const network = isAtPlayhead(at) ? networkTarget() : undefined;
-    return getMenuEdits(run, withPlayhead(target), laneOrder(run), network);
-  }, [run, target, at]);
+    return getMenuEdits(run, withPlayhead(target), laneOrder(run));
+  }, [run, target]);
   const [wantsAll, setWantsAll] = useState(false);
   const [opened, open] = useState<Submenu | null>(null);
   const first = target.on === 'network' ? null : (groups[0] ?? null);
@@ -161,11 +153,16 @@ interface SectionsProps {
   readonly showKeys?: boolean;
 }
 
-function Sections({ offer: { name, sections }, titled, showKeys }: SectionsProps) {
+function Sections({ offer: { name, note, sections }, titled, showKeys }: SectionsProps) {
   const nonEmpty = sections.filter((edits) => edits.length > 0);
   return (
     <>
-      {titled && <DropdownMenu.Label className={styles['name'] ?? ''}>{name}</DropdownMenu.Label>}
+      {titled && (
+        <DropdownMenu.Label className={styles['name'] ?? ''}>
+          {name}
+          {note && <div>{note}</div>}
+        </DropdownMenu.Label>
+      )}
       {nonEmpty.map((edits, index) => (
         <DropdownMenu.Group key={edits[0]?.title}>
           {index > 0 && <DropdownMenu.Separator className={styles['line'] ?? ''} />}

@@ -33,21 +33,7 @@ export function applyEdit({ interventions }: Edit): void {
 /** Opens the menu of a target's edits. */
 export function handlePointer(run: OpenRecording, target: EditTarget, at: MenuPlace): void {
   if (!isEditable(run)) return;
-  editorStore.setState(openMenu(run, isAtPlayhead(at) ? withEffect(run, target) : target, at));
-}
-
-/** A lane's name and a node of the topology have no time of their own. */
-export function isAtPlayhead({ opener }: MenuPlace): boolean {
-  return opener === 'name' || opener === 'node';
-}
-
-/**
- * A fault at the end of the run would have no effect, so it moves to the start of the visible
- * range. The menu's title gives the time.
- */
-function withEffect({ trace }: OpenRecording, target: EditTarget): EditTarget {
-  if (target.on !== 'lane' || trace.lastBefore(target.at) < trace.length - 1) return target;
-  return { ...target, at: Math.max(0, Math.ceil(player.getState().view?.from ?? 0)) };
+  editorStore.setState(openMenu(run, target, at));
 }
 
 /**

@@ -7,6 +7,7 @@ import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { findMessageSpan, messageAt } from './message.ts';
+import { findEarlierMoment } from './shown-state.ts';
 import type { ToolTarget } from '../../../timeline/props.ts';
 
 /** Target of an edit: an event, a lane, the gap between two lanes, or the whole network. */
@@ -20,6 +21,8 @@ export interface EditContext {
   readonly run: OpenRun;
   /** Time at which the edit applies. Events that the user has already seen do not change. */
   readonly at: Micros;
+  /** Names that time if it is earlier than the target's, which is at the end of the run. */
+  readonly movedTo: string | null;
   /** The playhead if it is known, and otherwise `at`. */
   readonly now: Micros;
   /** State of the system at time `at`. */
@@ -39,7 +42,8 @@ export interface TargetMessage {
 export function resolveTarget(run: OpenRun, target: EditTarget): EditContext {
   const { trace } = run;
   const when = target.on === 'event' ? trace.at(target.event) : target.at;
-  const after = momentAfter(trace, when);
+  const earlier = target.on === 'lane' ? findEarlierMoment(run, target.lane, when) : null;
+  const after = momentAfter(trace, earlier?.at ?? when);
   // A network edit after the last event would have no effect, so it applies to the whole run.
   const isWholeRun = target.on === 'network' && trace.lastBefore(after) === trace.length - 1;
   const at = isWholeRun ? 0 : after;
@@ -48,6 +52,7 @@ export function resolveTarget(run: OpenRun, target: EditTarget): EditContext {
   return {
     run,
     at,
+    movedTo: earlier?.words ?? null,
     now: 'now' in target ? momentAfter(trace, target.now) : at,
     moment: run.momentAt(Math.max(0, trace.lastBefore(isWholeRun ? 1 : at))),
     event,

@@ -22,15 +22,11 @@ const COMMON: Readonly<Record<EditGroup['about'], readonly string[]>> = {
 /** A node can have many timers. The others are among all its edits. */
 const MAX_OF_KIND = 2;
 
-/**
- * @param order lanes in drawing order, from the top
- * @param network gives the time of the whole network's edits, if that is not the target's
- */
+/** @param order lanes in drawing order, from the top */
 export function getMenuEdits(
   run: OpenRun,
   target: EditTarget,
   order: readonly number[],
-  network = target,
 ): MenuEdits {
   const all = getEditGroups(run, target, order);
   const about = all[0]?.about ?? 'network';
@@ -42,7 +38,8 @@ export function getMenuEdits(
   const heal = flattenEdits(all).filter(({ id }) => id === 'heal');
   const below = about === 'node' ? getEditsBelow(run, target, order) : NO_EDITS;
   const local = all.filter((group) => group.about !== 'network');
-  const timed = network === target ? all : getEditGroups(run, network);
+  // A node's edits may be at an earlier moment than the target's, but the network's are not.
+  const timed = target.on === 'lane' ? getEditGroups(run, { on: 'network', at: target.at }) : all;
   const global = timed.filter((group) => group.about === 'network');
   return {
     common: [...common, ...below.common, ...heal],

@@ -22,7 +22,10 @@ export function nodeGroups(context: EditContext, lane: number): readonly EditGro
     return { about: 'node', name, sections };
   };
   return [
-    group(`${node}, at ${formatTime(context.at)}`, processEdits, timerAndStepEdits),
+    {
+      ...group(`${node}, at ${formatTime(context.at)}`, processEdits, timerAndStepEdits),
+      note: context.movedTo,
+    },
     group(`${node}’s messages`, connectivityEdits(target)),
     group(
       `${node}’s clock and disk`,

@@ -242,3 +242,17 @@ function findLane({ trace }: OpenRun, node: string): number {
 function uniqueSorted(names: readonly string[]): readonly string[] {
   return [...new Set(names)].sort();
 }
+
+it('acts on a node in the state in which it ends, if the run has no future', () => {
+  const run = sampleRun({ scenario: 'raft/leader-in-the-minority', variant: 'keeps-on', seed: 1 });
+  const lane = run.trace.nodes.findIndex(({ name }) => name === 'S3');
+  const target = { on: 'lane', lane, at: run.trace.ends } as const;
+  expect(getLocalEditGroups(run, target)[0]?.note).toBe('just after it became leader in term 2');
+  const { interventions } = findEdit(run, target, 'crash')!;
+  const edited = sampleRun({ ...run.spec, interventions });
+  expect(edited.beats.map(({ text }) => text)).toContain('You crash S3, the leader in term 2.');
+  expect(resolveTarget(run, { ...target, at: 400_001 })).toMatchObject({
+    at: 400_001,
+    movedTo: null,
+  });
+});
