@@ -43,6 +43,14 @@ freshTest(
   },
 );
 
+freshTest('the fix has the ring beside its figure, and the ring’s words', async ({ page }) => {
+  await open(page, '#/ring/resize?story.stage=fix');
+  await expect(page.getByRole('region', { name: 'Ring' })).toContainText('4 members are active');
+  const legend = page.getByRole('list', { name: 'Legend' });
+  await expect(legend).toContainText('Master (one colour per epoch)');
+  await expect(legend).not.toContainText('follower');
+});
+
 async function runCommand(page: Page, query: string): Promise<void> {
   await page.keyboard.press('Control+k');
   // Type without waiting. Keys pressed before the palette opens must not be lost or act as

@@ -33,6 +33,7 @@ export const FAMILY: Family = {
     labels: LABELS,
     words: {
       term: 'epoch',
+      roles: { leads: 'Master', follows: 'member' },
       // Replies from the record servers contain the whole record, so show only the status.
       says: { ...RAFT_SAYS, ClientReply: '{status}' },
       // Lanes are labelled only when a member is stopped or blocked.

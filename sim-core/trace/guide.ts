@@ -112,6 +112,8 @@ export interface DisplayNames {
   readonly values?: Names;
   /** The protocol's name for a leader's term, such as `epoch`. Defaults to `term`. */
   readonly term?: string;
+  /** The protocol's names for a leader and a follower. */
+  readonly roles?: { readonly leads: string; readonly follows: string };
   /**
    * Limits `fields` and `reads` to messages that have one of these fields. Defaults to all
    * messages.

@@ -8,8 +8,10 @@ import { hasChangingMembers } from '../../model/trace-index/logs/members.ts';
 import { Diagram } from '../../panels/diagram/Diagram.tsx';
 import { ControlledStepper } from '../../panels/stepper/Stepper.tsx';
 import { player } from '../../session/player.ts';
+import { findStoredData } from '../../session/tabs.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
+import { NARROW, useMedia } from '../../ui/page/use-media.ts';
 import { AnswerReveal } from './AnswerReveal.tsx';
 import { EndPresenting } from './EndPresenting.tsx';
 import { ADVANCE_KEYS, BACK_KEYS, useStageKeys } from './keys.ts';
@@ -26,6 +28,7 @@ const Majorities = lazyComponent(
   async () => (await import('../../panels/systems/raft/MajoritiesPanel.tsx')).ProjectedMajorities,
   null,
 );
+const StageRing = lazyComponent(async () => (await import('./StageRing.tsx')).StageRing, null);
 
 const HEADINGS = { intro: IntroductionHeading, fix: FixHeading } as const;
 
@@ -62,6 +65,15 @@ function SteppedFigure({ run, asking, mode }: StageProps) {
   const onStep = (next: number | null): void => showStageStep(asking, next);
   const after = findOnwardMove(asking, mode) ?? undefined;
   const onBefore = findBackMove(asking, mode);
+  const [stored, narrow] = [findStoredData(run.trace), useMedia(NARROW)];
+  const ring = stored?.shape === 'ring' && !narrow && (
+    <div className={styles['ring']}>
+      <Section name="The ring" about={run}>
+        <StageRing run={run} table={stored} />
+      </Section>
+    </div>
+  );
+  const notes = step === null && <OverviewNotes run={run} asking={asking} mode={mode} />;
   useStageKeys((name) => {
     // A key may repeat before the page has rendered the previous step.
     const now = player.getState().step;
@@ -83,8 +95,16 @@ function SteppedFigure({ run, asking, mode }: StageProps) {
               <Majorities run={run} />
             </Section>
           )}
+          {mode === 'large' && ring}
         </div>
-        {step === null && <OverviewNotes run={run} asking={asking} mode={mode} />}
+        {ring && mode !== 'large' ? (
+          <div className={styles['side']}>
+            {notes}
+            {ring}
+          </div>
+        ) : (
+          notes
+        )}
       </div>
       <div className={styles['stepper']}>
         <ControlledStepper

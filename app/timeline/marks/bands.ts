@@ -1,4 +1,5 @@
 /** State bands: intervals of a lane during which a node is in one state, or is blocked. */
+import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import {
   getThreadActivity,
@@ -21,8 +22,8 @@ export interface BandMark extends Box {
   /** The term, in protocols that elect a leader. It sets the band's colours. */
   readonly term: number | null;
   readonly stance: ElectionRole | null;
-  /** The protocol's own word for a term, if it has one. */
-  readonly termName?: string;
+  /** The protocol's own words for a term and for the roles, if it has any. */
+  readonly words?: Pick<DisplayNames, 'term' | 'roles'>;
   readonly label: Label | null;
 }
 
@@ -77,7 +78,10 @@ export const bands = {
     {
       kind: 'leads',
       label: 'leader (one colour per term)',
-      getLabel: ({ bands }) => `leader (one colour per ${bands[0]?.termName ?? 'term'})`,
+      getLabel({ bands }) {
+        const { term = 'term', roles } = bands[0]?.words ?? {};
+        return `${roles?.leads ?? 'leader'} (one colour per ${term})`;
+      },
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft' }],
       isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'leads'),
       findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'leads'),
@@ -92,6 +96,7 @@ export const bands = {
     {
       kind: 'follows',
       label: 'follower',
+      getLabel: ({ bands }) => bands[0]?.words?.roles?.follows ?? 'follower',
       swatch: [{ path: BAR, fill: 'term0Soft', width: 0 }],
       isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'follows'),
       findEvents: ({ states }) => findEntrySteps(states, ({ stance }) => stance === 'follows'),
@@ -146,8 +151,8 @@ function layOutStateBands(
   const rows = drawing.plot
     .rowsOf(interval.lane)
     .filter(({ strand }) => strand === interval.strand);
-  const termName = drawing.traceIndex.trace.data.guide?.words?.term;
-  const names = getBandLabels(interval, termName);
+  const words = drawing.traceIndex.trace.data.guide?.words;
+  const names = getBandLabels(interval, words?.term);
   const tone = isWaiting(interval) ? 'waiting' : 'busy';
   // A stored value is more informative than a state name, so the value gets the space.
   const isHolding = getLaneValues(drawing.traceIndex, drawing.options).lanes.has(interval.lane);
@@ -159,7 +164,7 @@ function layOutStateBands(
     // Do not label bands narrower than one character. Most bands of a long run are that narrow.
     const isNamed = !makesRoom && box.right - box.left >= 2 * PADDING;
     const label = isNamed ? placeBandLabel(drawing, row, box, names) : null;
-    return [{ ...box, tone, term, stance, label, ...(termName ? { termName } : {}) }];
+    return [{ ...box, tone, term, stance, label, ...(words && { words }) }];
   });
 }
 

@@ -26,9 +26,16 @@ export interface JobRingPanelProps {
   /** The event at the playhead, or -1 before the first. */
   readonly event: number;
   readonly table: RingParts;
+  /** True for a small picture beside a lesson's figure, without the table and the controls. */
+  readonly isBrief?: boolean;
 }
 
-export function JobRingPanel({ run: { trace, momentAt }, event, table }: JobRingPanelProps) {
+export function JobRingPanel({
+  run: { trace, momentAt },
+  event,
+  table,
+  isBrief,
+}: JobRingPanelProps) {
   const until = findInputRange(trace, event).last;
   const ring = useMemo(
     () => computeJobRing(trace, momentAt(until), table),
@@ -37,6 +44,16 @@ export function JobRingPanel({ run: { trace, momentAt }, event, table }: JobRing
   if (ring === null) return null;
   const context: RingContext = { trace, until, ring, table };
   const dial = layOutDial(ring);
+  if (isBrief) {
+    return (
+      <section className={styles['brief']} aria-label="Ring">
+        <div inert>
+          <Clock at={context} dial={dial} />
+        </div>
+        <p>{summarizeRing(ring)}</p>
+      </section>
+    );
+  }
   return (
     <section className={beside['panel']} aria-label="Ring">
       <h2>{summarizeRing(ring)}</h2>
