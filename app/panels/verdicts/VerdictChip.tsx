@@ -22,9 +22,7 @@ import styles from './verdict-chip.module.css';
 export function VerdictChip({ run }: { readonly run: OpenRecording }) {
   const worst = run.verdicts[0];
   if (!worst) return null;
-  const summary = summariseVerdicts(run);
-  const isLucky = hasSpec(run) && isBugHidden(run.lesson, run.variant, run.verdicts);
-  const words = isLucky && worst.tone === 'holds' ? `${summary} in this run` : summary;
+  const words = getChipText(run);
   const solved = describeSolution(run);
   const alarms = run.verdicts.filter(
     ({ tone }) => tone === 'violated' || tone === 'unknown',
@@ -52,6 +50,12 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
       {alarms > 1 && `+${alarms - 1}`}
     </button>
   );
+}
+
+export function getChipText(run: OpenRecording): string {
+  const summary = summariseVerdicts(run);
+  const isLucky = hasSpec(run) && isBugHidden(run.lesson, run.variant, run.verdicts);
+  return isLucky && run.verdicts[0]?.tone === 'holds' ? `${summary} in this run` : summary;
 }
 
 /** "An update was lost", "every claim holds" or "every exercised claim holds". */

@@ -16,7 +16,7 @@ import { Settings } from './Settings.tsx';
 import { NARROW, PHONE, useMedia } from '../../../ui/page/use-media.ts';
 import { VariantSwitch } from './VariantSwitch.tsx';
 import { ShowBugButton } from '../../../panels/verdicts/ShowBugButton.tsx';
-import { VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
+import { getChipText, VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
 import styles from './header.module.css';
 
 export function Header({ run }: { readonly run: OpenRun }) {
@@ -24,7 +24,10 @@ export function Header({ run }: { readonly run: OpenRun }) {
   const replayed = useStore(current, (state) => state.replay?.same === true);
   const isChallenge = useStore(current, (state) => state.challenge !== null);
   const chipsWidth = (spec.interventions.length > 0 ? CHANGES : 0) + (replayed ? REPLAYED : 0);
-  const statusWidth = Math.max(measureVerdict(run), SHORT_VERDICT + chipsWidth);
+  // A long verdict takes two lines beside the chips.
+  const halved = VERDICT_PADDING + CHARACTER * (getChipText(run).length / 2 + LONG_WORD);
+  const besideChips = chipsWidth > 0 ? chipsWidth + Math.max(SHORT_VERDICT, halved) : 0;
+  const statusWidth = Math.max(measureVerdict(run), SHORT_VERDICT, besideChips);
   const fits = useMemo(() => computeBreakpoints(lesson, statusWidth), [lesson, statusWidth]);
   const [narrow, phone] = [useMedia(NARROW), useMedia(PHONE)];
   const [fitsAll, fitsPair] = [useMedia(fits.all), useMedia(fits.pair)];
@@ -110,6 +113,8 @@ const BRAND = 120;
 /** Below this width, the titles of two variants are cut off too early to tell them apart. */
 const SHORTEST_PAIR = 280;
 const VERDICT_PADDING = 60;
+/** A line breaks between words, so it may have this many characters more than half of the text. */
+const LONG_WORD = 5;
 const SHORT_VERDICT = 170;
 /** This is also enough for a short verdict beside “Show the bug”. */
 const LONG_VERDICT = 340;
