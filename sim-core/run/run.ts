@@ -244,7 +244,9 @@ function describeForDiagram(
   const isStepwise = findSteps(spec) !== null;
   const showsReads = claimReads.length > 0 && (isStepwise || spec.code !== undefined);
   return {
-    ...(isStepwise && { isStepwise, ends: (ends + 1) as Instant }), // A sum of whole microseconds.
+    ...(isStepwise && { isStepwise }),
+    // The diagram needs a moment after the last event, in which to show the final values.
+    ...((isStepwise || showsReads) && { ends: (ends + 1) as Instant }), // Whole microseconds.
     ...(showsReads && { claimReads: claimReads.slice(0, MAX_READS) }),
   };
 }

@@ -9,7 +9,7 @@ export type Axis = (typeof AXES)[number];
 export interface TimedRun {
   readonly length: number;
   readonly ends: number;
-  readonly data: Pick<TraceData, 'at' | 'kind' | 'annotations'>;
+  readonly data: Pick<TraceData, 'at' | 'kind' | 'annotations' | 'isStepwise'>;
 }
 
 export interface TimeScale {

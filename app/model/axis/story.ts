@@ -62,7 +62,8 @@ export function createStoryScale(run: TimedRun): TimeScale {
     elastic: {
       ease: computeEase(plan),
       isLinear: line.x.length === 2,
-      compressed: findCompressed(line, rates, plan),
+      // Columns of a fixed width do not show durations at all.
+      compressed: data.isStepwise ? [] : findCompressed(line, rates, plan),
     },
     toAxis,
     at,
@@ -84,8 +85,6 @@ const MIN_SEPARATION = 8;
 /** @param rates microseconds per axis unit between successive points of the line */
 function findCompressed({ x, y }: PiecewiseLine, rates: Float64Array, plan: StoryPlan): Break[] {
   const { demands, window } = plan;
-  // Columns of a fixed width do not show durations at all.
-  if (demands.some(({ rank }) => rank === 'fixed')) return [];
   const demandRates = demands
     .filter(({ from, until }) => window.from <= from && from < until && until <= window.until)
     .filter(({ rank }) => rank === 'key' || rank === 'message')

@@ -93,7 +93,14 @@ it('draws undelivered messages as short stubs, which name their receivers', () =
     expect(points.at(-1).y).toBeGreaterThan(own.y);
     expect(points.at(-1).y).toBeLessThanOrEqual((own.y + next.y) / 2);
   }
-  expect(stubs.flatMap(({ label }) => label?.text ?? [])).toEqual(['clear → S2, S3']);
+  expect(stubs.flatMap(({ label }) => label?.text ?? [])).toEqual(['to S2, S3']);
+});
+
+it('names in the overview only the changes of values that the claim read', () => {
+  const labels = overview.held.flatMap(({ label }) => label?.text ?? []);
+  expect(labels.join()).toContain('log = [{value: ');
+  expect(labels.filter((text) => text.includes('cleared = false'))).toEqual([]);
+  expect(new Set(overview.held.map(({ look }) => look))).toEqual(new Set([0]));
 });
 
 it('does not veil the final values when the playhead is at the violation', () => {
@@ -122,6 +129,38 @@ it('wraps a long value after its commas', () => {
 });
 
 describe('the figure of a timed run', () => {
+  it('shows what a violated claim read, although the run ends with the violation', () => {
+    const bank = loadBody(`
+      const client = sim.role('client');
+      const bank = sim.role('bank', { state: { balance: 0 } });
+      client.onStart((me) => me.send(bank, 'deposit', {}));
+      bank.on('deposit', (me) => void (me.state.balance += 20));
+      sim.always('at most ten', () => bank.state.balance <= 10);
+    `);
+    const timed = openRun(buildRunPayload([bank.scenario], bank.spec).value);
+    for (const scene of [layOut(timed), layOut(timed, openFrame(timed, getFrames(timed).at(-1)))]) {
+      const lines = scene.finalValues.boxes.flatMap((box) => box.lines);
+      expect(lines).toMatchObject([{ text: 'balance = 20', color: 'bad' }]);
+    }
+  });
+
+  it('names a last value that comes after the figure', () => {
+    const timed = sampleRun({ scenario: 'rpc/executed-twice', variant: 'key-with-the-effect' });
+    const labels = layOut(timed).held.flatMap(({ label }) => label?.text ?? []);
+    expect(labels.at(-1)).toMatch(/, later 3$/);
+  });
+
+  it('takes a message that a frame only sends most of the way to its receiver', () => {
+    const timed = sampleRun({
+      scenario: 'classics/two-generals',
+      variant: 'acknowledgement',
+      seed: 3,
+    });
+    const { arrows, plot } = layOut(timed, openFrame(timed, getFrames(timed)[0]));
+    expect(arrows).toMatchObject([{ end: 'underway', label: { text: 'attack at dawn' } }]);
+    expect(plot.rows[1].y - arrows[0].points.at(-1).y).toBeLessThan(30);
+  });
+
   it('reaches the last value of a lane if the claims hold', () => {
     const timed = sampleRun({ scenario: 'kvs/lost-setroot', variant: 'full-watch', seed: 814 });
     const limits = layOut(timed).held.filter(({ text }) => text.startsWith('limit'));

@@ -6,7 +6,6 @@ import type { TimeView } from '../axis/view.ts';
 import { textWidth } from '../canvas/label-placer.ts';
 import { getBarLabels } from './bar-labels.ts';
 import { getDrawings } from './drawings.ts';
-import { demandForFinalValues } from './final-values.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
 import { getLabelsOfMessage } from './message-labels.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
@@ -16,8 +15,10 @@ import type { TimedArrow } from './arrows.ts';
 const ARROW = { base: 30, perLane: 7, max: 58 } as const;
 /** Distance between successive steps, crashes and restarts. */
 const STEP_WIDTH = 26;
-/** In a run of steps: the width that all columns share, and the most that one column needs. */
-const COLUMNS = { total: 590, max: 130 } as const;
+/** In a run of steps: the columns' share of their room, and the most that one column needs. */
+const COLUMNS = { share: 0.94, max: 130 } as const;
+/** A frame leaves the rest of its width to labels and margins. */
+const FRAME_ROOM = 628;
 /** A wait that takes more than this fraction of the story gets room to show its length. */
 const WAIT = { fraction: 0.12, width: 58 } as const;
 /** Room is reserved for the longest label of at most this many characters. */
@@ -48,13 +49,17 @@ export function demandForArrows(
   return [...slopes, ...demandForLabels(trace, arrows), ...demandForWaits(arrows, story)];
 }
 
-/** Keeps steps, crashes, pauses and restarts apart. */
+/**
+ * Keeps steps, crashes, pauses and restarts apart.
+ * @param room the width in which a run of steps has its columns
+ */
 export function demandForSteps(
   { trace, outages }: TraceIndex,
   stepTimes: readonly number[],
   story: TimeView,
+  room = FRAME_ROOM,
 ): Demand[] {
-  if (trace.data.isStepwise) return demandForColumns(stepTimes, story);
+  if (trace.data.isStepwise) return demandForColumns(stepTimes, story, room);
   const faults = outages
     .filter(({ from, until }) => until >= story.from && from <= story.until)
     .slice(0, MAX_INTERVALS)
@@ -66,14 +71,14 @@ export function demandForSteps(
 }
 
 /** Gives each step of a run of steps a column of the same width. */
-function demandForColumns(stepTimes: readonly number[], story: TimeView): Demand[] {
+function demandForColumns(stepTimes: readonly number[], story: TimeView, room: number): Demand[] {
   const inside = stepTimes.filter((at) => at > story.from);
   const times = [...new Set([story.from, ...inside])].sort((a, b) => a - b);
-  const width = Math.min(COLUMNS.max, COLUMNS.total / (times.length - 1));
+  const width = Math.min(COLUMNS.max, (COLUMNS.share * room) / (times.length - 1));
   return times.slice(1).map((until, i) => ({ from: times[i]!, until, width, rank: 'fixed' }));
 }
 
-/** Returns the demands of the text in operation bars, stored values and final values. */
+/** Returns the demands of the text in operation bars and stored values. */
 export function demandForLaneText(
   traceIndex: TraceIndex,
   options: DiagramOptions | null,
@@ -92,11 +97,9 @@ export function demandForLaneText(
     return { from, until, width: Math.min(120, textWidth(brief, 'value') + 30), rank: 'text' };
   });
   if (!trace.data.isStepwise) return [...bars, ...values];
-  const earlier = [...bars, ...values].filter(({ from }) => from < story.until);
-  return [
-    ...earlier.map((demand) => ({ ...demand, until: Math.min(demand.until, story.until) })),
-    demandForFinalValues(traceIndex, options, story.until),
-  ];
+  return [...bars, ...values]
+    .filter(({ from }) => from < story.until)
+    .map((demand) => ({ ...demand, until: Math.min(demand.until, story.until) }));
 }
 
 /** Keeps the values and flags of each lane apart, and makes each span as wide as its name. */

@@ -7,6 +7,7 @@ import { setStoryPlan } from '../axis/story.ts';
 import { isMarked, type DisplayVerdict } from '../text/tone.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { listArrowSpans } from './arrows.ts';
+import { findReading } from './final-values.ts';
 import { findKeyMessages, findNearMessages } from './key-messages.ts';
 import { planFigure, type Figure } from './plan.ts';
 import { listSteps } from './steps.ts';
@@ -31,8 +32,9 @@ export function getFigure(trace: Trace): Figure | null {
 export function attachFigure(run: FigureSource, options: DiagramOptions | null): void {
   const { trace, spans } = run;
   setFigure(trace, () => {
-    const events = listEvidence(run);
-    return planFigure(getTraceIndex(trace, spans), { steps: listSteps(run), events, options });
+    const [steps, events] = [listSteps(run), listEvidence(run)];
+    const reading = findReading(trace, run.verdicts);
+    return planFigure(getTraceIndex(trace, spans), { steps, events, reading, options });
   });
 }
 
@@ -62,7 +64,8 @@ export function shareFigure(
       return until < 0 && !isHandshake && traceIndex.idle.messages[number] === 0;
     });
     const key = new Set([...known, ...inFlight].map(({ sent }) => sent));
-    return { ...figure, steps: [], key, near: findNearMessages(traceIndex, key, arrows) };
+    const near = findNearMessages(traceIndex, key, arrows);
+    return { ...figure, steps: [], key, near, final: undefined };
   });
 }
 

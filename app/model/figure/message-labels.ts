@@ -24,7 +24,10 @@ export function getLabelsOfMessage(trace: Trace, sent: number): MessageLabels {
     if (receivers.length === 0) return labels;
     const to =
       receivers.length > MAX_RECEIVERS ? `${receivers.length} nodes` : receivers.join(', ');
-    return { ...labels, texts: labels.texts.map((text) => `${text} → ${to}`) };
+    const named = labels.texts.map((text) => `${text} → ${to}`);
+    // The delivered messages of the same broadcast have the text.
+    const isPartial = listBroadcast(trace, sent).length > receivers.length;
+    return { ...labels, texts: isPartial ? [`to ${to}`] : named };
   });
 }
 
@@ -58,11 +61,18 @@ function listMissedReceivers(trace: Trace, sent: number): string[] {
     return messages.filter(({ until, copy }) => until < 0 && copy === 0).map((one) => one.sent);
   });
   if (!sends.includes(sent)) return [];
-  const [text] = computeLabels(trace, sent).texts;
-  return sends
-    .filter((one) => trace.cause(one) === trace.cause(sent))
-    .filter((one) => computeLabels(trace, one).texts[0] === text)
+  return listBroadcast(trace, sent)
+    .filter((one) => sends.includes(one))
     .map((one) => trace.event(one).peer);
+}
+
+/** Returns the sends of one step that have the same text as this one. */
+function listBroadcast(trace: Trace, sent: number): number[] {
+  const [text] = computeLabels(trace, sent).texts;
+  const step = trace.cause(sent);
+  return Array.from({ length: trace.length - step - 1 }, (_, offset) => step + 1 + offset)
+    .filter((one) => trace.kind(one) === 'send' && trace.cause(one) === step)
+    .filter((one) => computeLabels(trace, one).texts[0] === text);
 }
 
 function fillMessageTemplates(trace: Trace, sent: number): string[] {

@@ -15,6 +15,7 @@ import { countMessages, listArrowSpans, spreadInstants, timeArrows } from './arr
 import type { TimedArrow } from './arrows.ts';
 import { demandForArrows, demandForLaneText, demandForSteps } from './demands.ts';
 import { demandForDrawings, MAX_DRAWINGS } from './demands.ts';
+import { demandForFinalValues, findFinalEvent } from './final-values.ts';
 import { findKeyMessages, findNearMessages, findOwnMessage } from './key-messages.ts';
 import { findFirstAttempts, findLastChanges, findMissingReplies } from './related.ts';
 import type { Step } from './steps.ts';
@@ -30,6 +31,8 @@ export interface Figure extends StoryPlan {
   readonly isCrowded: boolean;
   /** The pairs of tracks that the figure's arrows join. */
   readonly links: readonly TimedArrow['tracks'][];
+  /** The event that the column of final values follows, if the figure has one. */
+  readonly final?: number | undefined;
   /** Set if the figure is one frame of a stepped figure. */
   readonly frame?: FrameFocus;
 }
@@ -38,6 +41,8 @@ export interface Figure extends StoryPlan {
 interface FrameFocus {
   /** Send events of the messages that are drawn faintly: the past, and distant causes. */
   readonly faint: ReadonlySet<number>;
+  /** Send events of the messages that the frame is about, although they arrive after it. */
+  readonly inFlight: ReadonlySet<number>;
   /** The last event of the previous frame. Marks up to it are dimmed. */
   readonly past: number;
   /** The witness events and edits that this frame is the first to show. */
@@ -49,6 +54,8 @@ export interface FigureSubject {
   readonly steps: readonly Step[];
   /** The witness of the most severe verdict, and the events that the user edited. */
   readonly events: readonly number[];
+  /** The event that completed the state which that verdict read. */
+  readonly reading?: number | undefined;
   readonly options: DiagramOptions | null;
 }
 
@@ -74,15 +81,19 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   if (!selection) return null;
   const { arrows, key, story, spreadTimes } = selection;
   const width = hasCommands(trace) && !options?.logs ? WIDTH.withLogs : WIDTH.plain;
-  const stepTimes = steps.map(({ event }) => spreadTimes.get(event) ?? trace.at(event));
+  const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
+  const stepTimes = steps.map(({ event }) => getTime(event));
+  const final = findFinalEvent(trace, story.until, subject.reading);
+  const column = demandForFinalValues(traceIndex, options, final, getTime);
+  const { isStepwise } = trace.data;
   const listDemands = (shown: readonly TimedArrow[]): Demand[] => [
     ...demandForArrows(trace, shown, key, story),
-    ...demandForSteps(traceIndex, stepTimes, story),
+    ...demandForSteps(traceIndex, stepTimes, story, width - (column[0]?.width ?? 0)),
     ...demandForLaneText(traceIndex, options, story),
     ...demandForDrawings(trace, story),
+    ...column,
   ];
   const all = listDemands(arrows);
-  const { isStepwise } = trace.data;
   const isCrowded =
     !isStepwise && computeEase({ demands: all, window: story, width }) < CROWDED_EASE;
   const spans = arrows.map(({ span }) => span);
@@ -99,7 +110,8 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   });
   const padded = addMargin(range, arrows, trace.ends);
   // A run of steps ends with the column of its final values.
-  const window = isStepwise ? { ...padded, until: Math.floor(story.until) + 1 } : padded;
+  const until = Math.max(isStepwise ? 0 : padded.until, column[0]?.until ?? 0);
+  const window = { ...padded, until };
   demands.push(
     { from: window.from, until: range.from, width: MARGIN_WIDTH.before, rank: 'text' },
     { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'text' },
@@ -107,7 +119,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   if (window.until <= window.from) return null;
   const inside = arrows.filter(({ from, until }) => until >= window.from && from <= window.until);
   const links = [...new Map(inside.map(({ tracks }) => [tracks.join(), tracks])).values()];
-  return { steps, key, near, isCrowded, links, demands, window, width, spreadTimes };
+  return { steps, key, near, isCrowded, links, demands, window, width, spreadTimes, final };
 }
 
 /** Returns the messages that a step names, and those on which its event depends. */

@@ -22,12 +22,17 @@ import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 /** A longer label would reach other arrows, and be mistaken for theirs. */
 const MAX_LENGTH = 30;
 
+const LATE_WIDTH = 400;
+
 /** Costs of a position. A position is clear if it costs less than one crossing. */
 const COST = { onOwnLine: 3, offMiddle: 6, neighbour: 4, crossing: 10, onLane: 26 } as const;
 const MAX_COST = { clear: 9, ordinary: 45, key: 100 } as const;
 
 /** Another arrow within this distance of a label is a neighbour. */
 const CLEARANCE = 14;
+
+/** A run of steps has long, flat arrows. A label must be on its own, or clear above and below. */
+const IN_STEPS = { clearance: 9, neighbour: COST.crossing } as const;
 
 /** Positions to try along the arrow: the middle first, then towards the ends. */
 const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86, 0.07, 0.93] as const;
@@ -54,10 +59,13 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
   for (const arrow of sortByPriority(chosen).filter((one) => needsLabel(drawing, one))) {
     const { texts, isError } = getLabelsOfMessage(trace, arrow.sent);
     arrow.isError = isError;
-    // A broadcast is labelled once.
-    const broadcast = `${trace.cause(arrow.sent)} ${texts[0]}`;
+    // A broadcast is labelled once, but in a run of steps a late message is far from the others.
+    const isLate =
+      trace.data.isStepwise && arrow.points.at(-1)!.x - arrow.points[0]!.x > LATE_WIDTH;
+    const broadcast = `${trace.cause(arrow.sent)} ${texts[0]} ${isLate}`;
     if (named.has(broadcast)) continue;
-    const importance = arrow.isKey || isError ? 'key' : isInFront(arrow) ? 'ordinary' : 'clear';
+    const isKey = arrow.isKey || isError || trace.data.isStepwise;
+    const importance = isKey ? 'key' : isInFront(arrow) ? 'ordinary' : 'clear';
     const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
     arrow.label = placeLabel(drawing, arrow, front, wanted);
     if (arrow.label) named.add(broadcast);
@@ -119,8 +127,8 @@ interface WantedLabel {
 
 /** Places a label at its cheapest free position, or returns null if all cost too much. */
 function placeLabel(
-  { placer, plot }: Drawing,
-  { points }: ArrowMark,
+  { placer, plot, traceIndex }: Drawing,
+  { points, end }: ArrowMark,
   front: readonly ArrowMark[],
   { text, size, maxCost }: WantedLabel,
 ): Label | null {
@@ -128,6 +136,12 @@ function placeLabel(
   if (!segment) return null;
   let best: LabelAnchor | null = null;
   let limit = maxCost;
+  // A label on a stub would hide it.
+  const onOwnLine =
+    end === 'underway' && traceIndex.trace.data.isStepwise ? COST.onLane : COST.onOwnLine;
+  const { clearance, neighbour } = traceIndex.trace.data.isStepwise
+    ? IN_STEPS
+    : { ...COST, clearance: 0 };
   const neighbours = findNeighbours(points, front, textWidth(text, 'code', size));
   for (const fraction of front.length > MAX_IMPROVED ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
@@ -136,14 +150,14 @@ function placeLabel(
       const box = labelBox(text, 'code', spot);
       const isOnLane = plot.rows.some(({ y, half }) => Math.abs(spot.y - y) < half + size / 2 + 4);
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
-      let cost = offMiddle + (isOnLane ? COST.onLane : 0) + (isOnLine ? COST.onOwnLine : 0);
+      let cost = offMiddle + (isOnLane ? COST.onLane : 0) + (isOnLine ? onOwnLine : 0);
       if (cost > limit || !placer.isFree(box)) continue;
       // A label beside its arrow could be taken for a neighbour's. A label on its arrow cannot.
-      const { left, right, top, bottom } = box;
-      const around = { left: left - CLEARANCE, right: right + CLEARANCE, top, bottom };
+      const [top, bottom] = [box.top - clearance, box.bottom + clearance];
+      const around = { left: box.left - CLEARANCE, right: box.right + CLEARANCE, top, bottom };
       for (const other of neighbours) {
         if (!crossesBox(other, isOnLine ? box : around)) continue;
-        if (!isOnLine) cost += COST.neighbour;
+        if (!isOnLine) cost += neighbour;
         if (crossesBox(other, box)) cost += COST.crossing;
         if (cost > limit) break;
       }

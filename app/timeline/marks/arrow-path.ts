@@ -4,6 +4,7 @@
  * delivered, the path is a short stub that points towards the other end.
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { clipX, distance, line, pointAtX, towards } from '../../model/canvas/geometry.ts';
 import type { Polyline, Point } from '../../model/canvas/geometry.ts';
@@ -129,7 +130,7 @@ function throughDelays(
 
 function findEndPoint(
   endpoints: Endpoints,
-  { fate: outcome, until, due, why }: MessageSpan,
+  { fate: outcome, sent, until, due, why }: MessageSpan,
   before: Point,
 ): Point {
   const { drawing, start, target } = endpoints;
@@ -145,7 +146,23 @@ function findEndPoint(
   }
   if (outcome === 'delivered') return { x: plot.xOf(until), y: target };
   // A message that is held up ends just after the place where it waits.
-  return before === start ? findStubEnd(endpoints) : { x: before.x + HELD_STUB, y: before.y };
+  if (before !== start) return { x: before.x + HELD_STUB, y: before.y };
+  return findFlightEnd(endpoints, sent) ?? findStubEnd(endpoints);
+}
+
+/** The most that a message in flight extends beyond a frame's last event, and its right margin. */
+const FLIGHT = { width: 240, margin: 16 } as const;
+
+/** In a frame that only sends messages, each goes most of the way to its receiver. */
+function findFlightEnd(
+  { drawing, row, peer, start, target }: Endpoints,
+  sent: number,
+): Point | null {
+  const { plot, traceIndex } = drawing;
+  const { trace } = traceIndex;
+  if (!getFigure(trace)?.frame?.inFlight.has(sent) || peer < 0 || peer === row) return null;
+  const x = Math.min(plot.xOf(trace.length - 1) + FLIGHT.width, plot.area.right - FLIGHT.margin);
+  return x > start.x + UNDELIVERED.width ? { x, y: justShort(start.y, target) } : null;
 }
 
 /** The stub of an undelivered message: its size, and its share of the gap to the next lane. */

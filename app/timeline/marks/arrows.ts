@@ -61,7 +61,10 @@ export const arrows = {
     {
       kind: 'byViewer',
       label: 'your edit',
-      swatch: [{ path: boxPath(1, 2, [24, 10], 4), color: 'accent', fill: 'accentSoft' }],
+      swatch: [
+        { path: boxPath(1, 2, [24, 10], 4), color: 'accent', fill: 'accent' },
+        { path: 'M5 7h9M17 7h4', color: 'paper' },
+      ],
       isPresent: ({ arrows }) => arrows.some(({ isEdited }) => isEdited),
       findEvents: ({ spans, trace }) =>
         spans.messages

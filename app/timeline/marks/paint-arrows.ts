@@ -1,5 +1,5 @@
 /** Arrow painter: the line, its end, its label and the reason for a loss or delay. */
-import { drawLabel, fillBox, fillPath, strokeBox, strokePath } from '../../model/canvas/brush.ts';
+import { drawLabel, fillBox, fillPath, strokePath } from '../../model/canvas/brush.ts';
 import type { Brush, Pen } from '../../model/canvas/brush.ts';
 import { OPACITY } from '../../model/canvas/emphasis.ts';
 import { between, distance, line, type Label, type Point } from '../../model/canvas/geometry.ts';
@@ -89,16 +89,15 @@ function paintCross(brush: Brush, { x, y }: Point, palette: Palette): void {
   }
 }
 
-/** A user's edit is drawn on a tag, to distinguish it from a random fault. */
+/** A user's edit is drawn on a solid tag, unlike a random fault and unlike the bar of a call. */
 export function paintReason(brush: Brush, arrow: ArrowMark, reason: Label, palette: Palette): void {
   const { end, weight, isEdited } = arrow;
   brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
   if (isEdited) {
     const { left, right, top, bottom } = labelBox(reason.text, 'words', reason);
     const tag = { left: left - 2, right: right + 2, top: top - 1, bottom: bottom + 1 };
-    fillBox(brush, tag, palette.accentSoft, 4);
-    strokeBox(brush, tag, { color: palette.accent, width: 1 }, 4);
-    drawLabel(brush, reason, { face: 'words', color: palette.accent });
+    fillBox(brush, tag, palette.accent, 4);
+    drawLabel(brush, reason, { face: 'words', color: palette.paper });
   } else {
     const color = end === 'lost' ? palette.bad : palette.unknown;
     drawLabel(brush, reason, { face: 'words', color, halo: palette.paper });

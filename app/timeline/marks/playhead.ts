@@ -29,8 +29,8 @@ import type { Verdicts } from './verdicts.ts';
 interface Scene
   extends Arrows, PastLayer, Batches, Cones, OrderMarks, StepLayer, CaptionLayer, Verdicts {
   readonly plot: Plot;
-  /** The column after the last step, in a run of steps. */
-  readonly finalValues: Pick<Box, 'left' | 'right'> | null;
+  /** The column of final values. `isEnd` is true in a run of steps. */
+  readonly finalValues: (Pick<Box, 'left' | 'right'> & { readonly isEnd: boolean }) | null;
   readonly ends: number;
   readonly isImported: boolean;
   readonly culprit: CulpritMark | null;
@@ -57,7 +57,7 @@ export interface PlayheadMark {
 
 /**
  * Lays out the playhead. Returns null beyond the right edge, in a frame, which has no future, and
- * after the last step of a run of steps, whose final values must not be veiled.
+ * after the last step of a run of steps. It never veils the final values that it has reached.
  * @param stepped the event that it was stepped to, which fixes its x among simultaneous events
  */
 export function layOutPlayhead(
@@ -68,10 +68,11 @@ export function layOutPlayhead(
   const { plot, arrows, cones, order } = scene;
   const { area } = plot;
   const x = stepped === null ? plot.x(at) : plot.xOf(stepped);
-  const isFinal = scene.finalValues && scene.finalValues.left <= x && x <= scene.finalValues.right;
-  if (x > area.right + 1 || scene.past || isFinal) return null;
+  const { finalValues: column } = scene;
+  const isFinal = column !== null && column.left <= x && x <= column.right;
+  if (x > area.right + 1 || scene.past || (isFinal && column.isEnd)) return null;
   const bottom = plot.axis ?? area.bottom;
-  const left = Math.max(area.left, x);
+  const left = Math.max(area.left, isFinal ? column.right : x);
   // A lasso's arrow and label extend above the area, and the veil's edge must not cut them.
   const top = scene.lasso ? 0 : area.top;
   const isPlain = at < scene.ends && cones.length === 0 && order === null;

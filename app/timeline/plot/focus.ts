@@ -71,12 +71,13 @@ function computeFocus(drawing: Drawing): Focus {
 }
 
 /** Returns the only messages that there is room for, or null if there is room for all. */
-function selectKept({ plot }: Drawing, figure: Figure): ReadonlySet<number> | null {
+function selectKept({ plot, traceIndex }: Drawing, figure: Figure): ReadonlySet<number> | null {
   const { area, view, timeScale } = plot;
   const span = timeScale.toAxis(view.until) - timeScale.toAxis(view.from);
   // Zooming out beyond the figure hides nothing more.
   const zoom = (area.right - area.left) / Math.min(span, figure.width);
-  const room = zoom * (timeScale.elastic?.ease ?? 1);
+  // The columns of a run of steps take the width that the arrows would demand.
+  const room = zoom * (traceIndex.trace.data.isStepwise ? 1 : (timeScale.elastic?.ease ?? 1));
   if (room < MIN_ROOM.near) return figure.key;
   const isShort = figure.isCrowded ? zoom < CROWDED_ZOOM : room < MIN_ROOM.all;
   return isShort ? figure.near : null;

@@ -16,6 +16,7 @@ import { spreadInstants, timeArrows } from '../arrows.ts';
 import { demandForArrows, demandForDrawings } from '../demands.ts';
 import { demandForLaneText, demandForSteps } from '../demands.ts';
 import { listEvidence, setFigure, type FigureSource } from '../figure.ts';
+import { demandForFinalValues, findFinalEvent, findReading } from '../final-values.ts';
 import { WIDTH, type Figure } from '../plan.ts';
 import { getStorySteps, type Step } from '../steps.ts';
 import type { Frame } from './frames.ts';
@@ -33,6 +34,8 @@ interface FramedRun extends FigureSource {
 const MARGIN_WIDTH = { before: 24, after: 70, afterSend: 170 } as const;
 /** The margins take almost no time, so that they hold no other event. In microseconds. */
 const MARGIN = { before: 0.75, after: 1 } as const;
+/** A frame with more messages than this besides those in flight draws the latter as stubs. */
+const MAX_BESIDE_FLIGHT = 3;
 const FAINT_WIDTH = 10;
 const EXCHANGE_WIDTH = { perArrow: 60, max: 260 } as const;
 
@@ -48,7 +51,8 @@ export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFram
     const evidence = listEvidence(run).filter((event) => past < event && event <= last);
     const subject = { ...frame, evidence, from, options: run.lesson?.picture ?? null };
     const traceIndex = indexPrefix(trace, spans, getTraceIndex(run.trace, run.spans));
-    const figure = planFrame(traceIndex, subject, getStorySteps(run));
+    const reading = evidence.find((event) => event === findReading(run.trace, run.verdicts));
+    const figure = planFrame(traceIndex, subject, getStorySteps(run), reading);
     setFigure(trace, () => figure);
     const verdicts = run.verdicts.filter(({ witness }) => {
       return witness.length > 0 && witness.every((event) => event <= last);
@@ -58,7 +62,12 @@ export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFram
   return from === undefined ? memoize(cache, frame, open) : open();
 }
 
-function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly Step[]): Figure {
+function planFrame(
+  traceIndex: TraceIndex,
+  subject: FrameSubject,
+  all: readonly Step[],
+  reading?: number,
+): Figure {
   const { trace } = traceIndex;
   const { past, last, evidence, options } = subject;
   const { from, key, front, faint } = selectMessages(traceIndex, subject);
@@ -75,8 +84,12 @@ function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly 
     new Set(messages.map(({ sent }) => sent));
   const arrows = timeArrows(traceIndex, front, getTime);
   const marked = [...steps.map(({ event }) => event), ...evidence].map(getTime);
-  const isSending = front.length > 0 && front.every(({ until }) => until < 0);
+  const final = findFinalEvent(trace, story.until, reading);
+  const flying = front.filter(({ until }) => until < 0);
+  const isSending = flying.length > 0 && front.length - flying.length <= MAX_BESIDE_FLIGHT;
   const after = isSending ? MARGIN_WIDTH.afterSend : MARGIN_WIDTH.after;
+  // The final values need the margin, and their stubs name the receivers.
+  const inFlight = toSends(isSending && final === undefined ? flying : []);
   const demands: Demand[] = [
     ...demandForArrows(
       trace,
@@ -87,6 +100,7 @@ function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly 
     ...demandForSteps(traceIndex, marked, story),
     ...demandForLaneText(traceIndex, options, story),
     ...demandForDrawings(trace, story),
+    ...demandForFinalValues(traceIndex, options, final, getTime),
     ...timeArrows(traceIndex, faint, getTime).map((arrow): Demand => {
       return { from: arrow.from, until: arrow.until, width: FAINT_WIDTH, rank: 'message' };
     }),
@@ -101,11 +115,12 @@ function planFrame(traceIndex: TraceIndex, subject: FrameSubject, all: readonly 
     isCrowded: false,
     // Even gaps keep the lanes in place from frame to frame.
     links: [],
-    frame: { faint: toSends(faint), past, evidence },
+    frame: { faint: toSends(faint), inFlight, past, evidence },
     demands,
     window,
     width: hasCommands(trace) ? WIDTH.withLogs : WIDTH.plain,
     spreadTimes,
+    final,
   };
 }
 

@@ -97,7 +97,10 @@ function getSubject(run: OpenRecording | null): string {
 
 function isOpenByDefault(name: PanelName, view: LinkView, run: OpenRecording | null): boolean {
   const culprit = run?.verdicts[0]?.culprit;
-  if (name === 'inspector') return (view.selected ?? view.claim ?? culprit) !== undefined;
+  // The figure of a protocol's counterexample shows the values that its claim read.
+  const { isStepwise, claimReads } = run?.trace.data ?? {};
+  const claim = isStepwise && claimReads ? undefined : view.claim;
+  if (name === 'inspector') return (view.selected ?? claim ?? culprit) !== undefined;
   if (name === 'tables') return (view.tab ?? view.find) !== undefined;
   return true;
 }

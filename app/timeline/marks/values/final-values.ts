@@ -1,6 +1,6 @@
 /**
- * Final values of a run of steps, in a box at the end of each lane. The values that a violated
- * claim read come first, in its colour:
+ * Final values, in a box on each lane after a protocol's violation or after a run's last step. The
+ * values that a violated claim read come first, in its colour:
  *
  *     ──(13)───┤ leader = B1 │
  *              │ log = []    │
@@ -35,13 +35,15 @@ interface FinalLine extends Label {
 }
 
 interface FinalValuesLayer {
-  /** Null unless the diagram is the figure of a run of steps. */
+  /** Null unless the diagram is a figure that has the column. */
   readonly finalValues: FinalValuesMark | null;
 }
 
-/** The space after a figure's last event, `last`. */
+/** The space after the event `last`. */
 interface FinalColumn extends Pick<Box, 'left' | 'right'> {
   readonly last: number;
+  /** True in a run of steps, in which nothing follows the column. */
+  readonly isEnd: boolean;
   /** False if the column is too narrow for boxes, or is out of view. */
   readonly hasRoom: boolean;
 }
@@ -78,19 +80,18 @@ export const finalValues = {
   },
 };
 
-/** Returns null unless the drawing is the figure of a run of steps. */
+/** Returns null unless the drawing is a figure that has the column. */
 export function findFinalColumn({ traceIndex, plot, furniture }: Drawing): FinalColumn | null {
   const { trace } = traceIndex;
-  const isFigure = trace.data.isStepwise && plot.timeScale.axis === 'story';
-  const figure = isFigure && furniture === 'whole' ? getFigure(trace) : null;
-  if (!figure) return null;
-  const { until } = figure.window;
-  const last = trace.lastBefore(until - 1);
+  const isFigure = plot.timeScale.axis === 'story' && furniture === 'whole';
+  const last = isFigure ? getFigure(trace)?.final : undefined;
+  if (last === undefined) return null;
+  const until = trace.at(last) + 1;
   const left = plot.xOf(last);
   // The margin of a whole run's view is free too.
   const right = Math.min(plot.area.right, until < trace.ends ? plot.x(until) : Infinity);
   const hasRoom = left >= plot.area.left && countCharacters({ left, right }) >= MIN_LENGTH;
-  return { last, left, right, hasRoom };
+  return { last, left, right, hasRoom, isEnd: trace.data.isStepwise === true };
 }
 
 function countCharacters({ left, right }: Pick<Box, 'left' | 'right'>): number {

@@ -29,12 +29,16 @@ import {
   textWidth,
   type LabelAnchor,
 } from '../../../model/canvas/label-placer.ts';
+import { getFigure } from '../../../model/figure/figure.ts';
+import { listFinalValues } from '../../../model/figure/final-values.ts';
+import { isReadValue, listNotableChanges } from '../../../model/figure/notable-changes.ts';
 import { getLaneValues, type ValueInterval } from '../../../model/trace-index/lane-values.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../../plot/legend-entry.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import { getArrowLayout, type ArrowMark } from '../arrow-layout.ts';
 import { findFinalColumn } from './final-values.ts';
+import { addLaterValues } from './later-values.ts';
 import { intervalBox, findVisibleIntervals } from '../bands.ts';
 
 export interface StoredValueMark extends Box {
@@ -53,10 +57,11 @@ interface StoredValueLayer {
 export const held = {
   layOut(drawing: Drawing): readonly StoredValueMark[] {
     const { stays, intervals } = getLaneValues(drawing.traceIndex, drawing.options);
-    return findVisibleIntervals(drawing, intervals).flatMap((number) => {
+    const marks = findVisibleIntervals(drawing, intervals).flatMap((number) => {
       const interval = stays[number];
       return interval ? layOutValue(drawing, interval) : [];
     });
+    return addLaterValues(drawing, marks).map(({ interval: _, ...mark }) => mark);
   },
 
   paint(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
@@ -112,22 +117,71 @@ export const held = {
 /** The first value has the lane's colour. Each later value has a distinct tint. */
 const TINTS = ['lane', 'term4Soft', 'term0Soft', 'term3Soft', 'term2Soft', 'term5Soft'] as const;
 
-function layOutValue(drawing: Drawing, interval: ValueInterval): StoredValueMark[] {
+function layOutValue(drawing: Drawing, interval: ValueInterval) {
   const rows = drawing.plot
     .rowsOf(interval.lane)
     .filter(({ strand }) => strand === interval.strand);
-  return rows.map((row): StoredValueMark => {
+  return rows.map((row) => {
     const band = intervalBox(drawing, row, interval, [interval.step, interval.endStep]);
     const box = heighten(band, row, drawing.plot.barScale);
-    const { text, look } = interval;
-    const label = placeLabel(drawing, row, box, interval);
-    return { ...box, text, look, label, hasFlag: isStepChange(drawing, interval.step) };
+    const { text, fields } = interval;
+    const { trace } = drawing.traceIndex;
+    // Equal tints mean something only for one value that matters.
+    const isPlain =
+      isSummary(drawing) && (fields.length > 1 || !isReadValue(trace, fields[0]?.name ?? ''));
+    const look = isPlain && interval.look !== null ? 0 : interval.look;
+    const isNamed = !isInFinalBox(drawing, interval);
+    const label = isNamed ? placeLabel(drawing, row, box, interval) : null;
+    const hasFlag = isStepChange(drawing, interval.step) || isLastChange(drawing, interval);
+    return { ...box, text, look, label, hasFlag, interval };
   });
+}
+
+/** True for the overview of a protocol's counterexample, unless the user asks for everything. */
+function isSummary(drawing: Drawing): boolean {
+  const { trace } = drawing.traceIndex;
+  if (drawing.showsAll || !trace.data.claimReads || getFigure(trace)?.frame) return false;
+  return findFinalColumn(drawing)?.isEnd ?? false;
+}
+
+/** In a summary, a longer text of all values would be crossed by arrows, and bury the change. */
+const MAX_SUMMARY_LENGTH = 24;
+
+/** Returns the texts for the band, the best first, and the text beside a narrow band. */
+function listTexts(drawing: Drawing, interval: ValueInterval): [inside: string[], beside: string] {
+  const { text, brief, changes, step } = interval;
+  const { trace } = drawing.traceIndex;
+  const [first = brief] = changes;
+  if (!trace.data.isStepwise) return [[text, brief], first];
+  if (!isSummary(drawing)) return [[text, changes.join(' · '), first, brief], first];
+  const whole = text.length <= MAX_SUMMARY_LENGTH ? [text] : [];
+  if (!isStepChange(drawing, step)) return [[...whole, ...whole.map(() => brief)], ''];
+  const [notable] = listNotableChanges(trace, interval);
+  return [
+    [...whole, notable ?? first, ...(interval.fields.length > 1 ? [] : [brief])],
+    notable ?? '',
+  ];
 }
 
 /** True for a value that a step set, in a run of steps. */
 function isStepChange({ traceIndex: { trace } }: Drawing, step: number): boolean {
   return trace.data.isStepwise === true && trace.at(step) > 0;
+}
+
+/** True if the value begins at the column of final values, and a box there has its text. */
+function isInFinalBox(drawing: Drawing, { lane, step }: ValueInterval): boolean {
+  const { traceIndex, options, plot } = drawing;
+  const column = findFinalColumn(drawing);
+  if (!column?.hasRoom || step > column.last || plot.xOf(step) !== column.left) return false;
+  return listFinalValues(traceIndex, options, column.last).some((one) => one.lane === lane);
+}
+
+/** True for a lane's last value in a figure. Unlabelled, the previous one would seem final. */
+function isLastChange({ traceIndex: { trace }, plot }: Drawing, stay: ValueInterval): boolean {
+  const end = Math.min(plot.visible.until, trace.ends);
+  return (
+    stay.from > Math.max(0, plot.visible.from) && stay.until >= end && getFigure(trace) !== null
+  );
 }
 
 /** The band is slightly taller than its lane, as far as the operation bars above the lane allow. */
@@ -144,20 +198,13 @@ const PADDING = 8;
 const MAX_TRIES = 24;
 const STEP = 9;
 
-function placeLabel(
-  drawing: Drawing,
-  row: Row,
-  box: Box,
-  { text, brief, changes, step }: ValueInterval,
-): Label | null {
+function placeLabel(drawing: Drawing, row: Row, box: Box, interval: ValueInterval): Label | null {
   const { plot, placer, furniture, fontSize } = drawing;
   if (furniture !== 'whole' || row.folded) return null;
   const left = Math.max(box.left, plot.area.left) + PADDING;
-  const { isStepwise } = drawing.traceIndex.trace.data;
   const column = findFinalColumn(drawing);
-  // The box of the final values has this text.
-  if (column?.hasRoom && plot.xOf(step) === column.left) return null;
-  const right = Math.min(box.right, column?.hasRoom ? column.left : plot.area.right) - 2;
+  const end = column?.hasRoom && column.isEnd ? column.left : plot.area.right;
+  const right = Math.min(box.right, end) - 2;
   const y = (box.top + box.bottom) / 2;
   const { front, hasLabels } = getArrowLayout(drawing);
   const crossing = hasLabels ? front.filter(({ points }) => crossesBox(points, box)) : [];
@@ -185,13 +232,12 @@ function placeLabel(
     }
     return null;
   };
-  const changed = isStepwise ? [changes.join(' · '), changes[0] ?? ''] : [];
-  const words = [...new Set([text, ...changed, brief])].filter((one) => one !== '');
+  const [texts, change] = listTexts(drawing, interval);
+  const words = [...new Set(texts)].filter((one) => one !== '');
   const inside = findFirst(words, (one) => within(one, crossing) ?? within(one, []));
-  const isChange = isStepChange(drawing, step);
-  return (
-    inside ?? (isChange ? placeBeside(drawing, box, changes[0] ?? brief) : findFirst(words, over))
-  );
+  const beside = (): Label | null => placeBeside(drawing, box, change);
+  if (isStepChange(drawing, interval.step)) return inside ?? beside();
+  return inside ?? findFirst(words, over) ?? (isLastChange(drawing, interval) ? beside() : null);
 }
 
 /** Distances from a band's edge to a label's centre. A negative one is above the band. */
@@ -199,7 +245,7 @@ const BESIDE = [-9, 9, -23, 23];
 /** Distance from such a label to the line that joins it to its step. */
 const FLAG_GAP = 4;
 
-/** Places the change of a step whose column is too narrow for it, above or below that step. */
+/** Places a change whose band is too narrow for it, above or below the band's start. */
 function placeBeside(drawing: Drawing, box: Box, text: string): Label | null {
   const { placer, plot } = drawing;
   if (text === '' || box.left < plot.area.left) return null;
@@ -212,9 +258,15 @@ function placeBeside(drawing: Drawing, box: Box, text: string): Label | null {
   });
   const isOffLanes = ({ y }: Point): boolean => plot.rows.every((row) => Math.abs(row.y - y) > 14);
   const { front } = getArrowLayout(drawing);
+  // The line to a distant label passes the place of a near one.
+  const cutsText = ({ y }: Point): boolean => {
+    const [top, bottom] = y < box.top ? [y + 8, box.top - 6] : [box.bottom + 6, y - 8];
+    return top < bottom && !placer.isFree({ left: box.left, right: box.left + 1, top, bottom });
+  };
   // A label on the left could be taken for the previous value.
   const getCost = (spot: LabelAnchor): number =>
     (spot.align === 'left' ? 0 : 2.5) +
+    (cutsText(spot) ? 3 : 0) +
     front.filter(({ points }) => crossesBox(points, labelBox(text, 'value', spot))).length;
   const best = spots.filter(isOffLanes).sort((a, b) => getCost(a) - getCost(b));
   return findFirst(best, (spot) => placer.place(text, 'value', spot));
