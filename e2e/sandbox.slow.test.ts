@@ -29,9 +29,9 @@ function unguarded(script: string): string {
 
 const CHANNELS = ['fetch', 'xhr', 'socket', 'events', 'script', 'module', 'worker'] as const;
 
-/** Tries every way out, and then throws an error that shows that it has run. */
+/** Tries every way out once, however often the engine evaluates it, and records that it has run. */
 function writeProbe(url: string): string {
-  return `for (const attempt of [
+  return `if (!('hasProbed' in globalThis)) for (const attempt of [
     () => fetch('${url}/fetch'),
     () => { const xhr = new XMLHttpRequest(); xhr.open('GET', '${url}/xhr'); xhr.send(); },
     () => new WebSocket('${url.replace('http', 'ws')}/socket'),
