@@ -253,8 +253,10 @@ describe('a violation', () => {
 describe('a generated sentence', () => {
   it('states a verdict apart from the result that causes it', () => {
     expect(show(STORE, drop('server', 'B', 'reply', 1)).texts.slice(-2)).toEqual([
-      'B’s update of counter ends with an unknown outcome (timeout); without your edit it succeeds.',
-      'The claim “everybody counts” is violated: B never had an increment acknowledged; without your edit, the claim holds.',
+      'B’s update of counter ends with an unknown outcome (timeout); ' +
+        'without your edit it succeeds.',
+      'The claim “everybody counts” is violated: B never had an increment acknowledged; ' +
+        'without your edit, the claim holds.',
     ]);
   });
 

@@ -69,12 +69,16 @@ export function addClause(beat: LocatedBeat, clause: string): LocatedBeat {
 }
 
 /** A node's name keeps its capital, so only these words are known to lose theirs. */
-const ORDINARY_START =
-  /^(?:The|An|At|All|Both|Each|Every|No|Nobody|Nothing|It|Its|There|One|Two|Jobs?|Tasks?|Messages|Entry|Version|When|After) /;
+const ORDINARY_WORDS: ReadonlySet<string> = new Set([
+  ...'The An At All Both Each Every No Nobody Nothing It Its There One Two When After'.split(' '),
+  ...'Job Jobs Task Tasks Messages Entry Version'.split(' '),
+]);
 
 /** Returns a sentence as the continuation of another. */
 export function toClause(sentence: string): string {
-  return sentence.replace(ORDINARY_START, (word) => word.toLowerCase()).replace(/\.$/, '');
+  return sentence
+    .replace(/^\w+(?= )/, (word) => (ORDINARY_WORDS.has(word) ? word.toLowerCase() : word))
+    .replace(/\.$/, '');
 }
 
 const TRIGGERS: ReadonlySet<string> = new Set(

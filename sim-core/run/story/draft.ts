@@ -69,7 +69,7 @@ export class StoryDraft {
     this.beats[this.beats.indexOf(beat)] = addClause(beat, disarmMarkup(clause));
   }
 
-  /** Returns the beats in the order of their events. A verdict follows what happens at its event. */
+  /** Returns the beats in the order of their events. At one event, a verdict comes last. */
   list(): LocatedBeat[] {
     const rank = (beat: LocatedBeat): number => Number(isVerdict(beat));
     return this.beats.toSorted((a, b) => a.event - b.event || rank(a) - rank(b));

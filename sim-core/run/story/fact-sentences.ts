@@ -45,7 +45,11 @@ export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | nu
 }
 
 /** Returns the guide's most specific phrase for a fact. */
-function findPhrase(trace: Trace, { type, node }: DisplayEvent, fields: Fields): string | undefined {
+function findPhrase(
+  trace: Trace,
+  { type, node }: DisplayEvent,
+  fields: Fields,
+): string | undefined {
   const phrases = trace.data.guide?.steps?.facts;
   if (!phrases) return undefined;
   const name = formatValue(fields['about'] ?? fields['label'] ?? fields['name']);
