@@ -14,7 +14,9 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await compareWith(page, /^compare-and-swap$/);
   await expect(half(page, 'Above').getByRole('heading', { name: 'both put' })).toBeVisible();
   await expect(half(page, 'Below').getByRole('img', { name: /^Space-time/ })).toBeVisible();
-  await expect(sentence(page)).toContainText('B calls put at 16.803 ms');
+  await expect(sentence(page)).toContainText(
+    /^The results differ: .+ B’s put succeeded at 33.428 ms/,
+  );
   // The tables stay closed until the user opens them.
   await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();
   await openTables(page, 'Events');
@@ -40,19 +42,27 @@ test('a user compares two variants and finds where they diverge', async ({ page 
 test.describe('at 1280×720', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
 
-  for (const [layout, link] of [
-    ['stacked', `${PAIR}&axis=story`],
-    ['side by side', '#/raft/leader-in-the-minority?seed=1&axis=story&with-variant=pre-vote'],
+  for (const [lanes, link] of [
+    ['three', `${PAIR}&axis=story`],
+    ['seven', '#/raft/leader-in-the-minority?seed=1&axis=story&with-variant=pre-vote'],
   ] as const) {
-    test(`two runs are whole when ${layout}, with one legend`, async ({ page }) => {
+    test(`two runs of ${lanes} lanes are whole, on one axis and with one legend`, async ({
+      page,
+    }) => {
       await open(page, link);
       const diagrams = page.getByRole('img', { name: /^Space-time/ });
       await expect(diagrams.first()).toBeInViewport({ ratio: 1 });
       await expect(diagrams.last()).toBeInViewport({ ratio: 1 });
       const [one, other] = await Promise.all([0, 1].map((n) => diagrams.nth(n).boundingBox()));
-      const edge = layout === 'stacked' ? 'x' : 'y';
-      expect([other![edge], other!.width]).toEqual([one![edge], one!.width]);
+      expect([other!.x, other!.width]).toEqual([one!.x, one!.width]);
       await expect(page.getByRole('list', { name: 'Legend' })).toHaveCount(1);
+      // Each axis has one of these buttons.
+      const fit = page.getByRole('button', { name: /^(Fit the whole run|Zoom to the figure)$/ });
+      await expect(half(page, 'Above').locator(fit)).toHaveCount(0);
+      await stepper(page).getByRole('button', { name: 'Step through' }).click();
+      await waitForIdle(page);
+      await expect(fit).toHaveCount(1);
+      expect(await diagrams.last().boundingBox()).toEqual(other);
     });
   }
 });
@@ -118,8 +128,8 @@ test('a run can be compared with itself without an edit', async ({ page }) => {
   await waitForIdle(page);
   await compareWith(page, /^“Drop update 1 .* \(connection reset\)/);
   await expect(half(page, 'Above')).toContainText('1 change');
-  await expect(sentence(page)).toContainText(/1 change”, update from \w+ to server was lost/);
-  await expect(sentence(page)).toContainText('server received update');
+  await expect(sentence(page)).toContainText(/1 change”: B.s request B#1 was never executed/);
+  await expect(sentence(page)).toContainText('“unchanged run”: A silent conflict occurred');
   // After the undo, the two runs are identical.
   await page.keyboard.press('Control+z');
   await expect(sentence(page)).toContainText('The two runs have identical events.');
@@ -165,12 +175,13 @@ test.describe('by touch', () => {
   test('a phone shows the whole summary, and scrolls to the lower run', async ({ page }) => {
     await open(page, '#/locks/lease?variant=lease&with-variant=all-checked');
     const summary = sentence(page);
-    await expect(summary).toContainText(/^First difference: in “.+”, .+; in “.+”, /);
+    await expect(summary).toContainText(/^Only in “lease without fencing”: An update was lost/);
     expect(await summary.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
     const lower = half(page, 'Below');
     await lower.evaluate((one) => one.scrollIntoView({ block: 'end' }));
     await expect(lower).toBeInViewport({ ratio: 0.99 });
-    await expect(lower.getByRole('button', { name: 'outcomes part here' })).toBeInViewport();
+    // The axis is between the runs, so that it stays in view.
+    await expect(page.getByRole('button', { name: 'outcomes part here' })).toBeInViewport();
     await expect(half(page, 'Above')).toBeInViewport({ ratio: 0.5 });
     // The first step is about both runs, so its frame starts at the upper one.
     await stepper(page).getByRole('button', { name: 'Step through' }).tap();

@@ -10,11 +10,11 @@ import { formatClaimName } from '../model/text/claim-text.ts';
 import type { SessionState } from './current.ts';
 import { memoize } from '../ui/page/memoize.ts';
 import { type OpenRun, hasSpec } from '../model/run/open-run.ts';
-import { findParting, type Parting } from '../model/run/parting.ts';
+import type { Axis } from '../model/axis/axis.ts';
+import { findParting, findPartingTime, type Parting } from '../model/run/parting.ts';
 import type { DisplayVerdict } from '../model/text/tone.ts';
 
 export const HALVES = ['upper', 'lower'] as const;
-/** The upper run is on the left if the two are side by side. */
 export type HalfName = (typeof HALVES)[number];
 
 export interface RunPair {
@@ -61,6 +61,12 @@ export function getParting(pair: Omit<RunPair, 'looked'>): Parting | null {
       { run: lower, counterparts: back },
     ),
   })).parting;
+}
+
+/** Returns the time at which this axis draws the parting, or null if there is none. */
+export function getPartingTime(pair: Omit<RunPair, 'looked'>, axis: Axis): number | null {
+  const parting = getParting(pair);
+  return parting && findPartingTime(parting, axis);
 }
 
 /** Returns an event's counterpart in the other run, or null. */

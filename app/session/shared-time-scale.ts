@@ -12,8 +12,7 @@ import { setStoryPlan, type StoryPlan } from '../model/axis/story.ts';
 import type { TimeView } from '../model/axis/view.ts';
 import { getFigure } from '../model/figure/figure.ts';
 import { fitWindow } from '../model/run/story-view.ts';
-import { findPartingTime } from '../model/run/parting.ts';
-import { getParting, type RunPair, type HalfName } from './pair.ts';
+import { getPartingTime, type RunPair, type HalfName } from './pair.ts';
 import type { Axis, TimeScale, TimedRun } from '../model/axis/axis.ts';
 
 /** The events of two runs, merged for the time axis. */
@@ -61,10 +60,10 @@ export function sharedTimeScale(
 function mergePlans(pair: Omit<RunPair, 'looked'>): StoryPlan | null {
   const figures = [pair.upper, pair.lower].flatMap(({ trace }) => getFigure(trace) ?? []);
   if (figures.length === 0) return null;
-  const parting = getParting(pair);
+  const parting = getPartingTime(pair, 'story');
   const times = [
     ...figures.flatMap(({ window }) => [window.from, window.until]),
-    ...(parting ? [findPartingTime(parting, 'story')] : []),
+    ...(parting === null ? [] : [parting]),
   ];
   return {
     demands: figures.flatMap(({ demands }) => demands),

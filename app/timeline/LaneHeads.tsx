@@ -65,7 +65,9 @@ export function LaneHeads(props: LaneHeadsProps) {
             ) : (
               row.first && <Head {...props} row={row} drag={drag} />
             )}
-            <Subtitle row={row} text={getLaneSubtitle(trace, rows, row, until)} />
+            {hasRoomBelow(row, scene.plot) && (
+              <Subtitle row={row} text={getLaneSubtitle(trace, rows, row, until)} />
+            )}
           </li>
         ))}
         {drag.line !== null && (
@@ -82,6 +84,12 @@ function getRowStyle({ y }: Row, rows: readonly Row[]): CSSProperties {
   const gaps = rows.map((other) => Math.abs(other.y - y)).filter((gap) => gap > 0);
   // React's types have no custom properties.
   return { top: y, '--pitch': `${Math.min(44, ...gaps)}px` } as CSSProperties;
+}
+
+/** The packed lanes of a comparison may leave no room for a name's second line. */
+function hasRoomBelow({ row, y, strand }: Row, { rows, height, isPaired }: Scene['plot']): boolean {
+  const next = rows[row + 1];
+  return !isPaired || strand !== null || (next ? next.y - y >= 28 : height - y >= 20);
 }
 
 /** Says how many lanes are scrolled out below, because a scroll bar may be invisible. */

@@ -6,7 +6,7 @@ import type { TimeView } from '../model/axis/view.ts';
 import type { Axis, TimeScale } from '../model/axis/axis.ts';
 import type { Arrangement } from '../model/run/arrangement.ts';
 import type { DiagramRace, DisplayState } from './plot/drawing.ts';
-import type { Plot } from './plot/plot.ts';
+import type { Plot, PlotPairing } from './plot/plot.ts';
 import type { Inset } from './insets/inset.ts';
 import type { Scene } from './scene.ts';
 import type { MenuPlace } from './actions.ts';
@@ -63,12 +63,10 @@ export interface TimelineProps
 }
 
 /** What the diagrams of two compared runs agree on, so that a time has one position in both. */
-export interface Pairing {
+export interface Pairing extends PlotPairing {
   /** Widths of the lane names and of the logs. */
   readonly gutter: number;
   readonly logs: number;
-  /** False if the axis of the diagram below serves both. */
-  readonly hasAxis: boolean;
   /** Renders in place of the caption, which the two diagrams share. */
   readonly Caption: ComponentType<TimelineProps & { readonly scene: Scene }>;
 }

@@ -42,7 +42,7 @@ import type { Plot } from './plot/plot.ts';
 import { captions } from './marks/step-captions.ts';
 import { steps } from './marks/steps.ts';
 import { ticks } from './marks/axis/ticks.ts';
-import { verdicts } from './marks/verdicts.ts';
+import { verdictRoom, verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';
 import { works } from './marks/busy.ts';
 
@@ -52,6 +52,7 @@ import { works } from './marks/busy.ts';
  */
 export const MARKS = {
   breaks,
+  verdictRoom,
   culprit,
   lasso,
   races,

@@ -61,25 +61,25 @@ function Halves({ pair, room }: { readonly pair: RunPair; readonly room: Size })
   const axis = useStore(player, (state) => (step === null ? state.axis : 'story'));
   const apart = useStore(player, (state) => state.apart && step === null);
   const [wasBeside, setWasBeside] = useState(false);
-  // A long sentence takes height from the diagrams. They must not move back and forth with it.
+  // A long sentence takes height from the diagrams. The headers must not move with it.
   const staysBeside = wasBeside && step !== null;
   const layout = useMemo(
     () => arrangePair(pair, room, { lanes, axis, apart, staysBeside }),
     [pair, room, lanes, axis, apart, staysBeside],
   );
-  if (wasBeside === layout.isStacked) setWasBeside(!layout.isStacked);
+  if (wasBeside !== layout.isBeside) setWasBeside(layout.isBeside);
   const width = getPlotWidth(layout);
   const frame = step === null ? undefined : getPairedFrames(pair)[step - 1];
   const frames = useMemo(() => frame && openPairedFrame(pair, frame, width), [pair, frame, width]);
   const element = useRef<HTMLDivElement>(null);
-  // If stacked runs do not both fit, a frame scrolls to the run that it is about.
+  // If the runs do not both fit, a frame scrolls to the run that it is about.
   useLayoutEffect(() => {
     const scroller = element.current?.parentElement;
-    if (!frame || !scroller || !layout.isStacked) return;
+    if (!frame || !scroller) return;
     scroller.scrollTop = frame.parts.upper.steps.length > 0 ? 0 : scroller.scrollHeight;
-  }, [frame, layout.isStacked]);
+  }, [frame]);
   return (
-    <div ref={element} className={styles['halves']} data-stacked={layout.isStacked}>
+    <div ref={element} className={styles['halves']} data-beside={layout.isBeside || undefined}>
       {HALVES.map((place) => (
         <Half key={place} pair={pair} place={place} layout={layout} part={frames?.[place]} />
       ))}

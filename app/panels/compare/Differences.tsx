@@ -9,7 +9,8 @@ import { countDifferences, listDifferences } from '../../session/pair.ts';
 import type { RunDifference, RunPair } from '../../session/pair.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
-import { describeCounts, describeDivergence } from './compare-text.ts';
+import { describeCounts } from './compare-text.ts';
+import { describeDivergence } from './describe-divergence.ts';
 import styles from './compare.module.css';
 import controls from '../../ui/style/controls.module.css';
 

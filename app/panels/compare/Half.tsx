@@ -7,7 +7,12 @@ import { VerdictChip } from '../verdicts/VerdictChip.tsx';
 import { setView, setOtherView, player } from '../../session/player.ts';
 import { swapRuns } from '../../session/comparison.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { findCounterpart, type RunPair, type HalfName } from '../../session/pair.ts';
+import {
+  findCounterpart,
+  getPartingTime,
+  type RunPair,
+  type HalfName,
+} from '../../session/pair.ts';
 import { getMergedRun, sharedTimeScale } from '../../session/shared-time-scale.ts';
 import { describeEdits, describeRun } from './compare-text.ts';
 import { HEADER, type PairLayout } from './arrange-pair.ts';
@@ -29,12 +34,17 @@ export function Half(props: HalfProps) {
   const run = pair[place];
   const isActive = pair.looked === place;
   const half = useHalf(props);
+  const height = layout.heights[place];
   return (
     <section
       className={styles['half']}
       aria-label={`${place === 'upper' ? 'Above' : 'Below'}: ${describeRun(run)}`}
       data-looked={isActive || undefined}
-      style={{ width: layout.width, gridTemplateRows: `${HEADER}px ${layout.heights[place]}px` }}
+      style={{
+        gridTemplate: layout.isBeside
+          ? `${height}px / ${HEADER.width}px ${layout.width}px`
+          : `${HEADER.height}px ${height}px / ${layout.width}px`,
+      }}
     >
       {/* Any click in a run's header activates that run. */}
       <header onClickCapture={() => half.activate()}>
@@ -107,10 +117,11 @@ function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
   const timeScale = useMemo(() => sharedTimeScale(pair, place, axis), [pair, place, axis]);
   const span = getMergedRun(pair);
   const { gutter, logs } = layout;
-  const hasAxis = place === 'lower' || !layout.sharesAxis;
+  const hasAxis = layout.axes.includes(place);
+  const parting = part ? null : getPartingTime(pair, axis);
   const pairing = useMemo(
-    () => ({ gutter, logs, hasAxis, Caption: LEGEND_SOURCES[place] }),
-    [gutter, logs, hasAxis, place],
+    () => ({ gutter, logs, hasAxis, parting, Caption: LEGEND_SOURCES[place] }),
+    [gutter, logs, hasAxis, parting, place],
   );
   return useMemo(
     () => ({
@@ -122,7 +133,7 @@ function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
       pairing,
       span,
       isActive,
-      above: (plot) => !part && <PartingLine pair={pair} plot={plot} />,
+      above: (plot) => <PartingLine pair={pair} plot={plot} />,
       onView: (next) => player.setState(hasOwnView ? setOtherView(next) : setView(next)),
       activate: () => {
         if (other) swapRuns(selected);

@@ -3,13 +3,18 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { HALVES, type RunPair } from '../../session/pair.ts';
-import { getPairedFrames, type PairedSentence } from '../../session/paired-frames.ts';
+import {
+  getPairedFrames,
+  type PairedFrame,
+  type PairedSentence,
+} from '../../session/paired-frames.ts';
 import { player } from '../../session/player.ts';
 import { stepInStory } from '../../session/story-steps.ts';
 import { StepperBar } from '../stepper/StepperBar.tsx';
 import { StepNumber } from '../story/StepNumber.tsx';
 import { StepText } from '../story/StepText.tsx';
-import { describeDivergence, nameRun } from './compare-text.ts';
+import { nameRun } from './compare-text.ts';
+import { describeDivergence } from './describe-divergence.ts';
 import { usePair } from './use-pair.ts';
 import styles from './compare.module.css';
 
@@ -26,7 +31,7 @@ export function PairStepper({ run }: { readonly run: OpenRun }) {
       onBack={canGoBack ? () => stepInStory(-1) : null}
       next={{ label: frame ? 'Next' : 'Step through', go: () => stepInStory(1) }}
     >
-      <div className={styles['sentences']} data-count={frame?.sentences.length}>
+      <div className={styles['sentences']} data-form={chooseForm(pair, frame, summary)}>
         {pair && frame ? (
           frame.sentences.map((sentence) => (
             <Sentence
@@ -41,6 +46,20 @@ export function PairStepper({ run }: { readonly run: OpenRun }) {
       </div>
     </StepperBar>
   );
+}
+
+/** The characters that fit into a line of small type in the bar of a 1280 px window. */
+const LINE_LENGTH = 100;
+
+/** Chooses the largest form that fits the bar, so that the diagrams keep their height. */
+function chooseForm(pair: RunPair | null, frame: PairedFrame | undefined, summary: string | null) {
+  const lengths = (pair &&
+    frame?.sentences.map(({ upper, lower }) => {
+      return nameRun(pair, upper ? 'upper' : 'lower').length + (upper ?? lower)!.text.length;
+    })) ?? [summary?.length ?? 0];
+  if (lengths.length === 1 && lengths[0]! < 1.5 * LINE_LENGTH) return 'large';
+  const lines = lengths.reduce((sum, length) => sum + Math.ceil(length / LINE_LENGTH), 0);
+  return lines <= 3 ? 'lines' : 'running';
 }
 
 interface SentenceProps {

@@ -1,7 +1,7 @@
 /**
- * Layout of two compared runs. They are stacked on one time axis if that leaves a fair distance
- * between lanes. Otherwise they are side by side on the same scale. A narrow screen stacks them
- * and scrolls.
+ * Layout of two compared runs, which are stacked on one time axis. If they are short of height,
+ * their titles move beside them, and then their bars shrink and their lanes move closer. If that is
+ * not enough, or the screen is narrow, they scroll, with the axis between them.
  */
 import type { Axis } from '../../model/axis/axis.ts';
 import type { Arrangement } from '../../model/run/arrangement.ts';
@@ -9,19 +9,20 @@ import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { HALVES, type HalfName, type RunPair } from '../../session/pair.ts';
 import { logsWidth } from '../../timeline/logs/width.ts';
 import { computeGutter } from '../../timeline/plot/gutter.ts';
-import { measurePairedPlot } from '../../timeline/plot/plot.ts';
+import { measurePairedPlot, TICK_LABELS } from '../../timeline/plot/plot.ts';
 import type { Size } from '../../ui/page/use-size.ts';
 
 export interface PairLayout {
-  readonly isStacked: boolean;
+  /** True if each run's header is a column beside its diagram, and not a row above it. */
+  readonly isBeside: boolean;
   /** Widths of each diagram, of its lane names and of its logs. */
   readonly width: number;
   readonly gutter: number;
   readonly logs: number;
   /** Heights of the diagrams. The comparison scrolls if they do not fit. */
   readonly heights: Readonly<Record<HalfName, number>>;
-  /** True if the upper run uses the lower run's axis. */
-  readonly sharesAxis: boolean;
+  /** The runs that have an axis below them. */
+  readonly axes: readonly HalfName[];
 }
 
 export interface PairView {
@@ -29,45 +30,75 @@ export interface PairView {
   readonly axis: Axis;
   /** True if the runs scroll independently. */
   readonly apart: boolean;
-  /** True if runs that are side by side should stay so, although they could be stacked. */
+  /** True if headers that are beside the runs should stay there, although they fit above. */
   readonly staysBeside?: boolean;
 }
 
-/** Height of a run's header. */
-export const HEADER = 30;
-/** The least width of a diagram that is beside another, and of one that also has its logs. */
-const MIN_WIDTH = { beside: 380, withLogs: 900 } as const;
+/** Size of a run's header: its height as a row, and its width as a column. */
+export const HEADER = { height: 30, width: 132 } as const;
+/** The least width of a diagram that is beside its header, and of one that also has its logs. */
+const MIN_WIDTH = { beside: 560, withLogs: 900 } as const;
+
+type Runs = Pick<RunPair, HalfName>;
+type Heights = PairLayout['heights'];
 
 /** @param room the size of both runs with their headers */
-export function arrangePair(pair: Pick<RunPair, HalfName>, room: Size, view: PairView): PairLayout {
-  const getLanes = (half: HalfName): Arrangement | null =>
-    view.lanes?.lanes.length === pair[half].trace.nodes.length ? view.lanes : null;
-  const measure = (half: HalfName, hasAxis: boolean) =>
-    measurePairedPlot(getTraceIndex(pair[half].trace, pair[half].spans), getLanes(half), hasAxis);
-  const divide = (width: number) => {
-    const traces = HALVES.map((half) => pair[half].trace);
-    const gutter = Math.max(...traces.map((trace) => computeGutter(trace, width)));
-    const logs = Math.max(...traces.map((trace) => logsWidth(trace, width)));
-    return { width, gutter, logs: width < MIN_WIDTH.withLogs ? 0 : logs };
+export function arrangePair(pair: Runs, room: Size, view: PairView): PairLayout {
+  const [upper, lower] = HALVES.map((half) => {
+    const { trace, spans } = pair[half];
+    const lanes = view.lanes?.lanes.length === trace.nodes.length ? view.lanes : null;
+    return measurePairedPlot(getTraceIndex(trace, spans), lanes);
+  });
+  const choices = upper!.map((height, index) => ({ upper: height, lower: lower![index]! }));
+  const space = Math.floor(room.height) - (sharesAxis(view) ? 1 : 2) * TICK_LABELS;
+  const belowHeaders = space - 2 * HEADER.height;
+  const isNarrow = room.width < HEADER.width + MIN_WIDTH.beside;
+  const isBeside = !isNarrow && (view.staysBeside === true || add(choices[0]!) > belowHeaders);
+  // A narrow diagram needs the height for its labels.
+  const fitted = shareHeight(
+    isNarrow ? choices.slice(0, 2) : choices,
+    isBeside ? space : belowHeaders,
+  );
+  // An axis between the runs stays in view while they scroll.
+  const axes: readonly HalfName[] = sharesAxis(view) ? [fitted ? 'lower' : 'upper'] : HALVES;
+  const getHeight = (half: HalfName): number =>
+    (fitted ?? choices[isNarrow ? 0 : 1]!)[half] + (axes.includes(half) ? TICK_LABELS : 0);
+  return {
+    isBeside,
+    ...divideWidth(pair, room.width - (isBeside ? HEADER.width : 0)),
+    heights: { upper: getHeight('upper'), lower: getHeight('lower') },
+    axes,
   };
-  // The logical axis numbers the events of one run.
-  const sharesAxis = !view.apart && view.axis !== 'logical';
-  const [upper, lower] = [measure('upper', !sharesAxis).fair, measure('lower', true).fair];
-  const spare = Math.floor(room.height) - 2 * HEADER - upper - lower;
-  const isNarrow = room.width < 2 * MIN_WIDTH.beside;
-  if (spare >= 0 && (isNarrow || !view.staysBeside)) {
-    const heights = { upper: upper + Math.floor(spare / 2), lower: lower + Math.floor(spare / 2) };
-    return { isStacked: true, ...divide(room.width), heights, sharesAxis };
-  }
-  if (isNarrow) {
-    // The lower run's axis may be scrolled out of view.
-    const heights = { upper: measure('upper', true).fair, lower };
-    return { isStacked: true, ...divide(room.width), heights, sharesAxis: false };
-  }
-  const least = HALVES.map((half) => measure(half, true).least);
-  const height = Math.max(Math.floor(room.height) - HEADER, ...least);
-  const heights = { upper: height, lower: height };
-  return { isStacked: false, ...divide(Math.floor(room.width / 2)), heights, sharesAxis: false };
+}
+
+/** The logical axis numbers the events of one run, so it cannot serve the other. */
+export function sharesAxis({ axis, apart }: Pick<PairView, 'axis' | 'apart'>): boolean {
+  return !apart && axis !== 'logical';
+}
+
+/**
+ * Fills the space, so that both runs are equally crowded. Returns null if no choice fits.
+ * @param choices from the roomiest to the closest
+ */
+function shareHeight(choices: readonly Heights[], space: number): Heights | null {
+  const index = choices.findIndex((one) => add(one) <= space);
+  const [fitting, roomier] = [choices[index], choices[index - 1]];
+  if (!fitting) return null;
+  const share = roomier ? (roomier.upper - fitting.upper) / (add(roomier) - add(fitting)) : 0.5;
+  const upper = fitting.upper + Math.floor(share * (space - add(fitting)));
+  return { upper, lower: space - upper };
+}
+
+function add({ upper, lower }: Heights): number {
+  return upper + lower;
+}
+
+/** Divides a diagram's width in the same way for both runs. */
+export function divideWidth(pair: Runs, width: number) {
+  const traces = HALVES.map((half) => pair[half].trace);
+  const gutter = Math.max(...traces.map((trace) => computeGutter(trace, width)));
+  const logs = Math.max(...traces.map((trace) => logsWidth(trace, width)));
+  return { width, gutter, logs: width < MIN_WIDTH.withLogs ? 0 : logs };
 }
 
 /** Returns the width that the Story axis of a frame is planned for. */

@@ -5,15 +5,24 @@ import { fit } from '../../model/axis/view.ts';
 import { listEvidence } from '../../model/figure/figure.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import { getRunPair, HALVES, type RunPair } from '../../session/pair.ts';
+import {
+  getPartingTime,
+  getRunPair,
+  HALVES,
+  type HalfName,
+  type RunPair,
+} from '../../session/pair.ts';
 import { getPairedFrames } from '../../session/paired-frames.ts';
-import { sharedTimeScale } from '../../session/shared-time-scale.ts';
+import { findSharedView, sharedTimeScale } from '../../session/shared-time-scale.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { computeLayout } from '../../timeline/layout.ts';
 import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
 import { createPlot } from '../../timeline/plot/plot.ts';
-import { arrangePair } from './arrange-pair.ts';
-import { describeDivergence, nameRun } from './compare-text.ts';
+import { STEP_RADIUS } from '../../timeline/marks/steps.ts';
+import type { Scene } from '../../timeline/scene.ts';
+import { arrangePair, HEADER } from './arrange-pair.ts';
+import { nameRun } from './compare-text.ts';
+import { describeDivergence } from './describe-divergence.ts';
 import { openPairedFrame } from './open-paired-frame.ts';
 
 function compare(spec: Partial<RunSpec>, other: Partial<RunSpec>): RunPair {
@@ -33,7 +42,8 @@ const PAIRS = {
     { seed: 2 },
   ),
 };
-const ROOM = { width: 1280, height: 540 };
+/** What a window of 1280×720 leaves. */
+const ROOM = { width: 1280, height: 573 };
 const VIEW = { lanes: null, axis: 'story', apart: false } as const;
 
 describe.each(Object.entries(PAIRS))('a comparison of %s', (_name, pair) => {
@@ -68,7 +78,7 @@ describe.each(Object.entries(PAIRS))('a comparison of %s', (_name, pair) => {
           view: frame.view,
           furniture: 'whole',
           timeScale,
-          pairing: { hasAxis: half === 'lower' || !layout.sharesAxis },
+          pairing: { hasAxis: layout.axes.includes(half), parting: null },
         });
       });
       const { from, until } = parts.upper.frame.view;
@@ -80,7 +90,7 @@ describe.each(Object.entries(PAIRS))('a comparison of %s', (_name, pair) => {
   });
 
   it('says where the runs diverge, without JSON', () => {
-    expect(describeDivergence(pair)).toMatch(/^First difference: [^{\\"]+$/);
+    expect(describeDivergence(pair)).toMatch(/^(Only in|In|The \w+ differs?:) [^{\\"]+\.$/);
   });
 });
 
@@ -91,13 +101,77 @@ it('tells the steps of two equal runs once', () => {
   expect(describeDivergence(pair)).toBe('The two runs have identical events.');
 });
 
-it('stacks few lanes on one axis, and puts many side by side unless the screen is narrow', () => {
-  const stacked = { isStacked: true, sharesAxis: true, width: 1280 };
-  expect(arrangePair(PAIRS.variants, ROOM, VIEW)).toMatchObject(stacked);
-  expect(arrangePair(PAIRS.variants, ROOM, { ...VIEW, apart: true }).sharesAxis).toBe(false);
-  expect(arrangePair(PAIRS.raft, ROOM, VIEW)).toMatchObject({ isStacked: false, logs: 0 });
-  expect(arrangePair(PAIRS.raft, { ...ROOM, height: 1000 }, VIEW)).toMatchObject(stacked);
-  expect(arrangePair(PAIRS.raft, { ...ROOM, width: 390 }, VIEW).isStacked).toBe(true);
+describe('the layout', () => {
+  const crowded = compare(
+    { scenario: 'rpc/should-you-use-this', variant: 'raft-with-sessions', seed: 1 },
+    { seed: 2 },
+  );
+
+  it.each([
+    [3, PAIRS.variants, false],
+    [7, PAIRS.raft, true],
+    [13, crowded, true],
+  ])('fits two runs of %i lanes on one axis', (lanes, pair, isBeside) => {
+    expect(pair.upper.trace.nodes).toHaveLength(lanes);
+    const layout = arrangePair(pair, ROOM, VIEW);
+    expect(layout).toMatchObject({ isBeside, axes: ['lower'] });
+    const headers = isBeside ? 0 : 2 * HEADER.height;
+    expect(headers + layout.heights.upper + layout.heights.lower).toBe(ROOM.height);
+    const { rows, area } = layOut(pair, 'lower').plot;
+    expect(rows.at(-1)!.y + STEP_RADIUS).toBeLessThan(area.bottom);
+  });
+
+  it('labels the calls of seven lanes', () => {
+    const { bars } = layOut(PAIRS.raft, 'upper');
+    expect(bars.length).toBeGreaterThan(0);
+    expect(bars.filter(({ label }) => label === null)).toEqual([]);
+  });
+
+  it('has the headers above the runs if they fit there', () => {
+    expect(arrangePair(PAIRS.raft, { ...ROOM, height: 930 }, VIEW).isBeside).toBe(false);
+  });
+
+  it('has the axis between runs that scroll, and two if they scroll apart', () => {
+    expect(arrangePair(PAIRS.raft, { width: 390, height: 450 }, VIEW).axes).toEqual(['upper']);
+    expect(arrangePair(PAIRS.variants, ROOM, { ...VIEW, apart: true }).axes).toEqual(HALVES);
+  });
+
+  it('has no tick under the label of the parting', () => {
+    const { plot, ticks } = layOut(PAIRS.generals, 'lower');
+    const { left, right } = plot.parting!.label;
+    expect(ticks.length).toBeGreaterThan(5);
+    expect(ticks.filter(({ x }) => left - 10 < x && x < right + 10)).toEqual([]);
+  });
+
+  function layOut(pair: RunPair, half: HalfName): Scene {
+    const layout = arrangePair(pair, ROOM, VIEW);
+    const timeScale = sharedTimeScale(pair, half, 'story');
+    return computeLayout(getTraceIndex(pair[half].trace, pair[half].spans), {
+      ...layout,
+      height: layout.heights[half],
+      view: findSharedView(pair, 'story') ?? fit(timeScale),
+      furniture: 'whole',
+      timeScale,
+      pairing: { hasAxis: half === 'lower', parting: getPartingTime(pair, 'story') },
+    });
+  }
+});
+
+it.each([
+  [
+    'a verdict',
+    PAIRS.generals,
+    /^Only in “three generals”: “a loyal commander is obeyed” is false/,
+  ],
+  ['a result', compare({ variant: 'both-put' }, { seed: 4 }), /^The results differ: in “seed 7”/],
+  [
+    'a leader',
+    compare({ scenario: 'raft/election', variant: 'five', seed: 1 }, { seed: 2 }),
+    /^The roles differ: in “seed 1”, S\d .+; in “seed 2”, S\d /,
+  ],
+  ['a message', compare({ variant: 'both-put' }, { seed: 3 }), /^The timing differs: .+ sent put/],
+])('sums up a comparison by %s', (_name, pair, sentence) => {
+  expect(describeDivergence(pair)).toMatch(sentence);
 });
 
 it('names a run by what tells it from the other', () => {

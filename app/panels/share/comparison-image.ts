@@ -1,17 +1,20 @@
-/** Image of two compared runs, stacked as on the page. */
+/** Image of two compared runs, stacked on one axis as on the page, with one legend. */
 import {
   findCounterpart,
-  getParting,
+  getPartingTime,
   getRunPair,
+  HALVES,
   type RunPair,
   type HalfName,
 } from '../../session/pair.ts';
-import { findPartingTime } from '../../model/run/parting.ts';
 import { findSharedView, sharedTimeScale } from '../../session/shared-time-scale.ts';
 import type { Player } from '../../session/player.ts';
 import type { OpenRun, OpenRecording } from '../../model/run/open-run.ts';
-import { createImage, type RunImage, type ImageOptions } from './image.ts';
-import { withOffset } from './offset.ts';
+import { mergeLegends } from '../../timeline/legend.ts';
+import { divideWidth, sharesAxis } from '../compare/arrange-pair.ts';
+import { nameRun } from '../compare/compare-text.ts';
+import { createImage, layOutLegend, layOutRun, stackParts, WIDTH } from './image.ts';
+import type { RunImage, ImageOptions } from './image.ts';
 
 /** Returns the image of the single run if there is no comparison. */
 export function createComparisonImage(
@@ -22,36 +25,30 @@ export function createComparisonImage(
 ): RunImage {
   const pair = getRunPair({ run, against }, state);
   if (!pair) return createImage(run, state, choice);
-  const [upper, lower] = [
-    createHalfImage(pair, 'upper', state, choice),
-    createHalfImage(pair, 'lower', state, choice),
-  ];
-  return {
-    width: upper.width,
-    height: upper.height + lower.height,
-    title: `${upper.title}, and below it ${lower.title}`,
-    draw(brush, palette) {
-      upper.draw(brush, palette);
-      withOffset(brush, 0, upper.height, () => lower.draw(brush, palette));
-    },
-  };
+  const halves = HALVES.map((half) => layOutHalf(pair, half, state, choice));
+  return stackParts(`${pair.upper.title}, and below it ${pair.lower.title}`, [
+    ...halves.map(({ figure }) => figure),
+    ...halves.map(({ notes }) => notes),
+    layOutLegend(mergeLegends(halves.map(({ legend }) => legend))),
+  ]);
 }
 
-function createHalfImage(
-  pair: RunPair,
-  half: HalfName,
-  state: Player,
-  choice: ImageOptions,
-): RunImage {
+function layOutHalf(pair: RunPair, half: HalfName, state: Player, choice: ImageOptions) {
   const { first, differsA, differsB } = pair.comparison;
   const differs = first && (half === 'upper' ? differsA : differsB);
   const halfState = pair.looked === half ? state : getInactiveState(pair, state);
-  const parting = getParting(pair);
-  return createImage(pair[half], halfState, choice, {
+  const isScreen = choice.of === 'screen';
+  // A frame has its own axis and window.
+  const hasOneAxis =
+    (isScreen && state.step !== null) || sharesAxis({ ...state, apart: isScreen && state.apart });
+  return layOutRun(pair[half], halfState, choice, {
+    ...divideWidth(pair, WIDTH),
+    name: nameRun(pair, half),
+    hasAxis: half === 'lower' || !hasOneAxis,
     timeScale: sharedTimeScale(pair, half, state.axis),
     differs,
     figure: findSharedView(pair, state.axis),
-    parting: parting && findPartingTime(parting, state.axis),
+    parting: getPartingTime(pair, state.axis),
   });
 }
 

@@ -114,11 +114,16 @@ it('counts the hidden messages', () => {
   expect(renderSvg(createImage(raft, ON_STORY, FIGURE), colors)).toMatch(/>\d+ messages hidden/);
 });
 
-it('marks where the outcomes part in both halves of a comparison', () => {
+it('draws a comparison with one axis, one legend and one label where the outcomes part', () => {
   const [put, update] = ['both-put', 'both-update'].map((variant) => sampleRun({ variant }));
-  const svg = renderSvg(createComparisonImage(put!, update!, ON_STORY, FIGURE), colors);
-  const positions = [...svg.matchAll(/ x="([\d.]+)"[^>]*>outcomes part here</g)].map(([, x]) => x);
-  expect(positions).toEqual([expect.any(String), positions[0]]);
+  const svg = renderSvg(
+    createComparisonImage(put!, update!, ON_STORY, { ...FIGURE, legend: true }),
+    colors,
+  );
+  const ticks = svg.match(/>[\d.]+ ms</g)!;
+  expect(ticks).toEqual([...new Set(ticks)]);
+  for (const text of ['outcomes part here', 'only in this run'])
+    expect(svg.split(`>${text}<`)).toHaveLength(2);
 });
 
 it('wraps the legend when it does not fit', () => {

@@ -2,6 +2,7 @@
  * Exported image of a run: the diagram with lane names, and an optional title, list of steps and
  * legend. It uses the page's layout and painter, and can be drawn with any brush.
  */
+import { sum } from 'd3-array';
 import { getDiagramSettings as lessonPicture } from '../../model/run/diagram-settings.ts';
 import type { Player } from '../../session/player.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
@@ -10,19 +11,19 @@ import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { drawLabel, fillBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
 import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
 import { computeLayout } from '../../timeline/layout.ts';
-import { buildLegend } from '../../timeline/legend.ts';
+import { buildLegend, type LegendItem } from '../../timeline/legend.ts';
 import { hasOwnStoryScale } from '../../model/axis/story.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { paint } from '../../timeline/paint.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { paintPlayhead, layOutPlayhead } from '../../timeline/marks/playhead.ts';
 import type { Scene } from '../../timeline/scene.ts';
-import { computeMinHeight } from '../../timeline/plot/plot.ts';
+import { computeMinHeight, type PlotPairing } from '../../timeline/plot/plot.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { fit, type TimeView } from '../../model/axis/view.ts';
 import { getInset } from '../../timeline/insets/inset.ts';
 import { logsWidth } from '../../timeline/logs/width.ts';
-import { layOutExtras } from './image-extras.ts';
+import { layOutExtras, type ImageExtras } from './image-extras.ts';
 import type { ImageFrame } from './image-frames.ts';
 import { layOutStepList, type Conclusion } from './image-steps.ts';
 import { line } from '../../model/canvas/geometry.ts';
@@ -54,13 +55,11 @@ export interface RunImage {
   draw(brush: Brush, palette: Palette): void;
 }
 
-const WIDTH = 1280;
+export const WIDTH = 1280;
 const EDGE = 16;
 const HEAD = 52;
 /** Height of the line that says what the diagram leaves out. */
 const NOTE = 20;
-/** Height of the strip that labels the parting of two runs' outcomes. */
-const PARTING = 18;
 /** Minimum height of a diagram. With a title and a few steps, one diagram fills a 16:9 slide. */
 const HEIGHT = { single: 480, half: 400 } as const;
 const TITLE_FONT = '600 16px "Inter Variable", sans-serif';
@@ -68,53 +67,98 @@ const NAME_FONT = '600 13px "Inter Variable", sans-serif';
 const SMALL_FONT = '12px "Inter Variable", sans-serif';
 
 /** What one of two compared runs shares with the other. */
-export interface ComparisonHalf {
+export interface ComparisonHalf extends PlotPairing {
+  readonly name: string;
+  /** Widths of the lane names and of the logs. */
+  readonly gutter: number;
+  readonly logs: number;
   readonly timeScale: TimeScale;
   readonly differs: Uint8Array | null;
   /** The view of both runs' figures. */
   readonly figure: TimeView | null;
-  /** The time at which the outcomes part, or null if they do not. */
-  readonly parting: number | null;
 }
 
-export function createImage(
-  run: OpenRecording,
-  state: Player,
-  choice: ImageOptions,
-  half: ComparisonHalf | null = null,
-): RunImage {
-  const subject = chooseSubject(run, choice);
-  const { frame } = subject;
-  const scene = layOutScene(subject, state, choice, half);
-  const playhead = choice.of === 'screen' && !frame ? state : null;
-  const parting = frame ? null : (half?.parting ?? null);
-  const extras = layOutExtras(subject, scene, playhead, WIDTH);
-  const steps = layOutStepList(choice.steps ? subject.steps : [], WIDTH - 2 * EDGE);
-  const legend = choice.legend ? placeLegend(buildLegend(scene), WIDTH - 2 * EDGE) : [];
-  const diagramTop = (choice.title ? HEAD : 0) + (parting === null ? 0 : PARTING);
-  const noteTop = diagramTop + scene.plot.height + extras.height;
-  const stepsTop = noteTop + (scene.leftOut === '' ? 0 : NOTE);
-  const legendTop = stepsTop + steps.height;
-  const height = legendTop + (legend.length > 0 ? legendHeight(legend) + EDGE : 0);
+export function createImage(run: OpenRecording, state: Player, choice: ImageOptions): RunImage {
+  const { figure, notes, legend } = layOutRun(run, state, choice, null);
+  return stackParts(run.title, [figure, notes, layOutLegend(legend)]);
+}
+
+export function stackParts(title: string, parts: readonly ImageExtras[]): RunImage {
+  const height = sum(parts, (part) => part.height);
   return {
     width: WIDTH,
     height,
-    title: run.title,
+    title,
     draw(brush, palette) {
       fillBox(brush, { left: 0, right: WIDTH, top: 0, bottom: height }, palette.paper);
+      let top = 0;
+      for (const part of parts) {
+        withOffset(brush, 0, top, () => part.paint(brush, palette));
+        top += part.height;
+      }
+    },
+  };
+}
+
+/** Returns the diagram with its title, the text that goes below it, and its legend's items. */
+export function layOutRun(
+  run: OpenRecording,
+  state: Player,
+  choice: ImageOptions,
+  half: ComparisonHalf | null,
+) {
+  const subject = chooseSubject(run, choice, half);
+  const scene = layOutScene(subject, state, choice, half);
+  const playhead = choice.of === 'screen' && !subject.frame ? state : null;
+  const extras = layOutExtras(subject, scene, playhead, WIDTH);
+  const top = choice.title ? HEAD : 0;
+  const figure: ImageExtras = {
+    height: top + scene.plot.height + extras.height,
+    paint(brush, palette) {
       if (choice.title) paintTitle(brush, subject, palette);
-      withOffset(brush, 0, diagramTop, () => {
-        if (parting !== null) paintParting(brush, scene, parting, palette);
+      withOffset(brush, 0, top, () => {
+        paintParting(brush, scene, palette);
         paint(brush, scene, palette);
         paintNames(brush, scene, listNames(subject, scene, playhead), palette);
         extras.paint(brush, palette);
         if (playhead) paintPlayhead(brush, layOutPlayhead(scene, playhead.at), palette);
       });
-      const note = { x: EDGE, y: noteTop + NOTE / 2, text: scene.leftOut, font: SMALL_FONT };
-      writeAt(brush, note, palette.soft);
-      withOffset(brush, EDGE, stepsTop, () => steps.paint(brush, palette));
-      withOffset(brush, EDGE, legendTop + 4, () => paintLegend(brush, legend, palette));
     },
+  };
+  const notes = layOutNotes(half?.name ?? '', scene.leftOut, choice.steps ? subject.steps : []);
+  return { figure, notes, legend: choice.legend ? buildLegend(scene) : [] };
+}
+
+/** @param name says which of two runs the note and the steps are about */
+function layOutNotes(name: string, note: string, steps: Subject['steps']): ImageExtras {
+  const list = layOutStepList(steps, WIDTH - 2 * EDGE);
+  const heading = note !== '' || steps.length > 0 ? name : '';
+  const noteTop = heading === '' ? 0 : NOTE + 4;
+  const stepsTop = noteTop + (note === '' ? 0 : NOTE);
+  return {
+    height: stepsTop + list.height,
+    paint(brush, palette) {
+      writeAt(
+        brush,
+        { x: EDGE, y: noteTop - NOTE / 2, text: heading, font: NAME_FONT },
+        palette.ink,
+      );
+      writeAt(
+        brush,
+        { x: EDGE, y: noteTop + NOTE / 2, text: note, font: SMALL_FONT },
+        palette.soft,
+      );
+      withOffset(brush, EDGE, stepsTop, () => list.paint(brush, palette));
+    },
+  };
+}
+
+export function layOutLegend(items: readonly LegendItem[]): ImageExtras {
+  const legend = placeLegend(items, WIDTH - 2 * EDGE);
+  return {
+    height: legend.length > 0 ? legendHeight(legend) + EDGE : 0,
+    paint: (brush, palette) =>
+      withOffset(brush, EDGE, 4, () => paintLegend(brush, legend, palette)),
   };
 }
 
@@ -126,11 +170,18 @@ interface Subject extends Pick<OpenRecording, 'trace' | 'verdicts'> {
   readonly steps: readonly (Step | Conclusion)[];
 }
 
-/** A frame has no inset and no later verdict, because they would show the future. */
-function chooseSubject(run: OpenRecording, { of, frames }: ImageOptions): Subject {
+/**
+ * A frame has no inset and no later verdict, because they would show the future. An inset would
+ * also separate a compared run from its axis.
+ */
+function chooseSubject(
+  run: OpenRecording,
+  { of, frames }: ImageOptions,
+  half: ComparisonHalf | null,
+): Subject {
   const frame = of === 'screen' ? frames?.get(run) : undefined;
   const { trace, verdicts } = frame?.frame ?? run;
-  const inset = frame ? null : getInset(run);
+  const inset = frame || half ? null : getInset(run);
   const conclusion = findConclusion(run);
   const steps = frame?.steps ?? [...listSteps(run), ...(conclusion ? [conclusion] : [])];
   return { run, frame, trace, verdicts, inset, steps };
@@ -154,7 +205,9 @@ function layOutScene(
   const least = half ? HEIGHT.half : HEIGHT.single;
   const height = Math.max(least, Math.round(computeMinHeight(index, arrangement) * 1.6));
   const frame = {
-    width: WIDTH - logsWidth(trace, WIDTH, inset),
+    width: WIDTH - (half?.logs ?? logsWidth(trace, WIDTH, inset)),
+    gutter: half?.gutter ?? computeGutter(trace, WIDTH, arrangement),
+    pairing: half ? { hasAxis: half.hasAxis, parting: opened ? null : half.parting } : undefined,
     height,
     view,
     furniture: 'whole',
@@ -175,11 +228,7 @@ function layOutScene(
     showsSteps: true,
     showsAll: state.all,
   };
-  return computeLayout(
-    index,
-    { ...frame, gutter: computeGutter(trace, WIDTH, arrangement) },
-    shown,
-  );
+  return computeLayout(index, frame, shown);
 }
 
 /** Returns each row's name, and its second line at the playhead or else at the end of the view. */
@@ -221,18 +270,16 @@ function shorten(text: string, length: number): string {
   return text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
 }
 
-function paintParting(brush: Brush, { plot }: Scene, at: number, { accent }: Palette): void {
-  const x = plot.x(at);
-  const { left, right, bottom } = plot.area;
-  if (x < left || x > right) return;
+function paintParting(brush: Brush, { plot }: Scene, { accent, paper }: Palette): void {
+  if (!plot.parting) return;
+  const { x, label: box } = plot.parting;
   const pen = { color: accent, width: 1.5, dash: [5, 4] };
-  strokePath(brush, line(x, -PARTING, x, plot.axis ?? bottom), pen);
-  const isLate = x > (left + right) / 2;
-  const side = isLate
-    ? ({ x: x - 6, align: 'right' } as const)
-    : ({ x: x + 6, align: 'left' } as const);
-  const label = { ...side, y: -PARTING / 2, text: PARTING_LABEL, size: 13 };
-  drawLabel(brush, label, { face: 'words', color: accent });
+  strokePath(brush, line(x, 0, x, plot.hasAxis ? box.top : plot.height), pen);
+  if (!plot.hasAxis) return;
+  fillBox(brush, box, accent);
+  const centre = { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 };
+  const label = { ...centre, align: 'center', text: PARTING_LABEL, size: 12 } as const;
+  drawLabel(brush, label, { face: 'words', color: paper });
 }
 
 function paintTitle(brush: Brush, { run, verdicts }: Subject, { ink, soft }: Palette): void {

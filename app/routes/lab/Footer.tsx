@@ -44,7 +44,7 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
   return (
     <footer className={styles['foot']}>
       {open && <Splitter panel="tables" label="Height of the tables" box={box} size={size} />}
-      <div className={styles['controls']}>
+      <div className={styles['controls']} data-comparing={isComparing || undefined}>
         {hasSpec(run) && (
           <Section name="The stepper" about={run}>
             {isComparing ? <PairStepper run={run} /> : <Stepper run={run} />}
@@ -54,7 +54,7 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
           <Section name="The playback controls" about={run}>
             <Transport run={run} isBrief={hasSpec(run)} />
           </Section>
-          <TablesToggle run={run} open={open} />
+          <TablesToggle run={run} open={open} isBrief={isComparing} />
         </div>
       </div>
       <div className={styles['tables']} hidden={!open} data-tall={tall || undefined} ref={box}>
@@ -71,10 +71,12 @@ export function Footer({ run }: { readonly run: OpenRecording }) {
 interface TablesToggleProps {
   readonly run: OpenRecording;
   readonly open: boolean;
+  /** True to leave the width to the sentences of a comparison. */
+  readonly isBrief: boolean;
 }
 
 /** The button names the run's own table, if it has one and the name fits: "KVS and Tables". */
-function TablesToggle({ run: { trace }, open }: TablesToggleProps) {
+function TablesToggle({ run: { trace }, open, isBrief }: TablesToggleProps) {
   const [phone, roomy] = [useMedia(PHONE), useMedia(ROOMY)];
   const tab = getActiveTab({ tab: null, find: '' }, trace);
   return (
@@ -83,7 +85,7 @@ function TablesToggle({ run: { trace }, open }: TablesToggleProps) {
       title={`${open ? 'Hide' : 'Show'} the tables`}
       onClick={() => openPanel('tables', !open)}
     >
-      {roomy && tab !== 'events' ? `${tabTitle(tab, trace)} and Tables` : 'Tables'}
+      {roomy && !isBrief && tab !== 'events' ? `${tabTitle(tab, trace)} and Tables` : 'Tables'}
       {!phone && <ChevronIcon down={open} />}
     </Button>
   );

@@ -26,16 +26,7 @@ export interface Verdicts {
 
 export const verdicts = {
   layOut(drawing: Drawing): readonly VerdictMark[] {
-    if (drawing.furniture === 'bare') return [];
-    const marks: VerdictMark[] = [];
-    for (const spot of groupVerdicts(drawing)) {
-      const x = findFreeX(drawing, marks, spot.x);
-      marks.push(createMark(drawing, spot, x));
-    }
-    return addLabels(
-      drawing,
-      marks.sort((a, b) => a.x - b.x),
-    );
+    return addLabels(drawing, placeMarks(drawing));
   },
 
   markAt({ verdicts }: Verdicts, point: Point): VerdictMark | null {
@@ -87,6 +78,25 @@ export const verdicts = {
     },
   ] satisfies readonly LegendEntry<Verdicts>[],
 };
+
+/** A compared run may have no row for verdicts. Its labels must then avoid their marks. */
+export const verdictRoom = {
+  layOut(drawing: Drawing): null {
+    const { plot, placer } = drawing;
+    if (plot.axis === null || plot.axis > plot.area.bottom + 1) return null;
+    for (const mark of placeMarks(drawing)) placer.block(boxAround(mark, STEP, STEP));
+    return null;
+  },
+};
+
+function placeMarks(drawing: Drawing): VerdictMark[] {
+  if (drawing.furniture === 'bare') return [];
+  const marks: VerdictMark[] = [];
+  for (const spot of groupVerdicts(drawing)) {
+    marks.push(createMark(drawing, spot, findFreeX(drawing, marks, spot.x)));
+  }
+  return marks.sort((a, b) => a.x - b.x);
+}
 
 /** Returns the event at which a verdict is marked, or -1 for the end of the run. */
 export function findMarkedEvent(trace: Trace, { culprit, witness }: DisplayVerdict): number {
@@ -223,7 +233,7 @@ function tryLabel(
     .filter(isClear);
   return (
     findFirst(near, (spot) => free.place(words, 'words', spot)) ??
-    findFirst(high, (spot) => placer.place(words, 'words', spot))
+    findFirst([...beside.filter(isClear), ...high], (spot) => placer.place(words, 'words', spot))
   );
 }
 

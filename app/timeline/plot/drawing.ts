@@ -122,7 +122,8 @@ export function createDrawing(
   const top = Math.min(plot.area.top, plot.strip);
   // A question's cover would cut a label that reached beyond the stop.
   const right = Math.min(plot.area.right, plot.stop ?? Infinity);
-  const bounds = { ...plot.area, top, right, bottom: plot.area.bottom + 5 };
+  const bottom = Math.min(plot.area.bottom + 5, plot.axis ?? Infinity);
+  const bounds = { ...plot.area, top, right, bottom };
   const request = new Set(
     furniture === 'bare' ? [] : findHighlightedRequest(traceIndex.trace, display),
   );

@@ -13,6 +13,12 @@ export interface AxisScene {
   readonly verdicts: readonly VerdictMark[];
 }
 
+/** True if a centred text below the axis would touch the label of a comparison's parting. */
+export function isUnderParting({ parting }: Plot, x: number, width: number): boolean {
+  const reach = width / 2 + 4;
+  return parting !== null && parting.label.left < x + reach && x - reach < parting.label.right;
+}
+
 export interface Tick {
   readonly x: number;
   readonly text: string;

@@ -15,7 +15,8 @@ import type { Box } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { weighGaps } from './gaps.ts';
-import { getRowAssignment, type RowAssignment, type RowSpec } from './rows.ts';
+import { measurePackedRows, PACKINGS, packRows } from './packed-rows.ts';
+import { getRowAssignment, type RowAssignment } from './rows.ts';
 import {
   keepPinned,
   LANE,
@@ -57,8 +58,12 @@ export interface Plot extends RowLayout {
   /** The x at which the run stops for a question, or null if it does not. */
   readonly stop: number | null;
   readonly axis: number | null;
-  /** False if the axis is not painted, because a compared run below has the same one. */
+  /** True for one of two compared runs. */
+  readonly isPaired: boolean;
+  /** False if the axis is not painted, because the other compared run has the same one. */
   readonly hasAxis: boolean;
+  /** Where the outcomes of two compared runs part, and the place of its label among the ticks. */
+  readonly parting: { readonly x: number; readonly label: Box } | null;
   /** The last time that the axis labels. A compared run may end before it. */
   readonly axisEnd: number;
   x(at: number): number;
@@ -96,13 +101,20 @@ export interface PlotOptions {
   /** True if the run stops for a question. */
   readonly hasQuestion?: boolean;
   /** Set for one of two compared runs, whose lanes get their room before its bars do. */
-  readonly pairing?: { readonly hasAxis: boolean } | undefined;
+  readonly pairing?: PlotPairing | undefined;
+}
+
+export interface PlotPairing {
+  /** False if the other diagram's axis serves both. */
+  readonly hasAxis: boolean;
+  /** The time at which the outcomes of the two runs part, if it is marked. */
+  readonly parting: number | null;
 }
 
 /** Footer heights: verdict labels in two rows or one, and tick labels. */
 const VERDICT_ROWS = 38;
 const VERDICT_ROW = 22;
-const TICK_LABELS = 24;
+export const TICK_LABELS = 24;
 const EDGE = 8;
 
 /** Room for a step's number above the first lane of a figure. */
@@ -110,8 +122,10 @@ const STEP_HEADROOM = 10;
 
 /** Scale factor for bars in a figure that is short of height. They still hold a label. */
 const SLIM_BARS = 0.72;
-/** Smaller factors, for a compared run whose lanes would otherwise be too close. */
-const THIN_BARS = [SLIM_BARS, 0.62, 0.5, 0.35, 0.2] as const;
+
+/** Space above the rows of a compared run that is short of height. */
+const PACKED_EDGE = 1;
+const PARTING_LABEL_WIDTH = 122;
 
 export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const { width, height, view, furniture, gutter, arrangement = null, scrolled = 0 } = options;
@@ -122,12 +136,14 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');
   const isRecording = whole && traceIndex.trace.data.annotations !== undefined;
   // A recording's lanes scroll, so its footer does not depend on them.
-  const footer = layOutFooter(options, isRecording ? Infinity : wanted);
+  const footer = options.pairing
+    ? layOutPairedFooter(height, options.pairing, measurePairedPlot(traceIndex, arrangement))
+    : layOutFooter(options, isRecording ? Infinity : wanted);
   const side = whole ? 16 : 0;
   const area = {
     left: gutter,
     right: Math.max(gutter + 1, width - side),
-    top: whole ? EDGE + stripHeight(traceIndex) : 0,
+    top: whole ? findTop(traceIndex, footer.isPacked) : 0,
     bottom: Math.max(1, height - footer.height),
   };
   const isShort = links !== undefined && area.bottom < wanted;
@@ -136,12 +152,14 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const weights = weighGaps(assignment, links);
   const { rows, ...sizes } = isRecording
     ? stackRows(traceIndex, area, assignment.specs)
-    : options.pairing
-      ? positionFairly(lanesArea, assignment.specs, weights, maxScale)
+    : footer.isPacked
+      ? packRows(area, assignment.specs, weights)
       : positionRows(lanesArea, assignment.specs, weights, maxScale);
   const shift = Math.min(scrolled, sizes.overflow);
   const visibleRows = keepPinned(rows, scrolled).map((row) => row && scrollRow(row, shift, area));
   const scale = createScale(traceIndex, timeScale, view, area);
+  const axis = Math.floor(area.bottom + footer.verdicts) + 0.5;
+  const parting = options.pairing?.parting ?? null;
   return {
     width,
     height,
@@ -157,30 +175,30 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     dot: whole ? 3 : 2,
     strip: EDGE - shift,
     stop: options.hasQuestion ? scale.x(traceIndex.trace.ends) : null,
-    axis: whole ? Math.floor(area.bottom + footer.verdicts) + 0.5 : null,
+    axis: whole ? axis : null,
+    parting: parting === null ? null : placeParting(scale.x(parting), area, axis),
+    isPaired: options.pairing !== undefined,
     hasAxis: options.pairing?.hasAxis ?? true,
     axisEnd: options.pairing ? timeScale.ends : traceIndex.trace.ends,
   };
 }
 
-/** Shrinks the bars, and then the margins, until the lanes are a fair distance apart. */
-function positionFairly(
-  area: Box,
-  specs: readonly RowSpec[],
-  weights: readonly number[],
-  maxScale: number,
-): RowLayout {
-  let layout = positionRows(area, specs, weights, maxScale);
-  for (const scale of THIN_BARS) {
-    if (!hasFairGaps(layout)) layout = positionRows(area, specs, weights, scale);
-  }
-  if (hasFairGaps(layout)) return layout;
-  const wider = {
-    ...area,
-    top: Math.max(EDGE, area.top - STEP_HEADROOM),
-    bottom: area.bottom + EDGE,
+function findTop(traceIndex: TraceIndex, isPacked = false): number {
+  const strip = stripHeight(traceIndex);
+  return isPacked && strip === 0 ? PACKED_EDGE : EDGE + strip;
+}
+
+/** The label is on the side of the line that has more room. */
+function placeParting(x: number, { left, right }: Box, axis: number): Plot['parting'] {
+  if (x < left || x > right) return null;
+  const start = x > (left + right) / 2 ? x + 1 - PARTING_LABEL_WIDTH : x - 1;
+  const label = {
+    left: start,
+    right: start + PARTING_LABEL_WIDTH,
+    top: axis + 4,
+    bottom: axis + 22,
   };
-  return positionRows(wider, specs, weights, Math.min(...THIN_BARS));
+  return { x, label };
 }
 
 function hasFairGaps({ rows }: RowLayout): boolean {
@@ -247,15 +265,14 @@ export function computeMinHeight(
   return lanes + VERDICT_ROW + TICK_LABELS + 2 * EDGE;
 }
 
-/**
- * Returns the heights of a compared run's plot. At the `fair` one, its lanes are a fair distance
- * apart and its bars hold their labels. Below the `least` one, it must scroll.
- */
+/** The heights of a compared run's plot without its axis, from the roomiest to the closest. */
+type PairedHeights = readonly [roomy: number, withVerdicts: number, ...closer: number[]];
+
+/** Below the roomy height the rows are packed, and below the next the verdicts lose their row. */
 export function measurePairedPlot(
   traceIndex: TraceIndex,
   arrangement: Arrangement | null,
-  hasAxis: boolean,
-): Readonly<Record<'fair' | 'least', number>> {
+): PairedHeights {
   const assignment = getRowAssignment(traceIndex, arrangement);
   const { specs } = assignment;
   const weights = weighGaps(assignment);
@@ -263,24 +280,37 @@ export function measurePairedPlot(
     const layout = positionRows({ left: 0, right: 0, top: 0, bottom }, specs, weights, SLIM_BARS);
     return hasFairGaps(layout) && layout.barScale >= SLIM_BARS;
   };
-  const least = Math.max(1, specs.length) * LANE.least;
-  let fair = least;
-  while (!isFair(fair)) fair += 2;
-  const top = EDGE + stripHeight(traceIndex) + STEP_HEADROOM;
-  const margins = top + VERDICT_ROW + (hasAxis ? TICK_LABELS : 0);
-  return { fair: fair + margins, least: least + margins };
+  const measure = (packing: keyof typeof PACKINGS): number =>
+    findTop(traceIndex, true) + measurePackedRows(specs, PACKINGS[packing]);
+  let fair = measure('labelled');
+  while (!isFair(fair)) fair += 4;
+  const roomy = findTop(traceIndex) + STEP_HEADROOM + fair + VERDICT_ROWS;
+  const labelled = measure('labelled');
+  return [roomy, labelled + VERDICT_ROW, labelled, measure('thin'), measure('closest')];
 }
 
 interface Footer {
   readonly verdicts: number;
   readonly height: number;
+  /** True for a compared run that is short of height. */
+  readonly isPacked?: boolean;
+}
+
+function layOutPairedFooter(
+  height: number,
+  { hasAxis }: PlotPairing,
+  [roomy, withVerdicts]: PairedHeights,
+): Footer {
+  const ticks = hasAxis ? TICK_LABELS : 0;
+  const isPacked = height - ticks < roomy;
+  const verdicts = height - ticks < withVerdicts ? 0 : isPacked ? VERDICT_ROW : VERDICT_ROWS;
+  return { verdicts, height: verdicts + ticks, isPacked };
 }
 
 /** A short plot omits the second row of verdict labels. */
-function layOutFooter({ height, furniture, pairing }: PlotOptions, lanes: number): Footer {
+function layOutFooter({ height, furniture }: PlotOptions, lanes: number): Footer {
   if (furniture === 'bare') return { verdicts: 0, height: 0 };
   const fair = lanes + VERDICT_ROWS + TICK_LABELS + 2 * EDGE;
   const verdicts = height >= fair - LANE.fair ? VERDICT_ROWS : VERDICT_ROW;
-  const below = pairing ? (pairing.hasAxis ? TICK_LABELS : 0) : TICK_LABELS + EDGE;
-  return { verdicts, height: verdicts + below };
+  return { verdicts, height: verdicts + TICK_LABELS + EDGE };
 }

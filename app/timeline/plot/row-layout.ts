@@ -56,7 +56,7 @@ const GROUP_BAR = 12;
 /** Space above the first lane and below the last, as a fraction of the gap between lanes. */
 const EDGE_FRACTION = 0.32;
 /** Half the height of a folded lane's line. */
-const FOLDED = 1.5;
+export const FOLDED = 1.5;
 /** Across a wider gap, every message would be steep. */
 const MAX_GAP = 250;
 /** Maximum fraction of the height for bars. The rest is for messages. */
@@ -194,8 +194,13 @@ function widenNarrowGaps(gaps: readonly RowDistance[]): number[] {
 }
 
 /** No messages pass below the last row, so its bars go there. */
-function hasBarsBelow(row: number, rows: number): boolean {
+export function hasBarsBelow(row: number, rows: number): boolean {
   return row > 0 && row === rows - 1;
+}
+
+/** Returns the distance from a lane to the far edge of this many levels of bars. */
+export function measureBars(rows: number): number {
+  return rows === 0 ? 0 : headroom(rows) - ROW_PITCH + BAR_HEIGHT;
 }
 
 function headroom(rows: number): number {

@@ -5,7 +5,7 @@ import { tickStep } from 'd3-array';
 import type { Drawing } from '../../plot/drawing.ts';
 import { textWidth } from '../../../model/canvas/label-placer.ts';
 import { getFigure } from '../../../model/figure/figure.ts';
-import type { BreakMark, Tick } from '../../plot/footer.ts';
+import { isUnderParting, type BreakMark, type Tick } from '../../plot/footer.ts';
 import type { Plot } from '../../plot/plot.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { formatDuration } from '../../../model/text/labels.ts';
@@ -115,11 +115,12 @@ function findRoundestTime(from: number, until: number): number | null {
 }
 
 /** Appends a tick if its label fits after the previous one. */
-function addTick({ width }: Plot, ticks: Tick[], tick: Tick): void {
+function addTick(plot: Plot, ticks: Tick[], tick: Tick): void {
   const labelWidth = textWidth(tick.text, 'code');
+  if (isUnderParting(plot, tick.x, labelWidth)) return;
   const { x: before = -Infinity, text = '' } = ticks.at(-1) ?? {};
   const needed = Math.max(labelWidth, (labelWidth + textWidth(text, 'code')) / 2) + 10;
-  if (tick.x - before >= needed && tick.x + labelWidth / 2 <= width) ticks.push(tick);
+  if (tick.x - before >= needed && tick.x + labelWidth / 2 <= plot.width) ticks.push(tick);
 }
 
 /** True if the tick's label would overlap a break's label. */
@@ -160,7 +161,8 @@ export function layOutBreaks({ plot, traceIndex: { trace } }: Drawing): BreakMar
     const middle = (within.left + within.right) / 2;
     const duration = formatTraceDuration(trace, until - from, formatDuration);
     const text = duration === null ? `to ${formatTraceTime(trace, until)}` : `${duration} later`;
-    const fits = textWidth(text, 'words') + 8 < within.right - within.left;
+    const width = textWidth(text, 'words');
+    const fits = width + 8 < within.right - within.left && !isUnderParting(plot, middle, width);
     const label = { text, x: middle, y: (plot.axis ?? 0) + 13, align: 'center' } as const;
     return [{ ...within, label: fits && plot.axis !== null ? label : null }];
   });

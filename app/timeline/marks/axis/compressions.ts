@@ -61,6 +61,7 @@ function layOutCompressions({ plot, traceIndex }: Drawing): BreakMark[] {
   // Logical time has no durations to compress.
   if (axis === null || !timeScale.elastic || hasLogicalTime(traceIndex.trace.data)) return [];
   const placer = new LabelPlacer({ left: 0, right: plot.width, top: 0, bottom: Infinity });
+  if (plot.parting) placer.block(plot.parting.label);
   return timeScale.elastic.compressed
     .map(({ from, until }) => ({
       from: Math.max(from, view.from),
