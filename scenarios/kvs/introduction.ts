@@ -15,8 +15,8 @@ export const introduction: Introduction = {
   story: [
     {
       when: { kind: 'fact', type: 'believes', node: 'governor', data: { ...limit, value: '300' } },
-      text: prose`The governor starts a watch on \`power.limit\` at rank1, which returns the current
-        value, *300*, and then reports each change.`,
+      text: prose`The governor watches \`power.limit\` at rank1. A watch returns the current value,
+        *300*, and then reports each change.`,
       label: 'Watches the limit',
     },
     {

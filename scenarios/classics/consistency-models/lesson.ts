@@ -105,7 +105,7 @@ export const lesson = defineLesson(declared, {
       step(
         { violated: 'every-process-finishes' },
         'A process does not finish',
-        '{node} does not finish, because it gets no reply from the leader or has crashed.',
+        'P2 does not finish, because the partition cuts it off from the leader.',
       ),
     ),
   ],

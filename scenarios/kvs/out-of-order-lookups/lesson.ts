@@ -190,8 +190,8 @@ export const lesson: Lesson = {
             type: 'kvs.load response',
             after: believes('watchman', { value: 'closed' }),
           },
-          text: prose`Only now can rank1 answer the first lookup with *open*, which the watchman
-            ignores because of its lower number.`,
+          text: prose`Only now can rank1 answer the first lookup, and the watchman ignores that
+            *open* because of its lower number.`,
           label: 'The late reply is ignored',
           looksBeyond: true,
         },

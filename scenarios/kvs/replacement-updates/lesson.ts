@@ -166,8 +166,8 @@ export const lesson: Lesson = {
         ...restarts,
         missedValue(
           'This job is never seen',
-          prose`Nothing was merged, but *{value}* was replaced before the scheduler could see it,
-            and a watch reports only a key’s current value.`,
+          prose`Nothing was merged, but *{value}* is still lost: it was replaced before the
+            scheduler could see it, and a watch reports no history.`,
         ),
       ],
       otherwise: 'The scheduler saw every job this time.',

@@ -231,8 +231,8 @@ export const lesson: Lesson = {
         crash,
         {
           when: { kind: 'end', type: 'call', why: 'fail' },
-          text: prose`{node} gets \`ENOSYS\` because the service was not registered, so it knows
-            that it has to retry the call, and its request is still in the store.`,
+          text: prose`{node} gets \`ENOSYS\` because the service was not registered. Its request is
+            still in the store, and {node} knows that it has to retry the call.`,
           label: 'The call fails: retry',
         },
         {

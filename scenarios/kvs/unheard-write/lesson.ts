@@ -163,8 +163,9 @@ export const lesson: Lesson = {
         watched,
         {
           when: { kind: 'end', type: 'commit', why: 'ok' },
-          text: prose`The key is written with its existing value, which \`WATCH\` reports, while
-            \`WATCH_UNIQ\` and \`WATCH_FULL\` compare values and report nothing.`,
+          text: prose`The key is written with its existing value. \`WATCH\` reports that because the
+            key is listed, but \`WATCH_UNIQ\` and \`WATCH_FULL\` compare values and report
+            nothing.`,
           label: 'Written with the same value',
           looksBeyond: true,
         },

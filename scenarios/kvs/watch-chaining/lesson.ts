@@ -36,7 +36,7 @@ const newJob: readonly Beat[] = [
   watchesForJobs,
   {
     when: committed('7'),
-    text: prose`Job 7 is created and JSC is notified immediately, but its callbacks run one at a
+    text: prose`Job 7 is created, and JSC is notified immediately. JSC’s callbacks run one at a
       time, and the job does not wait for them.`,
     label: 'Job 7 is created',
     looksBeyond: true,

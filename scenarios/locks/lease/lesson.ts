@@ -233,8 +233,8 @@ export const lesson: Lesson = {
         ...forEitherHolder(pauses, expires, getsToken(2), writes),
         {
           when: { violated: 'update-lost' },
-          text: prose`{write.peer} overwrites the old owner’s late write, which the file accepted
-            because {write.peer} had only read, and so had shown no higher token.`,
+          text: prose`The file ignored the token on {write.peer}’s read, so it accepted the old
+            owner’s late write. {write.peer} now overwrites that write.`,
           earlier: { write: { kind: 'deliver', type: 'write', node: 'file' } },
           label: 'The stale write was accepted',
           looksBeyond: true,

@@ -95,8 +95,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'lose', type: 'task', why: 'partition' },
-          text: prose`A task is lost, because its datagram is sent only once, and the master gets no
-            error.`,
+          text: 'A task’s datagram is lost and is never resent, and the master gets no error.',
           label: 'Datagram lost, no error',
           looksBeyond: true,
         },

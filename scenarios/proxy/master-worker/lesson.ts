@@ -25,7 +25,8 @@ const meanwhile: Beat = {
 
 const collected: Beat = {
   when: { kind: 'end', type: 'receive_by_id' },
-  text: 'The master has all the replies, because the early ones were queued in its socket.',
+  text: prose`The master collects all the replies, including the early ones that were queued in its
+    socket.`,
   label: 'Collects all three replies',
 };
 
@@ -208,8 +209,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'done', nth: 2 },
-          text: prose`The third reply will never arrive, but there is no error, because the sender
-            of a broadcast does not know who receives it.`,
+          text: prose`Two replies have arrived, and the third never will. There is no error, because
+            the sender of a broadcast does not know who receives it.`,
           label: 'The third reply never comes',
           looksBeyond: true,
         },

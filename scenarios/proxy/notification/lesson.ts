@@ -110,7 +110,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'work', node: 'master' },
-          text: 'The call returned immediately, while the message is still in flight.',
+          text: 'The call returns immediately, while the message is still in flight.',
           label: 'The master continues',
           looksBeyond: true,
         },

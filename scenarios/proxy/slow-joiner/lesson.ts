@@ -9,8 +9,8 @@ const allHold = { 'broadcast-is-missed': holds, 'waits-for-ever': holds, 'all-as
 
 const early: Beat = {
   when: { violated: 'broadcast-is-missed' },
-  text: prose`The master wakes up and broadcasts, but any worker that is still asleep has not
-    subscribed, so the call waits forever for its reply.`,
+  text: prose`The master broadcasts, but any worker that is still asleep has not subscribed and
+    misses the message. The call needs every reply, so it waits forever.`,
   label: 'Broadcasts too early',
   looksBeyond: true,
 };
@@ -155,7 +155,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'here' },
-          text: '{peer} replies to a hello, so it will also receive later messages.',
+          text: prose`{peer}’s reply shows that it has received a hello, so it will also receive
+            later messages.`,
           label: '{peer} has subscribed',
           looksBeyond: true,
         },

@@ -139,8 +139,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'slow-reader-has-gaps' },
-          text: prose`B receives {value} and sees that a number is missing, but only because these
-            messages are numbered, which most messages are not.`,
+          text: prose`B receives {value} and sees that a number is missing. It can tell only because
+            these messages are numbered, which most messages are not.`,
           label: 'Slow B misses a number',
         },
       ],
@@ -208,8 +208,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'more' },
-          text: prose`B says that it can accept {body} messages, and will ask for one more each time
-            it reads one.`,
+          text: prose`B grants P a credit of {body}, and its rule is to ask for one more message
+            each time it reads one.`,
           label: 'B grants credit',
         },
         {

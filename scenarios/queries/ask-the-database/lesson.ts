@@ -141,7 +141,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
-          text: 'A has committed, so B learns that the row exists, and therefore the table too.',
+          text: prose`A has committed, so B learns that the row exists, which means that the table
+            exists too.`,
           label: 'B reads A’s table',
           looksBeyond: true,
         },

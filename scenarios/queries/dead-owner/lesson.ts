@@ -111,8 +111,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'restart', node: 'A' },
-          text: prose`A restarts, has forgotten that it was running Q and needs Q too, so it waits
-            for itself.`,
+          text: prose`A restarts and has forgotten that it was running Q. It needs Q too, so it
+            waits for itself.`,
           label: 'A restarts, has forgotten Q',
           messages: [retry, { kind: 'deliver', node: 'A', type: 'reply', after: retry }],
           looksBeyond: true,

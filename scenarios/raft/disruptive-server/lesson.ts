@@ -101,8 +101,8 @@ const preVotes: readonly Beat[] = [
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: true } },
-    text: prose`{node} tells S3 that it would win, because S3’s log is as up to date as its own, and
-      {node} ignores whether there is a leader.`,
+    text: prose`{node} grants S3’s pre-vote because S3’s log is as up to date as its own, and
+      ignores whether there is a leader.`,
     label: 'Yes: S3’s log is up to date',
   },
   {

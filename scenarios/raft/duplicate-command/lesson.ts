@@ -14,8 +14,8 @@ const lost = { kind: 'lose', type: 'ClientReply', data: { status: 'OK' } } as co
 const lostReplyBeats: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'appended', data: { index: 2, term: 1 } },
-    text: prose`Leader {node} appends A’s request for the lock, whose sequence number stays the same
-      on every duplicate and retry.`,
+    text: prose`Leader {node} appends A’s lock request, which has the same sequence number on every
+      duplicate and retry.`,
     label: 'A’s request is logged',
   },
   {

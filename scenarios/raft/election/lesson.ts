@@ -55,8 +55,8 @@ const campaigns: readonly Beat[] = [
 function split(servers: number): Beat {
   return {
     when: { violated: 'split-vote' },
-    text: prose`The vote was split, so {node}’s timer fires again and starts term {term}, in which
-      every server may vote again.`,
+    text: prose`{node}’s timer fires again and no candidate has a majority: the vote was split.
+      Every server may vote again in term {term}.`,
     label: `Split: nobody got ${getMajority(servers)} votes`,
     looksBeyond: true,
   };

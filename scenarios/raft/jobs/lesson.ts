@@ -248,8 +248,8 @@ export const lesson: Lesson = {
         resumed,
         {
           when: { kind: 'fact', node: 'W1', type: 'noticed' },
-          text: prose`The log rejects W1’s report because its token is stale, so W1 stops, but the
-            steps that it did since the job was reassigned are still done twice.`,
+          text: prose`The log rejects W1’s report because its token is stale, so W1 stops. Its steps
+            since the job was reassigned are still done twice.`,
           label: 'Stale token: W1 stops',
           looksBeyond: true,
         },

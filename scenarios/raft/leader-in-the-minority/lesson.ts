@@ -225,8 +225,8 @@ export const lesson: Lesson = {
             after: { ...s1StepsDown, after: partitioned },
           },
           unless: healed,
-          text: prose`S1 first asks whether the others would vote for it, but only S2 gets the
-            request, so S1 does not become a candidate and keeps its term.`,
+          text: prose`Before it stands again, S1 asks whether the others would vote for it. Only S2
+            gets the request, so S1 does not become a candidate and keeps its term.`,
           label: 'PreVote reaches only S2',
           looksBeyond: true,
         },

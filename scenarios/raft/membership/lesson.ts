@@ -162,7 +162,8 @@ export const lesson: Lesson = {
         elected,
         secondChange(
           'S2 removes S1',
-          'S2 sees no pending change and appends S2, S3, S4, which any two of them can commit.',
+          prose`S2 sees no pending change and appends S2, S3, S4, which needs only two of those
+            three to commit.`,
         ),
         reelected,
         {

@@ -141,8 +141,8 @@ export const lesson: Lesson = {
         },
         {
           when: steppedDown,
-          text: prose`{node}, the leader of term {term}, steps down, because a server that cannot
-            hear {node} has started a higher term, which has spread to {node}.`,
+          text: prose`{node}, the leader of term {term}, steps down because it sees a higher term,
+            which was started by a server that cannot hear {node}.`,
           label: '{node} is deposed',
         },
         {
@@ -182,8 +182,8 @@ export const lesson: Lesson = {
         denied,
         {
           when: { violated: 'leads-for-ever-without-a-majority' },
-          text: prose`Leader {node} accepts entry {index} but can never commit it, because {node}
-            reaches only one other server and does not step down.`,
+          text: prose`Leader {node} reaches only one other server, so it can never commit entry
+            {index}, yet it accepts the command and does not step down.`,
           label: 'Leader can never commit',
           looksBeyond: true,
         },

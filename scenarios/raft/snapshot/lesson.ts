@@ -26,8 +26,8 @@ const rejected = {
 const isolation: readonly Beat[] = [
   {
     when: { kind: 'partition' },
-    text: prose`S3 is isolated, so leader S1 and S2 continue without it, and replace old entries
-      with a snapshot when their logs grow long.`,
+    text: prose`S3 is isolated, but leader S1 and S2 are a majority and continue. When their logs
+      grow long, they replace old entries with a snapshot.`,
     label: 'S3 is cut off',
     looksBeyond: true,
   },
@@ -218,8 +218,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'installed', node: 'S3', nth: 2 },
           unless: crashed,
-          text: prose`Another snapshot makes S3 discard its log again, so if it is late, S3 loses
-            the entries that it has acknowledged since it was sent.`,
+          text: prose`Another snapshot makes S3 discard its log again. If such a snapshot is late,
+            S3 loses the entries that it has acknowledged since the snapshot was sent.`,
           label: 'S3 discards its log again',
         },
         crashes,
@@ -257,8 +257,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { violated: 'same-log-other-state' },
-          text: prose`After entry {index}, {node} has {state} and another server differs: only one
-            of them recognised B’s command as a duplicate.`,
+          text: prose`After entry {index}, *x* is {state} on {node} but differs on another server,
+            because only one of them recognised B’s command as a duplicate.`,
           label: 'Same log, different x',
           looksBeyond: true,
         },

@@ -180,8 +180,8 @@ export const lesson: Lesson = {
         },
         {
           when: crashed,
-          text: prose`Leader {node} crashes, and no late message has deleted an entry, because none
-            conflicted with one.`,
+          text: prose`Leader {node} crashes. No late message has conflicted with an entry, so no
+            entry was deleted.`,
           label: 'Leader crashes, logs intact',
           looksBeyond: true,
         },

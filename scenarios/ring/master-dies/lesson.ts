@@ -186,8 +186,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'sync_to-below-done' },
-          text: prose`Both Masters asked for the members’ progress, but the members have since
-            resumed and run more jobs, so {node} assigns some of those jobs again.`,
+          text: prose`Both Masters asked for the members’ progress, but one has since let them
+            resume and run more jobs. {node} now assigns some of those jobs again.`,
           label: 'Finished jobs are reassigned',
           looksBeyond: true,
         },

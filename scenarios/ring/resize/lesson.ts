@@ -283,8 +283,8 @@ export const lesson: Lesson = {
         ...resends,
         {
           when: { ...RESUMES, node: 'A' },
-          text: prose`A has the new list and resumes, because the Master resends any message that A
-            misses, with this round’s number.`,
+          text: prose`A has the new list and resumes. If A missed a message, the Master resent it
+            with this round’s number.`,
           label: 'A resumes with the new list',
         },
         dropped,

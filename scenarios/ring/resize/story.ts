@@ -5,15 +5,15 @@ import { replyArrives } from '../patterns.ts';
 
 export const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-  text: prose`Phase 1: the Master tells the members to stop, and each has only one thread, so it
+  text: prose`Phase 1: the Master tells the members to stop. Each has only one thread, so it
     finishes its current job before it reports its progress.`,
   label: 'Master stops all members',
 };
 
 export const cuts: Beat = {
   when: { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } },
-  text: prose`Phase 2: all have replied, so the new list applies after job {value}, the fastest
-    member’s last, and slower members must catch up first.`,
+  text: prose`Phase 2: all have replied, and the new list applies after job {value}, the fastest
+    member’s last, so slower members must catch up first.`,
   label: 'Master sends the new list',
 };
 

@@ -196,8 +196,8 @@ export const lesson: Lesson = {
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
-          text: prose`{node} runs {request} a second time, and cannot know that it has already been
-            run elsewhere.`,
+          text: prose`{node} runs {request}, which another member has run too, and neither could
+            know about the other.`,
           label: 'The same job runs again',
           looksBeyond: true,
         },

@@ -133,8 +133,8 @@ export const lesson: Lesson = {
         both,
         {
           when: { violated: 'client-gives-up' },
-          text: prose`After 7.5 s {node} gives up, and only now reads the three copies of the
-            request that it kept waiting.`,
+          text: prose`After 7.5 s {node} gives up, and only now reads its queued requests: three
+            copies of the same one.`,
           label: 'Gives up after 7.5 s',
           looksBeyond: true,
         },

@@ -218,7 +218,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'open', node: 'S' },
-          text: prose`The server starts a thread for C’s request, but will store the key only with
+          text: prose`The server starts a thread for C’s request, but the key is stored only with
             the result.`,
           label: 'A thread starts the work',
         },

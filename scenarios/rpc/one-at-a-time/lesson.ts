@@ -128,8 +128,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`B finally gets its reply, which took 20 ms of work, because the server spent
-            the rest of the time working for A.`,
+          text: prose`B finally gets its reply: B’s work took only 20 ms, and the server spent the
+            rest of the time working for A.`,
           label: 'Late reply for 20 ms of work',
         },
         {
@@ -158,8 +158,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`B’s request had to wait behind A’s, because it was that worker’s turn again,
-            whether or not a different one was idle.`,
+          text: prose`The worker with A’s request was next in turn, so B’s request had to wait
+            there, whether or not another worker was idle.`,
           label: 'B waited behind A’s request',
         },
       ],
@@ -176,7 +176,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: longRequest,
-          text: prose`A’s request goes to the first worker on S’s list of idle workers, which stays
+          text: prose`A’s request goes to the first worker on S’s idle list, and S takes that worker
             off the list until it has replied.`,
           label: 'A’s request takes a worker',
         },
@@ -189,7 +189,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'B', nth: 4 },
-          text: 'B has all its replies, because each of its requests went to an idle worker.',
+          text: 'B has all its replies, and each of its requests went to an idle worker.',
           label: 'B never waited for A',
           looksBeyond: true,
         },

@@ -123,8 +123,8 @@ export const lesson: Lesson = {
         calls,
         {
           when: { violated: 'stranger-is-served' },
-          text: prose`The stranger needs only a key that it has generated itself and the server’s
-            public key.`,
+          text: prose`The stranger needs only the server’s public key and a key that it has
+            generated itself.`,
           label: 'Any client key is accepted',
         },
       ],

@@ -177,7 +177,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`B’s job goes to the oldest socket on the list, which its worker has closed or
-            will close on waking up, so B waits 2.5 s for a job that is never read.`,
+            will close on waking up. The job is never read, and B waits for 2.5 s.`,
           label: 'Job goes to a dead socket',
           looksBeyond: true,
         },
@@ -197,7 +197,8 @@ export const lesson: Lesson = {
         {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails, but {peer} is
-            asleep and will close its socket, with the job in it, only on waking up.`,
+            asleep and its socket is still open. On waking up, {peer} will close it and lose the
+            job.`,
           label: 'Job goes to sleeping worker',
           looksBeyond: true,
         },

@@ -16,7 +16,8 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 
 const restarts: Beat = {
   when: { kind: 'crash', node: 'S' },
-  text: 'Six clients have sent their requests, and the server crashes for 0.3 s.',
+  text: prose`Six clients have sent their requests when the server crashes, and it restarts 0.3 s
+    later.`,
   label: 'S crashes',
   looksBeyond: true,
 };
@@ -172,7 +173,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'S' },
-          text: '{node}, one of the three servers, crashes for 0.3 s.',
+          text: '{node}, one of the three servers, crashes and restarts 0.3 s later.',
           label: 'One of three servers crashes',
           looksBeyond: true,
         },

@@ -207,7 +207,7 @@ export const lesson: Lesson = {
         joins,
         {
           when: { violated: 'acknowledged-update-lost' },
-          text: prose`N3 replies with its stale copy, because N1 deleted the new value when N3
+          text: prose`N3 replies with its stale copy. N1 had the new value, but deleted it when N3
             confirmed receipt of \`car\`.`,
           label: 'N3 serves its stale copy',
         },

@@ -154,8 +154,8 @@ export const lesson: Lesson = {
         ...outage,
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'wrong_peer' } },
-          text: prose`N2 does not yet know whether its replica is up to date, so it replies “wrong
-            node”, and B asks N1 instead.`,
+          text: prose`N2 has replied “wrong node” because it did not yet know whether its replica
+            was up to date, so B asks N1 instead.`,
           label: 'N2 refuses the read',
           looksBeyond: true,
         },

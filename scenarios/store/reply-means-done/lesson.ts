@@ -196,8 +196,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: prose`{node} reads its entry and finds *{value}*, although only the failure differs
-            from the variant *write cache*.`,
+          text: prose`{node} reads its entry and finds *{value}*. The daemon is the same as in the
+            variant *write cache*, and only the failure differs.`,
           label: 'The entry has survived',
         },
       ],

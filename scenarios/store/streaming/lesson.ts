@@ -177,8 +177,8 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: prose`A gets \`conflict\` and closes the stream, so it knows that it has seen only
-            part of the film.`,
+          text: prose`A gets \`conflict\` and closes the stream, knowing that it has seen only part
+            of the film.`,
           label: 'A stops at the conflict',
         },
       ],

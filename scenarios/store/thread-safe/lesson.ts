@@ -101,12 +101,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: reads10,
-          text: 'A’s first thread reads 10 and computes 11.',
+          text: 'One of A’s threads reads 10 and computes 11.',
           label: 'One thread reads 10, adds 1',
         },
         {
           when: { ...reads10, nth: 2 },
-          text: 'A’s second thread reads 10 through the same library and also computes 11.',
+          text: 'A’s other thread reads 10 through the same library and also computes 11.',
           label: 'The other also reads 10',
         },
         {
@@ -121,7 +121,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: '12' } },
-          text: 'A’s second thread happened to read *11*, so it writes *12*.',
+          text: 'A’s other thread happened to read *11*, so it writes *12*.',
           label: 'The other thread writes 12',
         },
       ],
