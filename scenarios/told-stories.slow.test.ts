@@ -17,6 +17,8 @@ import { scenario as slowHandler } from './kvs/slow-handler/scenario.ts';
 import { FAMILY as locks } from './locks/family.ts';
 import { scenario as reentrant } from './locks/reentrant/scenario.ts';
 import { SCENARIOS as MODELS } from './models/scenarios.ts';
+import { FAMILY as queries } from './queries/family.ts';
+import { scenario as lostRequest } from './queries/lost-request/scenario.ts';
 import { scenario as election } from './raft/election/scenario.ts';
 import { scenario as figure8 } from './raft/figure-8/scenario.ts';
 import { scenario as staleRead } from './raft/stale-read/scenario.ts';
@@ -117,7 +119,7 @@ describe('the consequences', () => {
   it('include an operation that is no longer called', () => {
     expect(show(STORE, faultAt(0.001, crash('A'))).texts.slice(0, 2)).toEqual([
       'You crash A.',
-      'Without your edit, A’s get of counter returns 10; here it is never called.',
+      'Without your edit, A’s get of counter returns 10; here it is not called before the run ends.',
     ]);
   });
 
@@ -236,6 +238,14 @@ describe('a violation', () => {
       text: expect.stringContaining(sentence),
     });
     expect(show(STORE).beats.every(({ authored }) => authored !== undefined)).toBe(true);
+  });
+
+  it('is stated at the end of the run if a call never returns', () => {
+    const run = { scenario: { ...lostRequest, family: queries }, variant: 'after-taking-it' };
+    const edited = show({ ...run, seed: 464 }, faultAt(2037.857, isolate('Redis')));
+    const { event } = edited.beats.find(({ text }) => text.startsWith('A user waited forever'));
+    expect(edited.trace.event(event)).toMatchObject({ kind: 'end', node: 'C' });
+    expect(edited.texts[0]).toBe('C starts its run of Q.');
   });
 
   it('concludes a counterexample, which has one beat per step', () => {

@@ -1,5 +1,6 @@
 /** Numbered steps. The story, the diagram and Present all number a run's beats in this way. */
 import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
+import { isLeftOpen } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { DisplayVerdict } from '../text/tone.ts';
@@ -50,6 +51,7 @@ export function listSteps(run: StepSource): readonly Step[] {
       // A counterexample's beat is at its step's first event, and the witness ends within the step.
       const isHarm =
         violations.includes(beat.event) ||
+        (beat.isAboutClaim === true && violations.some((one) => isOpenEnd(run.trace, beat, one))) ||
         (run.trace.data.isStepwise === true && beat.isAboutClaim === true && violations.length > 0);
       // The witness of something that never happens is no harm in itself.
       const isBystander = !beat.isAboutClaim && beat.authored === undefined && hasOnlyLiveness;
@@ -58,4 +60,10 @@ export function listSteps(run: StepSource): readonly Step[] {
       const isViolation = isHarm && !isBystander && isChosen && !isCause;
       return { ...beat, number: i + 1, isViolation };
     });
+}
+
+/** True if the beat is where the run ends, and the call that began at `begin` is still open. */
+function isOpenEnd(trace: Trace, beat: LocatedBeat, begin: number): boolean {
+  const [call, end] = [trace.event(begin), trace.event(beat.event)];
+  return call.kind === 'begin' && isLeftOpen(end) && end.node === call.node && end.n === call.n;
 }

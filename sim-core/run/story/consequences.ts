@@ -95,8 +95,8 @@ export function describeAbsence(differences: Differences, kind: MilestoneKind, e
   const first = missing.find(({ event }) => event.type === 'leads') ?? missing[0];
   if (!first) return null;
   const { sentence } = describeMilestone(differences.unedited, first);
-  const here = first.operation ? 'it is never called' : 'that does not happen';
-  return `Without ${edits}, ${toClause(sentence)}; here ${here}.`;
+  const here = first.operation ? 'it is not called' : 'that does not happen';
+  return `Without ${edits}, ${toClause(sentence)}; here ${here} before the run ends.`;
 }
 
 function isSameResult({ event: a }: Milestone, { event: b }: Milestone): boolean {

@@ -127,21 +127,12 @@ function isViolated({ outcome }: TonedVerdict): boolean {
   return outcome === 'violated';
 }
 
-/**
- * A verdict about a call that never returns is stated where the story says that it is open. One
- * about something else that never happens is stated at the end, not at an unrelated result.
- */
-function postpone({ telling: { trace, draft } }: EditedTelling, verdict: TonedVerdict) {
+/** A verdict on something that never happens comes last, and not at an unrelated result. */
+function postpone({ telling: { trace } }: EditedTelling, verdict: TonedVerdict): TonedVerdict {
   const last = verdict.witness.at(-1) ?? -1;
   const isAtResult = last >= 0 && trace.kind(last) === 'end' && trace.why(last) === 'ok';
-  if (isAtResult && verdict.kind === 'eventually' && verdict.outcome === 'violated') {
-    return { ...verdict, witness: [trace.length - 1] };
-  }
-  if (last < 0 || trace.kind(last) !== 'begin') return verdict;
-  const { node, n } = trace.event(last);
-  const ends = draft.list().map(({ event }) => trace.event(event));
-  const end = ends.find((one) => isLeftOpen(one) && one.node === node && one.n === n);
-  return end ? { ...verdict, witness: [end.index] } : verdict;
+  const isMissed = isAtResult && verdict.kind === 'eventually' && isViolated(verdict);
+  return isMissed ? { ...verdict, witness: [trace.length - 1] } : verdict;
 }
 
 /** A sentence about the whole run comes after the run's last milestone. */

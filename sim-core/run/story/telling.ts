@@ -2,6 +2,7 @@
 import type { Intervention } from '../../kernel/interventions.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
+import { isLeftOpen } from '../../trace/event.ts';
 import { isFaultEvent } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { describeStepUntil } from '../describe-steps.ts';
@@ -69,7 +70,18 @@ export function tellVerdict(telling: Telling, verdict: TonedVerdict, contrast = 
   const wording =
     verdict.outcome === 'violated' || isArbitrary ? null : describeEvent(trace, event);
   const label = wording ? toLabel(wording.label) : labelVerdict(trace, verdict);
-  draft.add({ event, text, label, isAboutClaim: true });
+  draft.add({ event: isCall ? findOpenEnd(trace, event) : event, text, label, isAboutClaim: true });
+}
+
+/** Only the end of the run shows that a call never returns. */
+function findOpenEnd(trace: Trace, begin: number): number {
+  const { node, part, n } = trace.event(begin);
+  for (let index = trace.length - 1; index > begin; index--) {
+    const end = trace.event(index);
+    if (!isLeftOpen(end)) break;
+    if (end.node === node && end.part === part && end.n === n) return index;
+  }
+  return begin;
 }
 
 /** A protocol's step shows the changes of state, because those are what its claims read. */

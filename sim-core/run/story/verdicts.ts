@@ -31,6 +31,8 @@ export function isNotable({ tone }: TonedVerdict): boolean {
 
 /** The stepper shows this much in two lines. */
 const MAX_SENTENCE = 175;
+/** A shorter clause, such as “A read 0”, does not say what is wrong. */
+const FIRST_CLAUSE = /^[^:“"]{20,}(?=: )/;
 const VALUE_LIST = /^“.*?” is false(?: when the run ends)?(?=: )/;
 
 /**
@@ -38,8 +40,10 @@ const VALUE_LIST = /^“.*?” is false(?: when the run ends)?(?=: )/;
  * @param contrast says what is different without the edits, as a clause
  */
 export function stateVerdict(trace: Trace, verdict: TonedVerdict, contrast = ''): string {
-  const details = toOneSentence(verdict.sentence);
   const headline = findHeadline(trace, verdict);
+  const whole = toOneSentence(verdict.sentence);
+  const isLong = headline !== null && `${headline}${whole}${contrast}`.length > MAX_SENTENCE;
+  const details = (isLong && FIRST_CLAUSE.exec(whole)?.[0]) || whole;
   const isStated = headline === null || details.includes(headline);
   const joint = details.includes(': ') ? ';' : ':';
   const statement = isStated ? details : `${headline}${joint} ${toClause(details)}`;
@@ -60,7 +64,7 @@ export function omitValues(verdict: TonedVerdict): TonedVerdict {
 
 /** Says in a clause what the verdict is in the unedited run, where its outcome differs. */
 export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict, yours: string) {
-  const name = nameClaim(trace, now.claim);
+  const name = nameProperty(trace, now.claim);
   const isNamed = stateVerdict(trace, now).includes(`“${name}”`);
   const claim = isNamed ? 'the claim' : `the claim “${name}”`;
   if (now.outcome !== 'holds' && was.outcome === 'holds') {
@@ -106,7 +110,7 @@ export function describeShiftedVerdict(now: Verdict, was: Verdict | undefined, y
 export function labelVerdict(trace: Trace, verdict: TonedVerdict): string {
   const { claim, kind, outcome } = verdict;
   const name = nameClaim(trace, claim);
-  if (outcome === 'unknown') return toLabel(`Undecided: ${name}`);
+  if (outcome === 'unknown') return toLabel(`Undecided: ${nameProperty(trace, claim)}`);
   if (outcome === 'holds')
     return toLabel(`${kind === 'never' ? 'Not observed' : 'Holds'}: ${name}`);
   const happened = getOwn(trace.data.guide?.happened ?? {}, claim);
@@ -122,12 +126,17 @@ function nameClaim({ data: { guide } }: Trace, claim: string): string {
   return getOwn(guide?.claims ?? {}, claim) ?? (isLiteral ? claim : claim.replaceAll('-', ' '));
 }
 
+/** A _never_ claim is named after the bad event, so "holds" would read as if that happened. */
+function nameProperty(trace: Trace, claim: string): string {
+  return getOwn(trace.data.guide?.didNotHappen ?? {}, claim) ?? nameClaim(trace, claim);
+}
+
 function findHeadline(trace: Trace, verdict: TonedVerdict): string | null {
   const { guide } = trace.data;
   const { claim, kind, outcome, tone, sentence, lasso } = verdict;
   if (outcome === 'holds' || lasso || guide?.words?.isLiteral) return null;
   const name = nameClaim(trace, claim);
-  if (outcome === 'unknown') return `The claim “${name}” is undecided`;
+  if (outcome === 'unknown') return `The claim “${nameProperty(trace, claim)}” is undecided`;
   const happened = getOwn(guide?.happened ?? {}, claim);
   if (happened !== undefined) return /^[a-z]/.test(happened) ? `This is ${happened}` : happened;
   const isPlain = tone !== 'violated' || kind === 'never' || claim === 'run-is-bounded';
