@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { measureCoverage } from '../sim-core/explore/states/coverage.ts';
 import { countOrders, countPaths } from '../sim-core/testing/paths.ts';
+import { SCENARIOS as RAFT } from './raft/scenarios.ts';
 import { SCENARIOS } from './store/scenarios.ts';
 
 const scenario = (id: string) => SCENARIOS.find(({ lesson }) => lesson.id === id)!;
@@ -27,11 +28,11 @@ describe('state paths and interleavings agree in number and in violations', () =
     });
     expect(coverage.report().known?.states).toBe(94);
   });
+});
 
-  it('a sampled run is abandoned if a disabled timer keeps it outside the model', () => {
-    const spec = { variant: 'in-the-log', parameters: {} };
-    const coverage = measureCoverage(scenario('raft/jobs'), spec);
-    coverage.advance(3);
-    expect(coverage.report()).toMatchObject({ seeds: 3, known: { states: expect.any(Number) } });
-  });
+it('a sampled run is abandoned if a disabled timer keeps it outside the model', () => {
+  const jobs = RAFT.find(({ lesson }) => lesson.id === 'raft/jobs')!;
+  const coverage = measureCoverage(jobs, { variant: 'in-the-log', parameters: {} });
+  coverage.advance(3);
+  expect(coverage.report()).toMatchObject({ seeds: 3, known: { states: 386 } });
 });

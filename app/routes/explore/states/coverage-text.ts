@@ -21,7 +21,7 @@ export function getBatches({ seeds, fresh, known }: CoverageReport): readonly Co
 }
 
 export function describeCoverage({ seeds, states, known }: CoverageReport): string {
-  const runs = `${formatNumber(seeds)} runs covered`;
+  const runs = `${formatNumber(seeds)} ${seeds === 1 ? 'run' : 'runs'} covered`;
   if (!known) return `${runs} ${formatNumber(states)} states. The total is unknown.`;
   const percentage = formatPercent((known.seen.at(-1) ?? 0) / known.states);
   return `${runs} ${percentage} of the minimal model’s ${formatNumber(known.states)} states`;
