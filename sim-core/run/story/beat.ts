@@ -15,6 +15,8 @@ export interface LocatedBeat {
   readonly label?: string;
   /** True if the beat states a verdict. */
   readonly isAboutClaim?: boolean;
+  /** The claim whose verdict a generated beat states. */
+  readonly claim?: string;
   /** Events of the messages that the beat names. */
   readonly messages?: readonly number[];
   /** The index in the variant's story, if the text is the author's. Other texts are generated. */

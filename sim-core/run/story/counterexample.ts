@@ -45,7 +45,7 @@ export function tellSteps(
   if (verdict.lasso) return markLoop(beats, verdict.lasso.from);
   const [last, end] = [beats.at(-1), verdict.witness.at(-1) ?? trace.length - 1];
   const statement = stateVerdict(trace, verdict);
-  const closing = { label: labelVerdict(trace, verdict), isAboutClaim: true };
+  const closing = { label: labelVerdict(trace, verdict), isAboutClaim: true, claim: verdict.claim };
   const isLater = goesOn && end >= (found[steps.length]?.event ?? Infinity);
   const conclusion = { event: WHOLE_RUN, text: statement, isAboutClaim: true };
   if (last && !isLater) return [...beats.with(-1, { ...last, ...closing }), conclusion];

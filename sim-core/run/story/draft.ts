@@ -9,9 +9,11 @@ export const MAX_STEPS = 11;
 
 const MESSAGE_KINDS: readonly string[] = ['send', 'deliver', 'step'];
 
+type Closing = Pick<LocatedBeat, 'text' | 'claim'>;
+
 export class StoryDraft {
   private readonly beats: LocatedBeat[] = [];
-  private readonly closing: string[] = [];
+  private readonly closing: Closing[] = [];
   private conclusion: string | null = null;
   private showsRace = false;
 
@@ -55,8 +57,8 @@ export class StoryDraft {
   }
 
   /** Adds a last step for a verdict that has no event of its own. */
-  close(sentence: string): void {
-    this.closing.push(sentence);
+  close(beat: Closing): void {
+    this.closing.push(beat);
   }
 
   /** Sets the remark about the whole run that follows the steps. */
@@ -106,7 +108,7 @@ export class StoryDraft {
     if (this.showsRace && beats[0]) beats[0] = { ...beats[0], showsRace: true };
     if (this.trace.length === 0) return beats;
     const event = beats.at(-1)?.event ?? this.trace.length - 1;
-    const ending = this.closing.map((text) => ({ event, text }));
+    const ending = this.closing.map((beat) => ({ ...beat, event }));
     if (this.conclusion !== null) ending.push({ event: WHOLE_RUN, text: this.conclusion });
     return [...beats, ...ending.map((beat) => ({ ...beat, isAboutClaim: true }))];
   }

@@ -120,7 +120,7 @@ function tellVerdicts(edited: EditedTelling, worst?: TonedVerdict): void {
         now === worst ? describeShiftedVerdict(now, was, runs.yours) : '',
       );
   }
-  if (cured.length > 0) draft.close(describeCures(trace, cured, runs.yours));
+  if (cured.length > 0) draft.close({ text: describeCures(trace, cured, runs.yours) });
 }
 
 function isViolated({ outcome }: TonedVerdict): boolean {

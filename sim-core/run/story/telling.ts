@@ -66,11 +66,12 @@ export function tellVerdict(telling: Telling, verdict: TonedVerdict, contrast = 
   const needsEvent = event < since || (trace.data.guide?.words?.isLiteral && !isArbitrary);
   const isCall = event >= 0 && trace.kind(event) === 'begin';
   if (event >= 0 && (needsEvent || isCall)) draft.offerEvent({ event }, MAX_STEPS - 1);
-  if (event < since) return draft.close(text);
+  if (event < since) return draft.close({ text, claim: verdict.claim });
   const wording =
     verdict.outcome === 'violated' || isArbitrary ? null : describeEvent(trace, event);
   const label = wording ? toLabel(wording.label) : labelVerdict(trace, verdict);
-  draft.add({ event: isCall ? findOpenEnd(trace, event) : event, text, label, isAboutClaim: true });
+  const place = isCall ? findOpenEnd(trace, event) : event;
+  draft.add({ event: place, text, label, isAboutClaim: true, claim: verdict.claim });
 }
 
 /** Only the end of the run shows that a call never returns. */

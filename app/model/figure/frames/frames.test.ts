@@ -6,11 +6,11 @@ import { getTraceIndex } from '../../trace-index/trace-index.ts';
 import { getFigure, listEvidence } from '../figure.ts';
 import { findMessageBehind } from '../key-messages.ts';
 import { getStorySteps } from '../steps.ts';
-import { findNeighbourStep, getFrames, groupEvenly } from './frames.ts';
+import { findFrame, findNeighbourStep, getFrames, groupEvenly } from './frames.ts';
 import { openFrame } from './open-frame.ts';
 
-function open(scenario, variant, seed) {
-  const spec = { scenario, variant, seed, parameters: {}, interventions: [] };
+function open(scenario, variant, seed, interventions = []) {
+  const spec = { scenario, variant, seed, parameters: {}, interventions };
   return openRun(buildRunPayload(SCENARIOS, spec).value);
 }
 
@@ -96,4 +96,15 @@ it('keeps the picture for a step that adds no event', () => {
   const [, first, second] = getFrames(repeated);
   expect(second.steps[0].text).toBe('It is wrong.');
   expect(second).toMatchObject({ past: first.past, last: first.last });
+});
+
+it('marks a violation at the step that states it, and not at an earlier witness', () => {
+  const drop = { do: 'drop', from: 'B', to: 'server', type: 'update', n: 0, copy: 0 };
+  const run = open('store/put-versus-update', 'both-update', 19, [drop]);
+  const marked = getStorySteps(run).filter(({ isViolation }) => isViolation);
+  expect(marked.map(({ claim }) => claim)).toEqual(['exactly-once', 'both-clients-read-back']);
+  const listShown = (step) =>
+    openFrame(run, findFrame(run, step)).verdicts.map(({ claim }) => claim);
+  expect(listShown(marked[1].number - 2)).not.toContain('both-clients-read-back');
+  expect(listShown(marked[1].number)).toContain('both-clients-read-back');
 });

@@ -54,8 +54,9 @@ export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFram
     const reading = evidence.find((event) => event === findReading(run.trace, run.verdicts));
     const figure = planFrame(traceIndex, subject, getStorySteps(run), reading);
     setFigure(trace, () => figure);
-    const verdicts = run.verdicts.filter(({ witness }) => {
-      return witness.length > 0 && witness.every((event) => event <= last);
+    const verdicts = run.verdicts.filter(({ claim, witness }) => {
+      const told = run.beats.filter((beat) => beat.claim === claim).map(({ event }) => event);
+      return witness.length > 0 && [...witness, ...told].every((event) => event <= last);
     });
     return { trace, spans, verdicts, view: figure.window };
   };

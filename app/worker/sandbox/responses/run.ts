@@ -137,7 +137,8 @@ export function readRun(value: unknown, requested: Partial<RunSpec>): RunPayload
     protocols: emptyList,
     links: z.enum(['ordered', 'fifo', 'unordered']),
     beats: listOf(
-      objectOf<Pick<LocatedBeat, 'text' | 'event' | 'label' | 'isAboutClaim'>>({
+      objectOf<Pick<LocatedBeat, 'text' | 'event' | 'label' | 'isAboutClaim' | 'claim'>>({
+        claim: z.exactOptional(text),
         isAboutClaim: mark,
         label: z.exactOptional(text),
         text,
