@@ -83,7 +83,8 @@ export const lesson = defineLesson(declared, {
     step(
       draws('flag'),
       '{node} decides',
-      '{node} takes the majority, in which a missing message counts as retreat, and {text}.',
+      `{node} {text}, by the rule to obey the majority of the orders that he hears, and to retreat
+        after a tie.`,
     ),
     step(
       { violated: 'loyal-lieutenants-agree' },

@@ -74,11 +74,11 @@ export const lesson = defineLesson(declared, {
     ],
   },
   story: [
-    step({ kind: 'send', node: 'Alice' }, 'Alice posts Q1', 'Alice broadcasts her first question.'),
+    step({ kind: 'send', node: 'Alice' }, 'Alice posts Q1', 'Alice posts her first question, Q1.'),
     step(
       { kind: 'send', node: 'Bob' },
       'Bob answers',
-      'Bob has delivered Q1, and broadcasts his answer.',
+      'Bob has delivered Q1, and posts his answer, A1.',
     ),
     {
       ...step(
@@ -91,7 +91,7 @@ export const lesson = defineLesson(declared, {
     step(
       { violated: 'fifo-q1-before-q2' },
       'Q2 before Q1',
-      '{node} delivers Alice’s second question before her first.',
+      '{node} delivers the second question, Q2, before Q1.',
     ),
     step(
       { violated: 'causal-q1-before-its-answer' },

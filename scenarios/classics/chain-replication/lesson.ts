@@ -97,7 +97,7 @@ export const lesson = defineLesson(declared, {
     step(
       { violated: 'linearizable' },
       'Not linearizable',
-      'No order of these operations respects true time.',
+      'No order of the operations both respects true time and explains their results.',
     ),
     looksBeyond(
       step(

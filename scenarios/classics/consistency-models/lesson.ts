@@ -89,12 +89,12 @@ export const lesson = defineLesson(declared, {
     step(
       { violated: 'linearizable' },
       'Not linearizable',
-      'No order of these operations respects true time.',
+      'No order of the operations both respects true time and explains their results.',
     ),
     step(
       { violated: 'sequentially-consistent' },
       'Not sequentially consistent',
-      'No single order of all operations explains the results so far.',
+      'No single order of all operations keeps each process’s own order and explains the results.',
     ),
     step(
       { violated: 'causally-consistent' },

@@ -1,7 +1,7 @@
 /** Lesson: Nakamoto consensus. */
 import { prose } from '../../vocabulary.ts';
 import { defineLesson } from '../define-lesson.ts';
-import { flags, looksBeyond, sends, step } from '../events.ts';
+import { draws, flags, sends, step } from '../events.ts';
 import declared from './declared.json' with { type: 'json' };
 import { faultModel } from './fault-model.ts';
 
@@ -70,7 +70,7 @@ export const lesson = defineLesson(declared, {
   },
   story: [
     step(
-      sends('chain', { node: 'miner' }),
+      sends('chain', { node: 'miner', after: draws('vertex', { node: 'miner' }) }),
       'The payment is in a block',
       'The honest miners announce their first block, which contains the payment.',
     ),
@@ -79,12 +79,10 @@ export const lesson = defineLesson(declared, {
       'The merchant ships',
       'The payment has enough confirmations, so the merchant ships the goods.',
     ),
-    looksBeyond(
-      step(
-        sends('chain', { node: 'attacker' }),
-        'The fork is published',
-        'The secret fork is now the longest chain, and the attacker publishes it.',
-      ),
+    step(
+      sends('chain', { node: 'attacker' }),
+      'The fork is published',
+      'The attacker publishes its secret fork, which is longer than any honest chain it has seen.',
     ),
     step(
       { violated: 'a-confirmed-payment-stays' },

@@ -32,7 +32,7 @@ export const story = [
   step(
     { kind: 'restart', node: 'A1' },
     'A1 restarts',
-    'A1 restarts, and knows only what its disk holds.',
+    'A1 restarts with no promise and no accepted value, because it keeps them in memory only.',
   ),
   step(
     { violated: 'agreement' },

@@ -88,7 +88,7 @@ export const lesson = defineLesson(declared, {
     step(
       sends('transfer', { node: 'S2' }),
       'S2 takes over',
-      'S2 becomes primary, and sends its state to the new backup.',
+      'S2 becomes primary, and sends its state to the new backup, {peer}.',
     ),
     step(
       sends('reject', { node: 'S2', data: { view: 2 } }),
@@ -112,7 +112,7 @@ export const lesson = defineLesson(declared, {
     step(
       { violated: 'linearizable' },
       'Not linearizable',
-      'No order of these operations respects true time.',
+      'No order of the operations both respects true time and explains their results.',
     ),
   ],
 });

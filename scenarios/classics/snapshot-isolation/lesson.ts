@@ -96,7 +96,7 @@ export const lesson = defineLesson(declared, {
     step(
       flags('goes home'),
       '{node} goes home',
-      '{node}’s transaction saw both doctors on call, and has committed.',
+      '{node}’s transaction saw the other doctor on call, and has committed.',
     ),
     step(
       flags('is aborted'),

@@ -85,12 +85,13 @@ export const lesson = defineLesson(declared, {
     step(
       { kind: 'crash', node: 'coordinator' },
       'The coordinator crashes',
-      'The coordinator crashes, and loses all that it has not logged.',
+      'The coordinator crashes, and loses all that it holds only in memory.',
     ),
     step(
       { kind: 'restart', node: 'coordinator' },
       'It restarts',
-      'The coordinator restarts, and announces abort unless its log says commit.',
+      `The coordinator restarts, and announces abort unless a decision to commit has survived the
+        crash, which requires a log.`,
     ),
     step(
       sends('decision'),
