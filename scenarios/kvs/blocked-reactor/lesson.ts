@@ -96,7 +96,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'awaits', node: 'rank2' },
-          text: prose`\`nodes\` has sent its request to \`jobs\` and blocks in the same way.`,
+          text: prose`\`nodes\` has sent its request to \`jobs\` and blocks, so it reads no request
+            until the response arrives.`,
           label: 'nodes calls jobs and blocks',
         },
         {
@@ -166,7 +167,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'close', node: 'rank1' },
-          text: 'The response arrives, so the handler resumes, responds to A and exits.',
+          text: 'The response arrives, so the handler in `jobs` resumes, responds to A and exits.',
           label: 'The handler resumes',
         },
       ],

@@ -135,8 +135,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'C', data: { error: 'EHOSTUNREACH' } },
-          text: prose`C asks rank3 for its version, but the only path there is down, so C gets the
-            error “host unreachable”.`,
+          text: prose`C has asked rank3 for its version, but the only path there is down, so C gets
+            the error “host unreachable”.`,
           label: 'C cannot reach rank3',
           looksBeyond: true,
         },
@@ -149,7 +149,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'others-are-cut-off' },
-          text: 'A’s broker did not fail, but A still gets a connection error.',
+          text: 'A’s broker did not fail, but A still loses its connection.',
           label: 'A is cut off',
           looksBeyond: true,
         },
@@ -172,7 +172,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', after: { kind: 'crash', node: 'rank2' } },
-          text: 'A keeps writing, because ranks 0, 1 and 3 are unaffected.',
+          text: 'A’s commit succeeds, because ranks 0, 1 and 3 are unaffected.',
           label: 'A is unaffected',
           looksBeyond: true,
         },
@@ -205,8 +205,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'crash', node: 'rank1' },
-          text: 'rank1 crashes, so no response can reach A now.',
-          label: 'Crashes before the ack',
+          text: 'rank1 crashes, so an ack that has not yet passed through it cannot reach A.',
+          label: 'A’s only path is cut',
           looksBeyond: true,
         },
         {
@@ -221,7 +221,7 @@ export const lesson: Lesson = {
         },
         pageFound,
       ],
-      otherwise: 'This time the unacknowledged page was lost with rank1, and A wrote it again.',
+      otherwise: 'No page was written without an ack this time.',
     },
   ],
 };

@@ -12,14 +12,14 @@ import { believes } from '../patterns.ts';
 
 const moves: Beat = {
   when: { kind: 'end', node: 'db', type: 'commit', why: 'ok' },
-  text: prose`The service has moved, and writes its new host and port in one commit, so no version
-    has only one of them.`,
+  text: prose`The service db has moved, and has written its new host and port in one commit, so no
+    version has only one of them.`,
   label: 'Host and port in one commit',
 };
 
 const movesAgain: Beat = {
   when: { kind: 'begin', node: 'db', type: 'commit', nth: 2 },
-  text: 'The service moves again, and the new address replaces the old one.',
+  text: 'The service db moves again, and the new address replaces the old one.',
   label: 'db moves again',
   looksBeyond: true,
 };
@@ -41,8 +41,8 @@ const fullHistory: Beat = {
 
 const tornRead: Beat = {
   when: { violated: 'stale-pair-of-triggers' },
-  text: prose`A has received only one of the two updates, so it connects to a mix of old and new
-    host and port, where nothing ever listened.`,
+  text: prose`One of A’s two watches is behind the other, so A connects to a mix of old and new host
+    and port, where nothing ever listened.`,
   label: 'A mixes two addresses',
   // The update that A did not wait for.
   messages: ['n2:7001', 'n3:7002', 'n4:7003'].map((value) => ({
@@ -195,7 +195,7 @@ export const lesson: Lesson = {
             node: 'A',
             data: { about: 'db', value: 'n4:7004' },
           },
-          text: 'A knows the service’s current address and all earlier ones.',
+          text: 'A knows db’s current address and all earlier ones.',
           label: 'A knows every address',
           looksBeyond: true,
         },

@@ -122,7 +122,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', type: 'kvs.load' },
           text: prose`{node} hears of the new version but lacks the value, so it asks its parent,
-            {peer}, which may have to ask its own parent.`,
+            {peer}.`,
           label: 'Must fetch the value',
         },
         {

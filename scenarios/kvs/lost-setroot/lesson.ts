@@ -176,8 +176,8 @@ export const lesson: Lesson = {
             data: { value: '200' },
             after: eventLost,
           },
-          text: prose`The governor checks every version, whichever keys are announced, so it finds
-            the new limit in the next version.`,
+          text: prose`rank1 checks the governor’s key in every version, whichever keys are
+            announced, so the governor gets the new limit with the next version.`,
           label: 'The governor finds 200',
         },
         {

@@ -128,8 +128,8 @@ export const lesson: Lesson = {
         ...['A', 'B'].map(receivesEvent),
         {
           when: { violated: 'late-joiner-never-knows' },
-          text: prose`{node} subscribes after the event has passed, and will never know of it,
-            because events are not stored.`,
+          text: prose`{node}’s subscription arrives after the event has passed, and events are not
+            stored, so {node} will never know of it.`,
           label: 'Subscribes too late',
           looksBeyond: true,
         },
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
         written,
         {
           when: { kind: 'fact', type: 'believes' },
-          text: '{node} watches the key after it was written, and finds it immediately.',
+          text: '{node} started its watch after the key was written, and finds the announcement.',
           label: 'A later watch finds the key',
         },
       ],

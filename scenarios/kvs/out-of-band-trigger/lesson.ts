@@ -177,8 +177,8 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
-          text: prose`The response contains the previous version, 0, because A’s rank responds as
-            soon as it receives the new root and adopts it only afterwards.`,
+          text: prose`The response contains the previous version, 0, because rank1 builds the
+            response just before it adopts the new root.`,
           label: 'The ack says version 0',
         },
         {
@@ -209,8 +209,8 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
-          text: prose`After its commit is acknowledged, A asks rank1 for the version, which is now
-            1, and sends that number with the trigger.`,
+          text: prose`After the ack, A has asked rank1 for the version. A gets 1, and sends that
+            number with the trigger.`,
           label: 'A asks and gets version 1',
         },
         {

@@ -130,7 +130,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'commit', nth: 2 },
           unless: commits(),
           text: '{node} submits *{args.value}* before rank0 has stored the first job.',
-          label: 'The next commit is queued',
+          label: 'The next commit is sent',
           looksBeyond: true,
         },
         {
@@ -166,8 +166,8 @@ export const lesson: Lesson = {
         ...restarts,
         missedValue(
           'This job is never seen',
-          prose`Nothing was merged, but *{value}* is still lost: it was replaced before the
-            scheduler could see it, and a watch reports no history.`,
+          prose`Nothing is merged, but *{value}* is still lost: it is replaced before the scheduler
+            can see it, and a watch reports no history.`,
         ),
       ],
       otherwise: 'The scheduler saw every job this time.',
@@ -236,7 +236,7 @@ export const lesson: Lesson = {
         missedValue(
           'Skipped, but can be inferred',
           prose`The number {value} was merged with a later one, but the scheduler loses no
-            information, because a counter at 5 must have been at 4.`,
+            information, because a count that rises by one has passed every lower number.`,
         ),
       ],
       otherwise: 'The scheduler saw every number, although it did not need to.',
@@ -258,9 +258,8 @@ export const lesson: Lesson = {
         seesCount,
         missedValue(
           'Skipped, cannot be inferred',
-          prose`Some numbers never got their own version, and the scheduler cannot infer
-          what it missed. If there are five more jobs, was it two and then three, or three and then
-          two?`,
+          prose`The number {value} never got its own version, and the scheduler cannot infer it. If
+            there are five more jobs, was it two and then three, or three and then two?`,
         ),
       ],
       otherwise: 'The scheduler saw every number, so there was nothing to infer.',

@@ -11,6 +11,7 @@ import { IS_APPEND, IS_PUT, labelCommits } from '../labels.ts';
 import { commits } from '../patterns.ts';
 
 const clerkCrash = { kind: 'crash', node: 'clerk' } as const;
+const clerkRestart = { kind: 'restart', node: 'clerk' } as const;
 
 const response: Beat = {
   when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok' },
@@ -179,7 +180,7 @@ export const lesson: Lesson = {
         response,
         crash,
         {
-          when: { kind: 'fact', type: 'observed', after: { kind: 'restart', node: 'clerk' } },
+          when: { kind: 'fact', node: 'rank0', type: 'observed', after: clerkRestart },
           text: prose`The clerk watches the log again, and serves nothing until it has read all past
             requests and responses.`,
           label: 'It replays the whole log',
@@ -231,14 +232,14 @@ export const lesson: Lesson = {
         crash,
         {
           when: { kind: 'end', type: 'call', why: 'fail' },
-          text: prose`{node} gets \`ENOSYS\` because the service was not registered. Its request is
-            still in the store, and {node} knows that it has to retry the call.`,
+          text: prose`{node} gets \`ENOSYS\` because the clerk was not there to respond. The request
+            is still in the store, and {node} knows that it has to retry the call.`,
           label: 'The call fails: retry',
         },
         {
-          when: { kind: 'end', type: 'call', why: 'ok', after: clerkCrash },
-          text: prose`The restarted clerk reads the log, serves the pending requests and responds to
-            {node}’s call.`,
+          when: { kind: 'end', type: 'call', why: 'ok', after: clerkRestart },
+          text: prose`The restarted clerk has read the log and served any pending requests, so
+            {node}’s call succeeds.`,
           label: 'The call succeeds',
         },
       ],

@@ -142,12 +142,12 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'heartbeat-heard-late' },
-          text: prose`The service handles a heartbeat long after it arrived, so any work that the
+          text: prose`\`jobs\` handles a heartbeat long after it arrived, so any work that the
             heartbeat triggers is late too.`,
           label: 'A heartbeat is handled late',
         },
       ],
-      otherwise: prose`By chance, B sent no request while the report was being written.`,
+      otherwise: 'By chance, none of B’s requests had to wait long for the report.',
     },
     {
       id: 'slices',
@@ -160,7 +160,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'slice' },
-          text: prose`Work on A’s report starts and yields after 10 ms, so that the reactor can
+          text: prose`Work on A’s report starts and yields within 10 ms, so that the reactor can
             handle any queued messages before the next slice.`,
           label: 'Works in 10 ms slices',
           looksBeyond: true,
@@ -184,8 +184,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'worker.report' },
-          text: prose`The service has passed A’s request to a worker with its own thread, and is
-            free again.`,
+          text: '`jobs` has passed A’s request to a worker with its own thread, and is free again.',
           label: 'A worker writes the report',
         },
         counted,

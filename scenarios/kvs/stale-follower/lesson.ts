@@ -162,8 +162,7 @@ export const lesson: Lesson = {
         ...written,
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
-          text: prose`A asks rank1 for the current version, which is {value}, and sends this number
-            to B.`,
+          text: 'rank1 answers that its current version is {value}, and A sends this number to B.',
           label: 'A tells B: version 1',
         },
         {

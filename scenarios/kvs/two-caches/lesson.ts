@@ -124,8 +124,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'older-after-newer' },
-          text: prose`A starts watching and gets 10 from version 0, because \`kvs-watch\` has not
-            heard of version 1 yet.`,
+          text: prose`A gets 10 from version 0, because \`kvs-watch\` had not heard of version 1
+            when A’s watch arrived.`,
           label: 'A reads 10 after writing 20',
           looksBeyond: true,
         },
@@ -165,8 +165,8 @@ export const lesson: Lesson = {
         written,
         {
           when: { kind: 'fact', type: 'observed', data: { watcher: 'A.2' } },
-          text: prose`The watch starts from the value 20 and its version in \`kvs\`, so the event
-            that reaches \`kvs-watch\` later has nothing new for A.`,
+          text: prose`A’s watch starts from the value 20 and its version in \`kvs\`, whether or not
+            \`kvs-watch\` has heard of the commit yet.`,
           label: 'A reads its own 20',
           looksBeyond: true,
         },

@@ -19,7 +19,7 @@ const allHold = {
 
 const watched: Beat = {
   when: { kind: 'fact', type: 'watches' },
-  text: 'rank0 starts the first watch of `queue.limit`, and sends the current value.',
+  text: 'rank0 starts the first watch of `queue.limit`, and looks up the current value.',
   label: 'A watch on the key starts',
 };
 
@@ -163,22 +163,23 @@ export const lesson: Lesson = {
         watched,
         {
           when: { kind: 'end', type: 'commit', why: 'ok' },
-          text: prose`The key is written with its existing value. \`WATCH\` reports that because the
-            key is listed, but \`WATCH_UNIQ\` and \`WATCH_FULL\` compare values and report
+          text: prose`The key is written with its existing value. A running \`WATCH\` reports every
+            write of its key, but \`WATCH_UNIQ\` and \`WATCH_FULL\` compare values and report
             nothing.`,
           label: 'Written with the same value',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
-          text: prose`Then a write that names the key itself sets it to 20, so every watcher is
-            notified.`,
+          text: prose`Then a write that names the key itself sets it to 20, so every client that is
+            already watching is notified.`,
           label: 'The key itself is set to 20',
           looksBeyond: true,
         },
         {
-          when: { kind: 'fact', type: 'believes', data: { value: '20' }, nth: 3 },
-          text: 'All three clients now know that the limit is 20.',
+          // The admin is one of the four that believe the new value.
+          when: { kind: 'fact', type: 'believes', data: { value: '20' }, nth: 4 },
+          text: 'All three watchers now know that the limit is 20.',
           label: 'All three know 20',
           looksBeyond: true,
         },

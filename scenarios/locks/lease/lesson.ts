@@ -202,8 +202,10 @@ export const lesson: Lesson = {
         ...forEitherHolder(pauses, expires, getsToken(1)),
         {
           when: { violated: 'token-grows' },
-          text: prose`{node} fetches its token only now, and gets {value}, which is higher than the
-            current lock holder’s.`,
+          // If the replies arrive in the other order, the violation ends at the next holder.
+          unless: { kind: 'fact', type: 'believes', data: { value: 2 } },
+          text: prose`{node} gets its token only now, and {value} is higher than the token of the
+            process that took the lock after {node}.`,
           label: 'Old holder, higher token',
           looksBeyond: true,
         },

@@ -10,7 +10,7 @@ const fine = { 'heartbeat-not-sent': holds, 'shutdown-hangs': holds, 'last-is-he
 
 const stopped: Beat = {
   when: { kind: 'end', node: 'M', type: 'stop', why: 'ok' },
-  text: 'B has stopped, and notifies M.',
+  text: 'B has stopped, and its confirmation reaches M.',
   label: 'B has stopped',
 };
 
@@ -105,7 +105,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', node: 'B', type: 'receive', data: { value: 3 } },
-          text: prose`B receives the third number, sends the heartbeat that is due, and waits for
+          text: prose`B receives the third number, sends a heartbeat if one is due, and waits for
             the next message.`,
           label: 'B’s only thread waits for P',
           messages: [2, 3].map((nth) => ({ ...heartbeat, nth })),

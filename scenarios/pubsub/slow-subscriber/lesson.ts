@@ -128,7 +128,7 @@ export const lesson: Lesson = {
         {
           when: drops('B'),
           text: prose`B’s queue is full, so P’s socket drops this number for B, but P’s call still
-            returns ok and A receives the number.`,
+            returns ok and A’s queue is not affected.`,
           label: 'B’s queue is full: P drops',
           looksBeyond: true,
         },
@@ -139,8 +139,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'slow-reader-has-gaps' },
-          text: prose`B receives {value} and sees that a number is missing. It can tell only because
-            these messages are numbered, which most messages are not.`,
+          text: prose`B receives {value}, but misses at least one number. B can detect a gap only
+            because these messages are numbered, which most messages are not.`,
           label: 'Slow B misses a number',
         },
       ],
@@ -185,9 +185,10 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'all-wait-for-the-slowest' },
-          text: prose`B has read half of its queue and P’s call finally returns, but A was idle in
-            the meantime.`,
-          label: 'P was blocked by slow B',
+          text: prose`{window.peer} has read half of its queue, and P’s call finally returns. Until
+            now, P could not publish the next number to either subscriber.`,
+          earlier: { window: { kind: 'deliver', node: 'P', type: 'tcp.window' } },
+          label: 'P was blocked by {window.peer}',
           looksBeyond: true,
         },
         {
