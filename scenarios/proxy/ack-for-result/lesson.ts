@@ -89,8 +89,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'acknowledgement-taken-for-the-result' },
-          text: prose`The master’s call returns with the acknowledgement, when the work has barely
-            started.`,
+          text: prose`The master’s call returns with the acknowledgement, while worker_1 is still
+            working.`,
           label: 'Takes the ack for the result',
           looksBeyond: true,
         },
@@ -138,7 +138,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'task' },
-          text: prose`The acknowledgement arrives, so the program checks its stage and waits for the
+          text: prose`The acknowledgement arrives, so the master checks its stage and waits for the
             next reply.`,
           label: 'Only an ack: keeps waiting',
         },

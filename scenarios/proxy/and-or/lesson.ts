@@ -84,8 +84,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'every-message-fails' },
-          text: prose`The first message is a rollout with a valid rule, but the check fails because
-            another rule names \`worker_01\`.`,
+          text: prose`The learner gets its first message, and the check fails because a rule names
+            \`worker_01\`, which is not a type.`,
           label: 'One invalid rule throws',
         },
         {

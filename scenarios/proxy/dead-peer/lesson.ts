@@ -30,8 +30,8 @@ const stale: Beat = {
 
 const listed: Beat = {
   when: { violated: 'lists-the-dead' },
-  text: prose`The master takes the first two workers on the list, so it chooses the dead worker_1
-    and not the live worker_3.`,
+  text: prose`The master has taken the first two workers on the list, so it has chosen the dead
+    worker_1 and not the live worker_3.`,
   label: 'Master picks dead worker_1',
   looksBeyond: true,
 };

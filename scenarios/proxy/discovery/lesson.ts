@@ -187,7 +187,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'gives-up' },
-          text: 'The master has not found enough workers and gives up.',
+          text: prose`The master has read two names, but worker_2’s address is no longer in Redis,
+            so the master gives up.`,
           label: 'The master gives up',
         },
       ],
@@ -203,7 +204,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'Proxy', node: 'master' },
-          text: 'All have slept for 3 s, and both of the workers that the master needs are there.',
+          text: 'The master has found both of the workers that it needs, and has slept for 3 s.',
           label: 'Both workers are found',
           looksBeyond: true,
         },

@@ -86,7 +86,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'hello' },
-          text: 'A hello message arrives, and the loop skips it because it has no handler.',
+          text: 'A hello message arrives, and worker_1’s loop skips it because it has no handler.',
           label: 'No handler, so no harm',
         },
         {

@@ -25,8 +25,7 @@ const meanwhile: Beat = {
 
 const collected: Beat = {
   when: { kind: 'end', type: 'receive_by_id' },
-  text: prose`The master collects all the replies, including the early ones that were queued in its
-    socket.`,
+  text: 'The master has done its own work, and now has the replies of all three workers.',
   label: 'Collects all three replies',
 };
 
@@ -129,7 +128,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'waits-for-its-turn' },
-          text: 'worker_2 only now gets its task, which it could have finished by now.',
+          text: prose`The master only now sends worker_2 its task, although worker_2 has been idle
+            all along.`,
           label: 'Only now is worker_2 asked',
           looksBeyond: true,
         },

@@ -163,8 +163,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_2' },
-          text: 'worker_2 has the message, too.',
-          label: 'worker_2 gets it too',
+          text: 'worker_2 receives the broadcast, and the master is not told.',
+          label: 'worker_2 gets the broadcast',
           looksBeyond: true,
         },
       ],

@@ -13,6 +13,7 @@ const allHold = {
 };
 
 const restarts: Pattern = { kind: 'restart', node: 'worker_1' };
+const replyArrives: Pattern = { kind: 'deliver', node: 'master', type: 'done' };
 
 const leaves: Beat = {
   when: { kind: 'crash', node: 'worker_1' },
@@ -107,8 +108,8 @@ export const lesson: Lesson = {
         waits,
         {
           when: { kind: 'deliver', node: 'redis', type: 'HSET', after: restarts },
-          text: prose`worker_1 restarts and registers a new address, but the master never rereads
-            the list and keeps the old one, although the link is up again.`,
+          text: prose`worker_1 has restarted and registers a new address, but the master never
+            rereads the list and keeps the old one, although the link is up again.`,
           label: 'New address, master unaware',
           looksBeyond: true,
         },
@@ -202,13 +203,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'worker_1' },
+          unless: replyArrives,
           text: 'worker_1 is killed before the master has its reply.',
           label: 'Killed before the reply',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'send' },
-          text: 'The call times out after 12 s, and the program retries.',
+          unless: replyArrives,
+          text: 'The call times out after 12 s, and the master retries.',
           label: 'Times out and retries',
         },
         {

@@ -9,8 +9,8 @@ const allHold = { 'broadcast-is-missed': holds, 'waits-for-ever': holds, 'all-as
 
 const early: Beat = {
   when: { violated: 'broadcast-is-missed' },
-  text: prose`The master broadcasts, but any worker that is still asleep has not subscribed and
-    misses the message. The call needs every reply, so it waits forever.`,
+  text: prose`The master broadcasts, but any worker whose subscription has not arrived yet misses
+    the message. The call needs every reply, so it waits forever.`,
   label: 'Broadcasts too early',
   looksBeyond: true,
 };

@@ -136,7 +136,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'batch-mixes-rounds' },
-          text: 'A late reply arrived after the queue was cleared, and counts for the next round.',
+          text: prose`A late reply entered the master’s queue after it was cleared, and counts for a
+            later round.`,
           label: 'Stale update is counted',
         },
       ],
@@ -163,8 +164,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'on_update_2' },
-          text: prose`The master takes two replies from round 2, and the late reply from round 1 is
-            kept separately and does not count.`,
+          text: prose`The master takes two replies from round 2, and the late reply from round 1
+            cannot count because it has another tag.`,
           label: 'Only round 2 counts',
           looksBeyond: true,
         },

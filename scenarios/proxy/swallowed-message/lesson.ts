@@ -99,7 +99,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', node: 'master', type: 'send' },
-          text: 'The handler asks worker_1 for data and waits for the reply.',
+          text: 'The master’s handler asks worker_1 for data and waits for the reply.',
           label: 'Handler blocks in send()',
         },
         {
@@ -141,7 +141,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'master', type: 'question' },
-          text: 'The handler asks worker_1 for data and returns to the event loop.',
+          text: 'The master’s handler asks worker_1 for data and returns to the event loop.',
           label: 'Asks without blocking',
         },
         {

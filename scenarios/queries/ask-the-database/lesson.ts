@@ -194,7 +194,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'waits-for-ever' },
-          text: 'B sees the key and waits for the table.',
+          text: 'B asks for Q, and will find A’s key in Redis and wait for the table.',
           label: 'B waits for A’s table',
           messages: [{ kind: 'deliver', node: 'B', peer: 'Redis', type: 'reply' }],
           looksBeyond: true,

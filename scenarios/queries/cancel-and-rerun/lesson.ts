@@ -102,8 +102,9 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'cancel' },
-          text: 'B cancels the run, but the database is not notified and keeps working.',
-          label: 'B cancels A’s run',
+          text: prose`B asks Redis to cancel A’s run. Cancelling can change only the state, and
+            never stops work in the database.`,
+          label: 'B asks to cancel A’s run',
           messages: [callsScript('B', 'cancel')],
           looksBeyond: true,
         },
@@ -127,7 +128,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'failed-though-there' },
-          text: 'The table exists, but the state is *errored*, and B’s report is rejected.',
+          text: prose`The table is built, but the state is *errored*, so Redis rejects any report
+            that Q has finished.`,
           label: 'Q is built, but “errored”',
           messages: [callsScript('B', 'finish'), replyToScript('B', 'finish')],
           looksBeyond: true,
@@ -150,8 +152,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'rerun' },
-          text: 'B reruns the query, and this run gets the next number.',
-          label: 'B reruns Q with a new number',
+          text: 'B asks to rerun Q, and each new run gets the next number.',
+          label: 'Reruns get a new number',
           messages: [callsScript('B', 'execute')],
           looksBeyond: true,
         },

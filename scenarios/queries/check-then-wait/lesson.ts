@@ -12,7 +12,7 @@ import { ISOLATION } from '../readings.ts';
 
 const starts: Beat = {
   when: entersState('D', 'executing'),
-  text: 'P has finished, so D starts executing.',
+  text: 'Query P has finished, so query D starts executing.',
   label: 'D starts',
   looksBeyond: true,
 };

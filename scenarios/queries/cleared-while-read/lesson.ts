@@ -13,19 +13,19 @@ import { entersState } from '../patterns.ts';
 const cleanerWaits: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'holds', data: { by: 'B', resource: 'table A' } },
-    text: 'B reads the table of A, and holds a shared lock on it until B commits.',
+    text: 'Query B reads table A, and holds a shared lock on it until B commits.',
     label: 'Query B locks table A',
     looksBeyond: true,
   },
   {
     when: entersState('A', 'resetting'),
-    text: prose`The cleaner locks A’s entry by marking it *resetting*, so queries that need A must
-      wait.`,
+    text: prose`The cleaner locks table A’s entry by marking it *resetting*, so queries that need A
+      must wait.`,
     label: 'Cleaner locks A in Redis',
   },
   {
     when: { kind: 'fact', type: 'wants', data: { in: 'PostgreSQL' } },
-    text: 'The cleaner must wait for B to finish reading before it can drop the table.',
+    text: 'The cleaner must wait for query B to finish reading before it can drop the table.',
     label: 'Cleaner waits for B’s lock',
   },
 ];
@@ -105,13 +105,14 @@ export const lesson: Lesson = {
         ...cleanerWaits,
         {
           when: { violated: 'deadlock' },
-          text: 'B checks A again, and waits because the cleaner is still *resetting* A.',
+          text: prose`Query B checks table A again, and waits because the cleaner is still
+            *resetting* A.`,
           label: 'B waits for the cleaner',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'clear', why: 'ok' },
-          text: 'B has committed, so the cleaner can drop the table.',
+          text: 'Query B has committed, so the cleaner has been able to drop the table.',
           label: 'The cleaner drops table A',
         },
       ],
@@ -128,7 +129,8 @@ export const lesson: Lesson = {
         ...cleanerWaits,
         {
           when: { kind: 'end', type: 'clear', why: 'ok' },
-          text: 'B has finished without checking again, and the cleaner has dropped the table.',
+          text: prose`Query B has finished without checking again, and the cleaner has dropped the
+            table.`,
           label: 'The cleaner drops table A',
         },
       ],

@@ -111,13 +111,15 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'report' },
-          text: 'A colleague takes the spare connection to open a transaction, and waits for Q1.',
-          label: 'Colleague takes the spare',
+          text: prose`The colleague needs a pooled connection too, for a transaction that stays open
+            until Q1’s result exists.`,
+          label: 'Colleague uses the pool too',
           looksBeyond: true,
         },
         {
           when: { violated: 'deadlock' },
-          text: 'The jobs wait for a connection, and the colleague waits for a job.',
+          text: prose`The jobs wait for a connection, and the colleague holds the spare one and
+            waits for job Q1.`,
           label: 'All wait for each other',
           looksBeyond: true,
         },

@@ -173,15 +173,16 @@ export const lesson: Lesson = {
         crashBeat,
         {
           when: { kind: 'timerFired', node: 'Redis', type: 'expiry' },
-          text: prose`A lease was not renewed, so its state has expired and any process may run that
-            query.`,
-          label: 'A lease expires',
+          text: prose`A has not renewed its lease on Q, so the state has expired and any process may
+            run Q.`,
+          label: 'A’s lease on Q expires',
           messages: [callsScript('A', 'renew')],
           looksBeyond: true,
         },
         {
           when: { kind: 'pause', node: 'B' },
-          text: 'B is only paused, but its lease on P expires anyway, and A computes P.',
+          text: prose`B is only paused, but its lease on query P will expire anyway, and A will take
+            P over.`,
           label: 'B is paused',
           looksBeyond: true,
         },

@@ -96,13 +96,13 @@ export const lesson: Lesson = {
         lost,
         {
           when: retried,
-          text: 'The client retries and gets 202 Accepted, but the query does not run.',
+          text: 'C retries and gets 202 Accepted, but the query does not run.',
           label: 'Retry accepted, but not run',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'get', nth: 2 },
-          text: 'The client gets 500 again, which is still the old error.',
+          text: 'C gets 500 again, which is still the old error.',
           label: 'The old error again',
           messages: [
             { kind: 'send', type: 'GET poll', after: retried },
@@ -133,13 +133,13 @@ export const lesson: Lesson = {
         lost,
         {
           when: entersState('Q', 'resetting'),
-          text: 'The client retries, so the failed query is reset and runs again.',
+          text: 'C has retried, so the failed query is reset and runs again.',
           label: 'The retry resets Q',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'The client gets the result.',
+          text: 'C gets the result.',
           label: 'C gets the result',
         },
       ],

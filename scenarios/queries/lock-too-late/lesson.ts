@@ -133,7 +133,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'awaits' },
-          text: 'Redis says *queued*, so the colleague waits and polls every second.',
+          text: prose`Redis says that Q4 is *queued* or *executing*, so the colleague waits and
+            polls every second.`,
           label: 'The colleague waits for Q4',
         },
         {

@@ -16,7 +16,7 @@ const down: Beat = {
 
 const served: Beat = {
   when: { kind: 'end', node: 'C', type: 'get', why: 'ok' },
-  text: 'The client gets its result.',
+  text: 'C gets its result.',
   label: 'C gets the result',
 };
 
@@ -97,7 +97,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'waits-for-ever' },
-          text: 'The client sends a request, and FlowAPI forwards it and will wait forever.',
+          text: 'C sends a request, and FlowAPI forwards it and will wait forever.',
           label: 'C will never get a reply',
           looksBeyond: true,
         },
@@ -108,7 +108,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'crash', node: 'A' },
-          text: 'A crashes, and loses any request that it has received but not replied to.',
+          text: prose`A crashes and loses its memory, which is the only place where it keeps
+            unanswered requests.`,
           label: 'A crashes',
         },
         {

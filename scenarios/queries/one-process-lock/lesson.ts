@@ -166,8 +166,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'holds', data: { resource: 'RLock' }, nth: 2 },
-          text: 'A and B both hold the lock, because each has its own.',
-          label: 'Each holds its own lock',
+          text: 'B gets the lock at once, because A and B each have their own.',
+          label: 'Each has its own lock',
           looksBeyond: true,
         },
         twice,

@@ -18,7 +18,7 @@ const deadlockBeat: Beat = {
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
-  text: prose`A query needed D before D was submitted, so it computed D itself, and D was
+  text: prose`One of the queries needed D before D was submitted, so it computed D itself, and D was
     computed twice.`,
   label: 'D is computed twice',
 };
@@ -39,7 +39,7 @@ function buildCycle(queries: readonly string[]): Beat[] {
   });
   const noThread: Beat = {
     when: { kind: 'fact', part: 'pool', type: 'wants', data: { by: 'D' } },
-    text: 'D is submitted, but no thread is free.',
+    text: 'Query D is submitted, but no thread is free.',
     label: 'D waits for a thread',
   };
   return [...queries.map(takesThread), noThread, ...queries.map(waitsFirst), deadlockBeat];
@@ -155,12 +155,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', part: 'pool', type: 'holds', data: { by: 'D' } },
-          text: 'D is ahead of the queries that need it, so it gets a thread first.',
+          text: 'Query D is ahead of the queries that need it, so it gets a thread first.',
           label: 'D takes a thread first',
         },
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'D' } },
-          text: 'D has been computed, because the first query that needed D submitted D first.',
+          text: prose`Query D has been computed, because it was queued ahead of the queries that
+            need it.`,
           label: 'D, queued first, is done',
         },
         {

@@ -160,8 +160,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'Q' } },
-          text: prose`Q has been computed and its table exists, but A cannot record that in the
-            registry.`,
+          text: 'FlowDB has computed Q, but A cannot record that in the registry.',
           label: 'Q is done, but unrecorded',
           looksBeyond: true,
         },

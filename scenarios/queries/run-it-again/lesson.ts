@@ -158,7 +158,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: entersState('Q', 'executing'),
-          text: '{call.peer}, the first user’s process, records in Redis that Q is executing.',
+          text: '{call.peer} records in Redis that Q is executing.',
           earlier: { call: { kind: 'deliver', node: 'Redis' } },
           label: 'Q is marked as executing',
         },

@@ -163,8 +163,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'two-jobs' },
-          text: prose`Both requests arrived before the registry had an entry, so there are two jobs,
-            and the second finds that the first is already running the query.`,
+          text: prose`A looked up the second request before it had recorded the first one’s id, so
+            there are two jobs, but only one of them runs the query.`,
           label: 'A second job for Q',
         },
         resultReady,
