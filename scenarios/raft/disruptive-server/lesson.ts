@@ -78,8 +78,8 @@ const deposed: readonly Beat[] = [
   },
   {
     when: steppedDown,
-    text: prose`S1 sees the higher term and must step down, although the others never stopped
-      following S1.`,
+    text: prose`S1 sees the higher term and must step down, although it is healthy and can still
+      reach a majority.`,
     label: 'Healthy S1 must step down',
     looksBeyond: true,
   },

@@ -20,14 +20,20 @@ const lostReplyBeats: readonly Beat[] = [
   },
   {
     when: lost,
-    text: '{peer}’s reply to A is lost, so A does not know that its command was executed.',
+    text: prose`{peer}’s reply to A is lost, and without a reply A cannot know that its command was
+      executed.`,
     label: 'The reply is lost',
     looksBeyond: true,
   },
   {
     when: { kind: 'send', type: 'ClientRequest', after: lost },
-    text: prose`A times out and retries the same command at {peer}, with the same sequence number,
-      {sequenceNum}.`,
+    where: {
+      field: 'sequenceNum',
+      is: 'equal',
+      latest: { kind: 'deliver', type: 'ClientRequest' },
+    },
+    text: prose`A has waited in vain for a result, so it retries its command at {peer}, with the
+      same sequence number, {sequenceNum}.`,
     label: 'A retries',
     looksBeyond: true,
   },

@@ -28,13 +28,13 @@ const granted = {
 const campaigns: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands' },
-    text: prose`{node}’s election timer fires first, so {node} moves to term {term}, votes for
-      itself and requests votes from the others.`,
+    text: prose`{node}’s election timer fires, so {node} moves to term {term}, votes for itself and
+      requests votes from the others.`,
     label: 'Times out, votes for itself',
   },
   {
     when: { kind: 'fact', type: 'stands', data: { term: 1 }, nth: 2 },
-    text: prose`{node} times out before any request arrives, so it becomes a second candidate and
+    text: prose`{node} times out before any request reaches it, so it becomes a second candidate and
       gives its only vote in term 1 to itself.`,
     label: '{node} times out too',
   },
@@ -47,6 +47,8 @@ const campaigns: readonly Beat[] = [
   },
   {
     when: { kind: 'send', type: 'RequestVoteReply', data: { term: 1, voteGranted: false } },
+    // Once there is a leader, a server may deny a late request because its own log is newer.
+    unless: { kind: 'fact', type: 'leads' },
     text: '{node} denies {peer} its vote because it has already voted in term 1.',
     label: 'Has already voted',
   },
@@ -55,7 +57,7 @@ const campaigns: readonly Beat[] = [
 function split(servers: number): Beat {
   return {
     when: { violated: 'split-vote' },
-    text: prose`{node}’s timer fires again and no candidate has a majority: the vote was split.
+    text: prose`{node}’s timer fires, and still no candidate has a majority: the vote was split.
       Every server may vote again in term {term}.`,
     label: `Split: nobody got ${getMajority(servers)} votes`,
     looksBeyond: true,
@@ -186,8 +188,8 @@ export const lesson: Lesson = {
         split(5),
         {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
-          text: prose`All servers have waited equally long again, so {node} and the others all
-            become candidates in term {term}, as they will in every term.`,
+          text: prose`{node} times out again and starts term {term}. As long as the timeouts are
+            equal, all servers become candidates together, so every vote is split.`,
           label: 'And so on, in every term',
           looksBeyond: true,
         },

@@ -15,8 +15,9 @@ const healed = { kind: 'heal' } as const;
 const silence: readonly Beat[] = [
   {
     when: cutOff,
-    text: prose`The servers have executed A’s command and remember it, but A is now isolated, so it
-      gets no reply and keeps retrying.`,
+    text: prose`Leader {executed.node} has executed A’s command and remembers it, but A is now
+      isolated, so it gets no reply and keeps retrying.`,
+    earlier: { executed: { kind: 'fact', type: 'executed', data: { request: 'A#1' } } },
     label: 'Executed, but A is cut off',
     looksBeyond: true,
   },

@@ -28,7 +28,7 @@ const OWN_TERM: FieldComparison = { ...OLDER_TERM, is: 'equal' };
 const firstCrash: Beat = {
   when: { kind: 'crash' },
   where: THE_LEADER,
-  text: 'Leader {node} reaches only some of the others with its entries, and then crashes.',
+  text: 'Leader {node} can send its entries to only some of the others, or none, and then crashes.',
   label: 'Leader {node} crashes',
   messages: [findReplication(ELECTION)],
   looksBeyond: true,

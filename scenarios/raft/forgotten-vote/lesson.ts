@@ -30,7 +30,7 @@ const voted: readonly Beat[] = [
 const votesAgain: Beat = {
   when: { ...granted, data: { voteGranted: true, term: 1 } },
   where: { field: 'node', is: 'equal', latest: { kind: 'restart' } },
-  text: '{peer} asks the restarted {node} again in term 1, and {node} votes a second time.',
+  text: '{peer}’s request reaches the restarted {node}, which votes a second time in term 1.',
   label: 'Votes again in term 1',
 };
 
@@ -154,7 +154,8 @@ export const lesson: Lesson = {
         {
           ...votesAgain,
           when: { ...granted, data: { voteGranted: false, term: 1 } },
-          text: '{peer} asks the restarted {node} again in term 1, and {node} denies its vote.',
+          text: prose`{peer}’s request reaches the restarted {node}, which denies it a second vote
+            in term 1.`,
           label: 'Denies a second vote',
         },
         elected,

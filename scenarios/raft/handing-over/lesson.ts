@@ -110,8 +110,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'stands', after: restarts },
-          text: prose`{node} has not heard from S1 for an election timeout and becomes a candidate
-            in term {term}.`,
+          text: prose`{node} has heard from no leader for an election timeout and becomes a
+            candidate in term {term}.`,
           label: 'Election timeout at last',
         },
         {

@@ -18,6 +18,7 @@ import { raftThesis, safe } from '../safe.ts';
 const partitioned = { kind: 'partition' } as const;
 const healed = { kind: 'heal' } as const;
 const accepted = { kind: 'fact', type: 'appended', node: 'S1', after: partitioned } as const;
+const majorityElects = { kind: 'fact', type: 'leads', after: partitioned } as const;
 const s1StepsDown = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 const deposed = { kind: 'fact', type: 'resigns', after: healed } as const;
 
@@ -39,7 +40,7 @@ const twoLeaders: readonly Beat[] = [
     looksBeyond: true,
   },
   {
-    when: { kind: 'fact', type: 'leads', after: partitioned },
+    when: majorityElects,
     unless: healed,
     text: prose`S3, S4 and S5 no longer hear from S1, and three of five are a majority, so they
       elect {node} in term {term}.`,
@@ -88,8 +89,8 @@ const after: readonly Beat[] = [
 const stepsDown: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A', after: partitioned },
   unless: healed,
-  text: prose`S1 has not heard from a majority for an election timeout, so it steps down and sends A
-    elsewhere, without knowing whether 2 will be written.`,
+  text: prose`S1 heard from no majority for an election timeout, so it has stepped down. Its reply
+    sends A elsewhere, and cannot say whether 2 will be written.`,
   label: 'S1 stepped down, tells A',
 };
 
@@ -232,7 +233,12 @@ export const lesson: Lesson = {
         },
         heals,
         {
-          when: { kind: 'deliver', type: 'AppendEntries', node: 'S1', after: healed },
+          when: {
+            kind: 'deliver',
+            type: 'AppendEntries',
+            node: 'S1',
+            after: { ...healed, after: majorityElects },
+          },
           text: prose`S1 follows {peer}, the majority’s leader in term {term}, which stays in place
             because the minority started no higher term.`,
           label: 'S1 follows the new leader',

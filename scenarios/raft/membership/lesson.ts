@@ -56,7 +56,7 @@ const heals: Beat = { when: healed, text: 'The partition heals.', label: 'Heals'
 
 const recovers: Beat = {
   when: { kind: 'end', node: 'B', why: 'ok', after: healed },
-  text: 'Leader {reply.peer} has a majority again, and B’s write is committed.',
+  text: 'Leader {reply.peer} has copied B’s write to a majority, so B gets an ack.',
   earlier: { reply: { kind: 'deliver', type: 'ClientReply', node: 'B' } },
   label: 'B’s write commits',
 };

@@ -12,7 +12,7 @@ import { raftThesis, safe } from '../safe.ts';
 
 const added: Beat = {
   when: { kind: 'begin', node: 'O' },
-  text: prose`Operator O asks the three servers to add S4, which has an empty disk and a slow
+  text: prose`Operator O asks the cluster of three to add S4, which has an empty disk and a slow
     connection.`,
   label: 'S4 joins with an empty log',
 };
@@ -37,7 +37,7 @@ const logArrives: Beat = {
 
 const crashesLate: Beat = {
   when: { kind: 'crash', node: 'S3', after: arrived },
-  text: 'S3 crashes, but S4 has the log by now, so three of four servers remain.',
+  text: 'S3 crashes, but S4 has the older entries by now, and three of four servers remain.',
   label: 'S3 crashes: 3 of 4 remain',
   looksBeyond: true,
 };
@@ -164,7 +164,7 @@ export const lesson: Lesson = {
         crashesLate,
         {
           when: { kind: 'end', node: 'O', why: 'ok' },
-          text: 'S4 has caught up and becomes a voter.',
+          text: 'O learns that S4 has caught up and is now a voter.',
           label: 'S4 caught up, now a voter',
         },
       ],

@@ -157,8 +157,8 @@ export const lesson: Lesson = {
         },
         {
           when: { ...steppedDown, nth: 3 },
-          text: prose`{node}, the leader of term {term}, steps down for the same reason as the first
-            leader.`,
+          text: prose`{node}, the leader of term {term}, also sees a higher term and steps down,
+            like the leaders before it.`,
           label: 'Third leader is deposed',
           looksBeyond: true,
         },

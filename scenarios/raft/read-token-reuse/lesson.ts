@@ -16,7 +16,7 @@ const healed = { kind: 'heal' } as const;
 const before: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'A' },
-    text: prose`A reads *x*, and before S1 replies, it needs S2 or S3 to confirm that it is still
+    text: prose`A reads *x* at S1, which may reply only after S2 or S3 confirms that S1 is still
       leader.`,
     label: 'A reads with ID A#1',
     messages: [{ kind: 'send', node: 'A', type: 'ClientQuery' }],

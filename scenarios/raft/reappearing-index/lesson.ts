@@ -60,7 +60,7 @@ const before: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: partitioned },
     text: 'S1 replaces its entry 2 with the new leader’s entry 2.',
-    label: 'B’s entry replaces A’s',
+    label: 'S1’s entry 2 is replaced',
   },
 ];
 
@@ -145,7 +145,8 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'answered-for-another-command' },
-          text: prose`A gets an ack, but *2* was never written: entry 2 is B’s write of *3*.`,
+          text: prose`A gets an ack for its write of *2*, but the entry 2 that S1 applied is B’s
+            write of *3*.`,
           label: 'A gets the ok for B’s write',
           looksBeyond: true,
         },

@@ -43,8 +43,8 @@ const leaderCrashes: Beat = {
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: { kind: 'crash', node: 'S1' } },
-  text: prose`{node}, the leader of term {term}, has A’s last write, and could not have been elected
-    without it.`,
+  text: prose`{node}, the leader of term {term}, has all of A’s acknowledged writes, and could not
+    have been elected without them.`,
   label: 'New leader has the write',
   looksBeyond: true,
 };
@@ -179,8 +179,8 @@ export const lesson: Lesson = {
         leaderCrashes,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`{node} is elected without A’s last write, because S2 has lost that write and
-            so has no reason to deny its vote.`,
+          text: prose`{node} is elected without A’s last acknowledged write, because S2 has lost
+            that write and so has no reason to deny its vote.`,
           label: 'Elected without the write',
           looksBeyond: true,
         },
@@ -199,8 +199,8 @@ export const lesson: Lesson = {
         crashes,
         restarts(
           'Restarts with its log',
-          prose`S2 restarts with A’s write in its log, so it denies its vote to any server that
-            lacks the write.`,
+          prose`S2 restarts with its log, so it denies its vote to any server that lacks a write
+            that S2 has acknowledged.`,
         ),
         leaderCrashes,
         elected,

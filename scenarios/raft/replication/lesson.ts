@@ -52,7 +52,8 @@ function leaderCrash(reason: string, label: string, acks: number): readonly Beat
     },
     {
       when: { kind: 'crash', after: cutOff },
-      text: 'Leader {node} crashes, and any entry that no other server had is gone.',
+      text: prose`Leader {node} crashes, so an entry survives only if a copy has reached another
+        server or is on its way.`,
       label: 'Leader crashes',
     },
   ];

@@ -70,8 +70,8 @@ const installed: Beat = {
 };
 
 const repliesResume: Beat = {
-  when: { kind: 'end', why: 'ok', after: crashed },
-  text: '{node} gets a reply again: the two remaining servers are enough.',
+  when: { kind: 'end', why: 'ok', after: { kind: 'fact', type: 'leads', after: crashed } },
+  text: '{node} gets a reply: the two remaining servers are enough.',
   label: 'Service continues',
   looksBeyond: true,
 };
@@ -288,8 +288,8 @@ export const lesson: Lesson = {
         repliesResume,
         {
           when: { kind: 'fact', type: 'recalled', data: { request: 'B#1' } },
-          text: prose`B retries a command whose reply was lost, and {node} recognises the duplicate,
-            because the snapshot includes the sessions.`,
+          text: prose`{node} recognises B’s retry as a duplicate, because a server gets B’s session
+            either from the log or from a snapshot.`,
           label: 'Duplicate: not executed',
           looksBeyond: true,
         },

@@ -41,7 +41,8 @@ const newLeader: readonly Beat[] = [
   {
     when: { ...written, after: { kind: 'fact', type: 'leads', after: partitioned } },
     unless: healed,
-    text: 'B writes 2 at the new leader and gets an ack.',
+    text: 'B writes 2 at the new leader, {reply.peer}, and gets an ack.',
+    earlier: { reply: { kind: 'deliver', type: 'ClientReply', node: 'B' } },
     label: 'x=2 is committed',
     messages: matchReplication({ index: 4, term: 2 }, ['S2', 'S3']),
   },
@@ -59,8 +60,8 @@ const after: readonly Beat[] = [
 const waits: Beat = {
   when: { kind: 'begin', node: 'A', after: partitioned },
   unless: healed,
-  text: prose`A reads *x* again and gets no reply, because S1 must first confirm that it is still
-    leader, and the others do not answer.`,
+  text: prose`A reads *x* again and has to wait, because S1 must first confirm that it is still
+    leader, and cannot do so during the partition.`,
   label: 'S1 cannot confirm: A waits',
   looksBeyond: true,
 };
@@ -234,7 +235,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'resume', node: 'S1' },
           unless: healed,
-          text: 'S1 resumes, and by its clock no time has passed, so its lease is still valid.',
+          text: 'S1 resumes, and by its clock no time has passed, so its lease still seems valid.',
           label: 'Lease still seems valid',
         },
         {

@@ -18,7 +18,7 @@ const acknowledged = { kind: 'end', node: 'A', why: 'ok', data: { value: 'c' } }
 
 const written: Beat = {
   when: acknowledged,
-  text: 'A’s write of *c* is on a majority, so it is committed and acknowledged.',
+  text: 'A’s write of *c* has reached a majority, so it is committed and acknowledged.',
   label: 'c is committed',
   messages: matchReplication({ index: 4, term: 1 }, ['S2', 'S3']),
 };
@@ -34,7 +34,7 @@ const deletes: Beat = {
   unless: secondLeader,
   text: prose`A message repeats entries that {node} has, so {node} replaces its log from entry
     {index} on, and loses newer entries if the message is old.`,
-  label: 'Old message cuts the log',
+  label: 'Repeated entries cut the log',
 };
 
 const deletesAgain: Beat = {
@@ -46,14 +46,14 @@ const deletesAgain: Beat = {
 
 const leaderCrashes: Beat = {
   when: crashed,
-  text: 'Leader {node} crashes.',
+  text: '{node}, the first leader, crashes.',
   label: 'Leader crashes',
 };
 
 const lost: Beat = {
   when: { violated: 'committed-entry-lost' },
-  text: prose`{node}, the leader of term {term}, lacks one of A’s acknowledged writes: it had
-    deleted the entry because of an old message.`,
+  text: prose`{node}, the leader of term {term}, lacks one of A’s acknowledged writes, because an
+    old message made a follower delete the entry.`,
   label: 'New leader lacks a write',
   looksBeyond: true,
 };
@@ -126,8 +126,8 @@ export const lesson: Lesson = {
     messages: ['RequestVoteReply'],
     logs: [
       { step: written, caption: 'c is on a majority' },
-      { step: deletes, caption: 'An old message cuts a log' },
-      { step: deletesAgain, caption: 'A second log is cut' },
+      { step: deletes, caption: 'Repeated entries cut a log' },
+      { step: deletesAgain, caption: 'Another message cuts a log' },
       { step: elected, caption: 'The new leader has every committed entry' },
       { step: lost, caption: 'The new leader lacks a committed entry' },
     ],
@@ -174,14 +174,14 @@ export const lesson: Lesson = {
             after: acknowledged,
           },
           unless: crashed,
-          text: prose`A late message that starts at entry 3 reaches S3, but it conflicts with no
-            entry, so S3 deletes nothing.`,
+          text: prose`A message that starts at entry 3 reaches S3 after *c* is committed, but it
+            conflicts with no entry, so S3 deletes nothing.`,
           label: 'Late message deletes nothing',
         },
         {
           when: crashed,
-          text: prose`Leader {node} crashes. No late message has conflicted with an entry, so no
-            entry was deleted.`,
+          text: prose`{node}, the first leader, crashes. Its messages never conflict with its own
+            entries, so no late message has deleted one of them.`,
           label: 'Leader crashes, logs intact',
           looksBeyond: true,
         },
