@@ -140,7 +140,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'fail' },
-          text: 'The swap is rejected, so A learns that the car that it saw is gone.',
+          text: 'A’s swap is rejected, so A learns that the car that it saw is gone.',
           label: 'A’s CAS detects the change',
         },
         {

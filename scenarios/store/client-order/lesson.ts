@@ -193,7 +193,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: '{node} reads {value}, the last price that has reached the server so far.',
+          text: '{node} reads {value}, the last price that reached the server before this read.',
           label: '{node} reads {value}',
           looksBeyond: true,
         },

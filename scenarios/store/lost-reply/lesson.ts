@@ -19,6 +19,15 @@ const always = {
 
 const gaveUp: Pattern = { kind: 'end', node: 'A', why: 'info' };
 
+function storesCar(client: string): Pattern {
+  const value = client === 'A' ? 'roadster' : 'sedan';
+  return { kind: 'fact', type: 'committed', data: { value } };
+}
+
+function readsBack(value: string): Pattern {
+  return { kind: 'end', node: 'A', type: 'get', data: { value } };
+}
+
 /** Story steps for a lost request or reply. A cannot tell the two apart. */
 function timeoutBeats(type: 'put' | 'update'): readonly Beat[] {
   return [
@@ -31,9 +40,9 @@ function timeoutBeats(type: 'put' | 'update'): readonly Beat[] {
     },
     {
       when: { kind: 'lose', node: 'A', type: 'reply' },
-      text: prose`The connection breaks while the reply is in flight, after the store has executed
-        the call.`,
-      label: 'Done, but the reply is lost',
+      text: prose`The connection breaks while the reply to A is in flight, after the store has
+        executed the call.`,
+      label: 'Executed, but reply is lost',
       looksBeyond: true,
     },
     {
@@ -148,9 +157,10 @@ export const lesson: Lesson = {
           label: `${client} gets the car`,
         })),
         ...forEachClient((client, other) => ({
-          when: { kind: 'end', node: client, type: 'put', why: 'fail' },
+          when: { kind: 'end', node: client, type: 'put', why: 'fail', after: storesCar(other) },
           unless: { kind: 'lose' },
-          text: `${client}’s \`put\` is rejected, and ${client} rightly concludes that ${other} has the car.`,
+          text: prose`${client}’s \`put\` is rejected, and ${client} rightly concludes that ${other}
+            has the car.`,
           label: `${client}’s put is rejected`,
         })),
       ],
@@ -177,12 +187,13 @@ export const lesson: Lesson = {
           label: 'A reads instead of retrying',
         },
         {
-          when: { kind: 'fact', node: 'A', type: 'believes', after: gaveUp },
-          text: 'Only A writes *roadster*, so its put was executed and the car is A’s.',
+          when: { kind: 'fact', node: 'A', type: 'believes', after: readsBack('roadster') },
+          text: prose`A reads *roadster*, which only A writes, so its put was executed and the car
+            is A’s.`,
           label: 'A learns that it has the car',
         },
         {
-          when: { kind: 'fact', node: 'A', type: 'noticed', after: gaveUp },
+          when: { kind: 'fact', node: 'A', type: 'noticed', after: readsBack('sedan') },
           text: 'A reads *sedan*, so it knows that B was first.',
           label: 'A learns that B was first',
         },

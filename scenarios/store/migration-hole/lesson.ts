@@ -163,8 +163,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'never-two-successful-puts' },
-          text: prose`B’s put of \`car\` succeeds because N3 does not have the entry yet, so N1 and
-            N3 now each have a \`car\`.`,
+          text: 'B’s put creates a second `car`, because it reached N3 before the original did.',
           label: 'B creates a second car',
           looksBeyond: true,
         },
@@ -207,8 +206,8 @@ export const lesson: Lesson = {
         joins,
         {
           when: { violated: 'acknowledged-update-lost' },
-          text: prose`N3 replies with its stale copy. N1 had the new value, but deleted it when N3
-            confirmed receipt of \`car\`.`,
+          text: prose`{node} reads N3’s stale copy, *{value}*. N1 had the new value, but deleted it
+            when N3 confirmed receipt of \`car\`.`,
           label: 'N3 serves its stale copy',
         },
       ],

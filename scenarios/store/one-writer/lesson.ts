@@ -43,8 +43,8 @@ function firstListBeat(client: string, other: string): Beat {
 function secondListBeat(client: string, other: string): Beat {
   return {
     when: { ...writesOwnPrice(client), after: writesOwnPrice(other) },
-    text: prose`{call.peer}’s list, *{value}*, overwrites the first list and reverts its new price,
-      yet the write succeeds.`,
+    text: prose`{call.peer}’s list, *{value}*, overwrites ${other}’s list and reverts ${other}’s new
+      price, yet the write succeeds.`,
     earlier: { call: { kind: 'deliver', node: 'server' } },
     label: `${client} reverts ${other}’s ${getProduct(other)} price`,
   };
@@ -130,7 +130,8 @@ export const lesson: Lesson = {
       story: [
         ...forEachClient((client) => ({
           when: { ...oldList, node: client },
-          text: `${client} reads the list, which has both old prices, in order to change one of them.`,
+          text: prose`${client} reads the list, which has both old prices, in order to change one of
+            them.`,
           label: `${client} reads both old prices`,
         })),
         ...forEachClient(firstListBeat),

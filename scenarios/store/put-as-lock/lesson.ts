@@ -204,8 +204,8 @@ export const lesson: Lesson = {
         ...taken,
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
-          text: prose`{node}’s \`put\` fails with \`alias_already_exists\` because {owner.node}
-            holds the lock, so {node} has to retry.`,
+          text: prose`{node}’s \`put\` has failed with \`alias_already_exists\` because {owner.node}
+            held the lock, so {node} has to retry.`,
           earlier: { owner: { kind: 'end', type: 'put', why: 'ok' } },
           label: 'Rejected: the lock is taken',
         },
@@ -332,8 +332,8 @@ export const lesson: Lesson = {
             why: 'fail',
             after: { ...replyLost, node: client },
           },
-          text: prose`${client} had already released the lock, and its second \`remove_if\` cannot
-            remove the next owner’s lock.`,
+          text: prose`${client} had already released the lock, so its repeated \`remove_if\` removes
+            nothing, even if the lock has a new owner.`,
           label: `${client}’s retry removes nothing`,
           looksBeyond: true,
         })),

@@ -333,13 +333,16 @@ export const lesson: Lesson = {
           text: '{node} reads the current value, *{value}*, before it swaps.',
           label: 'The value is read before CAS',
         },
-        {
-          when: { kind: 'end', type: 'compare_and_swap', why: 'ok', nth: 2 },
+        ...forEachClient((client) => ({
+          when: {
+            ...returns(client, 'compare_and_swap', 'ok'),
+            data: { value: client === 'A' ? 'sedan' : 'roadster' },
+          },
           text: prose`{node}’s swap also succeeds, because it replaces exactly what {node} had read:
             the first owner’s *{value}*.`,
           label: '{node}’s CAS succeeds too',
           looksBeyond: true,
-        },
+        })),
         ...readsOtherValue('compare_and_swap', 'compare_and_swap'),
       ],
       otherwise: NOT_SILENT,

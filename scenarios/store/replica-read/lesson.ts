@@ -134,8 +134,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'reads-the-newest' },
-          text: prose`This time B asks N2 and reads *roadster*, although the update was acknowledged
-            before this read began.`,
+          text: prose`B reads *roadster* from N2, although the update was acknowledged before this
+            read began.`,
           label: 'B reads N2’s stale roadster',
           looksBeyond: true,
         },

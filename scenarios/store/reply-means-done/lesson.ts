@@ -134,12 +134,14 @@ export const lesson: Lesson = {
         })),
         {
           when: { kind: 'crash' },
-          text: 'The power fails, and data that was not yet synced to disk is lost.',
+          text: 'The power fails, and any data that was not yet synced to disk is lost.',
           label: 'Power cut wipes write cache',
         },
         {
           when: { violated: 'acknowledged-write-lost' },
-          text: 'The read of *{key}* finds no entry, although its write was acknowledged.',
+          text: prose`{call.peer}’s read of *{key}* finds no entry, although its write was
+            acknowledged.`,
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'Acknowledged entry is gone',
           looksBeyond: true,
         },
@@ -190,7 +192,7 @@ export const lesson: Lesson = {
         acknowledged,
         {
           when: { kind: 'crash' },
-          text: prose`The daemon is killed, but the operating system keeps running and writes the
+          text: prose`The daemon is killed, but the operating system keeps running and writes any
             buffered data.`,
           label: 'Only the process is killed',
         },
@@ -213,7 +215,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: rejected,
-          text: prose`The write is rejected with \`no_memory\`, because the \`car\` needs more
+          text: prose`{node}’s write is rejected with \`no_memory\`, because the \`car\` needs more
             memory than the daemon has.`,
           label: 'car is too large',
         },
@@ -236,8 +238,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: secondWrite,
-          text: prose`Only one entry fits in memory, so writing *{key}* evicts the first entry,
-            which now exists only on disk.`,
+          text: prose`Only one entry fits in memory, so writing *{key}* evicts the first entry, but
+            does not delete it from the disk.`,
           label: 'One entry is evicted to disk',
         },
         {
@@ -272,7 +274,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'acknowledged-write-lost' },
-          text: 'The read of *{key}* finds no entry, although the power never failed.',
+          text: '{call.peer}’s read of *{key}* finds no entry, although the power never failed.',
+          earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'Acknowledged entry is gone',
           looksBeyond: true,
         },

@@ -35,8 +35,8 @@ const forwardedLookup: Pattern = {
 
 const lookup: Beat = {
   when: { kind: 'deliver', node: 'A', type: 'successor' },
-  text: prose`A asks {peer}, the only node that it knows, who owns \`car\`. The owner is the key’s
-    successor: the next node on the ring.`,
+  text: prose`A has asked N2, the only node that it knows, who owns \`car\`, and gets the answer.
+    The owner is the key’s successor: the next node on the ring.`,
   label: 'A looks up car’s owner',
   messages: lookupMessages(1),
 };
@@ -44,16 +44,16 @@ const lookup: Beat = {
 const rejections: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'wrong_peer' } },
-    text: prose`A gets the error *wrong node* from {peer} and repeats the lookup, because a new node
-      took over \`car\` while the request was in flight.`,
+    text: prose`A gets the error *wrong node* from {peer}, because a new node has taken over \`car\`
+      and the result of A’s lookup is stale.`,
     label: 'The lookup is already stale',
     messages: [...lookupMessages(2), forwardedLookup],
     looksBeyond: true,
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'unstable_hive' } },
-    text: prose`A gets \`unstable_hive\` and repeats the lookup, because {peer} was still joining
-      and did not serve requests yet.`,
+    text: prose`A gets \`unstable_hive\`, because {peer} was still joining and did not serve
+      requests yet.`,
     label: '{peer} is still joining',
     looksBeyond: true,
   },

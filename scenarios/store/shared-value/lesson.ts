@@ -151,8 +151,8 @@ export const lesson: Lesson = {
         ...story,
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: prose`{node} reads what it wanted: the newest price, {value}, whichever client wrote
-            it.`,
+          text: prose`{node} reads what it wanted: {value}, the newest price when its read arrived,
+            whichever client wrote it.`,
           label: '{node} reads {value}',
         },
       ],

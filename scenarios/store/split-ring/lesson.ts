@@ -13,6 +13,7 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 
 const partitioned = { kind: 'partition' } as const;
 const healed = { kind: 'heal' } as const;
+const storedOnN3 = { kind: 'fact', node: 'N3', type: 'committed' } as const;
 
 const partitionBeat: Beat = {
   when: partitioned,
@@ -36,13 +37,13 @@ const byMajority: Pick<Variant, 'ends' | 'expect' | 'story'> = {
     partitionBeat,
     {
       when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'unstable_hive' } },
-      text: prose`N3 is only one of three nodes, so it rejects the put, and B keeps retrying while
-        the partition lasts.`,
+      text: 'N3 is only one of three nodes, so it rejects B’s request, and B has to retry.',
       label: 'N3 has no majority',
       looksBeyond: true,
     },
     {
       when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: partitioned },
+      unless: healed,
       text: 'N2 agrees with N1, and two of three is a majority, so A gets the lock.',
       label: 'N1 and N2 grant A the lock',
     },
@@ -166,7 +167,7 @@ export const lesson: Lesson = {
         },
         healBeat,
         {
-          when: { kind: 'deliver', type: 'migrant', node: 'N3', after: healed },
+          when: { kind: 'deliver', type: 'migrant', node: 'N3', after: storedOnN3 },
           text: prose`The two rings have merged, so N1 sends N3 the entries in N3’s range, and N1’s
             \`lock\` overwrites N3’s.`,
           label: 'N1’s lock replaces N3’s',

@@ -177,8 +177,8 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: prose`A gets \`conflict\` and closes the stream, knowing that it has seen only part
-            of the film.`,
+          text: prose`A gets \`conflict\` and closes the stream, knowing that it has not seen the
+            whole film.`,
           label: 'A stops at the conflict',
         },
       ],
@@ -201,12 +201,13 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: 'A gets `conflict`, so it discards what it has read and starts from the beginning.',
+          text: prose`A gets \`conflict\`, so it discards anything that it has read and starts from
+            the beginning.`,
           label: 'A starts over',
         },
         {
           when: { kind: 'fact', type: 'believes', after: conflict },
-          text: prose`A has seen one complete cut, after the beginning of another.`,
+          text: 'A has started again after the conflict, and has now seen one complete cut.',
           label: 'A saw one complete film',
         },
       ],

@@ -17,7 +17,8 @@ const lost: Pattern = { kind: 'lose', node: 'A', type: 'reply' };
 
 const posted: Beat = {
   when: { kind: 'fact', type: 'believes' },
-  text: '{node} adds its letter with `compare_and_swap`, which cannot overwrite another letter.',
+  text: prose`{node} has added its letter with a conditional write, which cannot overwrite another
+    letter.`,
   label: '{node} posts a letter',
 };
 
@@ -126,7 +127,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'letter-lost' },
           text: prose`A empties the box, and so loses a letter that arrived after its read, although
-            both the sender and A got ok.`,
+            both writes succeed.`,
           label: 'A wipes an unread letter',
           looksBeyond: true,
         },

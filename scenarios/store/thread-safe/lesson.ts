@@ -156,15 +156,14 @@ export const lesson: Lesson = {
         locked,
         {
           when: { kind: 'fact', node: 'B', type: 'holds' },
-          text: prose`B’s thread {by} also holds a mutex, but it is B’s own and not the one that A
-            uses.`,
+          text: 'B’s thread {by} holds a mutex, but it is B’s own and not the one that A uses.',
           label: 'B locks a different mutex',
           looksBeyond: true,
         },
         {
           when: { violated: 'increment-lost' },
-          text: prose`{call.peer} writes {value}, which the counter already holds: A and B have
-            added one to the same number, each under its own mutex.`,
+          text: prose`{call.peer} writes {value} over an increment that it has not read: A and B
+            have added one to the same number, each under its own mutex.`,
           earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'An increment is lost',
         },

@@ -182,8 +182,8 @@ export const lesson: Lesson = {
         halfWay,
         {
           when: { violated: 'torn-pair-accepted' },
-          text: prose`B trusts what it read because the version was 0 before and after, but A writes
-            the version last and has not written it yet.`,
+          text: prose`B trusts what it read because the version was the same before and after, but A
+            writes the version last and had not written it yet.`,
           label: 'Same version, torn pair',
           looksBeyond: true,
         },
@@ -293,8 +293,8 @@ export const lesson: Lesson = {
         },
         {
           when: believes,
-          text: prose`Only now does B read, so both halves are new, as long as A does not start the
-            next change while B is reading.`,
+          text: prose`B has read only after the notification, so both halves are new, as long as A
+            does not start the next change while B is reading.`,
           label: 'B reads the new pair',
         },
       ],
