@@ -182,7 +182,7 @@ export const lesson: Lesson = {
         partitioned,
         dropped,
         {
-          when: { kind: 'step', node: 'A', enters: 'out', after: suspected },
+          when: { kind: 'step', node: 'A', type: 'answered', enters: 'out', after: suspected },
           text: prose`A’s result was rejected because A is not a member in this round, so A learns
             that it was dropped, and stops.`,
           label: 'Result rejected: A stops',
@@ -214,7 +214,7 @@ export const lesson: Lesson = {
       story: [
         partitioned,
         {
-          when: { kind: 'step', node: 'A', enters: 'suspended' },
+          when: { kind: 'step', node: 'A', type: 'lease', enters: 'suspended' },
           text: prose`A has had no confirmation from the Master for 600 ms, so it stops after its
             current job.`,
           label: 'A’s lease expires: it stops',

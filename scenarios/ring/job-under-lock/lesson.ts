@@ -19,14 +19,14 @@ const wants = {
 const reads: Beat = {
   when: { kind: 'fact', node: 'B', type: 'holds', data: { mode: 'shared' }, after: RESIZE_STARTS },
   unless: wants,
-  text: 'B’s job thread starts a job, and takes the read lock on the list.',
+  text: 'B’s job thread takes the read lock on the list, and holds it until its job ends.',
   label: 'B’s job takes the read lock',
 };
 
 const resumes: Beat = {
   when: { kind: 'deliver', node: 'B', type: 'SYNC', data: { phase: 3 } },
-  text: prose`B’s job has ended and every member has the new list, so the Master tells them to
-    resume.`,
+  text: prose`B receives *resume*, because it has written the new list and every member has replied
+    to the Master.`,
   label: 'The ring resumes',
 };
 

@@ -35,6 +35,7 @@ const submits: readonly Beat[] = [
   },
   {
     when: timeout,
+    unless: numbered,
     text: prose`The client has had no reply for 2.5 s, so it resends its request.`,
     label: 'Client times out and resends',
     messages: [{ ...request, after: timeout }],
@@ -176,8 +177,8 @@ export const lesson: Lesson = {
         leaves,
         {
           when: cut,
-          text: prose`The new list starts at the fastest member’s position, job {value}, so B and C
-            must finish their jobs up to there while A stays stopped.`,
+          text: prose`The new list starts at the fastest member’s position, job {value}, so the
+            slower members must first finish their jobs up to there while the ring stays stopped.`,
           label: 'Restart from fastest member',
           looksBeyond: true,
         },
@@ -258,8 +259,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`{node} has therefore run {request} again, so A’s own result is rejected when A
-            reconnects and sends it.`,
+          text: prose`{node} runs {request} again, because A’s result has not reached the Raft
+            servers, which reject it when A reconnects.`,
           label: 'A’s job runs again',
           looksBeyond: true,
         },

@@ -152,8 +152,8 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'master-believes-all-is-well' },
-          text: prose`The Master has finished without reading the replies, so it does not see that
-            one of the four is missing.`,
+          text: prose`The Master finishes without waiting for the replies, so it will not notice
+            that A’s is missing.`,
           label: 'Master thinks all is well',
           looksBeyond: true,
         },

@@ -26,8 +26,8 @@ const crashes: Beat = { when: CRASH, text: 'The Master crashes.', label: 'Master
 
 const partitioned: Beat = {
   when: PARTITION,
-  text: prose`A partition separates the Master from its standby, but both keep running and the
-    members can reach both.`,
+  text: prose`A partition separates the Master from its standby, Deputy, but both keep running and
+    the members can reach both.`,
   label: 'Standby cut off from Master',
   looksBeyond: true,
 };
@@ -155,8 +155,8 @@ export const lesson: Lesson = {
         crashes,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
-          text: prose`The standby has not heard from the Master for 300 ms, so it takes over and
-            repeats the resize to be safe.`,
+          text: prose`The standby, Deputy, has not heard from the Master for 300 ms, so it takes
+            over and repeats the resize to be safe.`,
           label: 'Standby takes over',
           looksBeyond: true,
         },
@@ -179,8 +179,8 @@ export const lesson: Lesson = {
         partitioned,
         {
           when: { violated: 'two-masters' },
-          text: prose`The standby has not heard from the Master for 300 ms, so it takes over
-            although the Master is alive.`,
+          text: prose`Deputy has not heard from the Master for 300 ms, so it takes over although the
+            Master is alive.`,
           label: 'Takes over: two Masters',
           looksBeyond: true,
         },
@@ -207,13 +207,14 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
           text: prose`The Raft servers have not heard from the Master either, so they let the
-            standby take over and return the recorded decisions.`,
+            standby, Deputy, take over and return the recorded decisions.`,
           label: 'Raft lets standby take over',
           looksBeyond: true,
         },
         {
           when: { kind: 'send', node: 'Deputy', type: 'SYNC', data: { phase: 3 } },
-          text: 'The standby completes the resize, and tells the members to resume.',
+          text: prose`Deputy tells the members to resume, which completes the resize if the Master
+            had not finished it.`,
           label: 'Standby sends “resume”',
         },
       ],
@@ -230,8 +231,8 @@ export const lesson: Lesson = {
         partitioned,
         {
           when: { kind: 'send', node: 'Deputy', type: 'ClientRequest', after: PARTITION },
-          text: prose`The standby tries to take over, but the Raft servers reject that because the
-            Master is still in contact with them.`,
+          text: prose`Deputy tries to take over, but the Raft servers reject that because the Master
+            is still in contact with them.`,
           label: 'Raft rejects the takeover',
           messages: [
             {

@@ -20,7 +20,7 @@ const OTHERS: readonly string[] = ['B', 'C', 'D'];
 
 const crashes: Beat = {
   when: CRASH,
-  text: 'A crashes and its connection is reset, but the Master’s socket does not report that.',
+  text: 'A crashes and its connection is reset, but the Master still counts A as a member.',
   label: 'A crashes, unnoticed',
   looksBeyond: true,
 };

@@ -262,7 +262,8 @@ export const lesson: Lesson = {
         ...loses,
         {
           when: { violated: 'member-stands-for-ever' },
-          text: '{node} also waits forever, but B and C never stopped and are unaffected.',
+          text: prose`{node} is never told to resume and waits forever, but B and C never stopped
+            and are unaffected.`,
           label: 'Never told to resume',
           looksBeyond: true,
         },
@@ -360,7 +361,11 @@ export const lesson: Lesson = {
           text: 'A has reported its progress and resumes, after a stop of only a few messages.',
           label: 'A resumes',
         },
-        resumes,
+        {
+          ...resumes,
+          text: 'Phase 3: the Master has told A and D to resume, and D gets some of A’s jobs.',
+          label: 'D joins',
+        },
       ],
     },
   ],

@@ -37,7 +37,7 @@ export const loses: readonly Beat[] = [
   lost(
     1,
     '“Stop” to A is lost',
-    prose`The connection between the Master and A breaks, and *stop* is lost. A does not learn of
+    prose`The connection between the Master and A breaks, and *stop* is lost. A has not learnt of
       the resize.`,
   ),
   lost(
@@ -49,8 +49,8 @@ export const loses: readonly Beat[] = [
   lost(
     3,
     '“Resume” to A is lost',
-    prose`The connection between the Master and A breaks, and *resume* is lost. A is not told to
-      resume.`,
+    prose`The connection between the Master and A breaks, and *resume* is lost. A has not been told
+      to resume.`,
   ),
 ];
 

@@ -136,7 +136,8 @@ export const lesson: Lesson = {
         subscribes,
         {
           when: begins,
-          text: 'Only now that all four have subscribed does the Master start.',
+          text: prose`The Master tells the members to stop, which it may do only once all four have
+            subscribed.`,
           label: 'Starts with all subscribed',
         },
         {

@@ -27,7 +27,8 @@ const allHold = {
 const halfInstalled: readonly Beat[] = [
   {
     when: { kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 2 } },
-    text: 'The new list for A is lost, so A keeps the old list while the others get the new one.',
+    text: prose`The new list for A is lost, so A keeps the list that it has while the others get the
+      new one.`,
     label: 'A’s new list is lost',
     looksBeyond: true,
   },
@@ -233,8 +234,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'resumed-meets-unsynchronised' },
-          text: prose`The same happens in the next phase: the Master tells all members to resume
-            before one has caught up.`,
+          text: prose`A duplicated reply has made the Master’s count too high, so it tells the
+            members to resume before all have caught up.`,
           label: '“Resume” is sent too early',
           looksBeyond: true,
         },

@@ -14,13 +14,13 @@ const reply: Pattern = { kind: 'end', node: 'C', why: 'ok' };
 const crashBeats: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'S', peer: 'C', type: 'request' },
-    text: 'The server receives C’s request and starts working on it.',
-    label: 'S starts on C’s request',
+    text: 'S receives C’s request, and holds it only in memory.',
+    label: 'S receives C’s request',
   },
   {
     when: { violated: 'waits-for-ever' },
-    text: prose`The server crashes, and C’s request is lost, because C’s socket has already sent it
-      and has no copy.`,
+    text: prose`S crashes before C has a reply, and C’s socket, which has already sent the request,
+      has no copy to resend.`,
     label: 'Crash: C’s request is lost',
     looksBeyond: true,
   },
@@ -212,7 +212,7 @@ export const lesson: Lesson = {
         crashes,
         {
           when: retry,
-          text: prose`C has had no reply, so it retries and waits twice as long, with a random
+          text: prose`C has had no reply, so it retries and waits about twice as long, with a random
             jitter that keeps clients from all retrying together.`,
           label: 'C retries, and waits longer',
         },

@@ -8,8 +8,12 @@ import {
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
+const secondCall = { kind: 'send', type: 'g', nth: 2 } as const;
+
 const both: Beat = {
-  when: { kind: 'send', type: 'g', nth: 2 },
+  when: secondCall,
+  // After a reply, the second call may come from the same service as the first.
+  unless: { kind: 'send', type: 'answer' },
   text: prose`A and B have now each called the other’s \`g\`, and each has only one thread, which
     reads no requests while it waits.`,
   label: 'Both have called, and block',
@@ -133,14 +137,14 @@ export const lesson: Lesson = {
         both,
         {
           when: { violated: 'client-gives-up' },
-          text: prose`After 7.5 s {node} gives up, and only now reads its queued requests: three
-            copies of the same one.`,
+          text: prose`A and B have blocked each other for 7.5 s, so {node} gives up, and only now
+            reads its queued requests: three copies of the same one.`,
           label: 'Gives up after 7.5 s',
           looksBeyond: true,
         },
         {
           when: { violated: 'gives-up-again' },
-          text: 'A and B have both retried, and have blocked each other again.',
+          text: 'A and B have blocked each other again, so {node} gives up a second time.',
           label: 'Blocked again: gives up',
           looksBeyond: true,
         },
@@ -161,7 +165,7 @@ export const lesson: Lesson = {
       },
       story: [
         {
-          ...both,
+          when: secondCall,
           text: 'A and B have now each called the other’s `g`.',
           label: 'Both have called',
           looksBeyond: true,
@@ -169,7 +173,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', type: 'answer' },
           text: '{node} reads {peer}’s request and replies, which it can do even while it waits.',
-          label: 'Replies while it waits',
+          label: 'Can reply while it waits',
         },
         finished,
       ],

@@ -21,8 +21,8 @@ const always = {
 const silence: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'S', after: { kind: 'fact', type: 'executed' } },
-    text: 'The server crashes, but the work that it has already done is not undone.',
-    label: 'S crashes after the work',
+    text: 'S crashes, but the work that it has already done is not undone.',
+    label: 'S crashes; its work remains',
   },
   {
     when: { kind: 'timerFired', node: 'C', type: 'patience' },
@@ -34,7 +34,7 @@ const silence: readonly Beat[] = [
 
 const twice: Beat = {
   when: { violated: 'executed-twice' },
-  text: 'The same request is executed a second time.',
+  text: 'S executes request {request} a second time.',
   label: 'S executes it again',
 };
 
@@ -176,8 +176,9 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { kind: 'fact', type: 'recalled' },
-          text: 'The server finds the key on its disk, and resends the reply.',
-          label: 'Key found: reply is resent',
+          text: prose`S finds the key on its disk, and sends the stored reply without executing the
+            job again.`,
+          label: 'Key found: stored reply sent',
         },
       ],
       otherwise: 'Every reply arrived in time.',
@@ -193,14 +194,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'S' },
-          text: prose`The server crashes, and its disk records which requests it had started, but
-            not whether they finished.`,
+          text: prose`S crashes, and its disk holds the key of every job that it has started,
+            finished or not.`,
           label: 'S crashes; key is on disk',
         },
         {
           when: { kind: 'end', node: 'C', why: 'info' },
-          text: prose`The server recognises C’s retry and will not execute it a second time, so C
-            never learns whether the request was executed.`,
+          text: prose`S has recognised C’s retry and will not start the job again, so C never learns
+            whether the request was executed.`,
           label: 'C never learns the outcome',
           looksBeyond: true,
         },

@@ -116,8 +116,8 @@ export const lesson: Lesson = {
         },
         {
           when: longRequest,
-          text: prose`The server starts working on A’s request, and its only thread accepts no other
-            request until it finishes.`,
+          text: prose`A’s long request reaches S, whose only thread finishes each request before it
+            reads the next.`,
           label: 'S’s only thread works for A',
         },
         {
@@ -128,8 +128,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`B finally gets its reply: B’s work took only 20 ms, and the server spent the
-            rest of the time working for A.`,
+          text: prose`B finally gets its reply: B’s work took only 20 ms, but S had to finish A’s
+            request first.`,
           label: 'Late reply for 20 ms of work',
         },
         {
@@ -153,7 +153,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: longRequest,
-          text: 'The proxy forwards A’s request to the next worker in turn.',
+          text: 'The proxy, S, forwards A’s request to the next worker in turn.',
           label: 'A’s request takes a worker',
         },
         {
@@ -190,7 +190,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', node: 'B', nth: 4 },
           text: 'B has all its replies, and each of its requests went to an idle worker.',
-          label: 'B never waited for A',
+          label: 'Only idle workers served B',
           looksBeyond: true,
         },
       ],

@@ -11,6 +11,7 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 
 const queueCrash: Pattern = { kind: 'crash', node: 'Q' };
 const queueRestart: Pattern = { kind: 'restart', node: 'Q' };
+const timeout: Pattern = { kind: 'timerFired', type: 'patience' };
 
 const afterTheRestart = {
   'waits-for-ever': holds,
@@ -40,14 +41,15 @@ const silence: readonly Beat[] = [
   },
   {
     when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT', after: queueRestart },
-    text: prose`The queue restarts with an empty list, and adds {peer}’s socket, which has
+    unless: { kind: 'deliver', node: 'Q', type: 'READY', after: queueRestart },
+    text: prose`The queue has restarted with an empty list, and adds {peer}’s socket, which has
       reconnected by itself and delivers a heartbeat.`,
     label: 'Old socket is listed again',
   },
 ];
 
 const slowWorker: Beat = {
-  when: { kind: 'timerFired', type: 'patience' },
+  when: timeout,
   text: prose`{node} has had no reply for 2.5 s and retries on a new socket, but its worker is slow,
     not dead.`,
   label: '{node} times out and retries',
@@ -196,9 +198,8 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { violated: 'job-given-to-a-ghost' },
-          text: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails, but {peer} is
-            asleep and its socket is still open. On waking up, {peer} will close it and lose the
-            job.`,
+          text: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails, but {peer}’s old
+            socket still looks open to Q. {peer} closes it on waking up, and never reads the job.`,
           label: 'Job goes to sleeping worker',
           looksBeyond: true,
         },
@@ -218,7 +219,8 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { kind: 'end', node: 'B', why: 'ok' },
-          text: '{value.result} has kept its socket, so it finds B’s job there and replies.',
+          text: prose`B gets its reply from {value.result}, which kept its socket and so found B’s
+            job there.`,
           label: 'B gets its reply',
         },
       ],
@@ -254,8 +256,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT' },
-          text: prose`{peer}’s heartbeat only keeps it on the list for longer, because only READY or
-            a reply adds a worker to the list.`,
+          text: prose`A heartbeat, like this one from {peer}, only renews an existing entry, because
+            only READY or a reply adds a worker to the list.`,
           label: 'Heartbeat only means alive',
         },
       ],
@@ -291,13 +293,10 @@ export const lesson: Lesson = {
       story: [
         slowWorker,
         {
-          when: {
-            kind: 'end',
-            why: 'ok',
-            after: { kind: 'timerFired', type: 'patience' },
-          },
-          text: prose`The queue recognised {node}’s retry and gave it to no second worker, so it now
-            forwards the slow worker’s reply to {node}’s new socket.`,
+          when: { kind: 'end', why: 'ok' },
+          where: { field: 'node', is: 'equal', latest: timeout },
+          text: prose`{node} gets the reply on its new socket. The queue recognises a retry by its
+            key, so only one worker has run the job.`,
           label: 'Job ran once; reply arrives',
           looksBeyond: true,
         },

@@ -112,8 +112,9 @@ export const lesson: Lesson = {
         ...outage,
         {
           when: { kind: 'send', node: 'C', type: 'request', after: { kind: 'restart' } },
-          text: 'C’s socket has reconnected, and sends the requests that it has queued.',
-          label: 'Queued requests are sent',
+          text: prose`C’s socket has reconnected, and sends request {body.number}. It sends whatever
+            it has queued, even a request that C has abandoned.`,
+          label: 'Socket sends request {body.number}',
         },
         {
           when: { violated: 'late-reply-taken-for-the-new-one' },
@@ -184,9 +185,9 @@ export const lesson: Lesson = {
         ...outage,
         {
           when: { violated: 'sent-after-giving-up' },
-          text: prose`The restarted server receives request {body.number} from a socket that C has
-            closed, so it will do work whose reply nobody reads.`,
-          label: 'Abandoned request arrives',
+          text: prose`A socket that C has closed still sends request {body.number} to the restarted
+            S, which will do work whose reply nobody reads.`,
+          label: 'Abandoned request is sent',
           looksBeyond: true,
         },
       ],

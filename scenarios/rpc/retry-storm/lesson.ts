@@ -25,9 +25,9 @@ const firstRequests: readonly Pattern[] = [1, 2, 3, 4, 5, 6].map((nth) => {
 
 const retries: Beat = {
   when: timeout,
-  text: prose`{node} times out while its request is still at the server, so it retries on a new
-    socket and adds another request to the queue.`,
-  label: 'Still queued: {node} retries',
+  text: prose`{node} times out and retries on a new socket, which adds another request to S’s queue
+    and does not withdraw the first.`,
+  label: 'Timeout: {node} retries',
   messages: firstRequests,
   looksBeyond: true,
 };
@@ -43,8 +43,9 @@ const wasted: Beat = {
 
 const served: Beat = {
   when: { kind: 'end', why: 'ok', after: { kind: 'fact', node: 'S', type: 'dropped' } },
-  text: '{node} waited longer for its retry, so the reply arrives in time.',
-  label: 'Longer wait: reply in time',
+  text: prose`{node} gets its reply in time. Each retry has a longer timeout, which lets S work
+    through its queue.`,
+  label: 'Backoff: reply in time',
   looksBeyond: true,
 };
 

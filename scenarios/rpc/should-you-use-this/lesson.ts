@@ -16,8 +16,7 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 
 const restarts: Beat = {
   when: { kind: 'crash', node: 'S' },
-  text: prose`Six clients have sent their requests when the server crashes, and it restarts 0.3 s
-    later.`,
+  text: 'S crashes 50 ms after the sixth request arrives, and restarts 0.3 s later.',
   label: 'S crashes',
   looksBeyond: true,
 };
@@ -110,8 +109,8 @@ export const lesson: Lesson = {
         restarts,
         {
           when: { violated: 'waits-for-ever' },
-          text: prose`The server loses a request that it had received, so that request’s client will
-            wait forever.`,
+          text: prose`A request or its reply is lost and no one resends it, so that request’s client
+            will wait forever.`,
           label: 'A lost call waits forever',
           looksBeyond: true,
         },
@@ -133,7 +132,7 @@ export const lesson: Lesson = {
         restarts,
         {
           when: { violated: 'executed-twice' },
-          text: 'Job {request} is executed a second time, because its client had to retry.',
+          text: 'S executes job {request} a second time, because its client had to retry.',
           label: 'A retried job runs again',
         },
       ],
