@@ -23,7 +23,7 @@ import { standardStepper, type Stepper } from '../kernel/stepper.ts';
 import { isBound, runWorld } from '../kernel/run-world.ts';
 import { BOUNDS } from '../kernel/world.ts';
 import type { Bounds, EndReason, FollowedSteps, RunOutcome, World } from '../kernel/world.ts';
-import type { ClaimRead, NodeInfo, TraceData } from '../trace/columns.ts';
+import { getEndMargin, type ClaimRead, type NodeInfo, type TraceData } from '../trace/columns.ts';
 import { recordFingerprint } from '../trace/fingerprint.ts';
 import { nodeInfo, recordTrace } from '../trace/record.ts';
 import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
@@ -243,12 +243,11 @@ function describeForDiagram(
 ): Partial<TraceData> {
   const isStepwise = findSteps(spec) !== null;
   const showsReads = claimReads.length > 0 && (isStepwise || spec.code !== undefined);
-  return {
+  const shown = {
     ...(isStepwise && { isStepwise }),
-    // The diagram needs a moment after the last event, in which to show the final values.
-    ...((isStepwise || showsReads) && { ends: (ends + 1) as Instant }), // Whole microseconds.
     ...(showsReads && { claimReads: claimReads.slice(0, MAX_READS) }),
   };
+  return { ...shown, ends: (ends + getEndMargin(shown)) as Instant }; // Whole microseconds.
 }
 
 /** A step-by-step run counts as quiescent if only disabled timers and messages are pending. */

@@ -25,7 +25,7 @@ export interface TraceData {
   readonly places: readonly string[];
   readonly types: readonly string[];
   readonly length: number;
-  /** End time of the run. */
+  /** End time of the run, plus the margin of `getEndMargin`. */
   readonly ends: Instant;
   readonly at: Uint32Array;
   /** Index into EVENT_KINDS. */
@@ -48,13 +48,15 @@ export interface TraceData {
   readonly guide?: Guide;
   /** Present if the trace comes from a recording that has annotations. */
   readonly annotations?: Annotations;
-  /**
-   * Set if the run follows a list of steps. Such a trace ends one microsecond after its run, so
-   * that the final state has a duration.
-   */
+  /** Set if the run follows a list of steps. */
   readonly isStepwise?: true;
   /** The state that the violated claims of a user's protocol read. The diagram shows it. */
   readonly claimReads?: readonly ClaimRead[];
+}
+
+/** Returns the microseconds by which a trace outlasts its run, so that final values have room. */
+export function getEndMargin(data: Pick<TraceData, 'isStepwise' | 'claimReads'>): number {
+  return data.isStepwise || data.claimReads ? 1 : 0;
 }
 
 /** A value in a node's state that a claim's condition read. */

@@ -5,6 +5,7 @@ import { classifyConflict } from '../../../checkers/claim.ts';
 import { isObservation } from '../../../lesson/observation.ts';
 import { buildCluster, runCluster } from '../../../run/run.ts';
 import { toRecording } from './from-run.ts';
+import { writeRecording } from './write.ts';
 
 const WORST = ['silent', 'noticed', 'refused'] as const;
 
@@ -26,4 +27,16 @@ it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario] as const))('%
       expect(hoped).toBe(isOptional || isObservation(lesson, variant, claim));
     }
   }
+});
+
+it('writes the end of a run of steps without the diagram’s margin', () => {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === 'store/counter');
+  const { lesson } = scenario;
+  const interventions = [{ do: 'steps', steps: [] }];
+  const variant = lesson.variants[0].id;
+  const spec = { scenario: lesson.id, variant, parameters: {}, seed: 1, interventions };
+  const result = runCluster(buildCluster(scenario, spec), spec, { record: true });
+  const text = writeRecording(toRecording({ ...result, lesson, spec, links: 'ordered' })).value;
+  expect(result.trace.ends).toBe(result.ends + 1);
+  expect(JSON.parse(text).ends).toBe(result.ends);
 });

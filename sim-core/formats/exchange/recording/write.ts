@@ -7,7 +7,7 @@ import { ok, err, type Result } from '../../../base/result.ts';
 import { utf8Length } from '../../../base/utf8.ts';
 import { readAnnotation } from '../../../trace/annotation-columns.ts';
 import { getContent, hasLogicalTime, STEP } from '../../../trace/annotations.ts';
-import type { NodeInfo } from '../../../trace/columns.ts';
+import { getEndMargin, type NodeInfo } from '../../../trace/columns.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { computeSpans } from '../../../trace/spans.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
@@ -34,7 +34,7 @@ export function writeRecording(recording: Recording): Result<string> {
     ...(hasLogicalTime(data) ? [['time', '"logical"'] as const] : []),
     ['links', JSON.stringify(links)],
     ['begins', formatAt(0)],
-    ['ends', formatAt(trace.ends)],
+    ['ends', formatAt(trace.ends - getEndMargin(data))],
     ['nodes', formatList(trace.nodes.map(formatNode))],
     ...listField(
       'verdicts',
