@@ -28,6 +28,7 @@ import { scenario as slowJoiner } from './ring/slow-joiner/scenario.ts';
 import { scenario as counter } from './store/counter/scenario.ts';
 import { FAMILY as store } from './store/family.ts';
 import { scenario as migration } from './store/migration-hole/scenario.ts';
+import { scenario as oneCopy } from './store/one-copy/scenario.ts';
 import { scenario as threads } from './store/thread-safe/scenario.ts';
 import { withCachedBuilds } from './testing/cached-builds.ts';
 import { drop, faultAt } from './testing/run-edited.ts';
@@ -132,6 +133,20 @@ describe('the consequences', () => {
       'rank6 restarts.',
     ]);
     expect(texts.join(' ')).not.toContain('the same');
+  });
+
+  it('include the other nodes that exit, and a successful retry', () => {
+    const run = { scenario: announcement, variant: 'event', seed: 710 };
+    const edits = [faultAt(28.686, crash('rank2')), faultAt(29.686, restart('rank2'))];
+    const text = show(run, ...edits).texts.join(' ');
+    expect(text).toMatch(/rank\d exits \(rank\d will go down too\)/);
+    expect(text).toMatch(/first publish .* unknown outcome.*second publish of tonight returns/);
+  });
+
+  it('include the final crash of a node that you restart', () => {
+    const run = { scenario: oneCopy, variant: 'four-copies', seed: 507 };
+    const edits = [faultAt(100.001, crash('N2')), faultAt(140.896, restart('N2'))];
+    expect(show(run, ...edits).texts).toContain('N2 crashes, and stays down.');
   });
 
   it('include the first change in the succession of leaders', () => {

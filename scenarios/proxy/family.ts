@@ -83,7 +83,7 @@ export const FAMILY: Family = {
     },
     claims: {
       'goes-on-at-once': 'the master continues immediately',
-      'work-is-done': 'every running worker finishes some work',
+      'work-is-done': 'the required workers finish some work',
       'all-ask': 'every sender begins a blocking call',
       'handler-is-called': 'the handler is called',
       'worker-is-online': 'a worker does a task',

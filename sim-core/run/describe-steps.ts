@@ -216,7 +216,7 @@ const ACTIONS: Readonly<Record<string, (data: Fields, event: DisplayEvent) => st
   committed: ({ key, value = null }) =>
     value === null
       ? `removes ${formatValue(key)}`
-      : `stores ${formatValue(key)} = ${formatValue(value)}`,
+      : `stores ${formatValue(key)} = ${formatValue(value) || '“”'}`,
   applied: (entry) => (entry['command'] ? `applies ${describeEntry(entry)}` : ''),
   truncated: ({ index }) => `truncates its log from entry ${formatValue(index)}`,
   appended: (entry) => (entry['command'] ? `appends ${describeEntry(entry)}` : ''),

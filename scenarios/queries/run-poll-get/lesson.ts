@@ -14,7 +14,7 @@ import { entersState } from '../patterns.ts';
 
 const accepted: Beat = {
   when: { kind: 'end', type: 'run', why: 'ok' },
-  text: '{node} gets 202 Accepted and an id, with which it can poll for the result.',
+  text: '{node} gets 202 Accepted, and can now poll for the result.',
   label: 'C is told Q is accepted',
   messages: [
     { kind: 'send', type: 'POST run' },

@@ -138,7 +138,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 3 } },
           text: 'The Master has all replies, and tells the members to resume.',
-          label: '“Resume” is sent in time',
+          label: '“Resume” is sent',
         },
       ],
       otherwise: 'The Master told the members to resume before it crashed.',

@@ -123,8 +123,7 @@ function describeContrast(differences: Differences, change: Change, without: str
   const { now, was, instead } = change;
   if (instead) {
     const { node, data } = instead.event;
-    const term = differences.trace.data.guide?.words?.term ?? 'term';
-    return `; ${without} the next leader is ${node}, in ${term} ${String(getFields(data)['term'])}`;
+    return `; ${without} the next leader is ${node}, in term ${String(getFields(data)['term'])}`;
   }
   if (was && now.operation && !isSameResult(now, was)) {
     const outcome = describeOutcome(was.event);

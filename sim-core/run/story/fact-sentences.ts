@@ -37,7 +37,7 @@ export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | nu
     const state = formatShortData(fields['value'] ?? null);
     return { actor: event.node, action: `reports its state: ${state}` };
   }
-  const action = getOwn(ACTIONS, type)?.(fields, words?.term ?? 'term');
+  const action = getOwn(ACTIONS, type)?.(fields);
   if (action === undefined) return null;
   const { by: party, watcher } = fields;
   if (typeof watcher === 'string') return { actor: watcher, action };
@@ -80,10 +80,10 @@ function nameSubject({ node, threads }: DisplayEvent, party: string): string {
   return threads || party === node ? party : `At ${node}, ${nameParty(party, node)}`;
 }
 
-const ACTIONS: Readonly<Record<string, (fact: Fields, term: string) => string>> = {
-  stands: (fact, term) => `becomes a candidate in ${term} ${show(fact['term'])}`,
-  leads: (fact, term) => `becomes leader in ${term} ${show(fact['term'])}`,
-  resigns: (fact, term) => `stops leading ${term} ${show(fact['term'])}`,
+const ACTIONS: Readonly<Record<string, (fact: Fields) => string>> = {
+  stands: ({ term }) => `becomes a candidate in term ${show(term)}`,
+  leads: ({ term }) => `becomes leader in term ${show(term)}`,
+  resigns: ({ term }) => `stops leading term ${show(term)}`,
   committed: ({ key, value = null }) =>
     value === null ? `removes ${show(key)}` : `stores ${show(key)} = ${show(value)}`,
   read: ({ key, version }) => `reads version ${show(version)} of ${show(key)}`,

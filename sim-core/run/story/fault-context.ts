@@ -27,6 +27,18 @@ export function addFaultContext(trace: Trace, draft: StoryDraft): void {
   // A verdict or an absence may be at the event of a fault, but only the first beat there tells it.
   const told = draft.list().filter(({ event }, place, all) => all[place - 1]?.event !== event);
   for (const beat of told) tellEnd(trace, draft, beat);
+  for (const { event } of draft.list()) {
+    const crash = trace.kind(event) === 'restart' ? findOnLane(trace, event, 'crash', 1) : -1;
+    const isBeforeLastStep = crash >= 0 && crash < (draft.list().at(-1)?.event ?? -1);
+    if (isBeforeLastStep && !draft.hasEvent(crash)) tellRelapse(trace, draft, crash);
+  }
+}
+
+/** A node whose restart is told would otherwise seem to stay up. */
+function tellRelapse(trace: Trace, draft: StoryDraft, crash: number): void {
+  const wording = describeEvent(trace, crash);
+  if (!wording || findOnLane(trace, crash, 'restart', 1) >= 0) return;
+  draft.offer(toBeat(crash, { ...wording, sentence: `${wording.sentence}, and stays down` }));
 }
 
 /** If the story is full, the step of the fault's start tells its end too. */

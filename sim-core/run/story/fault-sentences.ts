@@ -71,7 +71,7 @@ function describeRole(trace: Trace, { index }: TraceEvent): string {
     if (trace.kind(event) === 'crash' || type === 'resigns' || type === 'stands') break;
     if (type !== 'leads') continue;
     const { term } = getFields(trace.event(event).data);
-    return `, the leader in ${trace.data.guide?.words?.term ?? 'term'} ${String(term)}`;
+    return `, the leader in term ${String(term)}`;
   }
   return '';
 }

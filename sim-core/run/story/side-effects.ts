@@ -1,4 +1,5 @@
 /** Effects of edits that are not milestones: crashes, and the fates of messages. */
+import { formatList } from '../../base/format.ts';
 import { isInTransit, readCrash } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { toBeat, type LocatedBeat } from './beat.ts';
@@ -29,7 +30,12 @@ export function tellNewCrash({ trace, unedited, edits, yours }: Comparison): Loc
   const wording = crash === undefined ? null : describeEvent(trace, crash);
   if (crash === undefined || !wording) return null;
   const contrast = former.includes(trace.lane(crash)) ? '' : `; without ${yours} it does not`;
-  return toBeat(crash, { ...wording, sentence: `${wording.sentence}${contrast}` });
+  const others = own
+    .filter((event) => event > crash && trace.lane(event) !== trace.lane(crash))
+    .filter((event) => !former.includes(trace.lane(event)))
+    .map((event) => trace.event(event).node);
+  const also = others.length > 0 ? ` (${formatList([...new Set(others)])} will go down too)` : '';
+  return toBeat(crash, { ...wording, sentence: `${wording.sentence}${also}${contrast}` });
 }
 
 function listCrashes(trace: Trace): number[] {

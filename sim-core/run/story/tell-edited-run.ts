@@ -71,12 +71,23 @@ function listKeyChanges({ differences, runs: { trace, edits } }: EditedTelling):
   const nodes = edits.map(({ event }) => trace.event(event)).flatMap((one) => [one.node, one.peer]);
   return [
     all.find(({ now }) => now.kind === 'result' && nodes.includes(now.event.node)),
+    findRetry(differences),
     changed.find(({ now }) => now.event.type === 'resigns'),
     changed.find(({ now, was }) => was !== undefined && isLeftOpen(now.event)),
     findFirstChange(differences, 'mark'),
     changed.findLast(({ now }) => now.kind === 'mark'),
     hasMajorChange ? undefined : all.find(({ now }) => !isMinor(now.event)),
   ].filter((change) => change !== undefined);
+}
+
+/** Returns the success that follows a newly failed operation, lest the client seem to give up. */
+function findRetry({ changed }: Differences): Change | undefined {
+  const [first, ...later] = changed.filter(({ now }) => now.kind === 'result');
+  if (!first || first.now.event.why === 'ok') return undefined;
+  const { node, type } = first.now.event;
+  return later.find(({ now: { event } }) => {
+    return event.node === node && event.type === type && event.why === 'ok';
+  });
 }
 
 /** Tells something that no longer happens, unless a step tells what happens instead. */
@@ -110,15 +121,11 @@ function tellVerdicts(edited: EditedTelling, worst?: TonedVerdict): void {
   const hasRoom = (): boolean => draft.length < MAX_STEPS - (cured.length > 0 ? 2 : 1);
   for (const now of chosen) {
     if (isAuthored(matched, now) || (now !== worst && !hasRoom())) continue;
-    const [was, placed] = [findFormer(now), postpone(edited, now)];
-    if (hasTurned(now))
-      tellVerdict(telling, placed, describeTurn(trace, now, was, runs.yours), runs.edits[0]?.event);
-    else
-      tellVerdict(
-        telling,
-        placed,
-        now === worst ? describeShiftedVerdict(now, was, runs.yours) : '',
-      );
+    const was = findFormer(now);
+    const shift = now === worst ? describeShiftedVerdict(now, was, runs.yours) : '';
+    const contrast = hasTurned(now) ? describeTurn(trace, now, was, runs.yours) : shift;
+    // A difference cannot be told before the edit that causes it.
+    tellVerdict(telling, postpone(edited, now), contrast, contrast ? runs.edits[0]?.event : 0);
   }
   if (cured.length > 0) draft.close({ text: describeCures(trace, cured, runs.yours) });
 }
