@@ -236,6 +236,12 @@ describe('an authored sentence', () => {
     expect(listAuthored(run, faultAt(200, crash('rank1'))).join()).not.toMatch(blocks);
   });
 
+  it('stays even if it looks beyond its event, if a pause delays nothing', () => {
+    const edits = [faultAt(0.5, pause('S1')), faultAt(1, resume('S1'))];
+    expect(listAuthored(flagged, ...edits)).toHaveLength(3);
+    expect(listAuthored(flagged, faultAt(0.5, pause('S1')))).not.toHaveLength(3);
+  });
+
   it('is replaced if a placeholder has no value', () => {
     const { texts } = show(withStory(RAFT, [{ ...leads, text: '{node} has {nothing}.' }]));
     expect(texts).toContain('S4 becomes leader in term 1.');

@@ -41,6 +41,7 @@ export const FAMILY: Family = {
     steps: {
       facts: {
         marked: 'records “{name}”',
+        'marked promises': 'makes its first promise',
         'marked attack': 'decides to attack',
         'drawn dawn': 'sees the dawn',
         'drawn snapshot': 'records its balance for the snapshot',

@@ -1,5 +1,5 @@
 /** Story: Paxos and FLP. */
-import { draws, sends, step } from '../events.ts';
+import { draws, receives, sends, step } from '../events.ts';
 
 export const story = [
   step(
@@ -24,11 +24,14 @@ export const story = [
     '{node} is back: {name}',
     '{node} has retried with {name}, and has promises from {nodes.0} and {nodes.1}.',
   ),
-  step(
-    draws('flag'),
-    'A value is chosen',
-    'A majority has accepted one value in one ballot, so {text}.',
-  ),
+  {
+    ...step(
+      draws('flag'),
+      'A value is chosen',
+      'With {vote.peer}, a majority has accepted {vote.value} in ballot {vote.ballot}, so {text}.',
+    ),
+    earlier: { vote: receives('accepted') },
+  },
   step(
     { kind: 'restart', node: 'A1' },
     'A1 restarts',

@@ -21,17 +21,25 @@ export function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
 const PASSIVE_FAULTS: readonly string[] = ['partition', 'heal', 'slowSync'];
 
 /**
- * True if the edited run is the unedited run plus passive faults, which therefore affected nothing.
- * The unedited run must have no such fault, because its story could speak of them.
+ * True if the edited run is the unedited run plus passive faults and pauses, which therefore
+ * affected nothing. The unedited run must have no passive fault, and no pause of the same node,
+ * because its story could speak of them.
  */
 export function hasOnlyIdleFaults(trace: Trace, unedited: Trace): boolean {
+  const events = Array.from({ length: unedited.length }, (_, event) => event);
+  const paused = events.filter((one) => isPause(unedited, one)).map((one) => unedited.lane(one));
   let other = 0;
   for (let event = 0; event < trace.length; event++) {
     if (PASSIVE_FAULTS.includes(trace.kind(event))) continue;
+    if (isPause(trace, event) && !paused.includes(trace.lane(event))) continue;
     if (other >= unedited.length || !isSameEvent(trace.event(event), unedited.event(other++)))
       return false;
   }
   return other === unedited.length;
+}
+
+function isPause(trace: Trace, event: number): boolean {
+  return trace.kind(event) === 'pause' || trace.kind(event) === 'resume';
 }
 
 /**

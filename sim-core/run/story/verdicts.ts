@@ -31,6 +31,8 @@ export function isNotable({ tone }: TonedVerdict): boolean {
 
 /** The stepper shows this much in two lines. */
 const MAX_SENTENCE = 175;
+/** The values that a claim read are worth a third line. */
+const MAX_VALUE_LIST = 260;
 /** A shorter clause, such as “A read 0”, does not say what is wrong. */
 const FIRST_CLAUSE = /^[^:“"]{20,}(?=: )/;
 const VALUE_LIST = /^“.*?” is false(?: when the run ends)?(?=: )/;
@@ -58,7 +60,7 @@ function toOneSentence(text: string): string {
 /** Leaves out a long list of the values that a claim read. */
 export function omitValues(verdict: TonedVerdict): TonedVerdict {
   const head = VALUE_LIST.exec(verdict.sentence)?.[0];
-  const isLong = head !== undefined && verdict.sentence.length > MAX_SENTENCE;
+  const isLong = head !== undefined && verdict.sentence.length > MAX_VALUE_LIST;
   return isLong ? { ...verdict, sentence: `The claim ${head}.` } : verdict;
 }
 
