@@ -137,6 +137,29 @@ test('a clicker goes back from the fix to the run that it fixes', async ({ page 
   expect(await getFingerprint(page)).toBe(buggy);
 });
 
+test('a reload keeps the slide, and the slides before and after it', async ({ page }) => {
+  await open(page, '#/store/counter?present&story.slide=summary');
+  await expect(page.getByText('unknown slide “summary”. The options are concept.')).toBeVisible();
+  await expect(stepper(page)).toContainText('Overview');
+  const buggy = await getFingerprint(page);
+  const caption = page.locator('footer').getByRole('status');
+  for (const [slide, text] of [
+    ['concept', /^Lost update\./],
+    ['fix', /^The fix:/],
+  ] as const) {
+    await click(page);
+    await expect(page).toHaveURL(new RegExp(`story.slide=${slide}`));
+    await page.reload();
+    await waitForIdle(page);
+    await expect(caption).toHaveText(text);
+  }
+  await click(page, 'PageUp');
+  expect(await getFingerprint(page)).toBe(buggy);
+  await page.goBack();
+  await expect(caption).toHaveText(/^The fix:/);
+  expect((await clickThroughSlides(page)).join()).not.toContain('Lost update.');
+});
+
 test('a clicker shows a course’s own question, and ends the course', async ({ page }) => {
   await open(page, '#/teach?course=ninety-minutes');
   await page.locator('a[href^="#/raft/leader-in-the-minority"]').first().click();

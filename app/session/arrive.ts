@@ -74,9 +74,7 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
   if (view.against && view.step !== undefined && !view.present) {
     return { player: { ...player, step: view.step, playing: false }, notices };
   }
-  // A presentation starts with its first step, unless the link says where to look.
-  const begins = view.present && hasNoTarget(view) && view.from === undefined && findFrame(run, 1);
-  return { player: atStep(run, player, view.step ?? (begins ? 1 : undefined), notices), notices };
+  return { player: atLinkedSlide(run, player, view, notices), notices };
 
   /** Validates a link field. The first option is the default. */
   function oneOf<T extends string>(
@@ -104,6 +102,14 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
     }
     return { stepped: null, at: view.against ? time : Math.min(time, ends), playing: false };
   }
+}
+
+/** A presentation starts with its first step, unless the link names a slide or where to look. */
+function atLinkedSlide(run: OpenRecording, state: Player, view: LinkView, notices: string[]) {
+  const { present, step, slide, from } = view;
+  const isOpening = present && hasNoTarget(view) && from === undefined && step === undefined;
+  if (isOpening && slide !== undefined) return { ...state, ...showStep(run, null)(state) };
+  return atStep(run, state, isOpening && findFrame(run, 1) ? 1 : step, notices);
 }
 
 /** Opens the frame of a link's step, and keeps the link's selection. */

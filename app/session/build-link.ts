@@ -11,7 +11,7 @@ import type { OpenRun } from '../model/run/open-run.ts';
 import type { QuestionState } from '../model/run/question-state.ts';
 import { isOutcomeSecret, writeStage } from '../model/run/stage.ts';
 import { toExploreHash } from './routes.ts';
-import { presenting } from './presenting.ts';
+import { presenting, writeSlide } from './presenting.ts';
 import { IS_WATCHING } from './watching.ts';
 import { theme } from '../ui/controls/theme.ts';
 import { isDefaultArrangement, writeArrangement } from '../model/run/arrangement.ts';
@@ -42,6 +42,7 @@ export function buildLink(run: OpenRun, state: Player, embed = false): Link {
       ...(find === '' ? {} : { find }),
       ...(claim === null || order === 0 ? {} : { order }),
       ...display,
+      ...writeSlide(presenting.getState(), spec),
       ...challengeField(),
       ...comparisonFields(state),
     },

@@ -24,7 +24,7 @@ import { fixTheme, theme } from '../ui/controls/theme.ts';
 import { arriveByLink } from './arrive.ts';
 import { arriveAtQuestion, arriveAtStep, readEntryAnswer, skipsQuestions } from './asking.ts';
 import { toPageProblem } from './page-problem.ts';
-import { present } from './presenting.ts';
+import { present, readSlide } from './presenting.ts';
 import { loadComparedRun, toComparedSpec } from './comparison.ts';
 import {
   requestCorrection,
@@ -344,7 +344,7 @@ function showLinkedRun({ whole, asking, notice }: LinkedRun, link: Link, place: 
     challenge: link.view.challenge ?? null,
   });
   theme.setState(fixTheme(link.view.embed ? link.view.theme : undefined));
-  if (link.view.present) present(true);
+  if (link.view.present) present(true, asking ? undefined : readSlide(link.view, run.spec));
 }
 
 /** Updates the player first, so that the new run is not drawn with the old run's event numbers. */

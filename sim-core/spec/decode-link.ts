@@ -131,6 +131,8 @@ function parseViewFields(fields: Fields, schemas: Schemas): Result<LinkView> {
   const coneField = optionalField('cone', cone === 'off' ? false : asFlag(cone));
   const against = parseComparison(fields, schemas);
   if (!against.ok) return against;
+  const fixes = parseOriginal(fields, schemas);
+  if (!fixes.ok) return fixes;
   return schemas.parseView(
     Object.assign(
       coneField,
@@ -143,9 +145,24 @@ function parseViewFields(fields: Fields, schemas: Schemas): Result<LinkView> {
       optionalField('step', asNumber(fields.get(STORY_FIELDS.step))),
       optionalField('shownVariant', fields.get(STORY_FIELDS.shownVariant)),
       optionalField('shownSeed', asNumber(fields.get(STORY_FIELDS.shownSeed))),
+      optionalField('slide', fields.get(STORY_FIELDS.slide)),
+      optionalField('fixes', fixes.value),
       optionalField('against', against.value),
     ),
   );
+}
+
+function parseOriginal(fields: Fields, schemas: Schemas): Result<object | undefined> {
+  const packed = fields.get(STORY_FIELDS.fixesInterventions);
+  const interventions =
+    packed === undefined ? ok(undefined) : unpackInterventions(packed, schemas.parseInterventions);
+  if (!interventions.ok) return interventions;
+  const found = {
+    ...optionalField('variant', fields.get(STORY_FIELDS.fixesVariant)),
+    ...optionalField('seed', asNumber(fields.get(STORY_FIELDS.fixesSeed))),
+    ...optionalField('interventions', interventions.value),
+  };
+  return ok(Object.keys(found).length > 0 ? found : undefined);
 }
 
 function parseComparison(fields: Fields, schemas: Schemas): Result<object | undefined> {

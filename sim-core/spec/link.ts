@@ -84,6 +84,19 @@ export interface LinkView {
   /** The variant and the seed of the stage's run. The link's own are those of the question. */
   readonly shownVariant?: string;
   readonly shownSeed?: number;
+  /** Id of a presentation's text slide, such as `concept`. */
+  readonly slide?: string;
+  /** If the link's run is presented as a fix: the run that it fixes. */
+  readonly fixes?: OriginalRun;
+}
+
+/** The run that a presented fix follows. It has the fix's scenario and parameters. */
+interface OriginalRun {
+  readonly variant: string;
+  /** Defaults to the fix's seed. */
+  readonly seed?: number;
+  /** Defaults to none. */
+  readonly interventions?: readonly Intervention[];
 }
 
 /** The names have a dot, because a released link may have a parameter named `step` or `stage`. */
@@ -92,6 +105,10 @@ export const STORY_FIELDS = {
   step: 'story.step',
   shownVariant: 'story.variant',
   shownSeed: 'story.seed',
+  slide: 'story.slide',
+  fixesVariant: 'story.fixes',
+  fixesSeed: 'story.fixes-seed',
+  fixesInterventions: 'story.fixes-x',
 } as const;
 
 /** A second run of the same scenario, given by its differences from the link's main run. */
@@ -203,6 +220,10 @@ export const RESERVED = [
   STORY_FIELDS.step,
   STORY_FIELDS.shownVariant,
   STORY_FIELDS.shownSeed,
+  STORY_FIELDS.slide,
+  STORY_FIELDS.fixesVariant,
+  STORY_FIELDS.fixesSeed,
+  STORY_FIELDS.fixesInterventions,
 ] as const;
 
 /** Returns the URL fragment, including the `#`. */
@@ -269,8 +290,21 @@ function writeView(view: LinkView): string[] {
     writeField(STORY_FIELDS.stage, view.stage),
     writeField(STORY_FIELDS.shownVariant, view.shownVariant),
     writeField(STORY_FIELDS.shownSeed, view.shownSeed),
+    ...writeOriginal(view.fixes),
+    writeField(STORY_FIELDS.slide, view.slide),
     writeField(STORY_FIELDS.step, view.step),
     ...writeComparison(view.against),
+  ];
+}
+
+function writeOriginal(fixes: LinkView['fixes']): string[] {
+  if (!fixes) return [];
+  const { variant, seed, interventions = [] } = fixes;
+  const packed = interventions.length > 0 && packInterventions(interventions);
+  return [
+    writeField(STORY_FIELDS.fixesInterventions, packed),
+    writeField(STORY_FIELDS.fixesVariant, variant),
+    writeField(STORY_FIELDS.fixesSeed, seed),
   ];
 }
 

@@ -88,6 +88,18 @@ const against = z.strictObject(
   },
 );
 
+const fixes = z.strictObject(
+  {
+    variant: word('The variant of the original run'),
+    seed: z.exactOptional(integer('The seed of the original run', 0, MAX_SEED)),
+    interventions: z.exactOptional(interventions),
+  },
+  {
+    error:
+      'The original run should be an object with only the fields variant, seed and interventions.',
+  },
+);
+
 export const viewSchema = z.strictObject(
   {
     at: z.exactOptional(sequenceNumber('The event “at”')),
@@ -116,13 +128,15 @@ export const viewSchema = z.strictObject(
     step: z.exactOptional(sequenceNumber('The step')),
     shownVariant: z.exactOptional(word('The shown variant')),
     shownSeed: z.exactOptional(integer('The shown seed', 0, MAX_SEED)),
+    slide: z.exactOptional(word('The slide')),
+    fixes: z.exactOptional(fixes),
     against: z.exactOptional(against),
   },
   {
     error:
       'A view should be an object with only the fields at, time, selected, from, until, tab, ' +
       'cone, all, claim, speed, embed, theme, axis, lanes, show, find, order, ask, present, ' +
-      'challenge, stage, step, shownVariant, shownSeed and against.',
+      'challenge, stage, step, shownVariant, shownSeed, slide, fixes and against.',
   },
 );
 

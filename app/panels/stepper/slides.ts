@@ -10,18 +10,19 @@ import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
 import { course, listStopsAfter } from '../../session/course.ts';
-import { current } from '../../session/current.ts';
+import { addNotices, current } from '../../session/current.ts';
 import { findLessonPosition, linkToCourseStep } from '../../session/next-lesson.ts';
 import { player, START, type Player } from '../../session/player.ts';
-import { present, presenting } from '../../session/presenting.ts';
+import { AT_STEPS, present, presenting, type SlideState } from '../../session/presenting.ts';
 import { parsePageRoute } from '../../session/routes.ts';
 import { beginStory, stepInStory } from '../../session/story-steps.ts';
 import { findStoryView, getOpeningAxis } from '../../model/run/story-view.ts';
 import { vary } from '../../session/change-run.ts';
-import { createStore } from '../../ui/page/state.ts';
 
 /** A text that replaces the step's caption. */
 export interface TextSlide {
+  /** The slide's name in a link. */
+  readonly id: string;
   readonly title: string;
   readonly text: string;
   /** True for a teacher's text, which has no markup. */
@@ -30,28 +31,29 @@ export interface TextSlide {
   readonly href?: string;
 }
 
-export interface SlideState {
-  /** `intro` precedes the steps of the fix. A number is an index into the closing slides. */
-  readonly at: 'intro' | 'steps' | number;
-  /** While the fix is shown: the run that it fixes. */
-  readonly fixes: RunSpec | null;
-}
-
-const AT_STEPS: SlideState = { at: 'steps', fixes: null };
-
-export const slides = createStore<SlideState>(() => AT_STEPS);
-
-current.subscribe((now, before) => {
-  if (now.run !== before.run) slides.setState(AT_STEPS);
-});
-presenting.subscribe(() => slides.setState(AT_STEPS));
+/** The slide that precedes the steps of the fix. All others follow the overview. */
+const FIX = 'fix';
 
 /** Returns the text slide on the screen, or null during the steps. */
 export function getTextSlide(run: OpenRun, state: SlideState): TextSlide | null {
-  const { at } = state;
-  if (at === 'intro')
-    return { title: `The fix: ${run.variant.title}.`, text: run.lesson.fix?.text ?? '' };
-  return at === 'steps' ? null : (listClosingSlides(run, state)[at] ?? null);
+  return listTextSlides(run, state).find(({ id }) => id === state.slide) ?? null;
+}
+
+/** Drops a slide or an original run that a link names and the lesson lacks, with a notice. */
+export function checkSlide(run: OpenRun): void {
+  if (current.getState().run !== run) return;
+  const { slide, fixes } = presenting.getState();
+  const isKnown = (kind: string, id: string, options: readonly { id: string }[]): boolean => {
+    const ids = options.map((option) => option.id);
+    if (ids.includes(id)) return true;
+    const offer = ids.length > 0 ? `The options are ${ids.join(', ')}.` : 'This run has none.';
+    current.setState(addNotices([`The link names the unknown ${kind} “${id}”. ${offer}`]));
+    return false;
+  };
+  if (fixes && !isKnown('variant', fixes.variant, run.lesson.variants))
+    presenting.setState(AT_STEPS);
+  else if (slide !== null && !isKnown('slide', slide, listTextSlides(run, { slide, fixes })))
+    presenting.setState({ slide: null });
 }
 
 export interface Move {
@@ -62,17 +64,15 @@ export interface Move {
 
 /** Returns the move from the overview or from a text slide. There always is one. */
 export function findNextMove(run: OpenRun, state: SlideState): Move {
-  const { at } = state;
-  if (at === 'intro') return { label: 'Next', go: beginSteps };
-  const index = at === 'steps' ? 0 : at + 1;
-  if (index < listClosingSlides(run, state).length)
-    return { label: 'Continue', go: () => slides.setState({ at: index }) };
-  const { variant, seed = run.spec.seed } = findFix(run) ?? {};
+  if (state.slide === FIX) return { label: 'Next', go: beginSteps };
+  const slide = findClosingSlide(run, state, 1);
+  if (slide !== null) return { label: 'Continue', go: () => presenting.setState({ slide }) };
+  const { variant, seed = run.spec.seed } = findUnseenFix(run, state) ?? {};
   if (variant) {
     const fixed = { ...run.spec, variant: variant.id, seed, interventions: [] };
     return {
       label: 'See the fix',
-      go: () => void openSlide(fixed, { at: 'intro', fixes: run.spec }),
+      go: () => void openSlide(fixed, { slide: FIX, fixes: run.spec }),
     };
   }
   const next = findNextLesson(state.fixes ?? run.spec);
@@ -83,40 +83,67 @@ export function findNextMove(run: OpenRun, state: SlideState): Move {
 /** Goes forward, unless the previous move is still loading its run. */
 export function goForward(run: OpenRun): void {
   if (current.getState().pending) return;
-  const state = slides.getState();
-  if (state.at === 'steps' && player.getState().step !== null) stepInStory(1);
+  const state = presenting.getState();
+  if (state.slide === null && player.getState().step !== null) stepInStory(1);
   else findNextMove(run, state).go();
 }
 
 export function goBack(run: OpenRun): void {
   if (current.getState().pending) return;
-  const { at, fixes } = slides.getState();
-  if (typeof at === 'number') slides.setState({ at: at === 0 ? 'steps' : at - 1 });
-  else if (at === 'intro' && fixes) void openSlide(fixes, AT_STEPS);
+  const state = presenting.getState();
+  const { slide, fixes } = state;
+  if (slide === FIX && fixes) void openSlide(fixes, AT_STEPS);
+  else if (slide !== null) presenting.setState({ slide: findClosingSlide(run, state, -1) });
   else if (fixes && (player.getState().step === 1 || getStorySteps(run).length === 0))
-    slides.setState({ at: 'intro' });
+    presenting.setState({ slide: FIX });
   else stepInStory(-1);
 }
 
+/** Returns the id of the next or the previous closing slide, or null if there is none. */
+function findClosingSlide(run: OpenRun, state: SlideState, by: -1 | 1): string | null {
+  const ids = listClosingSlides(run, state).map(({ id }) => id);
+  return ids[ids.findIndex((id) => id === state.slide) + by] ?? null;
+}
+
+/** A run that is shown as the fix leads to no further fix, whichever variant it has. */
+function findUnseenFix(run: OpenRun, { fixes }: SlideState): ReturnType<typeof findFix> {
+  return fixes ? null : findFix(run);
+}
+
+function listTextSlides(run: OpenRun, state: SlideState): readonly TextSlide[] {
+  const fix = {
+    id: FIX,
+    title: `The fix: ${run.variant.title}.`,
+    text: run.lesson.fix?.text ?? '',
+  };
+  return [...(state.fixes ? [fix] : []), ...listClosingSlides(run, state)];
+}
+
 /** Lists the slides between a run's last step and the next run. */
-function listClosingSlides(run: OpenRun, { fixes }: SlideState): readonly TextSlide[] {
+function listClosingSlides(run: OpenRun, state: SlideState): readonly TextSlide[] {
+  const { fixes } = state;
   const { concept, explanation } = run.lesson;
   // The course's step is the run that was fixed. The fix may be another of its steps.
   const step = fixes ?? run.spec;
-  const fix = findFix(run);
+  const fix = findUnseenFix(run, state);
   const summary =
-    concept && explanation && !fixes ? [{ title: `${concept}.`, text: explanation }] : [];
+    concept && explanation && !fixes
+      ? [{ id: 'concept', title: `${concept}.`, text: explanation }]
+      : [];
   if (fix?.variant) return summary;
   const stops = (listStopsAfter(step) ?? []).filter(({ lesson }) => lesson === null);
   return [
     ...summary,
-    ...(fix ? [{ title: 'Is there a fix?', text: fix.text }] : []),
-    ...stops.map((stop) => {
+    ...(fix ? [{ id: 'no-fix', title: 'Is there a fix?', text: fix.text }] : []),
+    ...stops.map((stop, index) => {
       const title = `${describeNextStop(stop)}.`;
       const isQuestion = parsePageRoute(stop.href)?.place === 'teach';
-      return { title, text: isQuestion ? stop.title : '', isPlain: true as const, href: stop.href };
+      const text = isQuestion ? stop.title : '';
+      return { id: `course-${index + 1}`, title, text, isPlain: true as const, href: stop.href };
     }),
-    ...(findNextLesson(step) ? [] : [{ title: 'The end.', text: 'This was the last lesson.' }]),
+    ...(findNextLesson(step)
+      ? []
+      : [{ id: 'end', title: 'The end.', text: 'This was the last lesson.' }]),
   ];
 }
 
@@ -129,7 +156,7 @@ function findNextLesson(spec: RunSpec): { readonly href: string } | null {
 }
 
 function beginSteps(): void {
-  slides.setState({ at: 'steps' });
+  presenting.setState({ slide: null });
   beginStory();
 }
 
@@ -145,5 +172,5 @@ async function openSlide(spec: RunSpec, state: SlideState): Promise<void> {
       return { ...START, axis, view, at: getViewEnd(view, run.trace) };
     },
   );
-  if (current.getState().run === opened) slides.setState(state);
+  if (current.getState().run === opened) presenting.setState(state);
 }

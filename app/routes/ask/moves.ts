@@ -5,7 +5,8 @@ import { getStage } from '../../model/run/stage.ts';
 import type { StepperMove } from '../../panels/stepper/StepperBar.tsx';
 import { describeNextStop } from '../../panels/story/next-stop.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
-import { findNextMove, slides } from '../../panels/stepper/slides.ts';
+import { findNextMove } from '../../panels/stepper/slides.ts';
+import { presenting } from '../../session/presenting.ts';
 import type { DisplayMode } from './PredictionView.tsx';
 import { openInLab, returnToAnswer, showQuestion, showVariant } from './stages.ts';
 
@@ -48,15 +49,13 @@ export function findBackMove(asking: QuestionState, mode: DisplayMode): (() => v
 /** A presentation goes on with the slides that follow a fix: the course's steps, or the end. */
 function findSlideMove(asking: QuestionState): StepperMove {
   const { whole: run } = asking.example ?? asking;
-  const state = { at: 'steps', fixes: asking.whole.spec } as const;
-  // This stage has shown the fix already, whichever variant is on the screen.
-  const { fix: _, ...lesson } = run.lesson;
-  const { label, go } = findNextMove({ ...run, lesson }, state);
+  const state = { slide: null, fixes: asking.whole.spec };
+  const { label, go } = findNextMove(run, state);
   return {
     label,
     go: () => {
       openInLab(asking);
-      slides.setState(state);
+      presenting.setState(state);
       go();
     },
   };

@@ -4,22 +4,23 @@ import { useStore } from 'zustand';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
 import { keyName } from '../../ui/page/key-name.ts';
+import { Banners } from '../../panels/notices/Banners.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { Stepper } from '../../panels/stepper/Stepper.tsx';
 import { StepperBar } from '../../panels/stepper/StepperBar.tsx';
 import { Diagram } from '../../panels/diagram/Diagram.tsx';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { togglePlay } from '../../session/navigate.ts';
-import { present } from '../../session/presenting.ts';
+import { present, presenting } from '../../session/presenting.ts';
 import { hasChangingMembers } from '../../model/trace-index/logs/members.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './presented.module.css';
 import {
+  checkSlide,
   findNextMove,
   getTextSlide,
   goBack,
   goForward,
-  slides,
 } from '../../panels/stepper/slides.ts';
 
 const Majorities = lazyComponent(
@@ -31,6 +32,7 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
   useEffect(() => listenForSlideKeys(run), [run]);
   return (
     <div className={styles['presented']}>
+      <Banners />
       <h1>{run.lesson.question}</h1>
       <main>
         <Section name="The diagram" about={run}>
@@ -50,7 +52,8 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
 }
 
 function SlideStepper({ run }: { readonly run: OpenRun }) {
-  const state = useStore(slides);
+  const state = useStore(presenting);
+  useEffect(() => checkSlide(run), [run, state]);
   const slide = getTextSlide(run, state);
   const next = { label: findNextMove(run, state).label, go: () => goForward(run) };
   const onBack = (): void => goBack(run);
