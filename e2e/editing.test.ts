@@ -166,6 +166,23 @@ test('by keyboard alone: open the actions in the diagram and in a table', async 
   ]);
 });
 
+test('after an edit by keyboard, the diagram has the focus', async ({ page }) => {
+  await open(page, `${RACE}&selected=44`);
+  await page.keyboard.press('Enter');
+  await page.getByRole('menuitem', { name: 'Delay by 10 ms' }).press('Enter');
+  await waitForIdle(page);
+  await expect(diagram(page)).toBeFocused();
+});
+
+test('an edit of a clicked message leaves the story uncovered', async ({ page }) => {
+  await open(page, RACE);
+  await clickAt(page, await findMessagePoint(page, 'A', 'server'));
+  await expect(inspector(page)).toBeVisible();
+  await chooseAction(page, 'Delay by 10 ms');
+  await expect(inspector(page)).toBeHidden();
+  expect((await getState(page)).selected).toBeNull();
+});
+
 test('the actions work in a frame of the stepper', async ({ page }) => {
   await open(page, '#/raft/leader-in-the-minority?show');
   await page.getByRole('button', { name: 'Step through' }).click();

@@ -97,6 +97,24 @@ it('keeps the playhead when a message is dropped', () => {
   expect(findMatchingEvent(trace, dropped.trace, sent)).toBe(sent);
 });
 
+it.each(['story', 'physical'] as const)('shows the edited figure after a pan: %s axis', (axis) => {
+  const dropped = sampleRun({ interventions: [dropAt(trace, spans.messages[1]!.until)] });
+  const panned = { ...START, axis, view: { from: trace.at(20), until: trace.at(20) + 9000 } };
+  expect(arriveAfterIntervention(dropped, panned, run).view).toEqual(findStoryView(dropped, axis));
+  expect(arriveAfterIntervention(dropped, { ...START, axis }, run).view).toBeNull();
+});
+
+it('restarts a node that its protocol crashed', () => {
+  const restart = (node: string) =>
+    sampleRun({
+      scenario: 'classics/two-phase-commit',
+      variant: 'coordinator-stays-down',
+      interventions: [{ do: 'fault', at: 46_000, fault: { type: 'restart', node } }],
+    });
+  expect(restart('coordinator').notApplied).toEqual([]);
+  expect(restart('P1').notApplied).toHaveLength(1);
+});
+
 it('keeps a verdict open across runs with its claim, but not its selection', () => {
   const claim = 'silent-conflict';
   const { witness } = run.verdicts.find((verdict) => verdict.claim === claim)!;

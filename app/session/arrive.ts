@@ -215,8 +215,8 @@ function hasSeenAll(state: Player, trace: Trace): boolean {
 }
 
 /**
- * Returns the view state after an edit. Earlier events are unchanged, so the playhead stays. On the
- * Story axis, a view of the whole figure becomes the figure of the edited run.
+ * Returns the view state after an edit. Earlier events are unchanged, so the playhead stays, unless
+ * it was at the end. The view shows the figure of the edited run.
  */
 export function arriveAfterIntervention(
   run: OpenRecording,
@@ -231,12 +231,20 @@ export function arriveAfterIntervention(
   const chosen = getUserSelection(before, previous);
   const selected = chosen === null ? null : findMatchingEvent(previous.trace, trace, chosen);
   const claim = sameClaim(run, before);
-  const followsFigure = before.axis === 'story' && isStoryView(previous, before.view, 'story');
-  const view = followsFigure ? findStoryView(run, 'story') : before.view;
-  const seesAll = followsFigure && hasSeenAll(before, previous.trace);
+  const figure = findStoryView(run, before.axis);
+  const wasFigure = before.axis === 'story' && isStoryView(previous, before.view, 'story');
+  const followsFigure = wasFigure || !includesView(before.view, figure);
+  const view = followsFigure ? figure : before.view;
+  const seesAll = (followsFigure || before.axis === 'story') && hasSeenAll(before, previous.trace);
   const time = seesAll ? getViewEnd(view, trace) : Math.min(Math.floor(before.at), trace.ends);
   const at = stepped === null ? time : trace.at(stepped);
   return { ...before, stepped, selected, causes: [], at, view, playing: false, claim, order: 0 };
+}
+
+/** A null view is the whole run. */
+function includesView(outer: TimeView | null, inner: TimeView | null): boolean {
+  if (!outer || !inner) return !outer;
+  return outer.from <= inner.from && inner.until <= outer.until;
 }
 
 /** Keeps the open verdict if the new run has the same claim. */

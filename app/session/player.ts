@@ -11,7 +11,7 @@ import { isPhone } from '../ui/page/phone.ts';
 import { isShown } from '../model/axis/steps.ts';
 import type { Axis, TimeScale, TimedRun } from '../model/axis/axis.ts';
 import { getTimeScale } from '../model/axis/time-scale.ts';
-import { keepVisible, reveal, type TimeView } from '../model/axis/view.ts';
+import { getViewEnd, keepVisible, reveal, type TimeView } from '../model/axis/view.ts';
 import { findEntry } from '../../sim-core/trace/relatives.ts';
 import { createStore } from '../ui/page/state.ts';
 
@@ -147,6 +147,17 @@ export function goToCause(cause: number, of: number, trace: Trace): PlayerChange
 
 export function clearSelection(): PlayerChange {
   return () => NOTHING_OPEN;
+}
+
+/**
+ * Clears a click's selection, and keeps the open verdict. A click in the timeline also moved the
+ * playhead, which goes to the end of the view.
+ */
+export function releaseClick(trace: Trace): PlayerChange {
+  return ({ selected, show, view }) => {
+    const hasMoved = selected !== null && show === 'timeline';
+    return { ...NONE_SELECTED, ...(hasMoved && { stepped: null, at: getViewEnd(view, trace) }) };
+  };
 }
 
 /** Closes the inspector that a selection opened, and keeps the selection. */

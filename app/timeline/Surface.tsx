@@ -78,6 +78,7 @@ export function Surface(props: SurfaceProps) {
       ref={element}
       className={styles.surface}
       style={{ width }}
+      data-diagram={hasActions || undefined}
       data-over={hit?.on}
       data-has-target={target !== null || undefined}
       role="img"

@@ -35,7 +35,7 @@ export function useLaneDrag(
     down.preventDefault();
     const head = down.currentTarget;
     capturePointer(head, down.pointerId);
-    head.focus();
+    head.focus({ focusVisible: false });
     moved.current = false;
     let drop: Drop | null = null;
     const controller = new AbortController();

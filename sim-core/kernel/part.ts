@@ -78,6 +78,8 @@ export interface Part {
    * without being written.
    */
   readonly ghost?: string;
+  /** True if the part may end its own process. An edit may then restart the node at any time. */
+  readonly exits?: boolean;
 }
 
 export interface CrashPoints {

@@ -116,6 +116,15 @@ describe('interventions', () => {
     expect(result).toEqual({ ok: false, error: expect.stringContaining(sentence) });
   });
 
+  test('may restart a node that a seed may crash, or that may exit', () => {
+    const edits: Intervention[] = [{ do: 'fault', at: ms(5), fault: restart('S1') }];
+    const isValid = (mayStop: string[], mayExit: string[]) =>
+      checkInterventions(edits, nodes, [], { mayStop, mayExit }).ok;
+    expect(isValid(['S1'], [])).toBe(true);
+    expect(isValid([], ['S1'])).toBe(true);
+    expect(isValid(['S2'], ['S3'])).toBe(false);
+  });
+
   test('are not checked for conflicts on nodes that random faults can affect', () => {
     const swarm: Intervention = {
       do: 'swarm',

@@ -2,8 +2,8 @@
  * Validation of fault scripts and user interventions. They must name existing nodes, and timed
  * faults must be consistent: a running node cannot restart, and a crashed node cannot crash.
  *
- * Faults that events trigger cannot be checked in advance. The kernel ignores them if they do not
- * apply.
+ * Faults that events trigger or that a seed draws cannot be checked in advance, so their nodes are
+ * exempt. The kernel ignores a fault that does not apply.
  */
 import { compareNames, type NodeId } from '../base/names.ts';
 import { suggest } from '../base/nearest.ts';
@@ -26,6 +26,16 @@ export type RunNodes = readonly {
     readonly timers: Readonly<Record<string, unknown>>;
   }[];
 }[];
+
+/** Nodes that can stop running although no scripted fault says so. */
+interface UnscriptedStops {
+  /** Nodes that a seed may crash or pause. */
+  readonly mayStop: readonly NodeId[];
+  /** Nodes that may end their own process, and can then be restarted. */
+  readonly mayExit: readonly NodeId[];
+}
+
+const NONE: UnscriptedStops = { mayStop: [], mayExit: [] };
 
 /** Validates a scenario's own fault script. */
 export function checkScript(
@@ -51,8 +61,9 @@ export function checkInterventions(
   interventions: readonly Intervention[],
   runNodes: RunNodes,
   script: readonly ScriptedFault[] = [],
+  unscripted = NONE,
 ): Result<readonly Intervention[]> {
-  const invalid = findInvalidEdit(interventions, runNodes, script);
+  const invalid = findInvalidEdit(interventions, runNodes, script, unscripted);
   return invalid === null ? ok(interventions) : err(invalid.sentence);
 }
 
@@ -67,6 +78,7 @@ export function findInvalidEdit(
   interventions: readonly Intervention[],
   runNodes: RunNodes,
   script: readonly ScriptedFault[],
+  unscripted = NONE,
 ): InvalidEdit | null {
   for (const one of interventions) {
     const problem = findProblem(one, runNodes);
@@ -74,7 +86,8 @@ export function findInvalidEdit(
     const sentence = `The intervention “${describeIntervention(one)}” names ${problem}`;
     return { intervention: one, sentence };
   }
-  const conflict = findConflict([...script, ...interventions.filter(isScripted)], interventions);
+  const faults = [...script, ...interventions.filter(isScripted)];
+  const conflict = findConflict(faults, interventions, unscripted);
   if (conflict === null) return null;
   const [intervention = null] = conflict.faults.flatMap((fault) => {
     return interventions.filter((one) => one.do === 'fault' && one.fault === fault);
@@ -197,15 +210,17 @@ interface Conflict {
 function findConflict(
   script: readonly ScriptedFault[],
   interventions: readonly Intervention[] = [],
+  { mayStop, mayExit } = NONE,
 ): Conflict | null {
   const unpredictable = findUnpredictableNodes(script, interventions);
   const statuses = new Map<NodeId, NodeStatus>();
   for (const timedFault of sortLifecycleFaults(script)) {
     const { node } = timedFault.fault;
-    if (unpredictable === 'all' || unpredictable.has(node)) continue;
+    if (unpredictable === 'all' || unpredictable.has(node) || mayStop.includes(node)) continue;
     const status = statuses.get(node) ?? { is: 'running', since: null };
     const sentence = describeConflict(timedFault, status);
-    if (sentence !== null) {
+    const mayFollowExit = timedFault.fault.type === 'restart' && status.since?.at !== timedFault.at;
+    if (sentence !== null && !(mayFollowExit && mayExit.includes(node))) {
       return {
         sentence,
         faults: [timedFault.fault, ...(status.since ? [status.since.fault] : [])],

@@ -175,6 +175,8 @@ export interface Cluster {
   readonly script: readonly ScriptedFault[];
   /** Draws more faults for each seed. */
   readonly drawFaults?: FaultDrawer | undefined;
+  /** Nodes that some seed may crash or pause, although the script does not. */
+  readonly mayStop?: readonly NodeId[];
   /** Gives each seed its own options. The nodes keep their names and their order. */
   readonly forSeed?: (seed: number) => Required<Pick<Cluster, 'nodes' | 'disks'>>;
   /** For a user's protocol: true if these steps set the clocks as a seeded run could. */

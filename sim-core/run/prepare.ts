@@ -51,7 +51,12 @@ export function prepareRun(
   const remaining = spec.value.interventions.filter((one) => {
     return !skipped.some(({ intervention }) => intervention === one);
   });
-  const interventions = checkInterventions(remaining, cluster.nodes, cluster.script);
+  const interventions = checkInterventions(remaining, cluster.nodes, cluster.script, {
+    mayStop: cluster.mayStop ?? [],
+    mayExit: cluster.nodes
+      .filter(({ parts }) => parts.some((one) => one.exits))
+      .map(({ name }) => name),
+  });
   if (!interventions.ok) return interventions;
   return ok({
     scenario: scenario.value,

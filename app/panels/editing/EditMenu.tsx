@@ -7,7 +7,7 @@ import type { OpenRun } from '../../model/run/open-run.ts';
 import { arrange, player } from '../../session/player.ts';
 import { focusLaneHead, LaneItems } from '../../timeline/LaneMenu.tsx';
 import type { Edit, EditGroup } from './offers/edit.ts';
-import { applyEdit, inspectedTarget, laneOrder, withPlayhead } from './apply-edit.ts';
+import { applyMenuEdit, inspectedTarget, laneOrder, withPlayhead } from './apply-edit.ts';
 import { closeMenu, editorStore, type OpenMenu } from './editor-state.ts';
 import { getShortcut } from './edit-keys.ts';
 import { getMenuEdits } from './offers/menu-edits.ts';
@@ -190,7 +190,7 @@ function Item({ edit, shortcut }: ItemProps) {
     <DropdownMenu.Item
       className={styles['item'] ?? ''}
       title={edit.title}
-      onSelect={() => applyEdit(edit)}
+      onSelect={() => applyMenuEdit(edit)}
     >
       {edit.short}
       {shortcut && <kbd>{shortcut}</kbd>}

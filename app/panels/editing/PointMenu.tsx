@@ -15,7 +15,7 @@ export interface PointMenuProps {
 
 export function PointMenu({ at, name, onClose, children }: PointMenuProps) {
   const phone = useMedia(PHONE);
-  useRestoreFocus();
+  useRestoreFocus('[data-diagram]');
   useYieldToDiagram(at.opener !== undefined, onClose);
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>

@@ -2,7 +2,7 @@
 import { current } from '../../session/current.ts';
 import { type OpenRecording, isEditable } from '../../model/run/open-run.ts';
 import { intervene } from '../../session/change-run.ts';
-import { inspectedEvent, player } from '../../session/player.ts';
+import { inspectedEvent, player, releaseClick } from '../../session/player.ts';
 import type { Arrangement } from '../../model/run/arrangement.ts';
 import type { Edit } from './offers/edit.ts';
 import { editorStore, openMenu } from './editor-state.ts';
@@ -30,10 +30,18 @@ export function applyEdit({ interventions }: Edit): void {
   void intervene((before) => interventions.reduce(withIntervention, before));
 }
 
+/** Applies an edit of the open menu. A selection made only to open it would hide the new story. */
+export function applyMenuEdit(edit: Edit): void {
+  const { menu } = editorStore.getState();
+  if (menu?.ownsSelection) player.setState(releaseClick(menu.run.trace));
+  applyEdit(edit);
+}
+
 /** Opens the menu of a target's edits. */
 export function handlePointer(run: OpenRecording, target: EditTarget, at: MenuPlace): void {
   if (!isEditable(run)) return;
-  editorStore.setState(openMenu(run, target, at));
+  const ownsSelection = at.opener === 'point' || at.opener === 'node';
+  editorStore.setState(openMenu(run, target, at, ownsSelection));
 }
 
 /**

@@ -16,6 +16,8 @@ export interface OpenMenu {
   readonly run: OpenRun;
   readonly target: EditTarget;
   readonly at: MenuPlace;
+  /** True if the click that opened the menu also made the selection. */
+  readonly ownsSelection: boolean;
 }
 
 export const editorStore = createStore<EditorState>(() => ({
@@ -24,8 +26,8 @@ export const editorStore = createStore<EditorState>(() => ({
   typed: '',
 }));
 
-export function openMenu(run: OpenRun, target: EditTarget, at: MenuPlace) {
-  return (): Partial<EditorState> => ({ menu: { run, target, at } });
+export function openMenu(run: OpenRun, target: EditTarget, at: MenuPlace, ownsSelection = false) {
+  return (): Partial<EditorState> => ({ menu: { run, target, at, ownsSelection } });
 }
 
 /**

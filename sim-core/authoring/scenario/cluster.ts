@@ -27,6 +27,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ...(faults.length + clocks.length > 0 && {
       drawFaults: (choices) => drawFaults(declaration, choices),
     }),
+    mayStop: faults.flatMap(({ type, nodes }) => (type === 'partition' ? [] : nodes)),
     ...(clocks.length > 0 && {
       hasDeclaredClocks: (steps) => hasDeclaredClocks(declaration, steps),
     }),
@@ -51,7 +52,8 @@ function createNodes(build: Build, tracer: LineTracer | null): NodeSpec[] {
         ? createUserMachine({ build, role, node, tracer }, role.machine)
         : createRoleMachine(role, step);
       return defineNode(node, role.name, [
-        createPart(role, machine, getCrashPoints(declaration, node)),
+        // An error in the code ends the process.
+        { ...createPart(role, machine, getCrashPoints(declaration, node)), exits: true },
       ]);
     }),
   );

@@ -81,6 +81,7 @@ export function fluxInstance(instance: Instance): readonly NodeSpec[] {
 const broker = definePart({
   name: 'broker',
   machine: brokerMachine,
+  exits: true,
   timers: { hello: { low: 0, high: 0 }, heartbeat: { low: seconds(300), high: seconds(300) } },
   durable: [],
 });

@@ -42,6 +42,7 @@ export function component(name: NodeId, config: ComponentOptions): NodeSpec {
     definePart({
       name: 'proxy',
       machine: proxyMachine,
+      exits: true,
       timers: {
         pause: (context) => getRetryDelay(context as never),
         sleep: (context) => getJoinDelay(context as never),
