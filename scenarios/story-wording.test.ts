@@ -21,8 +21,8 @@ describe.each(FAMILIES)('$id', ({ lessons, introductions = [] }) => {
   const stories = [...lessons.flatMap(({ variants }) => variants), ...introductions];
   const texts = [...new Set(stories.flatMap(({ story }) => story.map(({ text }) => text)))];
 
-  it('has no step of more than two sentences', () => {
-    expect(texts.filter((text) => countSentences(text) > 2)).toEqual([]);
+  it('has one sentence in each step', () => {
+    expect(texts.filter((text) => countSentences(text) > 1)).toEqual([]);
   });
 
   it('has no step with an unnamed node as a subject', () => {

@@ -38,8 +38,8 @@ const paxos: Introduction = {
     },
     {
       when: { kind: 'fact', type: 'drawn', node: 'learner', data: { text: 'x is chosen' } },
-      text: prose`A1 and A2 have promised no higher ballot, so they accept *x* and tell the learner.
-        They are a majority, so *x* is chosen.`,
+      text: prose`A1 and A2 have promised no higher ballot, so they accept *x* and tell the learner,
+        and since they are a majority, *x* is chosen.`,
       messages: ['A1', 'A2'].map((node) => ({ kind: 'send', type: 'accepted', node })),
     },
     {

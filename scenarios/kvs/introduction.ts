@@ -15,7 +15,7 @@ export const introduction: Introduction = {
   story: [
     {
       when: { kind: 'fact', type: 'believes', node: 'governor', data: { ...limit, value: '300' } },
-      text: prose`The governor watches \`power.limit\` at rank1. A watch returns the current value,
+      text: prose`The governor watches \`power.limit\` at rank1; a watch returns the current value,
         *300*, and then reports each change.`,
       label: 'Watches the limit',
     },

@@ -73,7 +73,7 @@ export const introduction: Introduction = {
     {
       when: { kind: 'fact', type: 'applied', data: entry, nth: 2, after: committed },
       text: prose`S2’s next heartbeat says that entry 2 is committed, so S1 and S3 apply the write
-        too. Heartbeats also stop them from starting an election.`,
+        too; heartbeats also stop them from starting an election.`,
       label: 'All have applied it',
       messages: [
         { kind: 'send', type: 'AppendEntries', peer: 'S1', data: { leaderCommit: 2 } },

@@ -36,8 +36,8 @@ export const introduction: Introduction = {
     },
     {
       when: { kind: 'send', type: 'SYNC', node: 'C', data: { phase: 2 } },
-      text: prose`Phase 2: the Master sends the new list, which applies after job 7. C still owes
-        job 6, so C runs it before acknowledging the list.`,
+      text: prose`Phase 2: the Master sends the new list, which applies after job 7, and C runs
+        job 6, which it still owes, before acknowledging the list.`,
       label: 'C catches up',
       messages: matchPhase(2, 'node'),
     },

@@ -155,8 +155,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'open', node: 'rank1' },
-          text: prose`Each request has its own handler, which reads from top to bottom: call,
-            wait, respond. Only this handler waits, while the event loop keeps running.`,
+          text: prose`Each request has its own handler (call, wait, respond), and only this handler
+            waits, while the event loop keeps running.`,
           label: 'Only this handler waits',
         },
         {

@@ -189,8 +189,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'acted-before-the-data' },
-          text: prose`B reads *old* although it waited. If A had been at rank0, the version number
-            would have been right, so a test with A at rank0 passes.`,
+          text: prose`B reads *old* although it waited, which a test with A at rank0 would miss,
+            because the version number is right there.`,
           label: 'B loads the old config',
           looksBeyond: true,
         },
@@ -209,7 +209,7 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
-          text: prose`After the ack, A has asked rank1 for the version. A gets 1, and sends that
+          text: prose`After the ack, A has asked rank1 for the version, gets 1, and sends that
             number with the trigger.`,
           label: 'A asks and gets version 1',
         },
@@ -273,7 +273,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`B reads *new* without a version number, but only because one connection
-            preserves order. RFC 9 asks for the version too, so that a trigger may take any path.`,
+            preserves order; RFC 9 asks for the version too, so that a trigger may take any path.`,
           label: 'The data arrived first',
           looksBeyond: true,
         },

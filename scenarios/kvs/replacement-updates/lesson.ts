@@ -258,8 +258,8 @@ export const lesson: Lesson = {
         seesCount,
         missedValue(
           'Skipped, cannot be inferred',
-          prose`The number {value} never got its own version, and the scheduler cannot infer it. If
-            there are five more jobs, was it two and then three, or three and then two?`,
+          prose`The number {value} never got its own version, and the scheduler cannot
+            infer it: five more jobs could be two and then three, or three and then two.`,
         ),
       ],
       otherwise: 'The scheduler saw every number, so there was nothing to infer.',

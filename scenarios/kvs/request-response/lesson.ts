@@ -232,8 +232,8 @@ export const lesson: Lesson = {
         crash,
         {
           when: { kind: 'end', type: 'call', why: 'fail' },
-          text: prose`{node} gets \`ENOSYS\` because the clerk was not there to respond. The request
-            is still in the store, and {node} knows that it has to retry the call.`,
+          text: prose`{node} gets \`ENOSYS\` because the clerk was not there to respond, but the
+            request is still in the store, and {node} knows that it has to retry the call.`,
           label: 'The call fails: retry',
         },
         {

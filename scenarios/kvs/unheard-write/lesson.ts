@@ -163,9 +163,8 @@ export const lesson: Lesson = {
         watched,
         {
           when: { kind: 'end', type: 'commit', why: 'ok' },
-          text: prose`The key is written with its existing value. A running \`WATCH\` reports every
-            write of its key, but \`WATCH_UNIQ\` and \`WATCH_FULL\` compare values and report
-            nothing.`,
+          text: prose`The key is written with its existing value, which a running \`WATCH\` reports,
+            but \`WATCH_UNIQ\` and \`WATCH_FULL\` do not, because they compare values.`,
           label: 'Written with the same value',
           looksBeyond: true,
         },

@@ -36,7 +36,7 @@ const newJob: readonly Beat[] = [
   watchesForJobs,
   {
     when: committed('7'),
-    text: prose`Job 7 is created, and JSC is notified immediately. JSC’s callbacks run one at a
+    text: prose`Job 7 is created, and JSC is notified immediately, but JSC’s callbacks run one at a
       time, and the job does not wait for them.`,
     label: 'Job 7 is created',
     looksBeyond: true,
@@ -267,7 +267,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'wreck', type: 'lookup' },
           text: prose`Job 7 is created, but \`wreck\` first waits for a key in which JSC confirms
-            that it is watching. The RFC calls this “additional external synchronization”.`,
+            that it is watching, which the RFC calls “additional external synchronization”.`,
           label: 'The job waits for JSC',
         },
         {

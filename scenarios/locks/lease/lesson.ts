@@ -236,7 +236,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'update-lost' },
           text: prose`The file ignored the token on {write.peer}’s read, so it accepted the old
-            owner’s late write. {write.peer} now overwrites that write.`,
+            owner’s late write, which {write.peer} now overwrites.`,
           earlier: { write: { kind: 'deliver', type: 'write', node: 'file' } },
           label: 'The stale write was accepted',
           looksBeyond: true,

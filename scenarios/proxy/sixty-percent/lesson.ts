@@ -195,7 +195,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work' },
           text: prose`The master should act when 10% of the workers send an \`alarm\`, or when all
-            have sent an \`update\`. With fewer than ten workers, 10% rounds down to 0.`,
+            have sent an \`update\`, but with fewer than ten workers, 10% rounds down to 0.`,
           label: 'OR rule: 10% rounds down',
         },
         {

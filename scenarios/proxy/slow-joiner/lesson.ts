@@ -10,7 +10,7 @@ const allHold = { 'broadcast-is-missed': holds, 'waits-for-ever': holds, 'all-as
 const early: Beat = {
   when: { violated: 'broadcast-is-missed' },
   text: prose`The master broadcasts, but any worker whose subscription has not arrived yet misses
-    the message. The call needs every reply, so it waits forever.`,
+    the message, and the call, which needs every reply, waits forever.`,
   label: 'Broadcasts too early',
   looksBeyond: true,
 };

@@ -21,8 +21,8 @@ const first = { kind: 'begin', type: 'publish', data: { value: 1 } } as const;
 
 const missed: Beat = {
   when: { violated: 'first-messages-missed' },
-  text: prose`{node} receives {value} and has missed the first number. Nothing reports an error: P’s
-    calls returned ok, and {node} cannot know what was sent earlier.`,
+  text: prose`{node} receives {value} and has missed the first number, with no error: P’s calls
+    returned ok, and {node} cannot know what was sent earlier.`,
   label: 'Missed the first messages',
 };
 

@@ -139,7 +139,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'slow-reader-has-gaps' },
-          text: prose`B receives {value}, but misses at least one number. B can detect a gap only
+          text: prose`B receives {value}, but misses at least one number, and can detect that only
             because these messages are numbered, which most messages are not.`,
           label: 'Slow B misses a number',
         },
@@ -185,10 +185,10 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'all-wait-for-the-slowest' },
-          text: prose`{window.peer} has read half of its queue, and P’s call finally returns. Until
+          text: prose`{window.peer} has read half of its queue, and P’s call finally returns; until
             now, P could not publish the next number to either subscriber.`,
           earlier: { window: { kind: 'deliver', node: 'P', type: 'tcp.window' } },
-          label: 'P was blocked by {window.peer}',
+          label: 'P waited for {window.peer}',
           looksBeyond: true,
         },
         {

@@ -102,8 +102,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'cancel' },
-          text: prose`B asks Redis to cancel A’s run. Cancelling can change only the state, and
-            never stops work in the database.`,
+          text: prose`B asks Redis to cancel A’s run, which can change only the state, and never
+            stops work in the database.`,
           label: 'B asks to cancel A’s run',
           messages: [callsScript('B', 'cancel')],
           looksBeyond: true,

@@ -111,7 +111,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'restart', node: 'A' },
-          text: prose`A restarts and has forgotten that it was running Q. It needs Q too, so it
+          text: prose`A restarts and has forgotten that it was running Q, which it needs too, so it
             waits for itself.`,
           label: 'A restarts, has forgotten Q',
           messages: [retry, { kind: 'deliver', node: 'A', type: 'reply', after: retry }],

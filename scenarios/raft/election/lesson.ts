@@ -57,8 +57,8 @@ const campaigns: readonly Beat[] = [
 function split(servers: number): Beat {
   return {
     when: { violated: 'split-vote' },
-    text: prose`{node}’s timer fires, and still no candidate has a majority: the vote was split.
-      Every server may vote again in term {term}.`,
+    text: prose`{node}’s timer fires, and still no candidate has a majority: the vote was split, and
+      every server may vote again in term {term}.`,
     label: `Split: nobody got ${getMajority(servers)} votes`,
     looksBeyond: true,
   };
@@ -188,8 +188,8 @@ export const lesson: Lesson = {
         split(5),
         {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
-          text: prose`{node} times out again and starts term {term}. As long as the timeouts are
-            equal, all servers become candidates together, so every vote is split.`,
+          text: prose`{node} times out again and starts term {term}, because with equal timeouts all
+            servers become candidates together and split every vote.`,
           label: 'And so on, in every term',
           looksBeyond: true,
         },

@@ -37,8 +37,8 @@ const firstCrash: Beat = {
 const secondCrash: Beat = {
   when: { kind: 'crash', after: SECOND_ELECTION },
   where: THE_LEADER,
-  text: prose`{node}, a later leader, crashes too. If it lacked the first leader’s entry, any entry
-    of its own went to the same index.`,
+  text: prose`{node}, a later leader, crashes too, and if it lacked the first leader’s entry, any
+    entry of its own went to the same index.`,
   label: 'Leader {node} crashes',
   messages: [findReplication(SECOND_ELECTION)],
   looksBeyond: true,

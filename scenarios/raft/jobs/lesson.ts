@@ -248,8 +248,8 @@ export const lesson: Lesson = {
         resumed,
         {
           when: { kind: 'fact', node: 'W1', type: 'noticed' },
-          text: prose`The log rejects W1’s report because its token is stale, so W1 stops. Any steps
-            that W1 did after its last accepted report are still done twice.`,
+          text: prose`The log rejects W1’s report because its token is stale, so W1 stops, but any
+            steps after its last accepted report are still done twice.`,
           label: 'Stale token: W1 stops',
           looksBeyond: true,
         },

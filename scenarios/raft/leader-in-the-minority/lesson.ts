@@ -89,7 +89,7 @@ const after: readonly Beat[] = [
 const stepsDown: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A', after: partitioned },
   unless: healed,
-  text: prose`S1 heard from no majority for an election timeout, so it has stepped down. Its reply
+  text: prose`S1 heard from no majority for an election timeout, so it has stepped down; its reply
     sends A elsewhere, and cannot say whether 2 will be written.`,
   label: 'S1 stepped down, tells A',
 };
@@ -226,8 +226,8 @@ export const lesson: Lesson = {
             after: { ...s1StepsDown, after: partitioned },
           },
           unless: healed,
-          text: prose`Before it stands again, S1 asks whether the others would vote for it. Only S2
-            gets the request, so S1 does not become a candidate and keeps its term.`,
+          text: prose`Before it stands again, S1 asks whether the others would vote for it, but only
+            S2 gets the request, so S1 keeps its term and is no candidate.`,
           label: 'PreVote reaches only S2',
           looksBeyond: true,
         },

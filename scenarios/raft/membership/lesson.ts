@@ -36,7 +36,7 @@ const elected: Beat = {
   looksBeyond: true,
 };
 
-const SECOND_REQUEST = 'The sides are now S1, S4 and S2, S3, and operator P asks S2 to remove S1.';
+const SECOND_REQUEST = 'The sides are now S1, S4 and S2, S3, and operator P asks S2 to remove S1;';
 
 /** @param text how S2 handles the request */
 function secondChange(label: string, text: string): Beat {

@@ -26,8 +26,8 @@ const rejected = {
 const isolation: readonly Beat[] = [
   {
     when: { kind: 'partition' },
-    text: prose`S3 is isolated, but leader S1 and S2 are a majority and continue. When their logs
-      grow long, they replace old entries with a snapshot.`,
+    text: prose`S3 is isolated, but leader S1 and S2 are a majority and continue, replacing old
+      entries with a snapshot when their logs grow long.`,
     label: 'S3 is cut off',
     looksBeyond: true,
   },
@@ -218,8 +218,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'installed', node: 'S3', nth: 2 },
           unless: crashed,
-          text: prose`Another snapshot makes S3 discard its log again. If such a snapshot is late,
-            S3 loses the entries that it has acknowledged since the snapshot was sent.`,
+          text: prose`Another snapshot makes S3 discard its log again, and a late one would make S3
+            lose the entries that it has acknowledged since that snapshot was sent.`,
           label: 'S3 discards its log again',
         },
         crashes,

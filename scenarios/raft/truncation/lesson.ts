@@ -180,7 +180,7 @@ export const lesson: Lesson = {
         },
         {
           when: crashed,
-          text: prose`{node}, the first leader, crashes. Its messages never conflict with its own
+          text: prose`{node}, the first leader, crashes; its messages never conflict with its own
             entries, so no late message has deleted one of them.`,
           label: 'Leader crashes, logs intact',
           looksBeyond: true,

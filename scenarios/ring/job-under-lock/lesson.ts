@@ -122,9 +122,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'deadlock' },
-          text: prose`The job’s second read waits for the new list, which waits for the job. B
-            therefore never replies, the Master waits for B, and the other members wait for the
-            Master.`,
+          text: prose`The job’s second read waits for the new list, which waits for the job, so B
+            never replies, and the Master and the other members wait too.`,
           label: 'Job rereads, behind writer',
           looksBeyond: true,
         },

@@ -187,7 +187,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'sync_to-below-done' },
           text: prose`Both Masters asked for the members’ progress, but one has since let them
-            resume and run more jobs. {node} now assigns some of those jobs again.`,
+            resume and run more jobs, some of which {node} now assigns again.`,
           label: 'Finished jobs are reassigned',
           looksBeyond: true,
         },

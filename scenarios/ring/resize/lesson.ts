@@ -284,7 +284,7 @@ export const lesson: Lesson = {
         ...resends,
         {
           when: { ...RESUMES, node: 'A' },
-          text: prose`A has the new list and resumes. If A missed a message, the Master resent it
+          text: prose`A has the new list and resumes; if A missed a message, the Master resent it
             with this round’s number.`,
           label: 'A resumes with the new list',
         },

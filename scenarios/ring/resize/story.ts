@@ -5,7 +5,7 @@ import { replyArrives } from '../patterns.ts';
 
 export const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-  text: prose`Phase 1: the Master tells the members to stop. Each has only one thread, so it
+  text: prose`Phase 1: the Master tells the members to stop, and each, having only one thread,
     finishes its current job before it reports its progress.`,
   label: 'Master stops all members',
 };
@@ -37,20 +37,20 @@ export const loses: readonly Beat[] = [
   lost(
     1,
     '“Stop” to A is lost',
-    prose`The connection between the Master and A breaks, and *stop* is lost. A has not learnt of
-      the resize.`,
+    prose`The connection between the Master and A breaks, and *stop* is lost, so A has not learnt
+      of the resize.`,
   ),
   lost(
     2,
     'A’s new list is lost',
-    prose`The connection between the Master and A breaks, and *new list* is lost. A still has the
-      old list.`,
+    prose`The connection between the Master and A breaks, and *new list* is lost, so A still has
+      the old list.`,
   ),
   lost(
     3,
     '“Resume” to A is lost',
-    prose`The connection between the Master and A breaks, and *resume* is lost. A has not been told
-      to resume.`,
+    prose`The connection between the Master and A breaks, and *resume* is lost, so A has not been
+      told to resume.`,
   ),
 ];
 

@@ -167,8 +167,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'D', why: 'ok' },
-          text: prose`D’s \`REQ\` socket adds the empty frame automatically, so D gets a reply. No
-            process crashed in this run.`,
+          text: prose`D’s \`REQ\` socket adds the empty frame automatically, so D gets a reply (no
+            process crashed in this run).`,
           label: 'D is served; C still waits',
           looksBeyond: true,
         },

@@ -26,8 +26,8 @@ const silence: readonly Beat[] = [
   },
   {
     when: { kind: 'timerFired', node: 'C', type: 'patience' },
-    text: prose`After 2.5 s without a reply, C retries with the same request number. It cannot tell
-      a lost message from a crashed or slow server.`,
+    text: prose`After 2.5 s without a reply, C retries with the same request number, since it cannot
+      tell a lost message from a crashed or slow server.`,
     label: 'C times out and retries',
   },
 ];

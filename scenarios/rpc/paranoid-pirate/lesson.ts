@@ -179,7 +179,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`B’s job goes to the oldest socket on the list, which its worker has closed or
-            will close on waking up. The job is never read, and B waits for 2.5 s.`,
+            will close on waking up, so the job is never read and B waits for 2.5 s.`,
           label: 'Job goes to a dead socket',
           looksBeyond: true,
         },
@@ -199,7 +199,7 @@ export const lesson: Lesson = {
         {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails, but {peer}’s old
-            socket still looks open to Q. {peer} closes it on waking up, and never reads the job.`,
+            socket looks open to Q until {peer} wakes up and closes it, with the job unread.`,
           label: 'Job goes to sleeping worker',
           looksBeyond: true,
         },
@@ -295,8 +295,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', why: 'ok' },
           where: { field: 'node', is: 'equal', latest: timeout },
-          text: prose`{node} gets the reply on its new socket. The queue recognises a retry by its
-            key, so only one worker has run the job.`,
+          text: prose`{node} gets the reply on its new socket, and only one worker has run the job,
+            as the queue recognises any retry by its key.`,
           label: 'Job ran once; reply arrives',
           looksBeyond: true,
         },

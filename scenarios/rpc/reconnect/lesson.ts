@@ -112,9 +112,9 @@ export const lesson: Lesson = {
         ...outage,
         {
           when: { kind: 'send', node: 'C', type: 'request', after: { kind: 'restart' } },
-          text: prose`C’s socket has reconnected, and sends request {body.number}. It sends whatever
-            it has queued, even a request that C has abandoned.`,
-          label: 'Socket sends request {body.number}',
+          text: prose`C’s socket has reconnected, and sends request {body.number}, as it sends
+            whatever it has queued, even a request that C has abandoned.`,
+          label: 'Sends request {body.number}',
         },
         {
           when: { violated: 'late-reply-taken-for-the-new-one' },

@@ -43,7 +43,7 @@ const wasted: Beat = {
 
 const served: Beat = {
   when: { kind: 'end', why: 'ok', after: { kind: 'fact', node: 'S', type: 'dropped' } },
-  text: prose`{node} gets its reply in time. Each retry has a longer timeout, which lets S work
+  text: prose`{node} gets its reply in time; each retry has a longer timeout, which lets S work
     through its queue.`,
   label: 'Backoff: reply in time',
   looksBeyond: true,

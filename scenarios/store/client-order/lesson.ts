@@ -124,8 +124,8 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'program-order' },
-          text: prose`The earlier price {call.content} arrives after a later one and overwrites it.
-            The server executes calls in order of arrival and acknowledges both.`,
+          text: prose`The earlier price {call.content} arrives after a later one and overwrites it,
+            because the server executes calls in order of arrival and acknowledges both.`,
           earlier: { call: { kind: 'deliver', node: 'server' } },
           label: 'Older price overwrites newer',
         },

@@ -124,7 +124,7 @@ export const lesson: Lesson = {
         ...forEachClient((client, other) => ({
           when: { ...hasSeat(client), after: hasSeat(other) },
           text: prose`${client} also books, relying on its earlier read, and \`update\` always
-            succeeds. The seat is booked twice, and ${other} is not notified.`,
+            succeeds, so the seat is booked twice and ${other} is not notified.`,
           label: `${client} books the same seat`,
           looksBeyond: true,
         })),
@@ -194,7 +194,7 @@ export const lesson: Lesson = {
         })),
         {
           when: { violated: 'refused-by-own-booking' },
-          text: prose`{node}, which booked the seat, retries and is told that the seat is taken. If
+          text: prose`{node}, which booked the seat, retries and is told that the seat is taken; if
             its rival got the same reply, the seat stays empty.`,
           label: 'Rejected by its own booking',
           looksBeyond: true,

@@ -206,7 +206,7 @@ export const lesson: Lesson = {
         joins,
         {
           when: { violated: 'acknowledged-update-lost' },
-          text: prose`{node} reads N3’s stale copy, *{value}*. N1 had the new value, but deleted it
+          text: prose`{node} reads N3’s stale copy, *{value}*; N1 had the new value, but deleted it
             when N3 confirmed receipt of \`car\`.`,
           label: 'N3 serves its stale copy',
         },
@@ -227,8 +227,8 @@ export const lesson: Lesson = {
         joins,
         {
           when: { kind: 'deliver', node: 'N1', type: 'migrate', nth: 2 },
-          text: prose`N3 tells N1 which versions it has copied. N1 sends only the entries that have
-            changed since, and N3 rejects requests until those entries arrive.`,
+          text: prose`N3 tells N1 which versions it has copied, so that N1 sends only what has
+            changed since, and N3 rejects requests until that arrives.`,
           label: 'N3 asks for the changes',
           looksBeyond: true,
         },

@@ -296,8 +296,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok' },
-          text: prose`The entry was *free*, as {node} expected, so {node} now owns it.
-            \`compare_and_swap\` needs an existing entry, so *free* was stored before the run.`,
+          text: prose`The entry was *free*, as {node} expected, so {node} now owns it (*free* was
+            stored before the run, because \`compare_and_swap\` needs an existing entry).`,
           label: '{node}’s CAS wins',
         },
         {

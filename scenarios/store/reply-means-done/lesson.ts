@@ -198,8 +198,8 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: prose`{node} reads its entry and finds *{value}*. The daemon is the same as in the
-            variant *write cache*, and only the failure differs.`,
+          text: prose`{node} reads its entry and finds *{value}*, with the same daemon as in the
+            variant *write cache* but another failure.`,
           label: 'The entry has survived',
         },
       ],

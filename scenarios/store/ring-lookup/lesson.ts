@@ -35,8 +35,8 @@ const forwardedLookup: Pattern = {
 
 const lookup: Beat = {
   when: { kind: 'deliver', node: 'A', type: 'successor' },
-  text: prose`A has asked N2, the only node that it knows, who owns \`car\`, and gets the answer.
-    The owner is the key’s successor: the next node on the ring.`,
+  text: prose`A has asked N2, the only node that it knows, and learns who owns \`car\`: the key’s
+    successor, which is the next node on the ring.`,
   label: 'A looks up car’s owner',
   messages: lookupMessages(1),
 };

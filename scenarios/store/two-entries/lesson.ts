@@ -122,7 +122,7 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'torn-pair-accepted' },
-          text: prose`B accepts an old half and a new half as a pair. Each reply was correct when it
+          text: prose`B accepts an old half and a new half as a pair: each reply was correct when it
             was sent, but A never wrote these two values together.`,
           label: 'B accepts a mismatched pair',
         },

@@ -46,8 +46,8 @@ function priceBeats(price: number): readonly Beat[] {
 
 const boughtAtAnOldPrice: Beat = {
   when: { violated: 'acted-on-an-old-price' },
-  text: prose`A buys at the price that it saw, although B has since changed it. The order is
-    accepted because \`update\` always succeeds, and neither client is notified.`,
+  text: prose`A buys at the price that it saw, although B has since changed it, because \`update\`
+    always succeeds, and neither client is notified.`,
   label: 'A buys at a stale price',
   looksBeyond: true,
 };
