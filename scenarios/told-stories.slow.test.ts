@@ -120,8 +120,9 @@ describe('the consequences', () => {
   it('include an operation that is no longer called', () => {
     expect(show(STORE, faultAt(0.001, crash('A'))).texts.slice(0, 2)).toEqual([
       'You crash A.',
-      'Without your edit, A’s get of counter returns 10; ' +
-        'here it is not called before the run ends.',
+      expect.stringMatching(
+        /^Without your edit, A’s get of counter returns 10 at [\d.]+ ms; here it is not called/,
+      ),
     ]);
   });
 

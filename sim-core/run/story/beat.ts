@@ -52,7 +52,7 @@ export function fitsLabel(words: string): boolean {
 
 /** Shortens a caption, first by leaving out details. It never cuts a word or a number. */
 export function toLabel(words: string): string {
-  const brief = [/ \(.*\)/, / (?:with|for) [^”]*$/].reduce((left, detail) => {
+  const brief = [/ \(.*\)/, /,? (?:with|for) [^”]*$/].reduce((left, detail) => {
     return fitsLabel(left) ? left : left.replace(detail, '');
   }, words);
   if (fitsLabel(brief)) return brief;
@@ -73,7 +73,7 @@ export function addClause(beat: LocatedBeat, clause: string): LocatedBeat {
 /** A node's name keeps its capital, so only these words are known to lose theirs. */
 const ORDINARY_WORDS: ReadonlySet<string> = new Set([
   ...'The An At All Both Each Every No Nobody Nothing It Its There One Two When After'.split(' '),
-  ...'Job Jobs Task Tasks Messages Entry Version'.split(' '),
+  ...'Then Not Job Jobs Task Tasks Messages Entry Version'.split(' '),
 ]);
 
 /** Returns a sentence as the continuation of another. */

@@ -96,7 +96,8 @@ export function describeAbsence(differences: Differences, kind: MilestoneKind, e
   if (!first) return null;
   const { sentence } = describeMilestone(differences.unedited, first);
   const here = first.operation ? 'it is not called' : 'that does not happen';
-  return `Without ${edits}, ${toClause(sentence)}; here ${here} before the run ends.`;
+  const when = isLeftOpen(first.event) ? '' : ` at ${formatTime(first.event.at)}`;
+  return `Without ${edits}, ${toClause(sentence)}${when}; here ${here} before the run ends.`;
 }
 
 function isSameResult({ event: a }: Milestone, { event: b }: Milestone): boolean {
@@ -132,6 +133,8 @@ function describeContrast(differences: Differences, change: Change, without: str
   }
   const isRepeated = differences.repeated.has(now.series);
   if (was) return isRepeated ? '' : describeShift(now.event.at - was.event.at, without);
+  // A retry makes a planned call the third instead of the second.
+  if (now.operation?.isRepeated) return `; ${without} there are fewer such calls`;
   if (now.operation) return `; ${without} it is never called`;
   const rival = findRival(differences, now);
   if (!rival) return now.kind === 'role' || isRepeated ? '' : `; ${without} it does not`;

@@ -33,6 +33,8 @@ export function isNotable({ tone }: TonedVerdict): boolean {
 const MAX_SENTENCE = 175;
 /** The values that a claim read are worth a third line. */
 const MAX_VALUE_LIST = 260;
+/** The greatest length of two runs' details in one sentence. */
+const MAX_BOTH = 120;
 /** A shorter clause, such as “A read 0”, does not say what is wrong. */
 const FIRST_CLAUSE = /^[^:“"]{20,}(?=: )/;
 const VALUE_LIST = /^“.*?” is false(?: when the run ends)?(?=: )/;
@@ -43,7 +45,7 @@ const VALUE_LIST = /^“.*?” is false(?: when the run ends)?(?=: )/;
  */
 export function stateVerdict(trace: Trace, verdict: TonedVerdict, contrast = ''): string {
   const headline = findHeadline(trace, verdict);
-  const whole = toOneSentence(verdict.sentence);
+  const whole = toOneSentence(verdict);
   const isLong = headline !== null && `${headline}${whole}${contrast}`.length > MAX_SENTENCE;
   const details = (isLong && FIRST_CLAUSE.exec(whole)?.[0]) || whole;
   const isStated = headline === null || details.includes(headline);
@@ -52,9 +54,16 @@ export function stateVerdict(trace: Trace, verdict: TonedVerdict, contrast = '')
   return `${statement}${contrast && `; ${contrast}`}.`;
 }
 
-/** Leaves the rest of a checker's explanation to the verdict panel. A quotation may have stops. */
-function toOneSentence(text: string): string {
-  return (/^(?:“[^”]*”|"[^"]*"|.)*?(?=[.?!]$|\. [A-Z]|$)/su.exec(text)?.[0] ?? text).trimEnd();
+/** A quotation may have full stops of its own. */
+const SENTENCE = /(?:“[^”]*”|"[^"]*"|.)+?(?:[.?!]$|\. (?=[A-Z])|$)/gsu;
+
+/** Joins a checker's sentences. Of long ones, or an undecided claim's, only the first stays. */
+function toOneSentence({ sentence, outcome }: Verdict): string {
+  const [first = '', ...later] = (sentence.match(SENTENCE) ?? []).map((one) => {
+    return one.trimEnd().replace(/[.?!]$/, '');
+  });
+  const isWhole = outcome !== 'unknown' && sentence.length <= MAX_SENTENCE;
+  return [first, ...(isWhole ? later.map(toClause) : [])].join('; ');
 }
 
 /** Leaves out a long list of the values that a claim read. */
@@ -103,8 +112,8 @@ export function describeShiftedVerdict(now: Verdict, was: Verdict | undefined, y
   if (was?.outcome !== 'violated' || now.outcome !== 'violated') return '';
   // A list of the values that a claim read may differ in details that do not matter.
   if (VALUE_LIST.test(was.sentence) || omitTimes(was) === omitTimes(now)) return '';
-  const isBrief = now.sentence.length + was.sentence.length <= MAX_SENTENCE / 2;
-  if (isBrief) return `without ${yours}, ${toClause(toOneSentence(was.sentence))}`;
+  const isBrief = now.sentence.length + was.sentence.length <= MAX_BOTH;
+  if (isBrief) return `without ${yours}, ${toClause(toOneSentence(was))}`;
   return `without ${yours}, the verdict is the same but its details differ`;
 }
 
