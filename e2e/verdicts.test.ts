@@ -63,9 +63,11 @@ test('each step of the order links to its call, also by keyboard', async ({ page
 
 test('the red ✕ is drawn only while its verdict is selected', async ({ page }) => {
   await open(page, `${VIOLATED}&claim=${CLAIM}`);
-  expect(await countRedPixelsBelow(page, 'B')).toBeGreaterThan(100);
+  expect(await countRedColumnsBelow(page, 'B')).toBeGreaterThan(60);
   await open(page, `${VIOLATED}&claim=both-clients-read-back`);
-  expect(await countRedPixelsBelow(page, 'B')).toBe(0);
+  // Only the number of a step that states a violation may be there, and it is 18 px wide.
+  expect(await countRedColumnsBelow(page, 'B')).toBeLessThanOrEqual(18);
+  await expect(legend(page, 'cannot come next')).toBeHidden();
 });
 
 test('the table of verdicts matches the CLI', async ({ page }) => {
@@ -185,8 +187,8 @@ async function press(page: Page, key: string): Promise<void> {
   await waitForIdle(page);
 }
 
-/** Counts the pixels in the error colour among the calls below a lane, clear of its steps. */
-function countRedPixelsBelow(page: Page, lane: string): Promise<number> {
+/** Counts the columns of pixels that have the error colour, among the calls below a lane. */
+function countRedColumnsBelow(page: Page, lane: string): Promise<number> {
   const header = page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: lane });
   return header.evaluate((element) => {
     const layers = [...document.querySelectorAll<HTMLCanvasElement>('[role="img"] canvas')];
@@ -198,10 +200,11 @@ function countRedPixelsBelow(page: Page, lane: string): Promise<number> {
     const { data } = context.getImageData(0, laneY + 11, copy.width, 50);
     const hex = getComputedStyle(document.body).getPropertyValue('--bad').trim();
     const bad = [1, 3, 5].map((from) => Number.parseInt(hex.slice(from, from + 2), 16));
-    let red = 0;
+    const columns = new Set<number>();
     for (let i = 0; i < data.length; i += 4) {
-      if (data[i] === bad[0] && data[i + 1] === bad[1] && data[i + 2] === bad[2]) red++;
+      if (data[i] === bad[0] && data[i + 1] === bad[1] && data[i + 2] === bad[2])
+        columns.add((i / 4) % copy.width);
     }
-    return red;
+    return columns.size;
   });
 }
