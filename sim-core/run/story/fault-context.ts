@@ -30,12 +30,12 @@ export function addFaultContext(trace: Trace, draft: StoryDraft): void {
   for (const { event } of draft.list()) {
     const crash = trace.kind(event) === 'restart' ? findOnLane(trace, event, 'crash', 1) : -1;
     const isBeforeLastStep = crash >= 0 && crash < (draft.list().at(-1)?.event ?? -1);
-    if (isBeforeLastStep && !draft.hasEvent(crash)) tellRelapse(trace, draft, crash);
+    if (isBeforeLastStep && !draft.hasEvent(crash)) tellFinalCrash(trace, draft, crash);
   }
 }
 
 /** A node whose restart is told would otherwise seem to stay up. */
-function tellRelapse(trace: Trace, draft: StoryDraft, crash: number): void {
+function tellFinalCrash(trace: Trace, draft: StoryDraft, crash: number): void {
   const wording = describeEvent(trace, crash);
   if (!wording || findOnLane(trace, crash, 'restart', 1) >= 0) return;
   draft.offer(toBeat(crash, { ...wording, sentence: `${wording.sentence}, and stays down` }));

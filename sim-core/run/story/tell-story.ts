@@ -16,16 +16,21 @@ import { rankVerdicts } from './verdicts.ts';
 
 /** Returns the beats in the order of their events, and then the conclusion, if there is one. */
 export function tellStory(source: StorySource): LocatedBeat[] {
-  const { scenario, spec, edits, run } = source;
+  const { scenario, spec, run } = source;
   const verdicts = rankVerdicts(run, scenario.lesson, spec.variant);
   const steps = findSteps(spec);
   const isLesson = scenario.lesson.id !== PROTOCOL_ID && !isModelId(scenario.lesson.id);
   const story = scenario.lesson.variants.find(({ id }) => id === spec.variant)?.story ?? [];
   const draft = new StoryDraft(run.trace);
   const telling = { ...source, trace: run.trace, verdicts, isLesson, story, draft };
-  if (!steps) (edits.length > 0 ? tellEditedRun : tellUneditedRun)(telling);
-  const beats = (steps ? tellSteps(run.trace, steps, verdicts) : draft.finish()).map(toOneLine);
+  const beats = (steps ? tellSteps(run.trace, steps, verdicts) : tellRun(telling)).map(toOneLine);
   return isLesson ? beats.map(disarm) : beats;
+}
+
+function tellRun(telling: Telling): LocatedBeat[] {
+  if (telling.edits.length > 0) tellEditedRun(telling);
+  else tellUneditedRun(telling);
+  return telling.draft.finish();
 }
 
 function tellUneditedRun(telling: Telling): void {
