@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import * as cards from './scenarios/cards.ts';
 import * as challenges from './scenarios/challenges/all.ts';
+import * as live from './scenarios/live/live-cards.ts';
 import * as models from './scenarios/models/model-cards.ts';
 import * as readings from './scenarios/readings.ts';
 import { bundleScripts } from './scripts/bundle-scripts.ts';
@@ -172,7 +173,10 @@ function inlineModelCards(): Plugin {
   return {
     name: 'lightcone:model-cards',
     enforce: 'pre',
-    load: (id) => (id.endsWith('/models/model-cards.ts?data') ? serializeLists(models) : null),
+    load(id) {
+      if (id.endsWith('/live/live-cards.ts?data')) return serializeLists(live);
+      return id.endsWith('/models/model-cards.ts?data') ? serializeLists(models) : null;
+    },
   };
 }
 

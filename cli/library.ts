@@ -6,7 +6,12 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { FAMILIES } from '../scenarios/families.ts';
-import { loadAllScenarios, loadModelScenarios, loadScenariosFor } from '../scenarios/load.ts';
+import {
+  loadAllScenarios,
+  loadLiveScenarios,
+  loadModelScenarios,
+  loadScenariosFor,
+} from '../scenarios/load.ts';
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
@@ -67,7 +72,12 @@ export async function loadMatchingScenarios(id: string): Promise<readonly Scenar
 }
 
 export async function loadEveryScenario(): Promise<readonly Scenario[]> {
-  const all = [loadAllScenarios(), loadModelScenarios(), loadOutsideScenarios()];
+  const all = [
+    loadAllScenarios(),
+    loadModelScenarios(),
+    loadLiveScenarios(),
+    loadOutsideScenarios(),
+  ];
   return (await Promise.all(all)).flat();
 }
 

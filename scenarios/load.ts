@@ -2,6 +2,7 @@
  * Lazy loading of scenarios, one family at a time. Only this file and the challenge loader are
  * asynchronous. All code is loaded before a run starts, never during it.
  */
+import { isLiveId } from '../sim-core/lesson/live.ts';
 import { isModelId } from '../sim-core/lesson/model-id.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { LOADERS } from './loaders.ts';
@@ -12,6 +13,7 @@ import { LOADERS } from './loaders.ts';
  */
 export async function loadScenariosFor(id: string): Promise<readonly Scenario[]> {
   if (isModelId(id)) return loadModelScenarios();
+  if (isLiveId(id)) return loadLiveScenarios();
   const family = id.slice(0, Math.max(0, id.indexOf('/')));
   const load = Object.entries(LOADERS).find(([name]) => name === family)?.[1];
   const { SCENARIOS = [] } = (await load?.()) ?? {};
@@ -21,6 +23,11 @@ export async function loadScenariosFor(id: string): Promise<readonly Scenario[]>
 /** Loads the standalone models, which no list of lessons contains. */
 export async function loadModelScenarios(): Promise<readonly Scenario[]> {
   return (await import('./models/scenarios.ts')).SCENARIOS;
+}
+
+/** Loads the live clusters, which no list of lessons contains either. */
+export async function loadLiveScenarios(): Promise<readonly Scenario[]> {
+  return (await import('./live/scenarios.ts')).SCENARIOS;
 }
 
 async function loadAvailable(): Promise<readonly Scenario[]> {

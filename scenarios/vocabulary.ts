@@ -19,6 +19,9 @@ export type {
 /** The claim is never violated. */
 export const holds: Expectation = { is: 'holds' };
 
+/** Some run can violate the claim, but no seed needs to. */
+export const TOO_RARE_FOR_SEEDS: Expectation = { is: 'sometimes', isOptional: true };
+
 /** The claim is violated in every run, because the scenario is scripted that way. */
 export const breaks: Expectation = { is: 'breaks' };
 

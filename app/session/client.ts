@@ -3,6 +3,7 @@ import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { JobName, JobRequest, JobResult } from '../../sim-core/jobs/schemas.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { LiveRequest, LiveView } from '../../sim-core/run/live/view.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
@@ -23,6 +24,10 @@ export interface PendingRequest<T> {
 /** @param withQuestion true to include the lesson's question */
 export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<RunPayload> {
   return sendRequest<RunPayload>((id) => ({ type: 'run', id, spec, asks: withQuestion }));
+}
+
+export function requestLiveView(request: LiveRequest): PendingRequest<LiveView> {
+  return sendRequest<LiveView>((id) => ({ ...request, type: 'live', id }));
 }
 
 /** Requests the run of “How it works” for a lesson's system. */

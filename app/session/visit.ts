@@ -10,6 +10,7 @@ import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
+import { isLiveId } from '../../sim-core/lesson/live.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
 import { loadCardsFor } from '../model/run/load-cards.ts';
 import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';
@@ -81,12 +82,13 @@ export async function follow(hash: string): Promise<void> {
   if (!parsed) return;
   const open = (lessons: readonly LessonCard[]) => followLink(link, parsed, place, lessons);
   const id = parsed.ok ? parsed.value.spec.scenario : '';
-  if (!parsed.ok || (id !== PROTOCOL_ID && !isModelId(id))) return open(CARDS);
+  const hasOwnCards = isModelId(id) || isLiveId(id);
+  if (!parsed.ok || (id !== PROTOCOL_ID && !hasOwnCards)) return open(CARDS);
   // A pending run keeps the link in the address bar while the sandbox or the models load.
   const spec = { variant: '', seed: 0, ...parsed.value.spec };
   current.setState(beginRun({ spec, history: NO_HISTORY }));
   try {
-    if (isModelId(id)) {
+    if (hasOwnCards) {
       const cards = await loadCardsFor(id);
       return visit.aborted ? undefined : await open(cards);
     }

@@ -1,6 +1,7 @@
 /** Messages between the page and the worker. All of them are plain data. */
 import type { Problem } from '../../sim-core/base/result.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { LiveRequest, LiveView } from '../../sim-core/run/live/view.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
@@ -37,6 +38,8 @@ export type WorkerRequest =
     }
   /** The run of “How it works” for a lesson's system. */
   | { readonly type: 'introduction'; readonly id: number; readonly scenario: string }
+  /** A view of a live run. */
+  | ({ readonly type: 'live'; readonly id: number } & LiveRequest)
   | JobMessage
   /** The lesson of a user's protocol, which has no card. */
   | {
@@ -66,6 +69,7 @@ export type WorkerRequest =
 export type WorkerResponse =
   | { readonly type: 'run'; readonly id: number; readonly run: RunPayload }
   | { readonly type: 'lesson'; readonly id: number; readonly lesson: Lesson }
+  | { readonly type: 'live'; readonly id: number; readonly live: LiveView }
   | JobResponse
   | { readonly type: 'machines'; readonly id: number; readonly machines: readonly NodeMachine[] }
   | { readonly type: 'coverage'; readonly id: number; readonly coverage: CoverageByClaim }

@@ -86,6 +86,7 @@ function reportInternalError(port: Port, id: number, thrown: unknown): void {
 
 function getTransferables(response: WorkerResponse): readonly ArrayBufferLike[] {
   if (response.type === 'run') return getBuffers(response.run.trace);
+  if (response.type === 'live') return getBuffers(response.live.trace);
   if (response.type === 'grade')
     return response.grade.shownBy ? getBuffers(response.grade.shownBy.trace) : [];
   return [];
@@ -111,6 +112,10 @@ export async function createWork(
       return singleChunk(() =>
         toRunResponse(id, buildRunPayload(scenarios, request.spec, request.asks)),
       );
+    case 'live': {
+      const { serveLive } = await import('./serve-live.ts');
+      return singleChunk(() => serveLive(scenarios, request));
+    }
     case 'machines': {
       const { describeMachines } = await import('./machines.ts');
       return singleChunk(() => describeMachines(scenarios, request));

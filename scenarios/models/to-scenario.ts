@@ -3,15 +3,15 @@
  * A timed run and the model checker use the same nodes. A model's size is the parameter `size`.
  */
 import { ms } from '../../sim-core/base/time.ts';
-import type { Claim, ClaimInfo } from '../../sim-core/checkers/claim.ts';
+import { toClaimInfo, type Claim, type ClaimInfo } from '../../sim-core/checkers/claim.ts';
 import type { Family } from '../../sim-core/lesson/family.ts';
-import type { Expectation, Lesson, Parameter, Variant } from '../../sim-core/lesson/lesson.ts';
+import type { Lesson, Parameter, Variant } from '../../sim-core/lesson/lesson.ts';
 import { MODELS_ID } from '../../sim-core/lesson/model-id.ts';
 import type { MinimalModel, Parameters, Scenario } from '../../sim-core/lesson/scenario.ts';
 import { FAMILY as locks } from '../locks/family.ts';
 import { FAMILY as raft } from '../raft/family.ts';
 import { FAMILY as ring } from '../ring/family.ts';
-import { holds, sometimes } from '../vocabulary.ts';
+import { holds, sometimes, TOO_RARE_FOR_SEEDS } from '../vocabulary.ts';
 import { MAX_SIZE, type Model, type ModelVariant } from './model.ts';
 
 export function toScenario(model: Model): Scenario {
@@ -72,15 +72,8 @@ function toVariant(variant: ModelVariant, claims: readonly Claim[]): Variant {
   return { ...common, kind: 'buggy', ends: 'violated', expect };
 }
 
-const TOO_RARE_FOR_SEEDS: Expectation = { is: 'sometimes', isOptional: true };
-
 function toSizeParameter({ of, usual }: NonNullable<Model['size']>): Parameter {
   return { name: 'size', title: `Number of ${of}`, unit: '', least: 1, most: MAX_SIZE, usual };
-}
-
-function toClaimInfo({ name, kind, sentence, source, conflict, historyModel }: Claim): ClaimInfo {
-  const optional = { ...(conflict && { conflict }), ...(historyModel && { historyModel }) };
-  return { name, kind, sentence, source, ...optional };
 }
 
 /** A model borrows the display names of the family that its id names, or whose claims it has. */

@@ -30,6 +30,7 @@ const MODEL = [
   'sim-core/protocols/shown-data.ts',
   'scenarios/cards.ts',
   'scenarios/models/model-cards.ts?data',
+  'scenarios/live/live-cards.ts?data',
   'd3-array',
 ];
 

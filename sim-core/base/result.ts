@@ -20,6 +20,7 @@ export const ERROR_CODES = [
   'no-violation',
   'other-violation',
   'not-shrinkable',
+  'live-limit',
 ] as const;
 
 export type ErrorCode = (typeof ERROR_CODES)[number];

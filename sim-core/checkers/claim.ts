@@ -50,6 +50,8 @@ export interface Claim {
   readonly predicate?: Predicate;
   /** True if the claim sets its own time to recover, so that a longer run cannot excuse it. */
   readonly allowsRecovery?: boolean;
+  /** True if a live run may report a violation at once. By default `memory` decides. */
+  readonly isFinal?: boolean;
 }
 
 export interface HistoryModel {
@@ -60,7 +62,10 @@ export interface HistoryModel {
 }
 
 /** A claim without its monitor, as a catalogue lists it. @public */
-export type ClaimInfo = Omit<Claim, 'monitor' | 'memory' | 'predicate' | 'allowsRecovery'>;
+export type ClaimInfo = Omit<
+  Claim,
+  'monitor' | 'memory' | 'predicate' | 'allowsRecovery' | 'isFinal'
+>;
 
 /**
  * Outcomes of a conflict. *refused*: an error reported the conflict. *noticed*: some client could
@@ -89,7 +94,7 @@ export interface Monitor extends RecorderNeeds {
   see(event: TraceEvent): void;
   /** For a claim about states. Called when this event may have changed the system. */
   seeSystem?(event: number, system: SystemView): void;
-  /** Called once, at the end of the run. */
+  /** Called at the end of the run, and at any time in a live run. It must change nothing. */
   verdict(run: RunEnd): Judgement;
   /**
    * Returns everything that can still affect the outcome, without event indexes. Two monitors with
@@ -110,7 +115,13 @@ export interface RunEnd {
 }
 
 /** docs/api.md explains each code. */
-export const VERDICT_CODES = ['handler-error', 'claim-error', 'still-busy', 'ended-early'] as const;
+export const VERDICT_CODES = [
+  'handler-error',
+  'claim-error',
+  'still-busy',
+  'ended-early',
+  'pending',
+] as const;
 
 export interface VerdictDetails {
   /** Present if the outcome has a cause other than the property itself. */
@@ -147,6 +158,18 @@ export interface Lasso {
   readonly title: string;
   /** "steps 7 to 18 repeat forever" */
   readonly label: string;
+}
+
+export function toClaimInfo({
+  name,
+  kind,
+  sentence,
+  source,
+  conflict,
+  historyModel,
+}: Claim): ClaimInfo {
+  const optional = { ...(conflict && { conflict }), ...(historyModel && { historyModel }) };
+  return { name, kind, sentence, source, ...optional };
 }
 
 /** False if the claim holds only because its premise was never met. */

@@ -46,6 +46,7 @@ export const EVENT_KINDS = [
   'blocked', // a thread waits for a specific input or for room on a link; see `data`
   'unblocked',
   'bound', // the run reached a bound; `why` names it
+  'command', // a user gives a node a command; see `data`
 ] as const;
 
 export type EventKind = (typeof EVENT_KINDS)[number];

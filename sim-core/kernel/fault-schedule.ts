@@ -3,16 +3,18 @@
  * interventions. Each is added to the event queue at a fixed time or when an event triggers it.
  * `inject-fault.ts` applies the faults.
  */
+import { assert } from '../base/assert.ts';
 import { isDrawHit } from '../base/integers.ts';
 import { canonical, type LooseJson } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import { later, START, type Instant, type Micros } from '../base/time.ts';
-import { THAT_NODE, THAT_PEER, type Fault } from '../network/faults.ts';
+import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../network/faults.ts';
+import { isFlightEdit } from '../network/interventions.ts';
 import type { Rule } from '../network/rules.ts';
 import type { EventKind, TraceEvent } from './event.ts';
 import type { QueueEntry } from './event-queue.ts';
 import type { PendingAction, TimedIntervention } from './perform.ts';
-import type { Intervention } from './interventions.ts';
+import type { Intervention, TimedAction } from './interventions.ts';
 import { ACTION_CLASS } from './scheduler.ts';
 import { isNextMatch, countRequiredMatches, listPatternKinds } from './pattern.ts';
 import { needsPayloadText, uniteEventKinds, type Recorder } from './recorder.ts';
@@ -21,11 +23,11 @@ import type { World, WorldSpec } from './world.ts';
 
 /** The faults and interventions of a run, with their progress. */
 export interface FaultSchedule {
-  readonly timed: readonly (TimedFault & Origin)[];
+  readonly timed: (TimedFault & Origin)[];
   readonly triggers: readonly Trigger[];
   readonly boundaries: readonly PendingCrash[];
   readonly collisions: readonly Extract<Intervention, { readonly do: 'collide' }>[];
-  readonly timedInterventions: readonly TimedIntervention['intervention'][];
+  readonly timedInterventions: TimedEdit[];
   /** Triggers that fired in the current step. Their faults are scheduled when it ends. */
   readonly due: { readonly trigger: Trigger; readonly event: TraceEvent }[];
   /** Interventions that took effect. */
@@ -35,6 +37,8 @@ export interface FaultSchedule {
   /** Wraps a recorder so that the triggers also see the events that they need. */
   wrapRecorder(recorder: Recorder | null): Recorder | null;
 }
+
+type TimedEdit = TimedIntervention['intervention'];
 
 interface Origin {
   readonly by: Intervention | null;
@@ -83,9 +87,7 @@ export function newFaultSchedule(spec: WorldSpec, drawn: readonly ScriptedFault[
       'crashAfter' in script ? [{ script, by, seen: 0 }] : [],
     ),
     collisions: spec.interventions.flatMap((one) => (one.do === 'collide' ? [one] : [])),
-    timedInterventions: spec.interventions.flatMap((one) =>
-      one.do === 'hurry' || one.do === 'deliver' ? [one] : [],
-    ),
+    timedInterventions: spec.interventions.filter(isTimedEdit),
     due,
     // A swarm always counts as having taken effect.
     acted: new Set(spec.interventions.filter((one) => one.do === 'swarm')),
@@ -95,12 +97,18 @@ export function newFaultSchedule(spec: WorldSpec, drawn: readonly ScriptedFault[
   };
 }
 
+function isTimedEdit(one: Intervention): one is TimedEdit {
+  return one.do === 'hurry' || isFlightEdit(one);
+}
+
 function toScriptedFaults(
   one: Intervention,
 ): { readonly script: ScriptedFault; readonly by: Intervention }[] {
   switch (one.do) {
     case 'fault':
       return [{ script: { at: one.at, fault: one.fault }, by: one }];
+    case 'command':
+      return [{ script: { at: one.at, fault: toCommandFault(one) }, by: one }];
     case 'when':
     case 'crashAfter':
       return [{ script: one, by: one }];
@@ -154,17 +162,28 @@ function withTriggers(
 /** Schedules the timed faults and timed interventions. */
 export function scheduleScript(world: World): void {
   const { timed, timedInterventions } = world.faultSchedule;
-  timed.forEach(({ at, fault, by }, n) => {
-    scheduleFault(world, { fault, by, cause: -1, at: later(START, at), n, name: `fault ${n}` });
-  });
-  timedInterventions.forEach((intervention, n) => {
-    const action: TimedIntervention = {
-      happens: 'intervention',
-      intervention,
-      name: `intervention ${n}`,
-    };
-    enqueue(world, action, { at: later(START, intervention.at), seq: timed.length + n, name: '' });
-  });
+  timed.forEach((fault, n) => scheduleTimedFault(world, fault, n));
+  timedInterventions.forEach((edit, n) => scheduleTimedEdit(world, edit, n));
+}
+
+/** Adds an intervention to a running world, as if it had been the last of its spec. */
+export function addIntervention(world: World, one: TimedAction): void {
+  assert(one.at > world.now, 'an added intervention is later than every event');
+  const { timed, timedInterventions } = world.faultSchedule;
+  if (isTimedEdit(one)) return scheduleTimedEdit(world, one, timedInterventions.push(one) - 1);
+  const fault = { at: one.at, fault: 'fault' in one ? one.fault : toCommandFault(one), by: one };
+  scheduleTimedFault(world, fault, timed.push(fault) - 1);
+}
+
+function scheduleTimedFault(world: World, { at, fault, by }: TimedFault & Origin, n: number): void {
+  scheduleFault(world, { fault, by, cause: -1, at: later(START, at), n, name: `fault ${n}` });
+}
+
+function scheduleTimedEdit(world: World, intervention: TimedEdit, n: number): void {
+  const name = `intervention ${n}`;
+  const seq = world.faultSchedule.timed.length + n;
+  const at = later(START, intervention.at);
+  enqueue(world, { happens: 'intervention', intervention, name }, { at, seq, name: '' });
 }
 
 /** Lists the fields in the same order as other entries, so that the queue sees one object shape. */

@@ -3,8 +3,17 @@
  * woken threads in the order in which they were woken.
  */
 import type { NodeId } from '../base/names.ts';
+import type { CommandInput } from './command-spec.ts';
 import { handlesInput } from './stepper.ts';
-import type { LinkInputType, Mail, NodeState, SuspendedStep, ThreadState, World } from './world.ts';
+import type {
+  LinkInputType,
+  Mail,
+  NodeState,
+  PartState,
+  SuspendedStep,
+  ThreadState,
+  World,
+} from './world.ts';
 
 /** Puts an input into a thread's inbox. */
 export function receive(world: World, thread: ThreadState, mail: Mail): void {
@@ -52,6 +61,11 @@ export function deliverLinkInput(
     if (!handlesInput(part.spec.machine, type)) continue;
     receive(world, part.thread, { part, input: { type, peer }, type, cause, ...NO_REPLY });
   }
+}
+
+/** Delivers a user's command to a part. */
+export function deliverCommand(world: World, part: PartState, input: CommandInput, cause: number) {
+  receive(world, part.thread, { part, input, type: input.type, cause, ...NO_REPLY });
 }
 
 /** Mail fields for an input that expects no reply. */

@@ -6,7 +6,7 @@ import { unreachable } from '../base/assert.ts';
 import { canonical, type LooseJson } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import { later, type Micros } from '../base/time.ts';
-import { isUncloggedBy, type Fault, type FaultOfType } from '../network/faults.ts';
+import { isUncloggedBy, type Command, type Fault, type FaultOfType } from '../network/faults.ts';
 import type { LinkFilter, Rule } from '../network/rules.ts';
 import type { Partition } from '../network/partitions.ts';
 import { drawPartition } from '../network/random-partition.ts';
@@ -14,12 +14,13 @@ import { drawSwizzle } from '../network/swizzle.ts';
 import { withDrift, stepClock } from './clock.ts';
 import { draft, record, setData, type DraftEvent } from './emit.ts';
 import type { EventKind } from './event.ts';
+import { deliverCommand } from './inbox.ts';
 import type { TimedIntervention } from './perform.ts';
 import { crash, pause, restart, resume } from './lifecycle.ts';
 import { scheduleFault, type PendingCrash } from './fault-schedule.ts';
 import { fireEarly, rescheduleTimers } from './timers.ts';
 import { breakConnection } from './connections.ts';
-import { clogsChanged, deliverNow, healCore, rulesChanged, partitionsHealed } from './transport.ts';
+import { clogsChanged, editFlight, healCore, rulesChanged, partitionsHealed } from './transport.ts';
 import type { NodeState, PartState, World } from './world.ts';
 
 /**
@@ -58,7 +59,7 @@ export function crashIfDue(world: World, part: PartState, effect: string): boole
 export function intervene(world: World, intervention: TimedIntervention['intervention']): void {
   if (world.core !== null) return;
   const found =
-    intervention.do === 'hurry' ? fireEarly(world, intervention) : deliverNow(world, intervention);
+    intervention.do === 'hurry' ? fireEarly(world, intervention) : editFlight(world, intervention);
   if (found) world.faultSchedule.acted.add(intervention);
 }
 
@@ -121,9 +122,20 @@ function injectNodeFault(
       node.sync = fault.range;
       emit(world, 'slowSync', { cause, data: { ...fault.range }, node: node.name });
       return true;
+    case 'command':
+      return giveCommand(world, node, fault, cause);
     default:
       return unreachable(fault);
   }
+}
+
+/** A node that is down receives no command. A paused node handles it when it resumes. */
+function giveCommand(world: World, node: NodeState, { name, args }: Command, cause: number) {
+  const part = node.parts.find(({ spec }) => Object.hasOwn(spec.commands ?? {}, name));
+  if (!part || !node.running) return false;
+  const event = emit(world, 'command', { cause, data: { name, args }, node: node.name });
+  deliverCommand(world, part, { type: 'command', name, args }, event);
+  return true;
 }
 
 function findNode(world: World, name: NodeId): NodeState | undefined {

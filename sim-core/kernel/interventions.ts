@@ -3,7 +3,7 @@
  */
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
-import type { Fault } from '../network/faults.ts';
+import type { Command, Fault } from '../network/faults.ts';
 import type { NetworkIntervention } from '../network/interventions.ts';
 import type { Swarm } from '../network/swarm.ts';
 import type { CrashAfter, TriggeredFault } from './script.ts';
@@ -59,8 +59,12 @@ export type Intervention =
   /** Once both timers are armed, moves the later one so that they fire at the same instant. */
   | { readonly do: 'collide'; readonly timers: readonly [TimerName, TimerName] }
   | { readonly do: 'fault'; readonly at: Micros; readonly fault: Fault }
+  | ({ readonly do: 'command'; readonly at: Micros } & Command)
   | ({ readonly do: 'when' } & TriggeredFault)
   | ({ readonly do: 'crashAfter' } & CrashAfter)
   /** Random faults. The kinds are drawn first, then their intensities. */
   | ({ readonly do: 'swarm' } & Swarm)
   | Steps;
+
+/** An intervention that changes nothing before its time, so that a live run can add it. */
+export type TimedAction = Extract<Intervention, { readonly at: Micros }>;

@@ -141,13 +141,22 @@ export interface Transport {
   readonly links: (LinkState | undefined)[];
   readonly connections: (ConnectionState | undefined)[];
   readonly heldToLast: HeldToLast[];
+  /** The messages that a `hold` intervention holds. */
+  readonly heldByUser: Set<Flight>;
   interventions: InterventionIndex | null;
   /** Caches by message type. They never affect the run. */
   readonly summaries: Map<string, PayloadSummary>;
 }
 
 export function newTransport(): Transport {
-  return { links: [], connections: [], heldToLast: [], interventions: null, summaries: new Map() };
+  return {
+    links: [],
+    connections: [],
+    heldToLast: [],
+    heldByUser: new Set(),
+    interventions: null,
+    summaries: new Map(),
+  };
 }
 
 /** Returns the link from one node to another, creating or refreshing it as needed. */

@@ -8,6 +8,7 @@ import type { Range, Ratio } from '../base/integers.ts';
 import type { Json } from '../base/json.ts';
 import { sortedByName, type NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
+import type { CommandSpecs } from './command-spec.ts';
 import type { Answers, Payload } from './effects.ts';
 import { validateMachine } from './validate-machine.ts';
 import { isInputType, listStates, type Input } from './stepper.ts';
@@ -80,6 +81,8 @@ export interface Part {
   readonly ghost?: string;
   /** True if the part may end its own process. An edit may then restart the node at any time. */
   readonly exits?: boolean;
+  /** The commands that the part handles. Each arrives as a `CommandInput`. */
+  readonly commands?: CommandSpecs;
 }
 
 export interface CrashPoints {

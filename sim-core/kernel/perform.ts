@@ -2,7 +2,7 @@
  * Dispatch of due event queue entries. This is the only switch that performs every kind of action.
  */
 import { unreachable } from '../base/assert.ts';
-import { messageKey } from '../network/interventions.ts';
+import { messageKey, type FlightEdit } from '../network/interventions.ts';
 import type { Fault } from '../network/faults.ts';
 import type { Rule } from '../network/rules.ts';
 import { completeSync, type PendingSync } from './disk.ts';
@@ -66,7 +66,7 @@ interface PendingFault {
 /** An intervention on a message or a timer at a fixed time. */
 export interface TimedIntervention {
   readonly happens: 'intervention';
-  readonly intervention: Extract<Intervention, { readonly do: 'deliver' | 'hurry' }>;
+  readonly intervention: FlightEdit | Extract<Intervention, { readonly do: 'hurry' }>;
   readonly name: string;
 }
 

@@ -55,7 +55,7 @@ function finish(world: World, ended: EndReason): RunOutcome {
   if (ended === 'planned') world.now = at(Math.max(world.now, spec.ends ?? 0));
   if (ended === 'quiet' && !spec.order) world.now = at(Math.max(world.now, spec.lasts ?? 0));
   const bound = isBound(ended) ? recordBound(world, ended) : -1;
-  closeOperations(world);
+  if (!spec.isOpen) closeOperations(world);
   const { now, lastEventAt, events, happened, faultSchedule } = world;
   return { ended, bound, at: now, lastEventAt, events, happened, acted: faultSchedule.acted };
 }
@@ -71,8 +71,9 @@ function recordBound(world: World, why: keyof Bounds): number {
   return record(world, event);
 }
 
-function loop(world: World): EndReason {
-  const { order, bounds, ends, afterStep } = world.spec;
+/** Runs up to and including `ends`. A call with a later time continues the run. */
+export function loop(world: World, ends = world.spec.ends): EndReason {
+  const { order, bounds, afterStep } = world.spec;
   const { time } = bounds;
   for (;;) {
     const earliest = world.queue.earliest();

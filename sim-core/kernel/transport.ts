@@ -11,7 +11,7 @@
 import { assert } from '../base/assert.ts';
 import { later, type Micros } from '../base/time.ts';
 import { decideOutcome, messageRngKey, type DeliveryOutcome } from '../network/delivery-outcome.ts';
-import type { NetworkIntervention, MessageName } from '../network/interventions.ts';
+import type { FlightEdit, NetworkIntervention, MessageName } from '../network/interventions.ts';
 import type { AddressedMessage } from './run-effects.ts';
 import {
   clearStall,
@@ -85,6 +85,8 @@ export function postMessage(
 export function arrive(world: World, flight: Flight): void {
   const { link } = flight;
   flight.entry = null;
+  const { heldByUser } = world.transport;
+  if (heldByUser.size > 0 && heldByUser.has(flight)) return;
   refreshLink(world, link);
   const intervention =
     link.mayIntervene && world.core === null ? nextFlightIntervention(world, flight) : null;
@@ -121,23 +123,19 @@ export function arriveWithOutcome(world: World, flight: Flight, outcome: ChosenO
 const PASS: DeliveryOutcome = { type: 'pass' };
 const DUPLICATE: DeliveryOutcome = { type: 'duplicate', why: '' };
 
-/**
- * Delivers a message now for an intervention, ignoring partitions and clogs. On an ordered link,
- * earlier messages are delivered first. Returns false if the message is not in flight.
- */
-export function deliverNow(world: World, name: MessageName): boolean {
-  const [from, to] = [world.byName.get(name.from), world.byName.get(name.to)];
+/** Applies an edit now. Returns false if its message is not in flight, or if nothing changes. */
+export function editFlight(world: World, edit: FlightEdit): boolean {
+  const [from, to] = [world.byName.get(edit.from), world.byName.get(edit.to)];
   const link = from && to ? findLink(world, from, to) : undefined;
-  const flight = link && findFlight(link, name);
+  const flight = link && findFlight(link, edit);
   if (!link || !flight) return false;
   refreshLink(world, link);
-  const before = link.behaviour.ordered ? listInFlight(link) : [flight];
-  for (const one of before) {
-    if (flight.gone) break;
-    if (one.gone) continue;
-    cancelArrival(one);
-    deliverFlight(world, one, PASS, null);
-  }
+  if (edit.do === 'hold') return holdFlight(world, flight);
+  const wasHeld = world.transport.heldByUser.delete(flight);
+  if (edit.do === 'release') return wasHeld && releaseFlight(world, flight);
+  if (edit.do === 'deliver') deliverNow(world, flight);
+  else if (link.behaviour.connected) dropAndReset(world, flight, 'you');
+  else dropFlight(world, flight, 'you');
   return true;
 }
 
@@ -294,6 +292,35 @@ function release(world: World, link: LinkState): void {
 }
 
 // Interventions.
+
+function deliverNow(world: World, flight: Flight): void {
+  const { link } = flight;
+  for (const one of link.behaviour.ordered ? listInFlight(link) : [flight]) {
+    if (flight.gone) break;
+    if (one.gone) continue;
+    cancelArrival(one);
+    deliverFlight(world, one, PASS, null);
+  }
+}
+
+function holdFlight(world: World, flight: Flight): boolean {
+  const { heldByUser } = world.transport;
+  if (heldByUser.has(flight)) return false;
+  heldByUser.add(flight);
+  cancelArrival(flight);
+  recordDelay(world, flight, 'you', null);
+  return true;
+}
+
+/** Records a delay of zero, because the message may have to wait for another reason. */
+function releaseFlight(world: World, flight: Flight): true {
+  const { link } = flight;
+  recordDelay(world, flight, 'you', 0);
+  cancelArrival(flight);
+  flight.due = world.now;
+  if (!link.behaviour.ordered || link.first === flight) scheduleArrival(world, flight, world.now);
+  return true;
+}
 
 function noteIntervention(
   world: World,

@@ -60,6 +60,8 @@ export interface WorldSpec {
    * time.
    */
   readonly lasts?: Micros | undefined;
+  /** True if the run may be continued, so that its end leaves operations open. */
+  readonly isOpen?: boolean | undefined;
   /** Disk sync latency. Defaults to zero. */
   readonly disks?: Range | undefined;
   /** True to break ties between simultaneous actions at random. By default names break them. */

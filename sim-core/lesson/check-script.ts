@@ -10,12 +10,14 @@ import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { formatTime, type Micros } from '../base/time.ts';
+import type { CommandSpecs } from '../kernel/command-spec.ts';
 import type { Intervention, TimerName } from '../kernel/interventions.ts';
 import type { ScriptedFault, TimedFault } from '../kernel/script.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../network/faults.ts';
 import { parseScripted } from '../spec/schema.ts';
 
 import { getDescriptor } from '../trace/faults/descriptors.ts';
+import { findCommandError, listCommands } from './commands.ts';
 import { describeFault, describeIntervention, describeScripted } from './describe-fault.ts';
 
 /** The nodes of a run, with their parts and the timers of each part. */
@@ -24,6 +26,7 @@ export type RunNodes = readonly {
   readonly parts: readonly {
     readonly name: string;
     readonly timers: Readonly<Record<string, unknown>>;
+    readonly commands?: CommandSpecs;
   }[];
 }[];
 
@@ -82,9 +85,11 @@ export function findInvalidEdit(
 ): InvalidEdit | null {
   for (const one of interventions) {
     const problem = findProblem(one, runNodes);
-    if (problem === null) continue;
-    const sentence = `The intervention “${describeIntervention(one)}” names ${problem}`;
-    return { intervention: one, sentence };
+    const sentence =
+      problem === null
+        ? findInvalidCommand(one, runNodes)
+        : `The intervention “${describeIntervention(one)}” names ${problem}`;
+    if (sentence !== null) return { intervention: one, sentence };
   }
   const faults = [...script, ...interventions.filter(isScripted)];
   const conflict = findConflict(faults, interventions, unscripted);
@@ -93,6 +98,16 @@ export function findInvalidEdit(
     return interventions.filter((one) => one.do === 'fault' && one.fault === fault);
   });
   return { intervention, sentence: conflict.sentence };
+}
+
+function findInvalidCommand(one: Intervention, runNodes: RunNodes): string | null {
+  const faults = (one.do === 'steps' ? one.steps : [one]).flatMap((item) =>
+    'fault' in item && item.fault.type === 'command' ? [item.fault] : [],
+  );
+  const errors = (one.do === 'command' ? [one] : faults).map((command) =>
+    findCommandError(command, listCommands(runNodes)),
+  );
+  return errors.find((error) => error !== null) ?? null;
 }
 
 type ScriptedIntervention = Extract<Intervention, { readonly do: 'fault' | 'when' | 'crashAfter' }>;
@@ -107,6 +122,8 @@ function findProblem(one: Intervention, runNodes: RunNodes): string | null {
     case 'when':
     case 'crashAfter':
       return findUnknownNode(getScriptedNodes(one), runNodes) ?? findPartProblem(one, runNodes);
+    case 'command':
+      return findUnknownNode([one.node], runNodes);
     case 'hurry':
       return findTimerProblem(one, runNodes);
     case 'collide':

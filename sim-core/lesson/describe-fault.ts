@@ -7,7 +7,7 @@ import { count } from '../base/format.ts';
 import { formatTime, type Micros } from '../base/time.ts';
 import type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
-import type { Fault } from '../network/faults.ts';
+import { toCommandFault, type Fault } from '../network/faults.ts';
 import { describeMessage } from '../network/interventions.ts';
 import { getDescriptor } from '../trace/faults/descriptors.ts';
 import { describeNode, describeUnsynced, joinNodes } from '../trace/faults/phrases.ts';
@@ -30,7 +30,13 @@ export function describeIntervention(one: Intervention, words?: DisplayNames): s
     case 'delay':
       return `delay ${describeMessage(one)} by ${formatTime(one.by)}`;
     case 'deliver':
-      return `deliver ${describeMessage(one)} at ${formatTime(one.at)}`;
+    case 'hold':
+    case 'release':
+      return `${one.do} ${describeMessage(one)} at ${formatTime(one.at)}`;
+    case 'dropAt':
+      return `drop ${describeMessage(one)} at ${formatTime(one.at)}`;
+    case 'command':
+      return describeScripted({ at: one.at, fault: toCommandFault(one) });
     case 'last':
       return `deliver ${describeMessage(one)} last`;
     case 'loseReplies':
@@ -85,7 +91,8 @@ export function capitalise(words: string): string {
   return FIRST_WORDS.test(words) ? words.charAt(0).toUpperCase() + words.slice(1) : words;
 }
 
-const FIRST_WORDS = /^(?:a|all|delay|deliver|drop|duplicate|follow|messages|random|that|the) /;
+const FIRST_WORDS =
+  /^(?:a|all|delay|deliver|drop|duplicate|follow|hold|messages|random|release|that|the) /;
 
 /** Describes an intervention that matched nothing in a run. */
 export function describeNotApplied(one: Intervention): string {

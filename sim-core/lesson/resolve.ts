@@ -9,7 +9,7 @@ import { ok, err, type Result } from '../base/result.ts';
 import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
 import type { Link, ParsedLink } from '../spec/link.ts';
 import { PROTOCOL_ID } from '../spec/protocol-code.ts';
-import type { RunSpec, Settings, PartialSpec } from '../spec/spec.ts';
+import { pickEnd, type RunSpec, type Settings, type PartialSpec } from '../spec/spec.ts';
 import { validateText } from '../spec/typed-text.ts';
 import { quoted } from '../base/quoted.ts';
 
@@ -68,6 +68,7 @@ export function resolveSpec(spec: PartialSpec, lesson: LessonCard): Result<RunSp
     parameters: parameters.value,
     seed: spec.seed ?? lesson.seed,
     interventions: spec.interventions,
+    ...pickEnd(spec),
   });
 }
 

@@ -15,6 +15,7 @@ import type { Budgets } from './budgets.ts';
 import type { DerivedModel } from './derived-model.ts';
 import type { Family } from './family.ts';
 import type { Lesson } from './lesson.ts';
+import type { LiveOptions } from './live.ts';
 import type { PublishedCounts } from './published.ts';
 import type { Question } from './question.ts';
 import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
@@ -197,4 +198,6 @@ export interface Cluster {
   readonly ties?: boolean;
   /** Display names without which the trace cannot be read. A family's guide includes them. */
   readonly guide?: Guide;
+  /** How the cluster behaves on the live screen. */
+  readonly live?: LiveOptions;
 }

@@ -10,6 +10,13 @@ import type { Micros } from '../base/time.ts';
 import type { LinkFilter, Rule } from './rules.ts';
 import type { RandomPartition, Partition } from './partitions.ts';
 
+/** A user's input to the part of a node that declares it (`Part.commands`). */
+export interface Command {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly args: readonly string[];
+}
+
 export type Fault =
   /** Starts a partition, which lasts until the next heal. */
   | { readonly type: 'partition'; readonly wall: Partition | RandomPartition }
@@ -56,7 +63,9 @@ export type Fault =
    * Liveness mode (TigerBeetle). These nodes are healed, all other faults become permanent, and no
    * more faults are injected. The run must then converge.
    */
-  | { readonly type: 'liveness'; readonly core: readonly NodeId[] };
+  | { readonly type: 'liveness'; readonly core: readonly NodeId[] }
+  /** A command harms nothing. It is listed here so that steps and shrinking can carry it. */
+  | ({ readonly type: 'command' } & Command);
 
 export type FaultOfType<Type> = Extract<Fault, { readonly type: Type }>;
 
@@ -73,6 +82,10 @@ export const THAT_PEER = '$peer';
 /** True if an `unclog` with the second filter removes a clog with the first. */
 export function isUncloggedBy(links: LinkFilter, { from, to }: LinkFilter): boolean {
   return (from === undefined && to === undefined) || (links.from === from && links.to === to);
+}
+
+export function toCommandFault({ node, name, args }: Command): FaultOfType<'command'> {
+  return { type: 'command', node, name, args };
 }
 
 export function partition(...groups: readonly (readonly NodeId[])[]): Fault {

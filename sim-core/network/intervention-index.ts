@@ -1,6 +1,7 @@
 /** Index of the user's interventions on messages, for lookup by message. */
 import type { Micros } from '../base/time.ts';
 import {
+  isFlightEdit,
   messageKey,
   type NetworkIntervention,
   type LoseReplies,
@@ -22,7 +23,7 @@ export interface InterventionIndex {
   readonly onReplies: readonly LoseReplies[];
 }
 
-/** Builds the index. `deliver` interventions are omitted, because they apply at a fixed time. */
+/** Builds the index. A `FlightEdit` is omitted, because it applies at a fixed time. */
 export function indexInterventions(
   interventions: readonly NetworkIntervention[],
 ): InterventionIndex {
@@ -30,7 +31,7 @@ export function indexInterventions(
   const onReplies: LoseReplies[] = [];
   for (const intervention of interventions) {
     if (intervention.do === 'loseReplies') onReplies.push(intervention);
-    else if (intervention.do !== 'deliver') {
+    else if (!isFlightEdit(intervention)) {
       const key = messageKey(intervention);
       onMessages.set(key, [...(onMessages.get(key) ?? []), intervention]);
     }

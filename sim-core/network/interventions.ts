@@ -20,15 +20,29 @@ export type MessageIntervention =
   /** Delays the message by this much. */
   | ({ readonly do: 'delay'; readonly by: Micros } & MessageName)
   | ({ readonly do: 'duplicate' } & MessageName)
-  /**
-   * Delivers the message at this time, ignoring partitions and clogs. On an ordered link, earlier
-   * messages are delivered first.
-   */
-  | ({ readonly do: 'deliver'; readonly at: Micros } & MessageName)
+  | FlightEdit
   /**
    * Holds the message on arrival until all other in-flight messages to its receiver have arrived.
    */
   | ({ readonly do: 'last' } & MessageName);
+
+/** An intervention at a fixed time, on a message that is in flight then. */
+export type FlightEdit =
+  /**
+   * Delivers the message, ignoring partitions and clogs. On an ordered link, earlier messages are
+   * delivered first.
+   */
+  | ({ readonly do: 'deliver'; readonly at: Micros } & MessageName)
+  /** Like `drop`, but does not wait for the message to arrive. */
+  | ({ readonly do: 'dropAt'; readonly at: Micros } & MessageName)
+  /** Holds the message until a `release`. On an ordered link, later messages wait behind it. */
+  | ({ readonly do: 'hold'; readonly at: Micros } & MessageName)
+  /** Lets a held message arrive, unless a partition or an earlier message is in its way. */
+  | ({ readonly do: 'release'; readonly at: Micros } & MessageName);
+
+export function isFlightEdit(one: { readonly do: string }): one is FlightEdit {
+  return one.do === 'deliver' || one.do === 'dropAt' || one.do === 'hold' || one.do === 'release';
+}
 
 /** Drops every reply that would arrive in this interval, at one node or at all nodes. */
 export interface LoseReplies {

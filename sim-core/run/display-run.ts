@@ -134,7 +134,7 @@ export function runForDisplay(
 }
 
 /** Returns the family's guide, with the lesson's own labels. */
-function buildGuide({ family, lesson }: Scenario): Guide {
+export function buildGuide({ family, lesson }: Scenario): Guide {
   const [guide = {}, own] = [family?.guide, lesson.picture?.labels];
   if (!own) return guide;
   const messages = { ...guide.labels?.messages, ...own.messages };

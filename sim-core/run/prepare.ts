@@ -13,7 +13,7 @@ import {
   type Scenario,
 } from '../lesson/scenario.ts';
 import type { PartialSpec } from '../spec/schema.ts';
-import type { RunSpec } from '../spec/spec.ts';
+import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { findStaleEdits, type SkippedEdit } from './stale-edits.ts';
 import { findSteps } from './steps.ts';
 
@@ -51,18 +51,25 @@ export function prepareRun(
   const remaining = spec.value.interventions.filter((one) => {
     return !skipped.some(({ intervention }) => intervention === one);
   });
-  const interventions = checkInterventions(remaining, cluster.nodes, cluster.script, {
-    mayStop: cluster.mayStop ?? [],
-    mayExit: cluster.nodes
-      .filter(({ parts }) => parts.some((one) => one.exits))
-      .map(({ name }) => name),
-  });
+  const interventions = checkEdits(remaining, cluster);
   if (!interventions.ok) return interventions;
   return ok({
     scenario: scenario.value,
     spec: { ...spec.value, interventions: remaining },
     cluster,
     skipped,
+  });
+}
+
+/** Checks that interventions fit a cluster and its script. */
+export function checkEdits(
+  edits: readonly Intervention[],
+  { nodes, script, mayStop = [] }: Cluster,
+): Result<readonly Intervention[]> {
+  const mayExit = nodes.filter(({ parts }) => parts.some((one) => one.exits));
+  return checkInterventions(edits, nodes, script, {
+    mayStop,
+    mayExit: mayExit.map(({ name }) => name),
   });
 }
 

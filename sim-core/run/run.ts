@@ -22,7 +22,8 @@ import { combineRecorders, type Recorder } from '../kernel/recorder.ts';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
 import { isBound, runWorld } from '../kernel/run-world.ts';
 import { BOUNDS } from '../kernel/world.ts';
-import type { Bounds, EndReason, FollowedSteps, RunOutcome, World } from '../kernel/world.ts';
+import type { Bounds, EndReason, FollowedSteps, RunOutcome } from '../kernel/world.ts';
+import type { World, WorldSpec } from '../kernel/world.ts';
 import { getEndMargin, type ClaimRead, type NodeInfo, type TraceData } from '../trace/columns.ts';
 import { recordFingerprint } from '../trace/fingerprint.ts';
 import { nodeInfo, recordTrace } from '../trace/record.ts';
@@ -31,6 +32,7 @@ import { getLivenessModel } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { excuseEarlyEnd } from './early-end.ts';
 import { addLassoVerdicts } from './lasso/judge-lasso.ts';
+import { markPending } from './live/pending.ts';
 import { findSteps, withSteps } from './steps.ts';
 
 export interface RunOptions {
@@ -154,13 +156,53 @@ function isText(setting: Setting): setting is Setting<string> {
   return typeof setting[1] === 'string';
 }
 
-export function runCluster(cluster: Cluster, spec: RunSpec, options: RunOptions = {}): RunResult {
+export function runCluster(built: Cluster, spec: RunSpec, options: RunOptions = {}): RunResult {
+  const cluster = applyEnd(built, spec);
   const result = simulate(cluster, spec, options);
   // A link with code keeps its verdicts, which have the code `still-busy` in this case.
   if (result.ended !== 'planned' || spec.code !== undefined || options.rng) return result;
+  if (spec.open) return result;
   const again = { skipFingerprint: true, ...(options.stepper && { stepper: options.stepper }) };
   const judge = (other: Cluster, edited: RunSpec) => simulate(other, edited, again).verdicts;
   return { ...result, verdicts: excuseEarlyEnd(result, cluster, judge) };
+}
+
+/** A timed run reaches the spec's end even if it is idle. */
+function applyEnd(cluster: Cluster, spec: RunSpec): Cluster {
+  const { ends } = spec;
+  if (ends === undefined) return cluster;
+  return findSteps(spec) ? { ...cluster, ends } : { ...cluster, ends, lasts: ends };
+}
+
+/** Every run's world and bounds have the same fields, so that the kernel sees one object shape. */
+export function createWorldSpec(
+  cluster: Cluster,
+  spec: RunSpec,
+  options: RunOptions,
+  recorders: readonly Recorder[],
+): WorldSpec {
+  const { time, events, bytes, instances, repeats } = { ...BOUNDS, ...cluster.bounds };
+  const { nodes, disks } = applySeed(cluster, spec);
+  return {
+    nodes,
+    network: cluster.network,
+    script: cluster.script,
+    drawFaults: cluster.drawFaults,
+    interventions: spec.interventions,
+    order: options.order,
+    bounds: { time, events, bytes, instances, repeats },
+    ends: cluster.ends,
+    lasts: cluster.lasts,
+    isOpen: spec.open,
+    disks,
+    ties: cluster.ties,
+    fuzzySteps: options.fuzzySteps,
+    choices: options.rng ?? keyedRng(spec.seed),
+    stepper: options.stepper ?? standardStepper(),
+    recorder: combineRecorders(recorders),
+    skipPayloadText: options.skipPayloadText,
+    afterStep: options.afterStep,
+  };
 }
 
 function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResult {
@@ -174,37 +216,14 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
   if (fingerprint) watchers.unshift(fingerprint);
   if (tracer) watchers.push(tracer);
   if (options.recorder) watchers.push(options.recorder);
-  // Every run's spec and bounds have the same fields, so that the kernel sees one object shape.
-  const { time, events, bytes, instances, repeats } = { ...BOUNDS, ...cluster.bounds };
-  const bounds = { time, events, bytes, instances, repeats };
-  const { nodes, disks } = applySeed(cluster, spec);
-  const outcome = runWorld({
-    nodes,
-    network: cluster.network,
-    script: cluster.script,
-    drawFaults: cluster.drawFaults,
-    interventions: spec.interventions,
-    order: options.order,
-    bounds,
-    ends: cluster.ends,
-    lasts: cluster.lasts,
-    disks,
-    ties: cluster.ties,
-    fuzzySteps: options.fuzzySteps,
-    choices: options.rng ?? keyedRng(spec.seed),
-    stepper: options.stepper ?? standardStepper(),
-    recorder: combineRecorders(watchers),
-    skipPayloadText: options.skipPayloadText,
-    afterStep: options.afterStep,
-  });
+  const world = createWorldSpec(cluster, spec, options, watchers);
+  const [outcome, { bounds }] = [runWorld(world), world];
   const exceeded = getExceededBound(outcome);
   const ended = getEndReason(outcome, cluster);
-  const cut = exceeded !== null || ended === 'steps';
-  const initial = monitors.verdicts({
-    events: outcome.events,
-    cut,
-    lastEventAt: outcome.lastEventAt,
-  });
+  const cut = exceeded !== null || ended === 'steps' || spec.open === true;
+  const { events, lastEventAt } = outcome;
+  const judged = monitors.verdicts({ events, cut, lastEventAt });
+  const initial = spec.open ? markPending(judged, cluster.claims) : judged;
   const confirmed =
     ended === 'steps' && !options.skipFingerprint
       ? confirmViolations(initial, cluster, spec, outcome)

@@ -5,7 +5,13 @@
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import type { Intervention } from '../kernel/interventions.ts';
-import { EXPLORE_SECTIONS, getMaxLinkLength, isReserved, STORY_FIELDS } from './link.ts';
+import {
+  EXPLORE_SECTIONS,
+  getMaxLinkLength,
+  isReserved,
+  RUN_FIELDS,
+  STORY_FIELDS,
+} from './link.ts';
 import type { Link, LinkView, ParsedLink } from './link.ts';
 import { unpackInterventions } from './pack-interventions.ts';
 import { PROTOCOL_ID } from './protocol-code.ts';
@@ -85,6 +91,8 @@ function buildLink(scenario: string, fields: Fields, schemas: Schemas): Result<P
     ...optionalField('seed', asNumber(fields.get('seed'))),
     parameters: parameters.value,
     interventions: interventions.value,
+    ...optionalField('ends', asNumber(fields.get(RUN_FIELDS.ends))),
+    ...optionalField('open', asFlag(fields.get(RUN_FIELDS.open))),
   });
   if (!spec.ok) return spec;
   const view = parseViewFields(fields, schemas);
@@ -146,6 +154,7 @@ function parseViewFields(fields: Fields, schemas: Schemas): Result<LinkView> {
       optionalField('shownVariant', fields.get(STORY_FIELDS.shownVariant)),
       optionalField('shownSeed', asNumber(fields.get(STORY_FIELDS.shownSeed))),
       optionalField('slide', fields.get(STORY_FIELDS.slide)),
+      optionalField('screen', fields.get(RUN_FIELDS.screen)),
       optionalField('fixes', fixes.value),
       optionalField('against', against.value),
     ),

@@ -11,6 +11,7 @@ import {
   rangeChecks,
   listOf,
   micros,
+  name,
   node,
   nodes,
   oneOf,
@@ -21,6 +22,7 @@ import {
   integer,
 } from './field-schemas.ts';
 
+const MAX_ARGUMENTS = 8;
 const MAX_RULES = 32;
 const MAX_GROUPS = 16;
 const MAX_MESSAGES = 1_000_000;
@@ -191,6 +193,12 @@ export const unsynced = oneOf('The “unsynced” of a crash', ['lost', 'torn'])
 const onNode = <const Type extends Fault['type']>(type: Type, what: string) =>
   record(`A ${what}`, { type: z.literal(type), node: node(`The node of a ${what}`) });
 
+export const commandFields = {
+  node: node('The node of a command'),
+  name: name('The name of a command'),
+  args: listOf('The arguments of a command', name('An argument of a command'), MAX_ARGUMENTS),
+};
+
 const FAULTS = {
   partition: record('A partition fault', { type: z.literal('partition'), wall: partition }),
   heal: record('A heal', { type: z.literal('heal') }),
@@ -244,6 +252,7 @@ const FAULTS = {
     type: z.literal('liveness'),
     core: nodes('The core of a liveness fault'),
   }),
+  command: record('A command', { type: z.literal('command'), ...commandFields }),
 } satisfies { readonly [Type in Fault['type']]: z.ZodMiniType<FaultOfType<Type>> };
 
 type FaultSchema = (typeof FAULTS)[Fault['type']];

@@ -10,6 +10,7 @@ import type { EffectBoundary } from '../kernel/script.ts';
 import { EVENT_KINDS } from '../kernel/event.ts';
 import type { Intervention, Step } from '../kernel/interventions.ts';
 import type { Pattern } from '../kernel/pattern.ts';
+import type { FlightEdit } from '../network/interventions.ts';
 import { SWARM_KINDS } from '../network/swarm.ts';
 import {
   MAX_MICROS,
@@ -26,11 +27,10 @@ import {
   unknownKind,
   integer,
 } from './field-schemas.ts';
-import { fault, unsynced } from './fault-schema.ts';
-import { MAX_INTERVENTIONS_LENGTH } from './pack-interventions.ts';
+import { commandFields, fault, unsynced } from './fault-schema.ts';
+import { MAX_INTERVENTIONS, MAX_INTERVENTIONS_LENGTH } from './pack-interventions.ts';
 
 const MAX_COPIES = 1000;
-const MAX_INTERVENTIONS = 100;
 export const MAX_STEPS = 1000;
 /** Maximum length of a step's `take`, which can hold a node, a part, a timer and its key. */
 const MAX_STEP_LENGTH = 300;
@@ -189,7 +189,19 @@ const INTERVENTION_KINDS = [
   'crashAfter',
   'swarm',
   'steps',
+  'command',
+  'dropAt',
+  'hold',
+  'release',
 ];
+
+function flightEdit<const Kind extends FlightEdit['do']>(kind: Kind, what: string) {
+  return record(`A ${what}`, {
+    do: z.literal(kind),
+    at: micros(`The time of a ${what}`),
+    ...message,
+  });
+}
 
 const intervention = z.discriminatedUnion(
   'do',
@@ -201,11 +213,10 @@ const intervention = z.discriminatedUnion(
       ...message,
     }),
     record('A duplication', { do: z.literal('duplicate'), ...message }),
-    record('A delivery', {
-      do: z.literal('deliver'),
-      at: micros('The time of a delivery'),
-      ...message,
-    }),
+    flightEdit('deliver', 'delivery'),
+    flightEdit('dropAt', 'timed drop'),
+    flightEdit('hold', 'hold'),
+    flightEdit('release', 'release'),
     record('A “last” intervention', { do: z.literal('last'), ...message }),
     record('A reply loss', {
       do: z.literal('loseReplies'),
@@ -229,6 +240,11 @@ const intervention = z.discriminatedUnion(
       }),
     }),
     record('A fault', { do: z.literal('fault'), ...timed }),
+    record('A command', {
+      do: z.literal('command'),
+      at: micros('The time of a command'),
+      ...commandFields,
+    }),
     record('A triggered fault', { do: z.literal('when'), ...triggered }),
     record('A crash after an effect', { do: z.literal('crashAfter'), ...crashAfter }),
     record('A swarm', {

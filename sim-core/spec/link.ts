@@ -88,7 +88,12 @@ export interface LinkView {
   readonly slide?: string;
   /** If the link's run is presented as a fix: the run that it fixes. */
   readonly fixes?: OriginalRun;
+  /** Overrides the choice between the live screen and the lab (`lesson/live.ts`). */
+  readonly screen?: 'live' | 'lab';
 }
+
+/** Like `STORY_FIELDS`, these names have a dot so that no parameter can have them. */
+export const RUN_FIELDS = { ends: 'run.until', open: 'run.open', screen: 'run.screen' } as const;
 
 /** The run that a presented fix follows. It has the fix's scenario and parameters. */
 interface OriginalRun {
@@ -160,7 +165,15 @@ export function startsWithQuestion({ spec, view, fingerprint, format }: ParsedLi
   if (view.stage !== undefined) return true;
   if (view.ask !== undefined) return view.ask;
   const { variant, seed, parameters, interventions } = spec;
-  const fields = [variant, seed, fingerprint, format, ...Object.values(parameters)];
+  const fields = [
+    variant,
+    seed,
+    spec.ends,
+    spec.open,
+    fingerprint,
+    format,
+    ...Object.values(parameters),
+  ];
   const isSpecific =
     spec.code !== undefined || fields.some((one) => one !== undefined) || interventions.length > 0;
   return !isSpecific && Object.keys(view).length === 0;
@@ -224,6 +237,9 @@ export const RESERVED = [
   STORY_FIELDS.fixesVariant,
   STORY_FIELDS.fixesSeed,
   STORY_FIELDS.fixesInterventions,
+  RUN_FIELDS.ends,
+  RUN_FIELDS.open,
+  RUN_FIELDS.screen,
 ] as const;
 
 /** Returns the URL fragment, including the `#`. */
@@ -239,6 +255,8 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
     ...Object.entries(spec.parameters)
       .sort(([a], [b]) => compareNames(a, b))
       .map(([name, value]) => writeParameter(name, value)),
+    writeField(RUN_FIELDS.ends, spec.ends),
+    writeField(RUN_FIELDS.open, spec.open),
     ...writeView(view),
     writeField('fp', fingerprint),
     writeField('v', format),
@@ -267,6 +285,7 @@ function writeParameter(name: string, value: number | string): string {
 
 function writeView(view: LinkView): string[] {
   return [
+    writeField(RUN_FIELDS.screen, view.screen),
     writeField('at', view.at),
     writeField('time', view.time),
     writeField('selected', view.selected),

@@ -15,6 +15,8 @@ import type { Intervention } from '../kernel/interventions.ts';
 import { quoted } from '../base/quoted.ts';
 import { deflate, inflate } from './deflate.ts';
 
+export const MAX_INTERVENTIONS = 500;
+
 /** Maximum total length of all interventions, in characters of canonical JSON. */
 export const MAX_INTERVENTIONS_LENGTH = 65_536;
 
@@ -56,6 +58,9 @@ function describeUnknownFormat(format: string): string {
 const LAST_FIELD: ReadonlyMap<unknown, string> = new Map([
   ['delay', 'by'],
   ['deliver', 'at'],
+  ['dropAt', 'at'],
+  ['hold', 'at'],
+  ['release', 'at'],
 ]);
 
 function toRow(one: Intervention): Json {
@@ -67,6 +72,9 @@ function toRow(one: Intervention): Json {
     case 'delay':
       return [one.do, one.from, one.to, one.type, one.n, one.copy, one.by];
     case 'deliver':
+    case 'dropAt':
+    case 'hold':
+    case 'release':
       return [one.do, one.from, one.to, one.type, one.n, one.copy, one.at];
     default:
       // Every intervention is plain data.

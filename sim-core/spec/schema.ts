@@ -8,10 +8,10 @@ import { quoted } from '../base/quoted.ts';
 import type { Result } from '../base/result.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
-import { parseWith, sequenceNumber, micros, text, integer, word } from './field-schemas.ts';
+import { parseWith, sequenceNumber, micros, oneOf, text, integer, word } from './field-schemas.ts';
 import { interventions, scripted } from './intervention-schema.ts';
 import { DAMAGED_CODE, PACKED_CODE } from './protocol-code.ts';
-import { PARAMETER, type Settings, type PartialSpec } from './spec.ts';
+import { MAX_END, PARAMETER, type Settings, type PartialSpec } from './spec.ts';
 import { validateText } from './typed-text.ts';
 import { decodeLink } from './decode-link.ts';
 import type { LinkView, ParsedLink } from './link.ts';
@@ -52,11 +52,13 @@ export const specSchema = z.strictObject(
     parameters: z._default(parameters, {}),
     seed: z.exactOptional(integer('The seed', 0, MAX_SEED)),
     interventions: z._default(interventions, []),
+    ends: z.exactOptional(integer('The end of the run, in microseconds,', 0, MAX_END)),
+    open: z.exactOptional(z.literal(true, { error: '“open” should be true or omitted.' })),
   },
   {
     error:
       'A run spec should be an object with only the fields scenario, variant, parameters, ' +
-      'seed and interventions.',
+      'seed, interventions, ends and open.',
   },
 );
 
@@ -131,12 +133,13 @@ export const viewSchema = z.strictObject(
     slide: z.exactOptional(word('The slide')),
     fixes: z.exactOptional(fixes),
     against: z.exactOptional(against),
+    screen: z.exactOptional(oneOf('The screen', ['live', 'lab'])),
   },
   {
     error:
       'A view should be an object with only the fields at, time, selected, from, until, tab, ' +
       'cone, all, claim, speed, embed, theme, axis, lanes, show, find, order, ask, present, ' +
-      'challenge, stage, step, shownVariant, shownSeed, slide, fixes and against.',
+      'challenge, stage, step, shownVariant, shownSeed, slide, fixes, against and screen.',
   },
 );
 

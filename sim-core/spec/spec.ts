@@ -2,6 +2,7 @@
  * The run spec, which is the entire input of a run: scenario, variant, parameters, seed and
  * interventions.
  */
+import type { Micros } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 
 export interface RunSpec {
@@ -14,6 +15,10 @@ export interface RunSpec {
   /** From 0 to 2^32 - 1. */
   readonly seed: number;
   readonly interventions: readonly Intervention[];
+  /** The run lasts exactly until this time, whenever its lesson would end it. */
+  readonly ends?: Micros;
+  /** The run is still going on. Its operations stay open, and unfinished work is pending. */
+  readonly open?: true;
 }
 
 /** A run spec as written. An omitted variant or seed defaults to the lesson's. */
@@ -21,6 +26,14 @@ export type PartialSpec = Omit<RunSpec, 'variant' | 'seed'> & {
   readonly variant?: string;
   readonly seed?: number;
 };
+
+/** The latest `ends` of a spec: one hour, which is also the kernel's bound. */
+export const MAX_END: Micros = 3_600_000_000;
+
+/** Returns the fields that say how a run ends, for code that copies a spec field by field. */
+export function pickEnd({ ends, open }: Pick<RunSpec, 'ends' | 'open'>) {
+  return { ...(ends !== undefined && { ends }), ...(open && { open }) };
+}
 
 /** Syntax of a parameter name, in lessons and links. */
 export const PARAMETER = /^[a-z][a-z0-9-]{0,31}$/;
@@ -31,8 +44,8 @@ export type Settings = { readonly [name: string]: number | string };
 /**
  * Types used in specs and scripts, re-exported for code that does not import the kernel or network.
  */
-export type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
-export type { Fault, FaultOfType } from '../network/faults.ts';
+export type { Intervention, Step, Steps, TimedAction, TimerName } from '../kernel/interventions.ts';
+export type { Command, Fault, FaultOfType } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';
 export type { LinkFilter, LinkKind, Rule } from '../network/rules.ts';
 export { separates, type RandomPartition, type Partition } from '../network/partitions.ts';

@@ -7,8 +7,8 @@ import type { Link } from './link.ts';
 export const RUN_FORMAT = 'lightcone-run';
 export const RUN_VERSION = 1;
 
-/** Maximum size in bytes, about ten times that of the longest link. */
-export const MAX_RUN_FILE_SIZE = 100_000;
+/** Maximum size in bytes, which is enough for the most interventions that a link holds. */
+export const MAX_RUN_FILE_SIZE = 400_000;
 
 export const MAX_TITLE_LENGTH = 200;
 

@@ -9,6 +9,9 @@ import type { NarrowArray, TextTable } from './columns.ts';
 
 type TypedArray = Int32Array | Uint32Array | Uint16Array | Uint8Array;
 
+/** The method that gives a column's values: as a copy, or in the column's own buffer. */
+export type ReadColumn = 'finish' | 'view';
+
 export class Column<T extends TypedArray> {
   length = 0;
   private values: T;
@@ -38,6 +41,11 @@ export class Column<T extends TypedArray> {
   /** Returns exactly the pushed values, in a new buffer. */
   finish(): T {
     return this.values.slice(0, this.length) as T;
+  }
+
+  /** Like `finish`, but shares the buffer. Later pushes do not change the result. */
+  view(): T {
+    return this.values.subarray(0, this.length) as T;
   }
 
   private reserve(more: number): void {
@@ -80,6 +88,10 @@ export class NarrowColumn {
     return this.values.slice(0, this.length);
   }
 
+  view(): NarrowArray {
+    return this.values.subarray(0, this.length);
+  }
+
   private widen(value: number): void {
     assert(value <= 0xffffffff, 'a column holds numbers below 2^32');
     this.greatest = value > 0xffff ? 0xffffffff : 0xffff;
@@ -111,6 +123,7 @@ export class Texts {
   private readonly known = new Map<string, number>();
 
   constructor() {
+    this.starts.push(0);
     this.number('');
   }
 
@@ -119,8 +132,8 @@ export class Texts {
     if (known !== undefined) return known;
     const number = this.known.size;
     this.known.set(text, number);
-    this.starts.push(this.bytes.length);
     this.appendUtf8(text);
+    this.starts.push(this.bytes.length);
     return number;
   }
 
@@ -134,7 +147,6 @@ export class Texts {
   }
 
   finish(): TextTable {
-    this.starts.push(this.bytes.length);
     return { bytes: this.bytes.finish(), starts: this.starts.finish() };
   }
 }

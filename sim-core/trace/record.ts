@@ -10,7 +10,15 @@ import type { Recorder } from '../kernel/recorder.ts';
 import type { NodeInfo, TraceData } from './columns.ts';
 import { Details } from './details.ts';
 import type { HashCheckpoint } from './fingerprint.ts';
-import { bytes, Names, NarrowColumn, signedWords, Texts, words } from './growable.ts';
+import {
+  bytes,
+  Names,
+  NarrowColumn,
+  signedWords,
+  Texts,
+  words,
+  type ReadColumn,
+} from './growable.ts';
 import { formatLocation } from './locations.ts';
 import { StateChanges } from './state-changes.ts';
 import { Values } from './values.ts';
@@ -27,8 +35,11 @@ export function nodeInfo({ name, group, parts }: NodeSpec): NodeInfo {
 }
 
 export interface TraceRecorder extends Recorder {
-  /** Returns the trace. Call this after the run ends. */
-  finish(ends: Instant, marks: readonly HashCheckpoint[]): TraceData;
+  /**
+   * Returns the trace so far. Call this between two entries of the event queue.
+   * @param read `view` does not copy the rows of events and states, so they cannot be transferred
+   */
+  finish(ends: Instant, marks: readonly HashCheckpoint[], read?: ReadColumn): TraceData;
 }
 
 export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
@@ -61,23 +72,23 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
     settled(step, node) {
       states.settled(step, node);
     },
-    finish(ends, marks) {
+    finish(ends, marks, read = 'finish') {
       return {
         nodes,
-        places: places.list,
-        types: types.list,
+        places: [...places.list],
+        types: [...types.list],
         length: at.length,
         ends,
-        at: at.finish(),
-        kind: kind.finish(),
-        place: place.finish(),
-        peer: peer.finish(),
-        type: type.finish(),
-        n: n.finish(),
-        cause: cause.finish(),
-        detail: detail.finish(),
+        at: at[read](),
+        kind: kind[read](),
+        place: place[read](),
+        peer: peer[read](),
+        type: type[read](),
+        n: n[read](),
+        cause: cause[read](),
+        detail: detail[read](),
         details: details.finish(),
-        states: states.finish(),
+        states: states.finish(read),
         values: values.finish(),
         texts: texts.finish(),
         marks: Uint32Array.from(marks.flatMap(splitCheckpoint)),

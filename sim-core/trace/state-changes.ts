@@ -4,7 +4,7 @@ import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { NodeReading, PartReading } from '../kernel/recorder.ts';
 import { FIELD_SEPARATOR, type NodeInfo, type StateTable } from './columns.ts';
-import { NarrowColumn, words } from './growable.ts';
+import { NarrowColumn, words, type ReadColumn } from './growable.ts';
 import type { Values } from './values.ts';
 
 /** A field of a node. */
@@ -71,13 +71,13 @@ export class StateChanges {
     this.set(node.timers, timers.toSorted());
   }
 
-  finish(): StateTable {
+  finish(read: ReadColumn = 'finish'): StateTable {
     return {
-      fields: this.fields,
+      fields: [...this.fields],
       node: Uint16Array.from(this.lanes),
-      step: this.step.finish(),
-      slot: this.slot.finish(),
-      value: this.value.finish(),
+      step: this.step[read](),
+      slot: this.slot[read](),
+      value: this.value[read](),
     };
   }
 

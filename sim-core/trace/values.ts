@@ -55,7 +55,9 @@ export class Values {
   /** Keys and values of each object with many fields. */
   private readonly spreads = new WeakMap<object, Spread>();
 
-  constructor(private readonly texts: Texts) {}
+  constructor(private readonly texts: Texts) {
+    this.starts.push(0);
+  }
 
   /**
    * Returns a value's reference. The previous value is a hint that lets unchanged chunks be reused.
@@ -70,7 +72,6 @@ export class Values {
   }
 
   finish(): ValueTable {
-    this.starts.push(this.refs.length);
     return { refs: this.refs.finish(), starts: this.starts.finish() };
   }
 
@@ -133,17 +134,17 @@ export class Values {
       if (known === undefined) break;
       if (this.isRow(known, kind, refs)) return known;
     }
-    const ref = 4 * this.starts.length + kind;
+    const ref = 4 * (this.starts.length - 1) + kind;
     this.rows.set(key, ref);
-    this.starts.push(this.refs.length);
     this.refs.append(refs);
+    this.starts.push(this.refs.length);
     return ref;
   }
 
   private isRow(ref: number, kind: number, refs: readonly number[]): boolean {
     const row = ref >> 2;
     const from = this.starts.at(row);
-    const until = row + 1 < this.starts.length ? this.starts.at(row + 1) : this.refs.length;
+    const until = this.starts.at(row + 1);
     if ((ref & 3) !== kind || until - from !== refs.length) return false;
     return refs.every((one, i) => this.refs.at(from + i) === one);
   }

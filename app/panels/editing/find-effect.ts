@@ -43,7 +43,13 @@ function createMatcher(intervention: Intervention): EventMatcher {
     case 'duplicate':
       return matchMessage({ ...intervention, copy: -1 }, ['duplicate']);
     case 'deliver':
+    case 'dropAt':
       return matchMessage(intervention, ['deliver', 'lose'], ({ at }) => at === intervention.at);
+    case 'hold':
+    case 'release':
+      return matchMessage(intervention, ['delay'], ({ at }) => at === intervention.at);
+    case 'command':
+      return { kinds: ['command'], is: ({ at }) => at === intervention.at };
     case 'loseReplies':
       return {
         kinds: ['lose'],

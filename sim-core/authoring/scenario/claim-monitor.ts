@@ -55,16 +55,18 @@ export class ClaimMonitor implements Monitor {
     const { claim, system } = this;
     const name = `“${claim.title}”`;
     if (claim.kind === 'atEnd' && system !== null) {
+      this.explained = null;
       this.evaluate(events - 1, { system, history: this.history?.data ?? null });
-      if (this.judgement && cut) return unknown('The run stopped too early to decide.');
-      if (!this.judgement) return holds(`${name} is true when the run ends.`, 1);
+      const judgement = this.takeJudgement();
+      if (judgement && cut) return unknown('The run stopped too early to decide.');
+      if (!judgement) return holds(`${name} is true when the run ends.`, 1);
       const { duration } = claim.build.declaration;
-      if (system.getTime() !== duration) return this.judgement;
+      if (system.getTime() !== duration) return judgement;
       const busy = `The run was cut off after ${duration / 1000} ms, which sim.duration sets.`;
       return {
         code: 'still-busy',
-        ...this.judgement,
-        sentence: `${this.judgement.sentence} ${busy}`,
+        ...judgement,
+        sentence: `${judgement.sentence} ${busy}`,
       };
     }
     if (claim.kind === 'possible')
@@ -84,6 +86,13 @@ export class ClaimMonitor implements Monitor {
       // The diagram has marks of its own for a crash and for a traitor.
       return field.startsWith('$') ? [] : { claim, node, part, field, name: field };
     });
+  }
+
+  /** Returns the judgement and forgets it, because a live run goes on after a verdict. */
+  private takeJudgement(): Judgement | null {
+    const { judgement } = this;
+    this.judgement = null;
+    return judgement;
   }
 
   private countPremises(): number {

@@ -13,7 +13,8 @@ import type { TimedFault } from '../../kernel/script.ts';
 import { describeTimer } from '../../lesson/describe-fault.ts';
 import type { FaultKind } from '../../lesson/fault-model.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
-import { describeMessage, type MessageIntervention } from '../../network/interventions.ts';
+import { describeMessage, isFlightEdit, messageKey } from '../../network/interventions.ts';
+import type { FlightEdit, MessageIntervention } from '../../network/interventions.ts';
 import { separates } from '../../network/partitions.ts';
 import { matchesLink, type LinkFilter, type Rule } from '../../network/rules.ts';
 import { drawSwarm } from '../../network/swarm.ts';
@@ -94,6 +95,11 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
   switch (edit.do) {
     case 'fault':
       return endsOwnCrash(edit, spec) ? [] : classifyFault(edit, log);
+    case 'command':
+    case 'release':
+      return [];
+    case 'hold':
+      return [classifyHold(edit, spec)];
     case 'when':
       return classifyTriggered(edit.fault, log);
     case 'crashAfter': {
@@ -146,6 +152,9 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
 
 const MESSAGE_EDITS = {
   drop: ['loss', 'dropped'],
+  dropAt: ['loss', 'dropped'],
+  hold: ['delay', 'held'],
+  release: ['delay', 'released'],
   duplicate: ['duplication', 'duplicated'],
   delay: ['delay', 'delayed'],
   last: ['delay', 'delayed'],
@@ -159,6 +168,14 @@ function classifyMessageEdit(edit: MessageIntervention): Classified {
   const fault = { kinds: [kind], links: [{ from, to }], message, action };
   if (edit.do !== 'delay') return fault;
   return { ...fault, lasts: edit.by, action: `${action} by ${formatTime(edit.by)}` };
+}
+
+function classifyHold(hold: FlightEdit, { interventions }: RunSpec): Classified {
+  const end = interventions
+    .filter(isFlightEdit)
+    .find((one) => one.at > hold.at && messageKey(one) === messageKey(hold));
+  const [fault, lasts] = [classifyMessageEdit(hold), end ? end.at - hold.at : Infinity];
+  return { ...fault, lasts, action: `${fault.action} for ${end ? formatTime(lasts) : 'good'}` };
 }
 
 /** Reads the key that `messageKey` writes. */
@@ -272,6 +289,7 @@ function classifyFault({ at, fault }: TimedFault, log: FaultLog): Classified[] {
     case 'unclog':
     case 'resume':
     case 'liveness':
+    case 'command':
       return [];
     default:
       return unreachable(fault);

@@ -2,7 +2,7 @@
 import { formatList } from '../../base/format.ts';
 import { formatTime } from '../../base/time.ts';
 import type { Intervention, TimerName } from '../../kernel/interventions.ts';
-import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
+import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../../network/faults.ts';
 import type { MessageName } from '../../network/interventions.ts';
 import { displayTimer } from '../../trace/display-message.ts';
 import { isInTransit, readCrash, type TraceEvent } from '../../trace/event.ts';
@@ -190,6 +190,8 @@ function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Word
     case 'fault':
     case 'when':
       return describeFaultEdit(trace, event, edit.fault);
+    case 'command':
+      return describeFaultEdit(trace, event, toCommandFault(edit));
     case 'crashAfter': {
       const { sentence, label } = describeFaultEdit(trace, event, null);
       return { sentence: `${sentence}, in the middle of a step`, label };
@@ -226,7 +228,11 @@ function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent)
   const broken = breaks ? ', which breaks their connection' : '';
   switch (edit.do) {
     case 'drop':
+    case 'dropAt':
       return say('drop', broken);
+    case 'hold':
+    case 'release':
+      return say(edit.do);
     case 'delay':
       return say('delay', ` by ${formatTime(edit.by)}`);
     case 'duplicate':

@@ -7,7 +7,7 @@ import { describeRules, formatRange } from '../../network/describe-rule.ts';
 import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../../network/faults.ts';
 import { readCrash, type TraceEvent } from '../../trace/event.ts';
 import { readFault } from '../../trace/faults/descriptors.ts';
-import { describeLinks, describePartition } from '../../trace/faults/phrases.ts';
+import { describeLinks, describePartition, formatCommand } from '../../trace/faults/phrases.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { describeSkipped } from '../../trace/user-events.ts';
 import { toWording, type Wording } from './beat.ts';
@@ -120,6 +120,8 @@ function describeAction(fault: Fault): readonly [action: string, details?: strin
       return describeDrift(fault);
     case 'slowSync':
       return [`change ${fault.node}’s disk`, `: a sync now takes ${formatRange(fault.range)}`];
+    case 'command':
+      return [`run “${formatCommand(fault)}” on ${fault.node}`, '', `run ${fault.name}`];
     case 'liveness':
       return [`repair ${formatList(fault.core)}`, ', and make all other faults permanent'];
   }

@@ -22,7 +22,13 @@ import { listPartitionNodes } from '../../network/partitions.ts';
 import type { LinkFilter } from '../../network/rules.ts';
 import { describeSkipped } from '../user-events.ts';
 import type { FaultDescriptor, FaultEventDescriptor } from './descriptor.ts';
-import { describeLinks, describeNode, describePartition, describeUnsynced } from './phrases.ts';
+import {
+  describeLinks,
+  describeNode,
+  describePartition,
+  describeUnsynced,
+  formatCommand,
+} from './phrases.ts';
 
 export type FaultEventKind = (typeof FAULTS)[Fault['type']]['event']['kind'];
 
@@ -238,6 +244,18 @@ const FAULTS = {
     },
   },
 
+  command: {
+    describe: (command) => `${describeNode(command.node)} runs “${formatCommand(command)}”`,
+    listNodes: listOwnNode,
+    event: {
+      kind: 'command',
+      required: ['node', 'data'],
+      toFault: ({ node, data }) => assemble({ type: 'command', node }, data),
+      summarise: ({ node, data }) => `${node} runs “${formatCommandData(data)}”`,
+      transcribe: ({ data }) => `command ${formatCommandData(data)}`,
+    },
+  },
+
   liveness: {
     describe: ({ core }) =>
       `${formatList(core.map(describeNode)) || 'none'} recover, and all other faults become ` +
@@ -265,6 +283,11 @@ export const FAULT_EVENTS = Object.fromEntries(
  */
 function assemble(given: { type: Fault['type']; node?: NodeId }, data: Json): Fault {
   return { ...given, ...getFields(data), ...given } as Fault;
+}
+
+/** A recording's data is validated like a fault. */
+function formatCommandData(data: Json): string {
+  return formatCommand(data as Pick<FaultOfType<'command'>, 'name' | 'args'>);
 }
 
 function listEndpoints({ from, to }: LinkFilter): readonly NodeId[] {

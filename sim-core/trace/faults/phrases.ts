@@ -1,7 +1,7 @@
 /** Phrases for the parts of a fault: its nodes, links, partition and unsynced writes. */
 import { unreachable } from '../../base/assert.ts';
 import type { NodeId } from '../../base/names.ts';
-import { THAT_NODE, THAT_PEER } from '../../network/faults.ts';
+import { THAT_NODE, THAT_PEER, type Command } from '../../network/faults.ts';
 import type { Partition, RandomPartition } from '../../network/partitions.ts';
 import type { LinkFilter } from '../../network/rules.ts';
 
@@ -64,4 +64,14 @@ function describeRandomPartition({ shape, of, node = '' }: RandomPartition): str
     default:
       return unreachable(shape);
   }
+}
+
+/** Returns a command as it is typed: `put car "red sedan"`. */
+export function formatCommand({ name, args }: Pick<Command, 'name' | 'args'>): string {
+  return [name, ...args].map(formatWord).join(' ');
+}
+
+/** Quotes a word that the console would otherwise split or skip. */
+export function formatWord(word: string): string {
+  return /^[^\s"'|;]+$/.test(word) ? word : JSON.stringify(word);
 }

@@ -202,6 +202,9 @@ const EDITORS: { readonly [Type in Fault['type']]: FaultEditor<FaultOfType<Type>
     },
   },
 
+  // The live screen offers commands.
+  command: {},
+
   liveness: {
     network: (offer, { run }) => [
       offer('Heal permanently and require convergence', { core: allNodes(run) }),

@@ -138,11 +138,12 @@ class NoLeaderLasts implements Monitor {
   }
 
   verdict({ lastEventAt }: RunEnd): Judgement {
-    this.last = lastEventAt ?? this.last;
-    for (const node of [...this.since.keys()]) this.end(node);
+    const last = lastEventAt ?? this.last;
+    const current = [...this.since].find(([, since]) => last - since >= this.longEnough);
+    const lasting = this.lasting ?? current?.[0];
     if (this.broke === null) return holds('No link broke.', 0);
     if (!this.hasCampaigned) return holds('No server started an election.', 0);
-    if (this.lasting) return holds(`${this.lasting} stayed leader for long enough.`, 1);
+    if (lasting) return holds(`${lasting} stayed leader for long enough.`, 1);
     const leaders = count(this.elected.length, 'new leader');
     const sentence = `${leaders} since the links broke, and none led for long enough.`;
     // Three elections are enough to show the pattern.

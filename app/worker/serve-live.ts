@@ -1,0 +1,17 @@
+/** Views of a live run. Each worker continues its own latest run. */
+import { toProblem } from '../../sim-core/base/result.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { createLiveServer } from '../../sim-core/run/live/server.ts';
+import type { WorkerRequest, WorkerResponse } from './messages.ts';
+
+const server = createLiveServer();
+
+export function serveLive(
+  scenarios: readonly Scenario[],
+  request: Extract<WorkerRequest, { type: 'live' }>,
+): WorkerResponse {
+  const [view, { id }] = [server(scenarios, request), request];
+  return view.ok
+    ? { type: 'live', id, live: view.value }
+    : { type: 'inputError', id, ...toProblem(view) };
+}

@@ -1,0 +1,115 @@
+/**
+ * Live systems: healthy clusters without a script, whose clients wait for commands. Each becomes a
+ * scenario, so that every command and the lab treat its runs like a lesson's. A variant is a set of
+ * bugs, and the parameter `size` is the number of servers.
+ */
+import { toClaimInfo } from '../../sim-core/checkers/claim.ts';
+import type { Family } from '../../sim-core/lesson/family.ts';
+import type { FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import type { DiagramOptions, Lesson, Source, Variant } from '../../sim-core/lesson/lesson.ts';
+import { LIVE_ID, listVariantBugs, toBugVariant } from '../../sim-core/lesson/live.ts';
+import type { LiveBug, LiveOptions, LiveSettings } from '../../sim-core/lesson/live.ts';
+import type { Cluster, Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
+import { holds, TOO_RARE_FOR_SEEDS } from '../vocabulary.ts';
+
+export interface LiveSystem
+  extends Omit<LiveSettings, 'bugs'>, Pick<LiveOptions, 'read' | 'refuse'> {
+  /** `raft`, for the route `#/live/raft`. */
+  readonly id: string;
+  readonly title: string;
+  /** What the system is and who each node is, in one or two sentences. */
+  readonly about: string;
+  readonly source: Source;
+  /** The family of its lessons, which has its display names. */
+  readonly family: Family;
+  /** Replaces the family's display names. */
+  readonly guide?: Guide;
+  readonly picture?: DiagramOptions;
+  readonly faultModel: FaultModel;
+  readonly seed: number;
+  /** `of` is a plural noun: "servers". */
+  readonly size: Readonly<Record<'least' | 'usual' | 'most', number>> & { readonly of: string };
+  /** At most four, because each set of them is a variant. */
+  readonly bugs: readonly SystemBug[];
+  build(bugs: readonly string[], size: number): Omit<Cluster, 'script'>;
+}
+
+export interface SystemBug extends LiveBug {
+  /** The claims that the bug can violate. */
+  readonly violates: readonly string[];
+}
+
+export function toScenario(system: LiveSystem): Scenario {
+  const { pace, starts, settles, suggestions, read, refuse, family, guide } = system;
+  const bugs = system.bugs.map(({ violates: _, ...bug }) => bug);
+  const hooks = { ...(read && { read }), ...(refuse && { refuse }) };
+  const live = { pace, starts, settles, bugs, suggestions, ...hooks };
+  const lesson = toLesson(system);
+  return {
+    lesson,
+    family: {
+      ...family,
+      id: LIVE_ID,
+      lessons: [lesson],
+      introductions: [],
+      ...(guide && { guide }),
+    },
+    build(variant, { size = system.size.usual }) {
+      const cluster = system.build(listVariantBugs(variant), size);
+      return { ...cluster, script: [], ends: starts + settles, live };
+    },
+    whyNoSmallest:
+      'A live cluster does nothing until it gets commands, which a search never gives.',
+  };
+}
+
+function toLesson(system: LiveSystem): Lesson {
+  const { title, about, source, seed, faultModel, picture } = system;
+  const { of, ...size } = system.size;
+  const claims = system.build([], size.usual).claims.map(toClaimInfo);
+  const names = claims.map(({ name }) => name);
+  return {
+    id: `${LIVE_ID}/${system.id}`,
+    title,
+    theme: LIVE_ID,
+    setting: about,
+    question: about,
+    source,
+    text: [],
+    advice: '',
+    challenge: '',
+    goal: null,
+    seed,
+    variants: listSubsets(system.bugs).map((bugs) => toVariant(bugs, names)),
+    parameters: [{ name: 'size', title: `Number of ${of}`, unit: '', ...size }],
+    faultModel,
+    ...(picture && { picture }),
+    claims,
+  };
+}
+
+/** Lists the smaller subsets first. */
+function listSubsets<Item>(items: readonly Item[]): Item[][] {
+  return items
+    .reduce<Item[][]>((sets, item) => [...sets, ...sets.map((set) => [...set, item])], [[]])
+    .sort((a, b) => a.length - b.length);
+}
+
+function toVariant(bugs: readonly SystemBug[], claims: readonly string[]): Variant {
+  const id = toBugVariant(bugs.map((bug) => bug.id));
+  if (bugs.length === 0) {
+    const expect = Object.fromEntries(claims.map((name) => [name, holds]));
+    return { id, title: 'correct', kind: 'correct', ends: 'holds', expect, story: [] };
+  }
+  const violated = bugs.flatMap(({ violates }) => violates);
+  return {
+    id,
+    title: bugs.map(({ title }) => title).join(' + '),
+    rule: bugs.map(({ about }) => about).join(' '),
+    kind: 'buggy',
+    ends: 'violated',
+    expect: Object.fromEntries(violated.map((name) => [name, TOO_RARE_FOR_SEEDS])),
+    story: [],
+  };
+}

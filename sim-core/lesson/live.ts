@@ -1,0 +1,103 @@
+/** Live clusters (`scenarios/live`): their ids, and what a cluster declares for the live screen. */
+import type { NodeId } from '../base/names.ts';
+import { ms, type Micros } from '../base/time.ts';
+import type { ParsedLink } from '../spec/link.ts';
+import type { Command } from '../spec/spec.ts';
+import type { NodeMoment } from '../trace/moment.ts';
+
+/** The live clusters' family id. */
+export const LIVE_ID = 'live';
+
+export function isLiveId(id: string): boolean {
+  return id.startsWith(`${LIVE_ID}/`);
+}
+
+/** The variant without bugs. Each other variant is a set of bugs. */
+export const CORRECT = 'correct';
+
+/** @param bugs ids in the order of their declaration */
+export function toBugVariant(bugs: readonly string[]): string {
+  return bugs.join('.') || CORRECT;
+}
+
+export function listVariantBugs(variant: string): readonly string[] {
+  return variant === CORRECT ? [] : variant.split('.');
+}
+
+/** A live cluster's link opens the live screen, unless it needs something that only the lab has. */
+export function opensLive({ spec, view }: Pick<ParsedLink, 'spec' | 'view'>): boolean {
+  if (spec.interventions.some((one) => one.do === 'steps')) return false;
+  if (view.screen) return view.screen === 'live';
+  return isLiveId(spec.scenario) && Object.keys(view).every((field) => LIVE_FIELDS.includes(field));
+}
+
+const LIVE_FIELDS = ['time', 'speed', 'embed', 'theme', 'present', 'ask'];
+
+export interface LiveOptions extends Partial<LiveSettings> {
+  /** Reads the names and the menu entries that depend on the nodes' states. */
+  readonly read?: (nodes: readonly NodeMoment[]) => Partial<LiveReading>;
+  /** Returns a hint if a well-formed command makes no sense now. */
+  readonly refuse?: (command: Command, nodes: readonly NodeMoment[]) => string | null;
+}
+
+export interface LiveSettings {
+  /** Simulated time per real second, at normal speed. */
+  readonly pace: Micros;
+  /** The time at which a new live run opens. The cluster has started by then. */
+  readonly starts: Micros;
+  /** A time in which the cluster recovers from a fault. Finishing a run adds it. */
+  readonly settles: Micros;
+  readonly bugs: readonly LiveBug[];
+  readonly suggestions: readonly Suggestion[];
+}
+
+export const DEFAULT_SETTINGS: LiveSettings = {
+  pace: ms(20),
+  starts: 0,
+  settles: ms(1000),
+  bugs: [],
+  suggestions: [],
+};
+
+export interface LiveBug {
+  /** Lower-case words with hyphens. */
+  readonly id: string;
+  readonly title: string;
+  /** What the buggy system does, in one sentence. */
+  readonly about: string;
+  /** The lesson that explains the bug. */
+  readonly lesson: string;
+}
+
+/** Something to try. It must work on a new run of the default size and seed. */
+export interface Suggestion {
+  readonly title: string;
+  /** The bugs to switch on first. */
+  readonly bugs?: readonly string[];
+  readonly steps: readonly SuggestedStep[];
+}
+
+export interface SuggestedStep {
+  /** Console lines, which are given together. */
+  readonly lines: readonly string[];
+  /** What to watch for afterwards, in one sentence. */
+  readonly watch: string;
+  /** The time that this takes. The next step is offered then. */
+  readonly takes: Micros;
+}
+
+export interface LiveReading {
+  /** Other names for nodes, in lower case: `{ leader: 'S3' }`. '' means that there is none now. */
+  readonly aliases: { readonly [alias: string]: NodeId };
+  /** Commands for the menus of the nodes that they affect, such as adding a member. */
+  readonly offers: readonly CommandOffer[];
+  /** Nodes that run, but are not members of the cluster. */
+  readonly spares: readonly NodeId[];
+}
+
+export interface CommandOffer {
+  readonly on: NodeId;
+  /** "Add to the cluster" */
+  readonly label: string;
+  readonly command: Command;
+}

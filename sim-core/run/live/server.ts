@@ -1,0 +1,220 @@
+/**
+ * The server of live views. A request holds the whole spec, so the caller needs no other state. The
+ * server keeps its latest run and continues it if it can. Otherwise, as after an undo, it starts
+ * the run again.
+ */
+import { getUint } from '../../base/checked.ts';
+import { canonical, type LooseJson } from '../../base/json.ts';
+import { bisect } from '../../base/lists.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import type { Micros } from '../../base/time.ts';
+import { describeNotApplied } from '../../lesson/describe-fault.ts';
+import { DEFAULT_SETTINGS, type LiveSettings } from '../../lesson/live.ts';
+import type { Cluster, Scenario } from '../../lesson/scenario.ts';
+import { getMaxLinkLength, writeLink } from '../../spec/link.ts';
+import { MAX_INTERVENTIONS, MAX_INTERVENTIONS_LENGTH } from '../../spec/pack-interventions.ts';
+import { parseInterventions, parseSpec } from '../../spec/schema.ts';
+import type { RunSpec, TimedAction } from '../../spec/spec.ts';
+import type { TraceData } from '../../trace/columns.ts';
+import { EVENT_KINDS } from '../../trace/event.ts';
+import type { MessageSpan } from '../../trace/spans.ts';
+import { openTrace } from '../../trace/trace.ts';
+import { buildGuide } from '../display-run.ts';
+import { checkEdits, prepareRun, type PreparedRun } from '../prepare.ts';
+import { runCluster, type RunResult } from '../run.ts';
+import { findSteps } from '../steps.ts';
+import { readNetwork, resolveAction, type LiveAction } from './actions.ts';
+import { parseLine } from './console.ts';
+import { LiveRun } from './live-run.ts';
+import { readLastMoment, readStatus } from './status.ts';
+import type { LiveRequest, LiveSetup, LiveView } from './view.ts';
+import { Windows } from './window.ts';
+
+export type LiveServer = (scenarios: readonly Scenario[], request: LiveRequest) => Result<LiveView>;
+
+export function createLiveServer(): LiveServer {
+  let latest: Session | null = null;
+  return (scenarios, request) => {
+    const { spec } = request;
+    // A script on the page can request anything. A known list of interventions is checked once.
+    const parsed = parseSpec({ ...spec, interventions: [] });
+    if (!parsed.ok) return parsed;
+    if (!latest?.canContinue(scenarios, spec)) {
+      // The old run can then be collected while the new one grows.
+      latest = null;
+      const started = startSession(scenarios, spec);
+      if (!started.ok) return started;
+      latest = started.value;
+    }
+    return latest.serve(request);
+  };
+}
+
+function getLiveSettings({ live = {} }: Cluster): LiveSettings {
+  const { read: _, refuse: __, ...settings } = live;
+  return { ...DEFAULT_SETTINGS, ...settings };
+}
+
+function startSession(scenarios: readonly Scenario[], spec: RunSpec): Result<Session> {
+  const parsed = parseSpec(spec);
+  const prepared = parsed.ok ? prepareRun(scenarios, parsed.value) : parsed;
+  if (!prepared.ok) return prepared;
+  if (findSteps(spec)) return err('A run that follows a list of steps cannot go live.');
+  return ok(new Session(prepared.value, spec));
+}
+
+/** Room in a link for the end, the fingerprint and the view. */
+const LINK_MARGIN = 300;
+/** Number of later events among which an earlier view looks for a message's arrival. */
+const LOOKAHEAD = 5000;
+
+class Session {
+  private readonly run: LiveRun;
+  private readonly windows = new Windows();
+  private key: string;
+  /** The requested spec with all actions so far. Its end is not kept up to date. */
+  private spec: RunSpec;
+  private finished: RunResult | null = null;
+
+  constructor(
+    private readonly prepared: PreparedRun,
+    requested: RunSpec,
+  ) {
+    this.run = new LiveRun(prepared.cluster, prepared.spec);
+    this.spec = requested;
+    this.key = identify(requested);
+  }
+
+  canContinue(scenarios: readonly Scenario[], spec: RunSpec): boolean {
+    const isLater = spec.ends !== undefined && spec.ends >= this.run.now;
+    return isLater && scenarios.includes(this.prepared.scenario) && identify(spec) === this.key;
+  }
+
+  serve({ spec, actions = [], at, span = 0, needsSetup }: LiveRequest): Result<LiveView> {
+    const { run } = this;
+    const times = spec.interventions.map((one) => ('at' in one ? one.at : 0));
+    const ends = spec.ends ?? Math.max(getLiveSettings(this.prepared.cluster).starts, ...times);
+    const isFinished = spec.ends !== undefined && !spec.open && actions.length === 0;
+    run.advance(ends, !isFinished);
+    const added = this.performAll(actions);
+    if (!added.ok) return added;
+    const now = Math.max(0, Math.min(Math.floor(at ?? run.now), run.now));
+    const { whole, window, status } = this.look(now, span);
+    const result = isFinished ? this.finish() : null;
+    const next = bisect(whole.length, (event) => getUint(whole.at, event) <= now);
+    const verdicts = (result?.verdicts ?? run.listVerdicts()).map((verdict) => {
+      const last = verdict.witness.at(-1);
+      return { ...verdict, at: last === undefined ? null : (whole.at[last] ?? run.now) };
+    });
+    return ok({
+      ends: run.now,
+      added: added.value,
+      at: now,
+      nextAt: whole.at[next] ?? run.findNextTime(),
+      ...window,
+      status,
+      verdicts,
+      fingerprint: result?.fingerprint ?? run.getFingerprint(),
+      events: result?.events ?? whole.length,
+      limit: run.findLimit(),
+      ...(needsSetup && { setup: describeSetup(this.prepared) }),
+    });
+  }
+
+  /** Returns the ordinary run that ends now. */
+  private finish(): RunResult {
+    const { cluster, spec: resolved } = this.prepared;
+    const { open: _, ...spec } = { ...resolved, interventions: this.spec.interventions };
+    const { now } = this.run;
+    if (this.finished?.spec.ends !== now)
+      this.finished = runCluster(cluster, { ...spec, ends: now });
+    return this.finished;
+  }
+
+  private look(at: Micros, span: Micros) {
+    const { cluster, scenario } = this.prepared;
+    const guide = scenario.family ? buildGuide(scenario) : cluster.guide;
+    const whole = { ...this.run.viewTrace(), ...(guide && { guide }) };
+    const window = this.windows.cut(whole, at - span, at);
+    const trace = openTrace(window.trace);
+    const moment = readLastMoment(trace);
+    const end = (window.indexes.at(-1) ?? 0) + 1;
+    const findArrival = ({ sent, copy }: MessageSpan) => {
+      const event = getUint(window.indexes, sent);
+      return findPastArrival(whole, event, end) ?? this.run.findArrival(event, copy);
+    };
+    const network = readNetwork(this.spec.interventions, at);
+    const status = readStatus(trace, moment, { cluster, network, findArrival });
+    return { whole, window, moment, status };
+  }
+
+  private performAll(actions: readonly (LiveAction | string)[]): Result<TimedAction[]> {
+    const added: TimedAction[] = [];
+    for (const given of actions) {
+      const isLine = typeof given === 'string';
+      const parsed = isLine ? parseLine(given, this.look(this.run.now, 0).status) : ok([given]);
+      if (!parsed.ok) return parsed;
+      for (const action of parsed.value) {
+        const done = this.perform(action);
+        if (!done.ok) return done;
+        added.push(done.value);
+      }
+    }
+    return ok(added);
+  }
+
+  /** After an error the key may differ from the caller's spec, which then starts the run again. */
+  private perform(action: LiveAction): Result<TimedAction> {
+    const { run, prepared } = this;
+    const { status, moment } = this.look(run.now, 0);
+    const resolved = resolveAction(action, status, run.now + 1);
+    if (!resolved.ok) return resolved;
+    const one = resolved.value;
+    const refusal = one.do === 'command' && prepared.cluster.live?.refuse?.(one, moment.nodes);
+    if (refusal) return err(refusal);
+    const spec = { ...this.spec, interventions: [...this.spec.interventions, one] };
+    const valid = parseInterventions([one]);
+    if (!valid.ok) return valid;
+    const fits = one.do === 'fault' ? checkEdits(spec.interventions, prepared.cluster) : valid;
+    if (!fits.ok) return fits;
+    const limit = run.findLimit() ?? findSpecLimit(spec);
+    if (limit !== null) return err({ error: limit, code: 'live-limit' });
+    [this.spec, this.key] = [spec, identify(spec)];
+    return run.act(one) ? ok(one) : err(describeNotApplied(one));
+  }
+}
+
+function identify({ scenario, variant, seed, parameters, interventions }: RunSpec): string {
+  return toText([scenario, variant, seed, parameters, interventions]);
+}
+
+/** A spec is plain data. */
+function toText(data: readonly unknown[]): string {
+  return canonical(data as LooseJson);
+}
+
+function findSpecLimit(spec: RunSpec): string | null {
+  if (spec.interventions.length > MAX_INTERVENTIONS)
+    return `This run has reached its limit of ${MAX_INTERVENTIONS} actions.`;
+  const link = writeLink({ spec, view: {} });
+  const isFull =
+    link.length + LINK_MARGIN > getMaxLinkLength(link) ||
+    toText(spec.interventions).length > MAX_INTERVENTIONS_LENGTH;
+  return isFull ? 'This run has as many actions as a link can hold.' : null;
+}
+
+/** Returns the time at which a message arrived or was lost, at or after an event. */
+function findPastArrival(whole: TraceData, sent: number, from: number): Micros | null {
+  for (let event = from; event < Math.min(whole.length, from + LOOKAHEAD); event++) {
+    if (whole.cause[event] !== sent) continue;
+    const kind = EVENT_KINDS[getUint(whole.kind, event)];
+    if (kind === 'deliver' || kind === 'lose') return getUint(whole.at, event);
+  }
+  return null;
+}
+
+function describeSetup({ scenario, cluster }: PreparedRun): LiveSetup {
+  const { lesson, family } = scenario;
+  const protocols = family?.protocols ?? [];
+  return { ...getLiveSettings(cluster), lesson, links: cluster.network.links, protocols };
+}

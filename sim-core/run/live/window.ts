@@ -1,0 +1,145 @@
+/**
+ * Windows on a growing trace. A window is a small, complete trace of the recent past, so the cost of
+ * showing a live run does not depend on its length.
+ *
+ * A window starts at an anchor. The anchor lists the earlier events that still matter, such as the
+ * send of a held message, and the value of every state field. Each anchor is computed from the
+ * window of an earlier one.
+ *
+ *     run      0 1 2 3 4 5 6 7 8 9          anchor at 6, which keeps 0 and 4
+ *     window   0       4   6 7 8 9
+ */
+import { getItem, getUint } from '../../base/checked.ts';
+import { bisect } from '../../base/lists.ts';
+import type { Instant, Micros } from '../../base/time.ts';
+import type { NarrowArray, StateTable, TraceData } from '../../trace/columns.ts';
+import { computeSpans } from '../../trace/spans.ts';
+import { openTrace, type Trace } from '../../trace/trace.ts';
+
+export interface TraceWindow {
+  readonly trace: TraceData;
+  /** The index in the whole trace of each event. */
+  readonly indexes: Uint32Array;
+}
+
+interface Anchor {
+  /** The first event of an instant. */
+  readonly from: number;
+  readonly kept: Uint32Array;
+  /** The value of each state field that has existed, by slot. */
+  readonly values: Uint32Array;
+}
+
+/** A window may start this many events earlier than requested, so that it needs no new anchor. */
+const SLACK = 256;
+/** A busy run's window is shorter than requested. */
+const MAX_EVENTS = 4000;
+/** Number of commands, results and notes that a window keeps for the console. */
+const MAX_OUTPUTS = 60;
+
+export class Windows {
+  /** Sorted by `from`. */
+  private readonly anchors: Anchor[] = [
+    { from: 0, kept: new Uint32Array(), values: new Uint32Array() },
+  ];
+
+  /** @param whole the trace so far; its tables of texts and values become the window's */
+  cut(whole: TraceData, from: Micros, until: Micros): TraceWindow {
+    const findFirst = (at: Micros) => bisect(whole.length, (e) => getUint(whole.at, e) < at);
+    const end = findFirst(until + 1);
+    const earliest = end > MAX_EVENTS ? getUint(whole.at, end - MAX_EVENTS) : 0;
+    const start = findFirst(Math.max(from, earliest));
+    const index = bisect(this.anchors.length, (n) => getItem(this.anchors, n).from <= start) - 1;
+    let anchor = getItem(this.anchors, index);
+    if (start - anchor.from > SLACK) {
+      anchor = createAnchor(buildWindow(whole, anchor, start), start);
+      this.anchors.splice(index + 1, 0, anchor);
+    }
+    const { trace, indexes } = buildWindow(whole, anchor, end);
+    return { trace: { ...trace, ends: until as Instant }, indexes }; // The caller's time is whole.
+  }
+}
+
+function buildWindow(whole: TraceData, anchor: Anchor, end: number): TraceWindow {
+  const { from, kept } = anchor;
+  const indexes = new Uint32Array(kept.length + end - from);
+  indexes.set(kept);
+  for (let event = from; event < end; event++) indexes[kept.length + event - from] = event;
+  const positions = new Map(Array.from(kept, (event, position) => [event, position]));
+  const locate = (event: number): number =>
+    event >= from ? event - from + kept.length : (positions.get(event) ?? -1);
+  const select = <Column extends NarrowArray | Int32Array>(column: Column): Column => {
+    // A slice has the type of its column, and kept events are earlier than `from`.
+    const selected = column.slice(from - kept.length, end) as Column;
+    kept.forEach((event, position) => (selected[position] = column[event] ?? 0));
+    return selected;
+  };
+  const trace = {
+    ...whole,
+    length: indexes.length,
+    at: select(whole.at),
+    kind: select(whole.kind),
+    place: select(whole.place),
+    peer: select(whole.peer),
+    type: select(whole.type),
+    n: select(whole.n),
+    cause: select(whole.cause).map(locate),
+    detail: select(whole.detail),
+    states: selectStates(whole.states, anchor, end),
+  };
+  return { trace, indexes };
+}
+
+/** The anchor's values become changes that its first event made. */
+function selectStates(states: StateTable, { from, kept, values }: Anchor, end: number): StateTable {
+  const findRow = (event: number) =>
+    bisect(states.step.length, (row) => getUint(states.step, row) < event);
+  const [first, last] = [findRow(from), findRow(end)];
+  const join = (before: ArrayLike<number>, column: NarrowArray): Uint32Array => {
+    const joined = new Uint32Array(before.length + last - first);
+    joined.set(before);
+    joined.set(column.subarray(first, last), before.length);
+    return joined;
+  };
+  const step = join(values, states.step).map((event, row) =>
+    row < values.length ? 0 : event - from + kept.length,
+  );
+  const slots = values.map((_, slot) => slot);
+  return { ...states, step, slot: join(slots, states.slot), value: join(values, states.value) };
+}
+
+/** @param window ends just before the event `from` */
+function createAnchor({ trace, indexes }: TraceWindow, from: number): Anchor {
+  const { slot, value } = trace.states;
+  // Slots are numbered in the order of their first change, so the list has no gaps.
+  const latest: number[] = [];
+  slot.forEach((one, row) => (latest[one] = getUint(value, row)));
+  const values = Uint32Array.from(latest);
+  const kept = Uint32Array.from(new Set(listKeptEvents(openTrace(trace)))).sort();
+  return { from, kept: kept.map((event) => getUint(indexes, event)), values };
+}
+
+/** Lists the node starts, the starts of all open spans, and the latest outputs. */
+function listKeptEvents(trace: Trace): number[] {
+  const { messages, operations, partitions, timers, intervals } = computeSpans(trace);
+  const [starts, outputs]: [number[], number[]] = [[], []];
+  for (let event = 0; event < trace.length; event++) {
+    const kind = trace.kind(event);
+    if (kind === 'start') starts.push(event);
+    if (kind === 'command' || kind === 'end' || kind === 'note') outputs.push(event);
+  }
+  const recent = outputs.slice(-MAX_OUTPUTS);
+  // A duplicate in flight needs its send, and the send needs its own arrival.
+  const sends = new Set(messages.filter(({ until }) => until < 0).map(({ sent }) => sent));
+  return [
+    ...starts,
+    ...recent,
+    ...messages
+      .filter(({ sent }) => sends.has(sent))
+      .flatMap(({ from, until, delays }) => [from, until, ...delays.slice(-2)]),
+    ...operations.filter(({ ended }) => ended < 0 || recent.includes(ended)).map((o) => o.begun),
+    ...partitions.filter(({ healed }) => healed < 0).map(({ started }) => started),
+    ...timers.filter(({ ended }) => ended < 0).map(({ set }) => set),
+    ...intervals.filter(({ until }) => until < 0).map(({ from }) => from),
+  ].filter((event) => event >= 0);
+}
