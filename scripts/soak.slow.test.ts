@@ -14,13 +14,14 @@ const RESULTS: Record<StageName, RegExp> = {
   orders: /All [1-9][\d,]* interleavings/,
   walks: /The steppers agree on [1-9][\d,]* steps of [1-9]/,
   runs: /No failures in 20 random runs, with [1-9]/,
+  live: /No failures in 20 sequences of live\/raft, with [1-9]/,
 };
 
 test('the stages of a soak with a fixed count pass', async () => {
   // The timed soak below draws the charts.
   const stages = STAGES.filter((stage) => stage !== 'charts');
   const options = ['--each=50', '--runs=20', '--steps=200', `--only=${stages.join()}`];
-  const output = await soak(LESSON, 'models/transaction-commit', ...options);
+  const output = await soak(LESSON, 'models/transaction-commit', 'live/raft', ...options);
   for (const stage of stages) expect(output).toMatch(RESULTS[stage]);
 });
 

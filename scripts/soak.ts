@@ -12,6 +12,7 @@
  *     npm run soak -- --runs 100000            a fixed count: the same result on any machine
  *     npm run soak -- --only edits --runs 40000 --seed 7
  *                                              edits that the fault models tolerate
+ *     npm run soak -- --only live --runs 1000  this many sequences of actions per live system
  *     npm run soak -- --steps 1000             this many steps per state machine, not 100,000
  *     npm run soak -- --only walks,runs        only these `STAGES`, also with a fixed count
  *     npm run soak -- locks models/two-phase   only these families, lessons and models
@@ -72,9 +73,9 @@ async function runSoak(args: readonly string[]): Promise<CommandResult> {
 
 /** Returns no stage if the named lessons and models leave it nothing to do. */
 function planStage(name: StageName, { scope, seed, each, runs, steps }: SoakOptions): Stage[] {
-  const { names, scenarios, models } = scope;
+  const { names, scenarios, models, live } = scope;
   const lessons = stages.listLessons(scenarios);
-  const stage = {
+  const planned = {
     charts: () => stages.drawingStage(lessons),
     states: () => stages.stateCountStage(models),
     seeds: () => stages.seedStage(lessons, each),
@@ -83,11 +84,14 @@ function planStage(name: StageName, { scope, seed, each, runs, steps }: SoakOpti
     orders: () => stages.interleavingStage(lessons),
     walks: () => stages.stepperStage(scenarios, seed, steps),
     runs: () => stages.randomRunStage(scenarios, seed, runs),
+    live: () => stages.liveStages(live, seed, runs),
   }[name]();
-  if (names.length === 0) return [stage];
+  if (names.length === 0) return [planned].flat();
   // The sentence is part of a shard's plan, so `merge` rejects shards with different names.
-  const sentence = `${names.toSorted().join(', ')}: ${stage.sentence}`;
-  return stage.tasks.length > 0 ? [{ ...stage, sentence }] : [];
+  return [planned].flat().flatMap((stage) => {
+    const sentence = `${names.toSorted().join(', ')}: ${stage.sentence}`;
+    return stage.tasks.length > 0 ? [{ ...stage, sentence }] : [];
+  });
 }
 
 async function runCounted(

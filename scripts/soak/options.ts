@@ -1,6 +1,7 @@
 /** Command-line options of `npm run soak`. */
 import { parseNumber, readArguments, type Arguments } from '../../cli/arguments.ts';
 import { SHARD_OPTIONS, parseSharding, type Sharding } from '../../cli/shard-file.ts';
+import { SCENARIOS as LIVE } from '../../scenarios/live/scenarios.ts';
 import { MODELS } from '../../scenarios/models/all.ts';
 import type { Model } from '../../scenarios/models/model.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
@@ -19,6 +20,7 @@ export const STAGES = [
   'edits',
   'walks',
   'runs',
+  'live',
 ] as const;
 export type StageName = (typeof STAGES)[number];
 
@@ -44,6 +46,7 @@ interface Scope {
   readonly names: readonly string[];
   readonly scenarios: readonly Scenario[];
   readonly models: readonly Model[];
+  readonly live: readonly Scenario[];
 }
 
 const DEFAULT_MINUTES = 5;
@@ -98,13 +101,14 @@ export function parseSoakOptions(
 function selectScope(names: readonly string[], scenarios: readonly Scenario[]): Result<Scope> {
   const known = selectLessons(
     names.filter((name) => !MODELS.some(isNamed(name))),
-    scenarios.map(({ lesson }) => lesson),
+    [...scenarios, ...LIVE].map(({ lesson }) => lesson),
   );
   if (!known.ok) return known;
   const isSelected = (one: Lesson | Model) =>
     names.length === 0 || names.some((name) => isNamed(name)(one));
   const models = MODELS.filter(isSelected);
-  return ok({ names, scenarios: scenarios.filter(({ lesson }) => isSelected(lesson)), models });
+  const select = (all: readonly Scenario[]) => all.filter(({ lesson }) => isSelected(lesson));
+  return ok({ names, scenarios: select(scenarios), models, live: select(LIVE) });
 }
 
 /** Returns the first option that requires a fixed number of runs. */
@@ -134,7 +138,8 @@ function validateOptions(typed: Arguments): string | null {
 
 function selectStages(only: string | undefined, each: number): Result<readonly StageName[]> {
   if (only === undefined) {
-    return ok(STAGES.filter((name) => each > 0 || !['seeds', 'answers', 'orders'].includes(name)));
+    const omitted = each > 0 ? ['live'] : ['live', 'seeds', 'answers', 'orders'];
+    return ok(STAGES.filter((name) => !omitted.includes(name)));
   }
   const typed = new Set(only.split(','));
   const stages = STAGES.filter((name) => typed.has(name));

@@ -1,8 +1,10 @@
 /** Soak stages, each divided into tasks. */
 import { spawnSync } from 'node:child_process';
 import { SCENARIOS as LESSONS } from '../../scenarios/all.ts';
+import { checkSequences } from '../../scenarios/live/testing/check-sequences.ts';
 import type { Model } from '../../scenarios/models/model.ts';
 import { listStateCounts, compareWithPublished } from '../../scenarios/models/counts.ts';
+import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import { canEnumerate } from '../../sim-core/explore/check-interleavings.ts';
 import { runJob } from '../../sim-core/jobs/execute.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
@@ -220,6 +222,26 @@ export function faultStages(lessons: readonly Scenario[], count: number, seed: n
       return { ...createStage(name, `${name}: no failures in ${runs}.`, [task]), size: count };
     }),
   );
+}
+
+/** Creates one stage for each live system. */
+export function liveStages(systems: readonly Scenario[], seed: number, count: number): Stage[] {
+  return systems.map((scenario) => {
+    const tasks = Array.from({ length: Math.ceil(count / RUNS_PER_ROUND) }, (_, round) => {
+      const done = round * RUNS_PER_ROUND;
+      const first = (seed + done) % (MAX_SEED - RUNS_PER_ROUND);
+      return (): TaskResult => {
+        const report = checkSequences(scenario, Math.min(RUNS_PER_ROUND, count - done), first);
+        const [failure] = report.failures;
+        return failure ? { wrong: formatFailure(failure.link, [failure.problem]) } : report;
+      };
+    });
+    const { id } = scenario.lesson;
+    const sentence =
+      `No failures in {sequences} sequences of ${id}, with {actions} actions. {within} stayed ` +
+      'within the fault model, and assumptions explain {explained} violations in the others.';
+    return { ...createStage(id, sentence, tasks), size: count };
+  });
 }
 
 function createStage(name: string, sentence: string, tasks: readonly Task[]): Stage {

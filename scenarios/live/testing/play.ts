@@ -28,11 +28,28 @@ export function createDraw(seed: number): Draw {
   return (limit) => rng.u32('live', 'action', n++) % limit;
 }
 
+/** The types of action that start a fault. */
+export const FAULT_TYPES: readonly LiveAction['type'][] = [
+  'crash',
+  'pause',
+  'timeout',
+  'partition',
+  'drop',
+  'hold',
+  'network',
+];
+
 /** Performs random actions, some of them together. A refused action changes nothing. */
-export function playAtRandom(player: LivePlayer, draw: Draw, length: number): void {
+export function playAtRandom(
+  player: LivePlayer,
+  draw: Draw,
+  length: number,
+  omitted: typeof FAULT_TYPES = [],
+): void {
   const { pace, settles } = player.setup;
   for (let n = 0; n < length; n++) {
-    const action = drawAction(player.view.status, draw, n);
+    let action = drawAction(player.view.status, draw, n);
+    while (omitted.includes(action.type)) action = drawAction(player.view.status, draw, n);
     const done = player.act(action);
     assert(done.ok || !done.error.includes('matched nothing'), `${action.type} applies`);
     const longest = [0, pace, pace, 4 * pace, Math.floor(settles / 3)][draw(5)] ?? 0;

@@ -1,0 +1,149 @@
+/**
+ * Random sequences of actions on a live system's correct variant. Each sequence is played, repaired
+ * and finished. Its link must replay, and the fault model must explain each of its violations.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
+import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { findTolerance } from '../../../sim-core/lesson/tolerance.ts';
+import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
+import { diagnose } from '../../../sim-core/run/assumptions/diagnose.ts';
+import { listUserFaults, recordFaults } from '../../../sim-core/run/assumptions/user-faults.ts';
+import type { LivePlayer } from '../../../sim-core/run/live/player.ts';
+import { finishSpec } from '../../../sim-core/run/live/view.ts';
+import { prepareRun } from '../../../sim-core/run/prepare.ts';
+import { runCluster } from '../../../sim-core/run/run.ts';
+import { writeLink } from '../../../sim-core/spec/link.ts';
+import { parseLink } from '../../../sim-core/spec/schema.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { createDraw, FAULT_TYPES, playAtRandom, repairAll, startLive, unwrap } from './play.ts';
+
+export interface SequenceReport {
+  readonly counts: Record<
+    | 'sequences'
+    | 'actions'
+    | 'events'
+    /** Sequences that broke no assumption of a safety claim. */
+    | 'safe'
+    /** Sequences that broke no assumption at all. */
+    | 'within'
+    /** Violations in finished runs that an assumption explains. */
+    | 'explained'
+    /** Finished runs with a claim whose outcome is unknown. */
+    | 'undecided',
+    number
+  >;
+  /** The number of explained violations, by claim and assumption. */
+  readonly explained: Record<string, number>;
+  readonly failures: SequenceFailure[];
+}
+
+export interface SequenceFailure {
+  /** `checkSequences(scenario, 1, seed)` repeats the sequence. */
+  readonly seed: number;
+  readonly problem: string;
+  readonly link: string;
+}
+
+const MIN_LENGTH = 4;
+const MAX_LENGTH = 40;
+
+/** Checks the sequences with the seeds from `first` on. */
+export function checkSequences(scenario: Scenario, count: number, first = 1): SequenceReport {
+  const counts = { sequences: count, actions: 0, events: 0, safe: 0, within: 0 };
+  const report: SequenceReport = {
+    counts: { ...counts, explained: 0, undecided: 0 },
+    explained: {},
+    failures: [],
+  };
+  for (let seed = first; seed < first + count; seed++) checkSequence(scenario, seed, report);
+  return report;
+}
+
+function checkSequence(scenario: Scenario, seed: number, report: SequenceReport): void {
+  const draw = createDraw(seed);
+  const size = scenario.lesson.parameters.find(({ name }) => name === 'size');
+  assert(size !== undefined && 'least' in size, 'a live system has a size');
+  const parameters = { size: size.least + draw(size.most - size.least + 1) };
+  const player = startLive(scenario, { seed, parameters });
+  const fail = (problem: string, spec = player.spec) => {
+    report.failures.push({ seed, problem, link: writeLink({ spec, view: {} }) });
+  };
+  // With every kind of fault, few sequences would stay within a narrow fault model.
+  const omitted = draw(4) === 0 ? [] : FAULT_TYPES.filter(() => draw(2) === 0);
+  try {
+    playAtRandom(player, draw, MIN_LENGTH + draw(MAX_LENGTH - MIN_LENGTH + 1), omitted);
+    const open = checkOpen(scenario, player, fail);
+    repairAll(player);
+    const spec = finishSpec(player.spec, player.setup.settles);
+    const finished = replay(scenario, spec, (problem) => fail(problem, spec));
+    const violated = listViolations(finished.result.verdicts).map(({ claim }) => claim);
+    for (const { claim, sentence } of open.filter((one) => !violated.includes(one.claim)))
+      fail(`${claim} was violated only while the run was open: ${sentence}`);
+    addToReport(report, scenario, finished);
+  } catch (error) {
+    fail(`Internal error: ${error instanceof Error ? error.stack : String(error)}`);
+  }
+}
+
+type Fail = (problem: string) => void;
+
+/** Returns the violations of the open run. */
+function checkOpen(scenario: Scenario, { spec, view }: LivePlayer, fail: Fail): Verdict[] {
+  const { result } = replay(scenario, spec, fail);
+  const listOutcomes = (verdicts: readonly Verdict[]) => verdicts.map((one) => one.outcome).join();
+  if (result.fingerprint !== view.fingerprint) fail('The link replays with another fingerprint.');
+  else if (listOutcomes(result.verdicts) !== listOutcomes(view.verdicts))
+    fail('The link replays with other outcomes.');
+  return listViolations(result.verdicts);
+}
+
+/** Runs a spec from its link, and diagnoses its violations. */
+function replay(scenario: Scenario, spec: RunSpec, fail: Fail) {
+  const link = unwrap(parseLink(writeLink({ spec, view: {} })));
+  const prepared = unwrap(prepareRun([scenario], link.spec));
+  const recorder = recordFaults();
+  const options = { recorder, skipFingerprint: !spec.open };
+  const result = runCluster(prepared.cluster, prepared.spec, options);
+  if (result.notApplied.length > 0) fail('An action of the link matched nothing.');
+  const errors = result.verdicts.filter(isError);
+  for (const { sentence } of errors) fail(`Internal error: ${sentence}`);
+  const diagnoses = errors.length > 0 ? [] : diagnose(prepared, result);
+  const unexplained = diagnoses.flatMap(({ assumption, claims }) => (assumption ? [] : claims));
+  for (const { claim, sentence } of result.verdicts)
+    if (unexplained.includes(claim)) fail(`No assumption explains ${claim}: ${sentence}`);
+  return { result, diagnoses, recorder };
+}
+
+function isError({ claim, code, outcome }: Verdict): boolean {
+  if (code === 'handler-error' || code === 'claim-error') return true;
+  return claim === NO_ERRORS && outcome === 'violated';
+}
+
+function listViolations(verdicts: readonly Verdict[]): Verdict[] {
+  return verdicts.filter(({ outcome }) => outcome === 'violated');
+}
+
+function addToReport(
+  { counts, explained }: SequenceReport,
+  scenario: Scenario,
+  { result, diagnoses, recorder }: ReturnType<typeof replay>,
+): void {
+  const tolerance = findTolerance(scenario, result.spec.variant);
+  assert(tolerance !== null, 'a live system has a fault model');
+  const faults = listUserFaults(result, recorder);
+  const isCovered = (claim: string) => findBreaches(tolerance, claim, faults).length === 0;
+  const isSafe = tolerance.claims.safety.every(isCovered);
+  counts.actions += result.spec.interventions.length;
+  counts.events += result.events;
+  counts.safe += Number(isSafe);
+  counts.within += Number(isSafe && tolerance.claims.progress.every(isCovered));
+  counts.undecided += Number(result.verdicts.some(({ outcome }) => outcome === 'unknown'));
+  for (const { claims, assumption } of diagnoses)
+    for (const claim of assumption ? claims : []) {
+      const key = `${claim}: ${assumption?.sentence}`;
+      explained[key] = (explained[key] ?? 0) + 1;
+      counts.explained++;
+    }
+}
