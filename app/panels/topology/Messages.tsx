@@ -1,12 +1,13 @@
 /**
  * Focusable list of in-flight messages. The canvas draws them, and this list makes them accessible.
  */
-import type { CSSProperties } from 'react';
+import { use, type CSSProperties } from 'react';
 import { handlePointer } from '../editing/apply-edit.ts';
 import { describeEvent } from '../../model/text/sentences.ts';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { handleClick } from './edits.ts';
+import { LiveHandlersContext } from './live-handlers.ts';
 import { describeProgress } from './node-text.ts';
 import type { MessageMark, Traffic } from './scene.ts';
 import { getPoint, useLongPress } from './use-long-press.ts';
@@ -45,7 +46,9 @@ export function Messages({ run, traffic: { messages }, playing }: MessagesProps)
  */
 function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: MessageMark }) {
   const { event, at, fraction, left, held } = mark;
-  const tools = useLongPress((point) => handlePointer(run, { on: 'event', event }, point));
+  const live = use(LiveHandlersContext);
+  const open = live?.open ?? handlePointer;
+  const tools = useLongPress((point) => open(run, { on: 'event', event }, point));
   const place: CSSProperties = { left: at.x, top: at.y };
   const words = [describeEvent(run.trace.event(event)), held, describeProgress(fraction, left)];
   return (
@@ -56,6 +59,7 @@ function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: Me
         {...tools}
         onClick={(click) => {
           click.stopPropagation();
+          if (live) return live.open(run, { on: 'event', event }, getPoint(click));
           handleClick(run, event, { on: 'event', event }, getPoint(click));
         }}
       />

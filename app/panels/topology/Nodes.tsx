@@ -1,5 +1,5 @@
 /** Topology nodes. The user can select a node, drag it, or open its menu of edits. */
-import { memo, useMemo, useRef, type CSSProperties, type KeyboardEvent } from 'react';
+import { memo, use, useMemo, useRef, type CSSProperties, type KeyboardEvent } from 'react';
 import { handlePointer } from '../editing/apply-edit.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
@@ -7,6 +7,7 @@ import { capturePointer } from '../../ui/page/capture-pointer.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
 import type { Layout } from './layout.ts';
+import { LiveHandlersContext } from './live-handlers.ts';
 import {
   describeInbox,
   describeNode,
@@ -150,16 +151,18 @@ interface Drag {
 function useNodeHandlers({ run, lane, layout }: NodeProps) {
   const drag = useRef<Drag | null>(null);
   const dragged = useRef(false);
+  const live = use(LiveHandlersContext);
   const at = layout.at[lane] ?? { x: 0, y: 0 };
   const name = run.trace.nodes[lane]?.name ?? '';
   const move = (to: Point) => moveNode(getArrangementKey(run), name, to, layout.room);
   const tools = useLongPress((point) => {
     drag.current = null;
     dragged.current = true;
-    handlePointer(run, nodeTarget(lane), point);
+    (live?.open ?? handlePointer)(run, nodeTarget(lane), point);
   });
   return {
     ...tools,
+    ...(live && { 'aria-pressed': undefined, 'aria-haspopup': 'menu' as const }),
     onPointerDown: (event: React.PointerEvent<HTMLElement>) => {
       dragged.current = false;
       if (event.button !== 0) return;
@@ -181,6 +184,7 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
     onClick: (event: React.MouseEvent<HTMLElement>) => {
       event.stopPropagation();
       if (dragged.current) return void (dragged.current = false);
+      if (live) return live.open(run, nodeTarget(lane), getPoint(event));
       const { trace } = run;
       const until = trace.lastBefore(player.getState().at);
       handleClick(run, findLastEvent(trace, lane, until), nodeTarget(lane), getPoint(event));

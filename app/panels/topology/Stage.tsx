@@ -2,7 +2,7 @@
  * Topology drawing at the playhead. A static and a moving canvas layer lie under the focusable
  * nodes and messages. This component only connects the layout, the scene and the gestures.
  */
-import { useCallback, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { use, useCallback, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { handlePointer } from '../editing/apply-edit.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
@@ -17,6 +17,8 @@ import { inspectNothing, handleClick } from './edits.ts';
 import { hitTest } from './hit.ts';
 import { placeLabels } from './labels.ts';
 import type { Layout } from './layout.ts';
+import { LiveHandlersContext } from './live-handlers.ts';
+import { LiveSurface } from './LiveSurface.tsx';
 import { Messages } from './Messages.tsx';
 import { Nodes } from './Nodes.tsx';
 import { paintGround, paintTraffic } from './paint.ts';
@@ -53,6 +55,7 @@ export function Stage({ run, world, layout }: StageProps) {
       paintTraffic(brush, traffic, layout, { palette: colors, playing, marked, labels }),
     [traffic, layout, colors, playing, marked, labels],
   );
+  const handlers = use(LiveHandlersContext);
   const hit = pointer && hitTest(ground, traffic, pointer);
   const tools = useLongPress((point) => {
     const event = hitTest(ground, traffic, toLocal(container.current, point));
@@ -75,6 +78,7 @@ export function Stage({ run, world, layout }: StageProps) {
     >
       <Layer {...layout.room} draw={drawGround} />
       <Layer {...layout.room} draw={drawTraffic} />
+      {handlers && <LiveSurface handlers={handlers} run={run} ground={ground} traffic={traffic} />}
       <Nodes run={run} world={world} timers={traffic.timers} selected={selected} />
       <Messages run={run} traffic={traffic} playing={playing} />
       {pointer && hit !== null && (

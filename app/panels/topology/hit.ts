@@ -4,23 +4,25 @@ import type { Ground, Traffic } from './scene.ts';
 
 /** The hit radius is larger than a message, to suit touch input. */
 const REACH = 14;
-const PARTITION_REACH = 9;
+/** A partition is long, so it needs only this share of the reach. */
+const PARTITION_SHARE = 9 / 14;
 
 /** Returns the event of the mark at a point, or null. */
 export function hitTest(
   { partitions, queues }: Ground,
   { messages, losses }: Traffic,
   point: Point,
+  reach = REACH,
 ) {
   const marks = [...losses, ...messages, ...queues];
-  let [found, least] = [null as number | null, REACH];
+  let [found, least] = [null as number | null, reach];
   for (const { event, at } of marks) {
     const away = distance(at, point);
     if (away >= least) continue;
     [found, least] = [event, away];
   }
   const partition = partitions.find(
-    ({ from, to }) => distanceTo([from, to], point) < PARTITION_REACH,
+    ({ from, to }) => distanceTo([from, to], point) < reach * PARTITION_SHARE,
   );
   return found ?? partition?.event ?? null;
 }
