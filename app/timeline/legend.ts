@@ -58,6 +58,7 @@ export const LEGEND_ORDER: readonly string[] = [
   'restart',
   'paused',
   'change',
+  'command',
   'fault',
   'ok',
   'fail',

@@ -37,6 +37,7 @@ const view = fc.record(
     // Lone surrogates are excluded. They cannot be typed, and UTF-8 cannot encode them.
     find: fc.string({ unit: 'grapheme', minLength: 1, maxLength: 30 }),
     order: fc.integer({ min: 1, max: 99 }),
+    screen: fc.constantFrom('live', 'lab'),
     against: fc
       .record(
         {
@@ -57,16 +58,21 @@ const view = fc.record(
 
 const link: fc.Arbitrary<Link> = fc.record(
   {
-    spec: fc.record({
-      scenario,
-      variant: word,
-      parameters: fc.dictionary(parameterName, fc.oneof(fc.maxSafeInteger(), anyText), {
-        maxKeys: 8,
-        noNullPrototype: true,
-      }),
-      seed: number(0xffffffff),
-      interventions: fc.array(anyIntervention, { maxLength: 12 }),
-    }),
+    spec: fc.record(
+      {
+        scenario,
+        variant: word,
+        parameters: fc.dictionary(parameterName, fc.oneof(fc.maxSafeInteger(), anyText), {
+          maxKeys: 8,
+          noNullPrototype: true,
+        }),
+        seed: number(0xffffffff),
+        interventions: fc.array(anyIntervention, { maxLength: 12 }),
+        ends: number(3_600_000_000),
+        open: fc.constant(true),
+      },
+      { requiredKeys: ['scenario', 'variant', 'parameters', 'seed', 'interventions'] },
+    ),
     view,
     fingerprint: fc.stringMatching(/^[0-9a-f]{16}$/),
     format: fc.integer({ min: 1, max: 999_999 }),
@@ -376,8 +382,8 @@ test.each([
   [`#/a?x=${pack('['.repeat(60_000))}`, /damaged or cut off/],
   [`#/a?x=${pack(Buffer.alloc(5_000_000))}`, /exceed the size limit/],
   [
-    `#/a?x=${pack(JSON.stringify(Array(101).fill(['drop', 'A', 'B', 'put', 0, 0])))}`,
-    /The interventions should be a list of at most 100/,
+    `#/a?x=${pack(JSON.stringify(Array(501).fill(['drop', 'A', 'B', 'put', 0, 0])))}`,
+    /The interventions should be a list of at most 500/,
   ],
   [row('drop', 'A/store', 'B', 'put', 0, 0), /sender in an intervention .* not “A\/store”/],
   [row('drop', 'A', 'B\ud800', 'put', 0, 0), /receiver in an intervention/],

@@ -205,7 +205,7 @@ test.each<readonly [object | string, RegExp]>([
   [withCondition('\ud83d'), /“condition” should not contain half of a character/],
   [withCondition('x'.repeat(201)), /“condition” should have at most 200 characters, not 201/],
   [{ ...VALID_FILE, view: { theme: 'red' } }, /theme should be light or dark/],
-  [' '.repeat(MAX_RUN_FILE_SIZE + 1), /100001 bytes\. The maximum for a run file is 100000/],
+  [' '.repeat(MAX_RUN_FILE_SIZE + 1), /400001 bytes\. The maximum for a run file is 400000/],
 ])('%j is rejected', (file, sentence) => {
   const text = typeof file === 'string' ? file : JSON.stringify(file);
   expect(readRunFile(text)).toMatchObject({ ok: false, error: expect.stringMatching(sentence) });

@@ -93,6 +93,8 @@ const partition: fc.Arbitrary<Partition | RandomPartition> = fc.oneof(
   fc.record({ type: is('drawn'), shape: is('reaches'), of: names(2), node: anyName }),
 );
 
+const command = { node: anyName, name: anyName, args: fc.array(anyName, { maxLength: 3 }) };
+
 const anyFault: fc.Arbitrary<Fault> = fc.oneof(
   fc.record({ type: is('partition'), wall: partition }),
   fc.record({ type: is('heal') }),
@@ -115,6 +117,7 @@ const anyFault: fc.Arbitrary<Fault> = fc.oneof(
   }),
   fc.record({ type: is('slowSync'), node: anyName, range }),
   fc.record({ type: is('liveness'), core: names() }),
+  fc.record({ type: is('command'), ...command }),
 );
 
 const scalar = fc.oneof(
@@ -183,7 +186,12 @@ export const anySteps: fc.Arbitrary<Intervention> = sparseRecord<Intervention>({
 export const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
   fc.record({ do: fc.constantFrom('drop', 'duplicate', 'last'), ...message }),
   fc.record({ do: is('delay'), by: fc.integer({ min: 1, max: LONG }), ...message }),
-  fc.record({ do: is('deliver'), at: micros, ...message }),
+  fc.record({
+    do: fc.constantFrom('deliver', 'dropAt', 'hold', 'release'),
+    at: micros,
+    ...message,
+  }),
+  fc.record({ do: is('command'), at: micros, ...command }),
   number(1_000_000).chain((from) =>
     sparseRecord<Intervention>({
       do: is('loseReplies'),

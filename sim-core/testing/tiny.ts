@@ -31,6 +31,7 @@ export interface TinyWorld {
   readonly bounds?: Partial<Bounds>;
   readonly choices?: Choices;
   readonly ends?: Micros;
+  readonly isOpen?: boolean;
   readonly disks?: Range;
   readonly ties?: boolean;
   readonly order?: Scheduler;
@@ -81,6 +82,7 @@ export function runTiny(tiny: TinyWorld): ObservedRun {
     stepper: freezeStepper(tiny.stepper ?? standardStepper()),
     recorder: freezeRecorder(combineRecorders([list, fingerprint, tracer])),
     ...(tiny.ends === undefined ? {} : { ends: tiny.ends }),
+    isOpen: tiny.isOpen,
     ...(tiny.disks ? { disks: tiny.disks } : {}),
     ...(tiny.ties ? { ties: true } : {}),
     ...(tiny.order ? { order: tiny.order } : {}),

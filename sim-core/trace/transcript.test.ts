@@ -89,6 +89,7 @@ const SAMPLES: { readonly [Kind in TraceEvent['kind']]?: Partial<TraceEvent> } =
   liveness: { ...NETWORK, data: { core: ['S1'] } },
   blocked: { data: { state: 'asking' } },
   bound: { ...NETWORK, why: 'events' },
+  command: { data: { name: 'put', args: ['car', 'red sedan'] } },
 };
 
 /** A run of two gossiping nodes with many kinds of fault. */

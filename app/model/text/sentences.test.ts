@@ -160,6 +160,7 @@ it.each<[string, Partial<DisplayEvent>]>([
     'A’s store blocks: its thread handles only the input that it awaits',
     { kind: 'blocked', data: { state: 'asking' } },
   ],
+  ['A runs “put car "a van"”', { kind: 'command', data: { name: 'put', args: ['car', 'a van'] } }],
   ['A’s store is unblocked', { kind: 'unblocked' }],
   ['A becomes a candidate in term 3', { kind: 'fact', type: 'stands', data: { term: 3 } }],
   ['A becomes leader in term 3', { kind: 'fact', type: 'leads', data: { term: 3 } }],

@@ -116,6 +116,8 @@ export function describeNoCause(kind: EventKind): string {
   switch (kind) {
     case 'bound':
       return 'No event caused this. A run stops at its limits, even if events are pending.';
+    case 'command':
+      return 'No event caused this. A user gave the command.';
     default:
       return isFaultEvent(kind)
         ? 'No event caused this. It comes from the scenario’s script or from an edit.'

@@ -64,7 +64,7 @@ export interface Track {
 /** Event kinds that get a mark. Internal steps and their bookkeeping do not. */
 const MARKED: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['start', 'send', 'deliver', 'timerFired', 'crash', 'restart', 'pause', 'resume'] as const),
-  ...(['linkDown', 'linkUp', 'clock', 'slowSync'] as const),
+  ...(['linkDown', 'linkUp', 'clock', 'slowSync', 'command'] as const),
 ]);
 const IS_MARKED = Uint8Array.from(EVENT_KINDS, (kind) => (MARKED.has(kind) ? 1 : 0));
 /** In a log, a note stands for its whole entry. */

@@ -111,6 +111,16 @@ export const dots = {
       findEvents: ({ trace }) => eventsOfKind(trace, 'clock', 'slowSync'),
     },
     {
+      kind: 'command',
+      label: 'command',
+      swatch: [
+        { path: boxPath(7.5, 1.5, [11, 11]), color: 'accent', fill: 'accent' },
+        { path: 'M11.5 4l3 3-3 3', color: 'paper' },
+      ],
+      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'command'),
+      findEvents: ({ trace }) => eventsOfKind(trace, 'command'),
+    },
+    {
       kind: 'timer',
       label: 'timer fired',
       swatch: [{ path: 'M9 2.5h8l-8 9h8z', color: 'ink', fill: 'ink' }],
@@ -255,10 +265,12 @@ const SHAPES: Partial<Readonly<Record<EventKind, DotShape>>> = {
   linkUp: 'linkUp',
   clock: 'change',
   slowSync: 'change',
+  command: 'command',
 };
 
 const BY_SEVERITY: readonly DotShape[] = [
   ...(['crash', 'restart', 'pause', 'resume', 'linkDown', 'linkUp', 'change'] as const),
+  'command',
 ];
 
 /** Returns dots for the selection and the witness. Steps and facts have no dot otherwise. */

@@ -13,6 +13,7 @@ export type DotShape =
   | 'resume'
   | 'linkDown'
   | 'linkUp'
+  | 'command'
   /** A change to the node's clock or disk. */
   | 'change';
 
@@ -49,6 +50,8 @@ export function paintGlyph(
       });
     case 'linkUp':
       return paintRing(brush, glyph, { size: radius, color: palette.wall, paper: palette.paper });
+    case 'command':
+      return paintPrompt(brush, glyph, radius * 2.2, palette);
     case 'change':
       return fillPath(brush, square(x, y, radius * 1.25), palette.unknown);
   }
@@ -68,6 +71,18 @@ function paintHourglass(brush: Brush, { x, y }: Point, arm: number, { ink, lane 
     { x, y: y - 0.4 },
   ];
   for (const half of [top, bottom]) fillPath(brush, half, ink);
+}
+
+/** Paints a console's prompt: a chevron on a filled square. */
+function paintPrompt(brush: Brush, { x, y }: Point, half: number, palette: Palette): void {
+  fillPath(brush, square(x, y, half), palette.accent);
+  const [wide, high] = [half * 0.3, half * 0.55];
+  const chevron = [
+    { x: x - wide, y: y - high },
+    { x: x + wide, y },
+    { x: x - wide, y: y + high },
+  ];
+  strokePath(brush, chevron, { color: palette.paper, width: 1.6 });
 }
 
 function square(x: number, y: number, half: number): Polyline {

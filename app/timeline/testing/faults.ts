@@ -46,6 +46,13 @@ export const faultFixtures: readonly Fixture[] = [
     trace: buildTrace(PAIR, [{ ms: 16, kind: 'clock', node: 'S1', data: { by: 5000 } }, end(40)]),
   },
   {
+    name: 'command',
+    trace: buildTrace(PAIR, [
+      { ms: 16, kind: 'command', node: 'A', data: { name: 'write', args: ['1'] } },
+      end(40),
+    ]),
+  },
+  {
     name: 'timer-fired',
     trace: buildTrace(PAIR, [{ ms: 16, kind: 'timerFired', node: 'S1', type: 'timeout' }, end(40)]),
   },

@@ -21,12 +21,16 @@ const SAMPLES: { readonly [Type in Fault['type']]: FaultOfType<Type> } = {
   clockStep: { type: 'clockStep', node: 'A', by: 5 },
   clockDrift: { type: 'clockDrift', node: 'A', ppm: 5 },
   slowSync: { type: 'slowSync', node: 'A', range: { low: 1, high: 2 } },
+  command: { type: 'command', node: 'A', name: 'say', args: ['a word'] },
   liveness: { type: 'liveness', core: ['A', 'B'] },
 };
 
 const script = Object.values(SAMPLES).map((fault, n) => ({ at: 1000 + 10 * n, fault }));
+const commands = { say: { about: 'Says a word', args: [{ name: 'word' }] } };
 const { events } = runTiny({
-  nodes: gossips(['A', 'B'], 2),
+  nodes: gossips(['A', 'B'], 2).map((node) => {
+    return { ...node, parts: node.parts.map((part) => ({ ...part, commands })) };
+  }),
   network: { links: 'ordered', rules: [] },
   script,
 });

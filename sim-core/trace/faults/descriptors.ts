@@ -287,7 +287,7 @@ function assemble(given: { type: Fault['type']; node?: NodeId }, data: Json): Fa
 
 /** A recording's data is validated like a fault. */
 function formatCommandData(data: Json): string {
-  return formatCommand(data as Pick<FaultOfType<'command'>, 'name' | 'args'>);
+  return data === null ? '' : formatCommand(data as Pick<FaultOfType<'command'>, 'name' | 'args'>);
 }
 
 function listEndpoints({ from, to }: LinkFilter): readonly NodeId[] {

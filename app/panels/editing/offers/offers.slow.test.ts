@@ -27,8 +27,11 @@ const interventions = [store, raft, healed, paused]
 const faults = interventions.flatMap((one) => ('fault' in one ? [one.fault] : []));
 const partitions = faults.flatMap((fault) => (fault.type === 'partition' ? [fault.wall] : []));
 
+/** Only the live screen offers these. */
+type LiveOnly = 'command' | 'dropAt' | 'hold' | 'release';
+
 it('has an edit for every kind of intervention', () => {
-  const kinds: Record<Intervention['do'], true> = {
+  const kinds: Record<Exclude<Intervention['do'], LiveOnly | 'steps'>, true> = {
     drop: true,
     delay: true,
     duplicate: true,
@@ -46,7 +49,7 @@ it('has an edit for every kind of intervention', () => {
 });
 
 it('has an edit for every kind of fault', () => {
-  const kinds: Record<Fault['type'], true> = {
+  const kinds: Record<Exclude<Fault['type'], LiveOnly>, true> = {
     partition: true,
     heal: true,
     clog: true,
