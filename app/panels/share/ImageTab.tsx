@@ -1,4 +1,4 @@
-/** Image tab of the Share dialog. Exports the diagram as SVG or PNG. */
+/** Image tab of the Share dialog. Exports the view on the screen as SVG or PNG. */
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
@@ -16,6 +16,8 @@ import { openImageFrames } from './image-frames.ts';
 import type { RunImage, ImageOptions } from './image.ts';
 import { copyPng, renderPng, SCALES, renderSvg, type Scale } from './render.ts';
 import { fileName, save } from '../../ui/page/save.ts';
+import { createTopologyImage, type TopologyOptions } from './topology/topology-image.ts';
+import { hasTopology } from '../../session/tabs.ts';
 import styles from './share.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -25,16 +27,18 @@ const THEME_LABELS = { light: 'Light', dark: 'Dark' } as const;
 export function ImageTab({ run }: { readonly run: OpenRecording }) {
   const page = useTheme();
   const [theme, setTheme] = useState<ColourTheme>(page);
-  const [choice, setChoice] = useState<ImageOptions>(() => chooseOptions(run));
+  const [choice, setChoice] = useState(() => chooseOptions(run));
+  const isTopology = useStore(player, ({ show }) => show === 'topology' && hasTopology(run.trace));
   const against = useStore(current, (state) => state.against);
   const isStepOpen = useStore(player, (state) => state.step !== null);
   const image = useMemo(() => {
     const state = player.getState();
+    if (isTopology) return createTopologyImage(run, state, choice);
     const frames = openImageFrames(run, against, state);
     return createComparisonImage(run, against, state, { ...choice, frames });
-  }, [run, against, choice]);
+  }, [run, against, choice, isTopology]);
   const colors = useMemo(() => readPalette(theme), [theme]);
-  const check = (what: 'title' | 'steps' | 'legend', label: string) => (
+  const check = (what: 'title' | 'steps' | 'legend' | 'timeline', label: string) => (
     <label className={styles['check']}>
       <input
         type="checkbox"
@@ -47,15 +51,18 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
   return (
     <>
       <div className={styles['choices']}>
-        <Choice
-          name="Shows"
-          words={isStepOpen ? { ...RANGE_LABELS, screen: 'This step' } : RANGE_LABELS}
-          value={choice.of}
-          onChange={(of) => setChoice({ ...choice, of })}
-        />
+        {!isTopology && (
+          <Choice
+            name="Shows"
+            words={isStepOpen ? { ...RANGE_LABELS, screen: 'This step' } : RANGE_LABELS}
+            value={choice.of}
+            onChange={(of) => setChoice({ ...choice, of })}
+          />
+        )}
         <Choice name="Theme" words={THEME_LABELS} value={theme} onChange={setTheme} />
         {check('title', 'Title')}
         {listSteps(run).length > 0 && check('steps', 'Steps')}
+        {isTopology && check('timeline', 'Timeline')}
         {check('legend', 'Legend')}
       </div>
       <ImagePreview image={image} colors={colors} />
@@ -65,11 +72,12 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
 }
 
 /** Exports the figure, unless the user has moved to a step, another view or an event. */
-function chooseOptions(run: OpenRecording): ImageOptions {
+function chooseOptions(run: OpenRecording): ImageOptions & Required<TopologyOptions> {
   const { view, selected, playing, step } = player.getState();
   const isAtFigure =
     step === null && selected === null && (playing || isSameView(view, findFigureView(run)));
-  return { of: isAtFigure ? 'figure' : 'screen', title: true, steps: true, legend: true };
+  const of = isAtFigure ? 'figure' : 'screen';
+  return { of, title: true, steps: true, legend: true, timeline: false };
 }
 
 interface ExportButtonsProps {

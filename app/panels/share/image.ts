@@ -11,7 +11,7 @@ import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { drawLabel, fillBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
 import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
 import { computeLayout } from '../../timeline/layout.ts';
-import { buildLegend, type LegendItem } from '../../timeline/legend.ts';
+import { buildLegend } from '../../timeline/legend.ts';
 import { hasOwnStoryScale } from '../../model/axis/story.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { paint } from '../../timeline/paint.ts';
@@ -34,7 +34,7 @@ import { computeGutter, fitLaneNames } from '../../timeline/plot/gutter.ts';
 import { getRowTitle } from '../../timeline/plot/lane-names.ts';
 import { getLaneSubtitle } from '../../timeline/plot/lane-subtitle.ts';
 import { withOffset } from './offset.ts';
-import { legendHeight, paintLegend, placeLegend } from './swatches.ts';
+import { legendHeight, paintLegend, placeLegend, type ImageLegendItem } from './swatches.ts';
 import type { TimeScale } from '../../model/axis/axis.ts';
 
 export interface ImageOptions {
@@ -111,11 +111,12 @@ export function layOutRun(
   const scene = layOutScene(subject, state, choice, half);
   const playhead = choice.of === 'screen' && !subject.frame ? state : null;
   const extras = layOutExtras(subject, scene, playhead, WIDTH);
-  const top = choice.title ? HEAD : 0;
+  const title = choice.title ? layOutTitle(run, subject.verdicts) : null;
+  const top = title?.height ?? 0;
   const figure: ImageExtras = {
     height: top + scene.plot.height + extras.height,
     paint(brush, palette) {
-      if (choice.title) paintTitle(brush, subject, palette);
+      title?.paint(brush, palette);
       withOffset(brush, 0, top, () => {
         paintParting(brush, scene, palette);
         paint(brush, scene, palette);
@@ -130,7 +131,7 @@ export function layOutRun(
 }
 
 /** @param name says which of two runs the note and the steps are about */
-function layOutNotes(name: string, note: string, steps: Subject['steps']): ImageExtras {
+export function layOutNotes(name: string, note: string, steps: Subject['steps']): ImageExtras {
   const list = layOutStepList(steps, WIDTH - 2 * EDGE);
   const heading = note !== '' || steps.length > 0 ? name : '';
   const noteTop = heading === '' ? 0 : NOTE + 4;
@@ -153,7 +154,7 @@ function layOutNotes(name: string, note: string, steps: Subject['steps']): Image
   };
 }
 
-export function layOutLegend(items: readonly LegendItem[]): ImageExtras {
+export function layOutLegend(items: readonly ImageLegendItem[]): ImageExtras {
   const legend = placeLegend(items, WIDTH - 2 * EDGE);
   return {
     height: legend.length > 0 ? legendHeight(legend) + EDGE : 0,
@@ -266,7 +267,7 @@ function paintNames(
   });
 }
 
-function shorten(text: string, length: number): string {
+export function shorten(text: string, length: number): string {
   return text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
 }
 
@@ -282,15 +283,24 @@ function paintParting(brush: Brush, { plot }: Scene, { accent, paper }: Palette)
   drawLabel(brush, label, { face: 'words', color: paper });
 }
 
-function paintTitle(brush: Brush, { run, verdicts }: Subject, { ink, soft }: Palette): void {
-  const worst = verdicts[0];
+/** @param moment names the time of a picture that has no axis */
+export function layOutTitle(
+  run: OpenRecording,
+  [worst]: OpenRecording['verdicts'],
+  moment = '',
+): ImageExtras {
   const verdict = worst ? describeVerdict(worst) : '';
   const below = hasSpec(run)
     ? [`seed ${run.spec.seed}`, verdict, `fingerprint ${run.fingerprint}`]
     : [verdict];
-  const details = below.filter((one) => one !== '').join('  ·  ');
-  writeAt(brush, { x: EDGE, y: 20, text: run.title, font: TITLE_FONT }, ink);
-  writeAt(brush, { x: EDGE, y: 41, text: details, font: SMALL_FONT }, soft);
+  const details = [moment, ...below].filter((one) => one !== '').join('  ·  ');
+  return {
+    height: HEAD,
+    paint(brush, { ink, soft }) {
+      writeAt(brush, { x: EDGE, y: 20, text: run.title, font: TITLE_FONT }, ink);
+      writeAt(brush, { x: EDGE, y: 41, text: details, font: SMALL_FONT }, soft);
+    },
+  };
 }
 
 interface Label {

@@ -6,7 +6,9 @@ import { assert } from '../../../sim-core/base/assert.ts';
 import type { Point, Polyline } from '../../model/canvas/geometry.ts';
 
 const ARGUMENTS: Readonly<Record<string, number>> = { m: 2, l: 2, h: 1, v: 1, a: 7, z: 0 };
-const ARC_SEGMENTS = 10;
+const MIN_ARC_SEGMENTS = 10;
+/** In pixels. */
+const MAX_SEGMENT_LENGTH = 6;
 
 export function parseSwatchPath(path: string): Polyline[] {
   const lines: Point[][] = [];
@@ -48,8 +50,10 @@ function sampleArc(from: Point, to: Point, values: readonly number[]): Point[] {
   const [start = 0, end = 0] = [from, to].map(({ x, y }) => Math.atan2(y - centre.y, x - centre.x));
   const clockwise = (end - start + 2 * Math.PI) % (2 * Math.PI);
   const sweep = isClockwise ? clockwise : clockwise - 2 * Math.PI;
-  return Array.from({ length: ARC_SEGMENTS }, (_, i) => {
-    const angle = start + (sweep * (i + 1)) / ARC_SEGMENTS;
+  const needed = Math.ceil((Math.abs(sweep) * radius) / MAX_SEGMENT_LENGTH);
+  const length = Math.max(MIN_ARC_SEGMENTS, needed);
+  return Array.from({ length }, (_, i) => {
+    const angle = start + (sweep * (i + 1)) / length;
     return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) };
   });
 }

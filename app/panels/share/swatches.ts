@@ -6,9 +6,9 @@ import { textWidth } from '../../model/canvas/label-placer.ts';
 import type { SwatchPath } from '../../timeline/plot/legend-entry.ts';
 import { parseSwatchPath } from './swatch-path.ts';
 
-type Item = Pick<LegendItem, 'swatch' | 'label' | 'tone'>;
+export type ImageLegendItem = Pick<LegendItem, 'swatch' | 'label' | 'tone'>;
 
-export interface PlacedItem extends Item {
+export interface PlacedItem extends ImageLegendItem {
   readonly x: number;
   readonly y: number;
 }
@@ -17,7 +17,10 @@ const SWATCH = { width: 26, height: 14 } as const;
 const LINE = 20;
 
 /** Wraps the items into lines of the given width. */
-export function placeLegend(items: readonly Item[], width: number): readonly PlacedItem[] {
+export function placeLegend(
+  items: readonly ImageLegendItem[],
+  width: number,
+): readonly PlacedItem[] {
   let [x, y] = [0, 0];
   return items.map((item) => {
     const needed = SWATCH.width + 6 + textWidth(item.label, 'words') + 18;

@@ -4,7 +4,6 @@
  */
 import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { findInputRange } from '../../model/trace-index/changes.ts';
 import { hasLogs } from '../../model/trace-index/logs/log-parts.ts';
 import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import { currentEvent, player } from '../../session/player.ts';
@@ -14,7 +13,7 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Segments } from '../../ui/controls/Segments.tsx';
 import { useMaxHeight, useSize, type Size } from '../../ui/page/use-size.ts';
-import { layOutNodes, chooseShape, type Layout, type LayoutShape } from './layout.ts';
+import { chooseShape, type Layout, type LayoutShape } from './layout.ts';
 import { Legend } from './Legend.tsx';
 import { LogTable } from './LogTable.tsx';
 import {
@@ -22,9 +21,9 @@ import {
   getArrangement,
   arrangements,
   setShape,
-  withMoved,
+  arrangeNodes,
 } from './arrangement.ts';
-import type { Stage as World } from './scene.ts';
+import { createStage } from './scene.ts';
 import { Stage } from './Stage.tsx';
 import { getCommunication } from './communication.ts';
 import styles from './topology.module.css';
@@ -38,7 +37,7 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   // their longer legend would shrink the diagram again.
   const minHeight = useMaxHeight(foot, run, useSize(frame)?.height ?? 0);
   const event = useStore(player, (state) => currentEvent(state, run.trace));
-  const world = useWorld(run, layout, event);
+  const world = useMemo(() => layout && createStage(run, layout, event), [run, layout, event]);
   const withLogs = useMemo(() => hasLogs(run.trace), [run]);
   const stored = findStoredData(run.trace);
   const ring = stored?.shape === 'ring' ? stored : null;
@@ -74,39 +73,11 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
 }
 
 function useLayout(run: OpenRecording, size: Size | null): Layout | null {
-  const { trace, spans } = run;
-  const key = getArrangementKey(run);
-  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
-  const laidOut = useMemo(() => {
-    if (!size || size.width === 0 || size.height === 0) return null;
-    const communication = getCommunication(trace, spans);
-    return layOutNodes(
-      trace.nodes,
-      communication,
-      shape ?? chooseShape(trace.nodes, communication),
-      size,
-    );
-  }, [trace, spans, shape, size]);
+  const arrangement = useStore(arrangements, (all) => getArrangement(all, getArrangementKey(run)));
   return useMemo(() => {
-    const names = trace.nodes.map(({ name }) => name);
-    return laidOut && withMoved(laidOut, names, moved);
-  }, [laidOut, trace, moved]);
-}
-
-/**
- * Returns the stage at an event, including the event's immediate consequences on its node, as in
- * the inspector.
- */
-function useWorld(run: OpenRecording, layout: Layout | null, event: number): World | null {
-  const { trace, spans, momentAt } = run;
-  const moment = useMemo(
-    () => momentAt(findInputRange(trace, event).last),
-    [momentAt, trace, event],
-  );
-  return useMemo(
-    () => layout && { trace, spans, talk: getCommunication(trace, spans), layout, moment, event },
-    [trace, spans, layout, moment, event],
-  );
+    const hasRoom = size !== null && size.width > 0 && size.height > 0;
+    return hasRoom ? arrangeNodes(run, arrangement, size) : null;
+  }, [run, arrangement, size]);
 }
 
 const SHAPE_LABELS: Readonly<Record<LayoutShape, string>> = { ring: 'Ring', columns: 'Columns' };

@@ -1,6 +1,8 @@
 /** The user's arrangement of nodes. It is kept per variant while the page is open. */
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
+import { getCommunication } from './communication.ts';
+import { chooseShape, layOutNodes } from './layout.ts';
 import type { Layout, StageSize, LayoutShape } from './layout.ts';
 import { createStore } from '../../ui/page/state.ts';
 
@@ -41,7 +43,23 @@ export function moveNode(key: string, node: string, to: Point, { width, height }
   });
 }
 
-/** Applies the user's positions, and keeps the nodes fully visible. */
+/** Lays a run's nodes out in the user's shape and at the user's positions. */
+export function arrangeNodes(
+  { trace, spans }: OpenRecording,
+  { shape, moved }: NodeArrangement,
+  room: StageSize,
+): Layout {
+  const { nodes } = trace;
+  const communication = getCommunication(trace, spans);
+  const chosen = shape ?? chooseShape(nodes, communication);
+  const names = nodes.map(({ name }) => name);
+  return withMoved(layOutNodes(nodes, communication, chosen, room), names, moved);
+}
+
+/**
+ * Applies the user's positions, and keeps the nodes fully visible.
+ * @internal
+ */
 export function withMoved(
   layout: Layout,
   names: readonly string[],

@@ -7,6 +7,8 @@ import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
 import type { MessageSpan, Spans, TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { findInputRange } from '../../model/trace-index/changes.ts';
 import { getFields } from '../../model/text/format-data.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
 import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
@@ -27,7 +29,7 @@ import {
 import { findPeers, type Layout } from './layout.ts';
 import { getBend, getCurve } from './link-curves.ts';
 import { getQueueMarks, type QueueMark } from './queues.ts';
-import type { Communication } from './communication.ts';
+import { getCommunication, type Communication } from './communication.ts';
 import { headingOn, linkBetween, NEARLY, pointOn, getProgress, type LinkCurve } from './curve.ts';
 
 /** Marks that change only at events. */
@@ -103,6 +105,16 @@ export interface Stage {
   readonly moment: Moment;
   /** The event at the playhead. `moment` is the state after its immediate consequences. */
   readonly event: number;
+}
+
+/**
+ * Returns the stage at an event, including the event's immediate consequences on its node, as in
+ * the inspector.
+ */
+export function createStage(run: OpenRecording, layout: Layout, event: number): Stage {
+  const { trace, spans, momentAt } = run;
+  const moment = momentAt(findInputRange(trace, event).last);
+  return { trace, spans, talk: getCommunication(trace, spans), layout, moment, event };
 }
 
 export function computeGround(stage: Stage): Ground {

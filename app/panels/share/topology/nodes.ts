@@ -1,0 +1,92 @@
+/** Nodes of the topology's image, with their names and states. The panel draws them in HTML. */
+import { drawLabel, fillBox, strokeBox } from '../../../model/canvas/brush.ts';
+import type { Brush, Pen } from '../../../model/canvas/brush.ts';
+import { boxAround, type Point } from '../../../model/canvas/geometry.ts';
+import { termColors, type Palette } from '../../../model/canvas/palette.ts';
+import { hasNodeStates } from '../../../session/tabs.ts';
+import type { Layout } from '../../topology/layout.ts';
+import { getNodeCaption, type NodeCaption } from '../../topology/node-text.ts';
+import type { Stage } from '../../topology/scene.ts';
+import { shorten } from '../image.ts';
+
+export function paintNodes(brush: Brush, stage: Stage, palette: Palette): void {
+  const { trace, talk, layout, moment } = stage;
+  const names = trace.data.guide?.words?.states;
+  trace.nodes.forEach(({ name }, lane) => {
+    const at = layout.at[lane];
+    if (!at) return;
+    const caption = getNodeCaption(moment, lane, names, hasNodeStates(trace));
+    const node = { name, at, caption, size: layout.size, isClient: talk.callers.has(lane) };
+    paintBody(brush, node, palette);
+    paintCaption(brush, node, palette);
+    const waiting = talk.waiting(lane, moment.event);
+    if (waiting > 0) paintInbox(brush, node, String(waiting), palette);
+  });
+}
+
+interface NodeLook {
+  readonly name: string;
+  readonly at: Point;
+  readonly caption: NodeCaption;
+  readonly size: Layout['size'];
+  readonly isClient: boolean;
+}
+
+function paintBody(brush: Brush, node: NodeLook, palette: Palette): void {
+  const { at, caption, size } = node;
+  const { term, condition } = caption;
+  const plain = { tint: palette.paper, edge: palette.faint };
+  const colors = term === null ? plain : termColors(term, palette);
+  const { tint, edge } = condition === 'down' ? { ...plain, tint: palette.lane } : colors;
+  const isSquare = node.isClient && term === null;
+  const side = 2 * size.radius * (isSquare ? 0.82 : 1);
+  const [box, corner] = [boxAround(at, side, side), side * (isSquare ? 0.22 : 0.5)];
+  fillBox(brush, box, tint, corner);
+  strokeBox(brush, box, chooseOutline(caption, edge, palette), corner);
+  if (term === null || size.name === 'small') return;
+  const label = { ...at, align: 'center', text: String(term), size: size.radius * 0.72 } as const;
+  drawLabel(brush, label, { face: 'words', color: edge });
+}
+
+/** Roles and conditions do not rely on colour. */
+function chooseOutline({ condition, role }: NodeCaption, color: string, { bad }: Palette): Pen {
+  if (condition === 'down') return { color: bad, width: 1.5, dash: [4, 3] };
+  if (condition === 'paused') return { color, width: 3, dash: [2, 3] };
+  if (role === 'candidate') return { color, width: 3, dash: [7, 4] };
+  return { color, width: role === 'leader' ? 4.5 : 1.5 };
+}
+
+/** The lines below a node, and the characters that fit in each. */
+const CAPTIONS = {
+  large: { lines: 3, length: 24 },
+  middle: { lines: 2, length: 16 },
+  compact: { lines: 1, length: 10 },
+  small: { lines: 1, length: 6 },
+} as const;
+
+function paintCaption(brush: Brush, { name, at, caption, size }: NodeLook, palette: Palette): void {
+  const { lines, length } = CAPTIONS[size.name];
+  const isSmall = size.name === 'small';
+  const top = isSmall ? at.y : at.y + size.radius + 20;
+  const stateColor = caption.condition === 'down' ? palette.bad : palette.soft;
+  const rows = [
+    { text: name, face: 'words', size: isSmall ? 8.5 : 13, color: palette.ink },
+    { text: caption.state, face: 'words', size: 11.5, color: stateColor },
+    { text: caption.holds, face: 'code', size: 10.5, color: palette.soft },
+  ] as const;
+  rows.slice(0, lines).forEach(({ text, face, size, color }, row) => {
+    if (text === '') return;
+    const spot = { x: at.x, y: top + 15 * row, align: 'center', size } as const;
+    drawLabel(
+      brush,
+      { ...spot, text: shorten(text, length) },
+      { face, color, halo: palette.paper },
+    );
+  });
+}
+
+function paintInbox(brush: Brush, { at, size }: NodeLook, text: string, palette: Palette): void {
+  const centre = { x: at.x + size.radius, y: at.y - size.radius };
+  fillBox(brush, boxAround(centre, 11 + 7 * text.length, 18), palette.message, 5);
+  drawLabel(brush, { ...centre, align: 'center', text }, { face: 'words', color: palette.paper });
+}

@@ -1,0 +1,98 @@
+/**
+ * Exported image of the topology at the playhead, with the logs or the ring beside it. It uses the
+ * panel's layout, scene and painter. The panel's HTML parts have painters in this folder.
+ */
+import { withOffset } from '../offset.ts';
+import { line } from '../../../model/canvas/geometry.ts';
+import { strokePath } from '../../../model/canvas/brush.ts';
+import { listSteps } from '../../../model/figure/steps.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { currentEvent, type Player } from '../../../session/player.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
+import {
+  arrangements,
+  arrangeNodes,
+  getArrangement,
+  getArrangementKey,
+} from '../../topology/arrangement.ts';
+import { placeLabels } from '../../topology/labels.ts';
+import { paintGround, paintTraffic } from '../../topology/paint.ts';
+import { computeGround, computeTraffic, createStage } from '../../topology/scene.ts';
+import type { ImageExtras } from '../image-extras.ts';
+import { layOutLegend, layOutNotes, layOutRun, layOutTitle, stackParts, WIDTH } from '../image.ts';
+import type { ImageOptions, RunImage } from '../image.ts';
+import { listLegendItems } from './legend.ts';
+import { layOutLogs } from './logs.ts';
+import { paintNodes } from './nodes.ts';
+import { layOutRing } from './ring.ts';
+
+export interface TopologyOptions extends Pick<ImageOptions, 'title' | 'steps' | 'legend'> {
+  /** True to draw the timeline's window below the topology. */
+  readonly timeline?: boolean;
+}
+
+/** With a title and a legend, the topology fills a 16:9 slide. */
+const MIN_HEIGHT = 600;
+const SIDE_WIDTH = 520;
+
+/** @param state gives the moment, and the timeline's window and axis */
+export function createTopologyImage(
+  run: OpenRecording,
+  state: Player,
+  options: TopologyOptions,
+): RunImage {
+  const { part, items, event } = layOutTopology(run, state);
+  const time = `at ${formatTime(Math.floor(state.at))}`;
+  const below = { of: 'screen', title: false, steps: false, legend: true } as const;
+  const timeline = options.timeline ? layOutRun(run, state, below, null) : null;
+  const steps = options.steps ? listSteps(run).filter((step) => step.event <= event) : [];
+  const legend = [...items, ...(timeline?.legend ?? [])].filter(({ label }, index, all) => {
+    return all.findIndex((item) => item.label === label) === index;
+  });
+  return stackParts(`${run.title}, ${time}`, [
+    ...(options.title ? [layOutTitle(run, listKnownVerdicts(run, event), time)] : []),
+    part,
+    ...(timeline ? [timeline.figure] : []),
+    layOutNotes('', '', steps),
+    layOutLegend(options.legend ? legend : []),
+  ]);
+}
+
+/** A verdict whose witness is still to come would show the future. */
+function listKnownVerdicts({ verdicts }: OpenRecording, event: number) {
+  return verdicts.slice(0, 1).filter(({ witness }) => witness.every((one) => one <= event));
+}
+
+function layOutTopology(run: OpenRecording, state: Player) {
+  const event = currentEvent(state, run.trace);
+  const sides = [layOutRing(run, event, SIDE_WIDTH), layOutLogs(run, event, SIDE_WIDTH)].filter(
+    (side) => side !== null,
+  );
+  const sideHeight = sides.reduce((sum, side) => sum + side.height, 0);
+  const room = {
+    width: sides.length > 0 ? WIDTH - SIDE_WIDTH : WIDTH,
+    height: Math.max(MIN_HEIGHT, sideHeight),
+  };
+  const arrangement = getArrangement(arrangements.getState(), getArrangementKey(run));
+  const layout = arrangeNodes(run, arrangement, room);
+  const stage = createStage(run, layout, event);
+  const traffic = computeTraffic(stage, state.at);
+  const shown = { playing: false, marked: null, labels: placeLabels(traffic, layout) };
+  const part: ImageExtras = {
+    height: room.height,
+    paint(brush, palette) {
+      paintGround(brush, computeGround(stage), palette);
+      paintTraffic(brush, traffic, layout, { ...shown, palette });
+      paintNodes(brush, stage, palette);
+      if (sides.length === 0) return;
+      const pen = { color: palette.rule, width: 1 };
+      strokePath(brush, line(room.width, 8, room.width, room.height - 8), pen);
+      let top = 0;
+      for (const side of sides) {
+        withOffset(brush, room.width, top, () => side.paint(brush, palette));
+        top += side.height;
+      }
+    },
+  };
+  return { part, event, items: listLegendItems(stage, state.at) };
+}
