@@ -14,6 +14,7 @@ const keepRunning = (nodes, upTo = 0) => ({
 
 const ASSUMPTIONS = {
   'abd-register.ts': [keepDisks('S*', 'writer')],
+  'chain.ts': [keepDisks('head', 'tail'), { neededFor: 'safety', faults: ['duplication'] }],
   'election.ts': [keepDisks('*')],
   'lease-lock.ts': [keepDisks('lock', 'storage')],
   'paxos.ts': [keepDisks('*'), keepRunning(['P*']), keepRunning(['A*'], 1)],

@@ -110,6 +110,8 @@ export interface RunEnd {
   readonly events: number;
   /** True if the run stopped at one of its bounds, so a longer run might have had more events. */
   readonly cut: boolean;
+  /** True if the run is still going on, as a live run is. It is then `cut` too. */
+  readonly isOpen?: boolean;
   /** Time of the last event. It is given whenever a monitor may not have received that event. */
   readonly lastEventAt?: Instant;
 }

@@ -1,5 +1,7 @@
 /** Declarations of the commands that a user can give to a node, and the input that carries one. */
 
+export const MAX_ARGUMENTS = 8;
+
 export type CommandSpecs = { readonly [name: string]: CommandSpec };
 
 export interface CommandSpec {

@@ -222,7 +222,7 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
   const ended = getEndReason(outcome, cluster);
   const cut = exceeded !== null || ended === 'steps' || spec.open === true;
   const { events, lastEventAt } = outcome;
-  const judged = monitors.verdicts({ events, cut, lastEventAt });
+  const judged = monitors.verdicts({ events, cut, lastEventAt, isOpen: spec.open === true });
   const initial = spec.open ? markPending(judged, cluster.claims) : judged;
   const confirmed =
     ended === 'steps' && !options.skipFingerprint

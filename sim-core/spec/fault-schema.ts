@@ -3,6 +3,7 @@
  * types are defined in `network/`.
  */
 import * as z from 'zod/mini';
+import { MAX_ARGUMENTS } from '../kernel/command-spec.ts';
 import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../network/faults.ts';
 import type { Latency, Rule } from '../network/rules.ts';
 import type { RandomPartition, Partition } from '../network/partitions.ts';
@@ -22,7 +23,6 @@ import {
   integer,
 } from './field-schemas.ts';
 
-const MAX_ARGUMENTS = 8;
 const MAX_RULES = 32;
 const MAX_GROUPS = 16;
 const MAX_MESSAGES = 1_000_000;

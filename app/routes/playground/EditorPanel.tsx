@@ -14,6 +14,7 @@ import { drafts } from './drafts.ts';
 import { editor, typeProblems } from './editor-instance.ts';
 import type { LineError } from './editor/code-editor.ts';
 import { downloadText } from './files.ts';
+import { GoLive } from './GoLive.tsx';
 import { languageStatus, type LanguageStatus } from './language/client.ts';
 import { listRunErrors, toLineError } from './line-errors.ts';
 import { Toolbar } from './Toolbar.tsx';
@@ -119,7 +120,7 @@ function WatchBar() {
     <p className={styles['watch']} role="status" data-lost={isLost || undefined}>
       {name !== null && <SafeText text={`Following ${name}. `} />}
       {isLost && 'The connection is lost. Is “lightcone open” still running?'}
-      {!isLost && (name === null ? 'Waiting for the file…' : 'Each save runs here.')}
+      {!isLost && (name === null ? 'Waiting for the file…' : 'Each save runs here.')} <GoLive />
     </p>
   );
 }

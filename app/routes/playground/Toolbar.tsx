@@ -1,4 +1,4 @@
-/** The editor's toolbar: new, examples, drafts, open and download. */
+/** The editor's toolbar: new, examples, drafts, going live, open and download. */
 import { useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../../scenarios/cards.ts';
@@ -10,6 +10,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { drafts, type Draft } from './drafts.ts';
 import { EXAMPLES, findTitle, STARTER } from './examples.ts';
 import { downloadText, openSourceFile } from './files.ts';
+import { GoLive } from './GoLive.tsx';
 import { discardDraft, openText, workspace } from './workspace.ts';
 import styles from './playground.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -34,6 +35,7 @@ export function Toolbar() {
         )}
       </Menu>
       <Menu name="Drafts">{(choose) => <DraftList onChoose={choose} />}</Menu>
+      <GoLive />
       <span className={styles['space']} />
       <Button title="Open a .ts file" onClick={() => picker.current?.click()}>
         Open

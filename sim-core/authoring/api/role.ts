@@ -60,7 +60,28 @@ export interface Role<M, S> extends Nodes<S> {
     script: (me: ScriptContext<M, S>) => void,
     options?: { readonly until?: (state: Readonly<S>) => unknown },
   ): void;
+  /**
+   * Declares a command, which a user gives to a node of a live run. It can wait like a script, and
+   * starts when the node's script and its earlier commands have ended.
+   */
+  command(name: string, handler: (me: ScriptContext<M, S>) => void): void;
+  /** @param args an example of each argument, which is a string or an integer, or its choices */
+  command<const Args extends CommandExamples>(
+    name: string,
+    args: Args,
+    handler: (me: ScriptContext<M, S>, args: CommandArguments<Args>) => void,
+  ): void;
 }
+
+type CommandExamples = { readonly [name: string]: string | number | readonly string[] };
+
+type CommandArguments<Args extends CommandExamples> = {
+  readonly [Name in keyof Args]: Args[Name] extends readonly string[]
+    ? Args[Name][number]
+    : Args[Name] extends number
+      ? number
+      : string;
+};
 
 /** The type of `me` in a role's handlers, for helper functions: `Node<typeof acceptors>`. */
 export type Node<R> = R extends Role<infer M, infer S> ? HandlerContext<M, S> : never;

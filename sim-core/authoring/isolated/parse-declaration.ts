@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import { err, ok, type Result } from '../../base/result.ts';
 import { MODELS } from '../../checkers/models/all.ts';
 import { MODELS_BY_CLAIM } from '../../checkers/protocol-models.ts';
+import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
 import { hasNoDuplicates } from '../../spec/field-schemas.ts';
 import { findConsistencyProblem } from '../program/consistency.ts';
 import { ADDED_CLAIM_IDS } from '../program/declaration.ts';
@@ -74,6 +75,21 @@ const PARAMETER = object<Declared.ParameterDeclaration>({
   value: VALUE,
 }).check(z.refine(({ min, defaultValue, max }) => min <= defaultValue && defaultValue <= max));
 
+const ARGUMENT_VALUE = matching(/^[^\p{Cc}\p{Cs}]+$/u, 64);
+
+const ARGUMENT = object<ArgumentSpec>({
+  name: NAME,
+  choices: z.optional(list(ARGUMENT_VALUE, MAX_ITEMS, 1)),
+  isInteger: z.optional(z.literal(true)),
+  example: z.optional(ARGUMENT_VALUE),
+});
+
+const COMMAND = object<Declared.CommandDeclaration>({
+  line,
+  name: NAME,
+  args: list(ARGUMENT, MAX_ARGUMENTS),
+});
+
 const ROLE = object<Declared.RoleDeclaration>({
   line,
   name: NAME,
@@ -85,6 +101,7 @@ const ROLE = object<Declared.RoleDeclaration>({
   messages: handlers(z.union([INPUT_TYPE, matching(/^(?:[^\p{Cc}$]+\.)?\*$/u, 64)])),
   timers: handlers(NAME),
   script: z.nullable(object<Declared.Located>({ line })),
+  commands: z.optional(list(COMMAND, MAX_ITEMS, 1)),
   machine: z.nullable(MACHINE),
 }).check(
   z.refine(({ state, durable, show }) =>

@@ -4,6 +4,7 @@ import type { Range, Ratio } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
+import type { ArgumentSpec } from '../../kernel/command-spec.ts';
 import type { MachineDeclaration } from './machine.ts';
 
 export interface Declaration {
@@ -61,12 +62,18 @@ export interface RoleDeclaration extends Located {
   readonly messages: readonly HandlerDeclaration[];
   readonly timers: readonly HandlerDeclaration[];
   readonly script: Located | null;
+  /** Omitted if the role has none. */
+  readonly commands?: readonly CommandDeclaration[];
   /** For a machine, `state` is the first node's context, and `messages` may have wildcards. */
   readonly machine: MachineDeclaration | null;
 }
 
 export interface HandlerDeclaration extends Located {
   readonly name: string;
+}
+
+export interface CommandDeclaration extends HandlerDeclaration {
+  readonly args: readonly ArgumentSpec[];
 }
 
 export interface LinkDeclaration extends Located {

@@ -5,6 +5,7 @@ import { pack } from '../program/data.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import { show, toFunction, toInteger, toList, toName, toOptions } from './arguments.ts';
 import { refuseInherited, type Options } from './arguments.ts';
+import { declareCommand } from './declare-command.ts';
 import { requireDescribing } from './definition.ts';
 import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
 import { API_OBJECTS } from './guards.ts';
@@ -43,10 +44,16 @@ export function declareRole(definition: Definition, name: unknown, given: unknow
     onRestart: (code: unknown) => register(role.hooks, 'onRestart', code),
     run: (code: unknown) => register(role.hooks, 'script', code),
     repeat(code: unknown, settings: unknown) {
-      const { until = () => false } = toOptions(settings, 'repeat', ['until']);
+      const { until } = toOptions(settings, 'repeat', ['until']);
       register(role.hooks, 'script', code);
-      register(role.hooks, 'until', toFunction(until, '“until”'));
+      register(
+        role.hooks,
+        'until',
+        toFunction(until === undefined ? () => false : until, '“until”'),
+      );
+      role.isEndless = until === undefined;
     },
+    command: (...args: unknown[]) => declareCommand(definition, role, args),
   });
 }
 
@@ -71,6 +78,8 @@ export function addRole(
     symmetric: options['symmetric'] !== false,
     messages: new Map(),
     timers: new Map(),
+    commands: new Map(),
+    isEndless: false,
     hooks: new Map(),
     machine: null,
   };

@@ -4,6 +4,7 @@ import type { AnyModel } from '../../checkers/models/all.ts';
 import type {
   ByzantineDeclaration,
   ClaimDeclaration,
+  CommandDeclaration,
   Located,
   RoleDeclaration,
 } from '../program/declaration.ts';
@@ -19,10 +20,13 @@ export interface UserFunction extends Located {
 /** `state` has its fields in the order in which they were written. */
 export interface RoleDefinition extends Omit<
   RoleDeclaration,
-  'messages' | 'timers' | 'script' | 'machine'
+  'messages' | 'timers' | 'script' | 'commands' | 'machine'
 > {
   readonly messages: Map<string, UserFunction>;
   readonly timers: Map<string, UserFunction>;
+  readonly commands: Map<string, UserFunction & CommandDeclaration>;
+  /** True if the script repeats without an `until`. */
+  isEndless: boolean;
   /** `until` is present exactly if the script repeats. */
   readonly hooks: Map<'onStart' | 'onRestart' | 'script' | 'until', UserFunction>;
   /** For a machine, only the keys of `messages` and `timers` are used. */
@@ -112,9 +116,9 @@ export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly
   });
 }
 
-/** True if a handler, a machine's wildcard or a script may take a message of this type. */
-export function canReceive({ messages, hooks }: RoleDefinition, type: string): boolean {
-  if (messages.has(type) || hooks.has('script')) return true;
+/** True if a handler, a machine's wildcard, a script or a command may take a message of this type. */
+export function canReceive({ messages, hooks, commands }: RoleDefinition, type: string): boolean {
+  if (messages.has(type) || hooks.has('script') || commands.size > 0) return true;
   return matchesType([...messages.keys()], type);
 }
 

@@ -219,9 +219,10 @@ function createVariantDeclarers(
   };
 }
 
-function toRoleDeclaration({ messages, timers, hooks, ...role }: RoleDefinition): RoleDeclaration {
+function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
+  const { messages, timers, hooks, commands, isEndless: _, ...role } = definition;
   const script = hooks.get('script');
-  for (const name of script ? [SLEEP_TIMER, WAIT_TIMER] : []) {
+  for (const name of script || commands.size > 0 ? [SLEEP_TIMER, WAIT_TIMER] : []) {
     const handler = timers.get(name);
     if (handler)
       throw new UsageError(
@@ -237,5 +238,8 @@ function toRoleDeclaration({ messages, timers, hooks, ...role }: RoleDefinition)
     timers: list(timers),
     machine: role.machine?.declaration ?? null,
     script: script ? { line: script.line } : null,
+    ...(commands.size > 0 && {
+      commands: [...commands.values()].map(({ name, line, args }) => ({ name, line, args })),
+    }),
   };
 }

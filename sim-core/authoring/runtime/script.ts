@@ -11,6 +11,7 @@
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
+import type { CommandInput } from '../../kernel/command-spec.ts';
 import { pack, unpack } from '../program/data.ts';
 import { findLine, UsageError } from '../program/errors.ts';
 import { createDivergence, type Activation, type Journal, type MessageData } from './activation.ts';
@@ -23,8 +24,13 @@ import { ScriptNode, type Wait } from './script-node.ts';
 const MAX_JOURNAL_LENGTH = 1000;
 const MAX_ROUNDS_PER_STEP = 1000;
 
+/** A command that a user has given. */
+export type CommandCall = Pick<CommandInput, 'name' | 'args'>;
+
 /** A script that is waiting. */
 export type ScriptState = {
+  /** Present if this is a command's handler, and not the role's own script. */
+  readonly command?: CommandCall;
   /** The fields that differed from the role's initial state when the round began. */
   readonly start: Fields;
   readonly journal: readonly Json[];
@@ -52,6 +58,12 @@ export function startScript(activation: Activation): ScriptState | null {
   return runRounds(activation, [], true);
 }
 
+/** Starts a command's handler as a script. Returns null if it ends without waiting. */
+export function startCommand(activation: Activation, command: CommandCall): ScriptState | null {
+  const result = new Round(activation, { ...beginRound(activation, []), command }, null).run();
+  return result === 'refused' ? null : result;
+}
+
 /** Returns the script's next state, null if it has ended, or 'refused' if nothing changes. */
 export function resumeScript(
   activation: Activation,
@@ -60,6 +72,7 @@ export function resumeScript(
 ): ScriptState | null | 'refused' {
   const round = new Round(activation, script, wake);
   const result = round.run();
+  if (script.command) return result;
   return result ?? runRounds(activation, round.mailbox, false);
 }
 
@@ -80,20 +93,18 @@ function runRounds(
         until?.line,
       );
     }
-    const start = findChanges(
-      role.state,
-      activation.packState(unpackState(role, activation.state), role.state),
-    );
-    const round = new Round(
-      activation,
-      { start, journal: [], mailbox, waiting: NOT_WAITING },
-      null,
-    );
+    const round = new Round(activation, beginRound(activation, mailbox), null);
     const result = round.run();
     if (result !== null) return result === 'refused' ? null : result;
     mailbox = round.mailbox;
   }
   return null;
+}
+
+function beginRound(activation: Activation, mailbox: readonly MessageData[]): ScriptState {
+  const { role } = activation.site;
+  const state = activation.packState(unpackState(role, activation.state), role.state);
+  return { start: findChanges(role.state, state), journal: [], mailbox, waiting: NOT_WAITING };
 }
 
 const NOT_WAITING: ScriptState['waiting'] = { types: [], received: {} };
@@ -124,11 +135,13 @@ class Round {
   /** Returns null if the function returns, or if it needs a value from the kernel. */
   run(): ScriptState | 'refused' | null {
     const { activation } = this;
+    const [{ role }, { command }] = [activation.site, this.saved];
     activation.journal = this.journal;
     activation.isLive = this.wake === null;
     activation.replyTarget = null;
     try {
-      activation.site.role.hooks.get('script')?.call(this.me);
+      if (command) role.commands.get(command.name)?.call(this.me, command.args);
+      else role.hooks.get('script')?.call(this.me);
     } catch (error) {
       if (activation.stopped === null) throw error;
     }
@@ -217,7 +230,7 @@ class Round {
 
   private suspend(waiting: ScriptState['waiting']): never {
     const { saved, journal, mailbox } = this;
-    this.result = { start: saved.start, journal: journal.entries, waiting, mailbox };
+    this.result = { ...saved, journal: journal.entries, waiting, mailbox };
     return this.activation.stop('waiting');
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Fields } from '../../base/fields.ts';
 import { formatList } from '../../base/format.ts';
+import type { CommandInput } from '../../kernel/command-spec.ts';
 import type { Answers, Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { describeError, UsageError } from '../program/errors.ts';
@@ -15,10 +16,18 @@ import type { UserFunction } from './definition.ts';
 import { guards } from './guards.ts';
 import { isReplyToCall, receiveMessage, unpackMessage } from './messages.ts';
 import { addNote, runHandler } from './node.ts';
-import { findChanges, resumeScript, startScript, type ScriptState } from './script.ts';
+import { findChanges, resumeScript, startCommand, startScript } from './script.ts';
+import type { CommandCall, ScriptState } from './script.ts';
 
 /** The part of a node's memory that is not in `me.state`. */
-type Runtime = { readonly script?: ScriptState; readonly operation?: string };
+type Runtime = {
+  readonly script?: ScriptState;
+  readonly operation?: string;
+  /** The commands that wait for the script to end, oldest first. */
+  readonly queue?: readonly CommandCall[];
+};
+
+type Progress = { readonly script: ScriptState | null; readonly queue: Runtime['queue'] };
 
 export function takeStep(site: Site, { context, input, tracesLines }: StepRequest): StepReply {
   // Only this function writes these fields, and only the kernel writes the answers.
@@ -34,8 +43,12 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
   guards.iterations = 0;
   guards.log = (text) => addNote(activation, text);
   try {
-    const script = dispatch(activation, runtime.script ?? null, input);
-    if (activation.stopped === null) return finishStep(activation, context, runtime, script);
+    const { script = null, queue } = runtime;
+    const next = isCommand(input)
+      ? acceptCommand(activation, { script, queue }, input)
+      : { script: dispatch(activation, script, input), queue };
+    const progress = startQueued(activation, next);
+    if (activation.stopped === null) return finishStep(activation, context, runtime, progress);
   } catch (error) {
     if (activation.stopped === null) {
       const line = activation.line || site.role.hooks.get('script')?.line;
@@ -49,6 +62,37 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
     changes: null,
     effects: stopped === 'waiting' ? [] : [{ type: 'request', params: stopped }],
   };
+}
+
+/** A message or a timer may have the same type. */
+function isCommand(input: Input): input is Input & CommandInput {
+  return input.type === 'command' && input.from === undefined && 'args' in input;
+}
+
+/** An endless script would never give way, so its role's commands run at once, as handlers. */
+function acceptCommand(
+  activation: Activation,
+  { script, queue }: Progress,
+  { name, args }: CommandInput,
+): Progress {
+  const { commands, isEndless } = activation.site.role;
+  const handler = commands.get(name);
+  if (handler && isEndless) {
+    callHandler(activation, handler, [args]);
+    return { script: testCondition(activation, script), queue };
+  }
+  const blocker = script?.command?.name ?? 'the script';
+  if (script) addNote(activation, `${name} starts when ${blocker} has ended`);
+  return { script, queue: [...(queue ?? []), { name, args }] };
+}
+
+function startQueued(activation: Activation, progress: Progress): Progress {
+  const command = progress.queue?.[0];
+  if (!command || progress.script || activation.stopped !== null) return progress;
+  const line = activation.site.role.commands.get(command.name)?.line;
+  activation.line ||= line ?? 0;
+  const [script, rest = []] = [startCommand(activation, command), progress.queue?.slice(1)];
+  return startQueued(activation, { script, queue: rest.length > 0 ? rest : undefined });
 }
 
 /** Returns the script's next state. */
@@ -98,8 +142,8 @@ function dispatchMessage(
       `${message.from} replied with “${message.type}”, but the call lists only ${expected}.`,
     );
   }
-  const why =
-    callId === undefined ? 'its script has ended' : 'the call needs no more replies from it';
+  const idle = role.hooks.has('script') ? 'its script has ended' : 'no command waits for it';
+  const why = callId === undefined ? idle : 'the call needs no more replies from it';
   addNote(activation, `discards ${message.type} from ${message.from}: ${why}`, 'discard');
   return script;
 }
@@ -127,13 +171,15 @@ function finishStep(
   activation: Activation,
   context: Fields,
   runtime: Runtime,
-  script: ScriptState | null,
+  { script, queue }: Progress,
 ): StepReply {
   const { state, ghost, operation, effects, lines, line } = activation;
   addWrite(activation, context);
   let changes = state === context ? null : findChanges(context, state);
-  if (script !== (runtime.script ?? null) || operation !== (runtime.operation ?? null)) {
-    const next = { ...(script && { script }), ...(operation !== null && { operation }) };
+  const isSameWork = script === (runtime.script ?? null) && queue === runtime.queue;
+  if (!isSameWork || operation !== (runtime.operation ?? null)) {
+    const work = { ...(script && { script }), ...(queue && { queue }) };
+    const next = { ...work, ...(operation !== null && { operation }) };
     changes = { ...changes, [RUNTIME_FIELD]: script || operation !== null ? next : null };
   }
   if (ghost !== (context[GHOST_FIELD] ?? null)) changes = { ...changes, [GHOST_FIELD]: ghost };

@@ -51,7 +51,7 @@ export class ClaimMonitor implements Monitor {
     if (isStale) this.evaluate(event, { system, history });
   }
 
-  verdict({ events, cut }: RunEnd): Judgement {
+  verdict({ events, cut, isOpen }: RunEnd): Judgement {
     const { claim, system } = this;
     const name = `“${claim.title}”`;
     if (claim.kind === 'atEnd' && system !== null) {
@@ -59,7 +59,7 @@ export class ClaimMonitor implements Monitor {
       this.evaluate(events - 1, { system, history: this.history?.data ?? null });
       const judgement = this.takeJudgement();
       if (judgement && cut) return unknown('The run stopped too early to decide.');
-      if (!judgement) return holds(`${name} is true when the run ends.`, 1);
+      if (!judgement) return holds(`${name} is true ${isOpen ? 'now' : 'when the run ends'}.`, 1);
       const { duration } = claim.build.declaration;
       if (system.getTime() !== duration) return judgement;
       const busy = `The run was cut off after ${duration / 1000} ms, which sim.duration sets.`;

@@ -2,7 +2,7 @@
 import { count } from '../../base/format.ts';
 import { compareNames } from '../../base/names.ts';
 import { getDetails } from '../../base/result.ts';
-import { holds, violated } from '../../checkers/claim.ts';
+import { holds, unknown, violated } from '../../checkers/claim.ts';
 import type { Claim, ClaimKind, Judgement, Monitor } from '../../checkers/claim.ts';
 import { linearizable } from '../../checkers/linearizable.ts';
 import { NEEDS_TIME, type ClaimMemory } from '../../checkers/memory.ts';
@@ -64,6 +64,7 @@ function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
     sentence: title.replace(/[.?!]?$/, (end) => end || '.'),
     source: line === 0 ? 'The protocol' : `The protocol, line ${line}`,
     monitor: () => new ClaimMonitor(claim),
+    isFinal: kind !== 'atEnd',
     ...(isTimed
       ? { memory: NEEDS_TIME }
       : { memory, predicate: createPredicate(claim, onReadsMessages) }),
@@ -127,15 +128,18 @@ function createOperationsReturn(allNodes: readonly string[]): Claim {
     memory: NEEDS_TIME,
     monitor() {
       const open: TraceEvent[] = [];
-      let begun = 0;
+      let [begun, ended] = [0, 0];
       let system: SystemView | null = null;
       return {
         seeSystem: (_, view) => void (system = view),
         see(event) {
           if (event.kind === 'begin') begun++;
+          if (event.kind === 'end') ended++;
           if (isLeftOpen(event)) open.push(event);
         },
-        verdict({ cut }) {
+        verdict({ cut, isOpen }) {
+          if (isOpen && ended < begun) return unknown('An operation is still open.');
+          if (isOpen) return holds('No operation is open.', begun);
           const [first] = open;
           if (!first || cut)
             return holds(

@@ -1,4 +1,5 @@
 /** The cluster of a build, for seeded runs. */
+import { ms } from '../../base/time.ts';
 import { defineNode, type CrashPoints, type NodeSpec } from '../../kernel/part.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import type { Declaration } from '../program/declaration.ts';
@@ -8,11 +9,13 @@ import { hasDeclaredClocks } from './declared-clocks.ts';
 import { drawFaults } from './draw-faults.ts';
 import { WORDS } from './lesson.ts';
 import { createUserMachine } from './machine.ts';
-import { createNetwork } from './network.ts';
+import { createNetwork, DEFAULT_LATENCY, getLinkSettings } from './network.ts';
 import { createPart, createRoleMachine, type NodeStep } from './part.ts';
 
 /** A flood of messages is cut off here, long before it fills the memory. */
 const BOUNDS = { events: 100_000, bytes: 20_000_000 };
+
+const MIN_PACE = ms(1);
 
 /** Receives the reply to each step, with its source lines. */
 export type LineTracer = (reply: StepReply) => void;
@@ -20,6 +23,7 @@ export type LineTracer = (reply: StepReply) => void;
 export function createCluster(build: Build, tracer: LineTracer | null): Cluster {
   const { declaration } = build;
   const { faults, clocks, duration, syncLatency } = declaration;
+  const { low, high } = getLinkSettings(declaration, '', '').latency ?? DEFAULT_LATENCY;
   return {
     nodes: createNodes(build, tracer),
     network: createNetwork(declaration),
@@ -35,6 +39,8 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     guide: { words: WORDS },
     bounds: BOUNDS,
     ends: duration,
+    // A typical message then takes half a second.
+    live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),
   };
 }

@@ -4,7 +4,7 @@ import { ms } from '../../base/time.ts';
 import type { LinkFilter, Network, Rule } from '../../network/rules.ts';
 import type { Declaration, LinkDeclaration } from '../program/declaration.ts';
 
-const DEFAULT_LATENCY: Range = { low: ms(1), high: ms(10) };
+export const DEFAULT_LATENCY: Range = { low: ms(1), high: ms(10) };
 
 type LinkSettings = Omit<LinkDeclaration, 'from' | 'to' | 'line'>;
 

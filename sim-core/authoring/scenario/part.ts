@@ -23,7 +23,8 @@ export function createPart(
   machine: AnyStateMachine,
   crashPoints: CrashPoints,
 ): Part {
-  const { name, durable } = role;
+  const { name, durable, commands } = role;
+  const specs = commands?.map((one) => [one.name, { about: '', args: one.args }] as const);
   return definePart({
     name,
     machine,
@@ -33,11 +34,13 @@ export function createPart(
     sets: [SET, MAP],
     crashPoints,
     ghost: GHOST_FIELD,
+    ...(specs && { commands: Object.fromEntries(specs) }),
   });
 }
 
-export function listTimers({ timers, script }: RoleDeclaration): string[] {
-  return [...timers.map(({ name }) => name), ...(script ? [SLEEP_TIMER, WAIT_TIMER] : [])];
+export function listTimers({ timers, script, commands }: RoleDeclaration): string[] {
+  const ofWaits = script || commands ? [SLEEP_TIMER, WAIT_TIMER] : [];
+  return [...timers.map(({ name }) => name), ...ofWaits];
 }
 
 export function createRoleMachine(role: RoleDeclaration, step: NodeStep): AnyStateMachine {
@@ -57,6 +60,7 @@ export function createRoleMachine(role: RoleDeclaration, step: NodeStep): AnySta
     entry: handle(start),
     on: Object.fromEntries([
       ...handlers.map(({ name, line }) => [name, toTransition(`handler${inLine(line)}`)]),
+      ...(role.commands ? [['*', toTransition('command')]] : []),
       ...(role.script ? [['*', toTransition(`script${inLine(role.script.line)}`)]] : []),
     ]),
   };

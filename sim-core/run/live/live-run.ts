@@ -101,7 +101,9 @@ export class LiveRun {
 
   listVerdicts(): Verdict[] {
     const { events, lastEventAt } = this.world;
-    return this.claims.flatMap(({ judge }) => judge({ events, cut: true, lastEventAt }));
+    return this.claims.flatMap(({ judge }) =>
+      judge({ events, cut: true, isOpen: true, lastEventAt }),
+    );
   }
 
   private findFullBound(): string | null {

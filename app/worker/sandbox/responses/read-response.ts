@@ -13,6 +13,7 @@ import { coverageSchema } from '../../../../sim-core/reports/check.ts';
 import { listOf, objectOf, recordOf, text, whole } from '../../../../sim-core/reports/fields.ts';
 import type { WorkerRequest, WorkerResponse } from '../../messages.ts';
 import { partSchema, planSchema, readJobUpdate } from './job.ts';
+import { readLiveView } from './live.ts';
 import { explainedStep, machine } from './machines.ts';
 import { parse } from './parse.ts';
 import { createLessonSchema, readExactRun } from './run.ts';
@@ -57,6 +58,8 @@ function readFields(data: unknown, type: string, request: WorkerRequest): object
       return parse(z.object({ lesson: createLessonSchema(request.code) }), data);
     case 'run':
       return { run: readExactRun(parse(z.object({ run: z.unknown() }), data).run, request.spec) };
+    case 'live':
+      return { live: readLiveView(parse(z.object({ live: z.unknown() }), data).live, request) };
     case 'machines':
       return parse(z.object({ machines: listOf(machine) }), data);
     case 'coverage':

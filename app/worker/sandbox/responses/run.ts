@@ -43,7 +43,9 @@ import { check } from './size.ts';
 import { readTrace } from './trace.ts';
 
 const absent = z.optional(z.never());
-const emptyList = listOf(z.never());
+export const emptyList = listOf(z.never());
+export const fingerprint = text.check(z.regex(/^[0-9a-f]{16}$/, 'expected a fingerprint'));
+export const links = z.enum(['ordered', 'fifo', 'unordered']);
 
 const expectation: z.ZodMiniType<Expectation> = z.discriminatedUnion('is', [
   z.object({ is: z.literal('holds') }),
@@ -129,13 +131,13 @@ export function readRun(value: unknown, requested: Partial<RunSpec>): RunPayload
   const schema = objectOf<Omit<RunPayload, 'trace'>>({
     lesson: createLessonSchema(requested.code),
     spec: runSpecSchema,
-    fingerprint: text.check(z.regex(/^[0-9a-f]{16}$/, 'expected a fingerprint')),
+    fingerprint,
     verdicts: listOf(createVerdictSchema(event), MAX_ITEMS),
     measured: emptyList,
     historyModel,
     lines: z.optional(listOf(whole, trace.length)),
     protocols: emptyList,
-    links: z.enum(['ordered', 'fifo', 'unordered']),
+    links,
     beats: listOf(
       objectOf<Pick<LocatedBeat, 'text' | 'event' | 'label' | 'isAboutClaim' | 'claim'>>({
         claim: z.exactOptional(text),
@@ -175,7 +177,7 @@ export function readExactRun(value: unknown, requested: RunSpec): RunPayload {
   return run;
 }
 
-function createVerdictSchema(event: z.ZodMiniType<number>): z.ZodMiniType<Verdict> {
+export function createVerdictSchema(event: z.ZodMiniType<number>): z.ZodMiniType<Verdict> {
   const operation = { begun: event, words: text };
   const order = objectOf<EvidenceOrder>({
     steps: listOf(

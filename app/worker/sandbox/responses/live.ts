@@ -1,0 +1,107 @@
+/** Validation of a view of a protocol's live run. */
+import * as z from 'zod/mini';
+import type { Range } from '../../../../sim-core/base/integers.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
+import type { ArgumentSpec, NodeCommand } from '../../../../sim-core/lesson/commands.ts';
+import { flag, listOf, mark, MAX_ITEMS, objectOf } from '../../../../sim-core/reports/fields.ts';
+import { text, texts, whole } from '../../../../sim-core/reports/fields.ts';
+import type * as Live from '../../../../sim-core/run/live/view.ts';
+import { integer } from '../../../../sim-core/spec/field-schemas.ts';
+import { parseInterventions } from '../../../../sim-core/spec/schema.ts';
+import { MAX_END, type TimedAction } from '../../../../sim-core/spec/spec.ts';
+import { parse } from './parse.ts';
+import { createLessonSchema, createVerdictSchema, emptyList, fingerprint, links } from './run.ts';
+import { check } from './size.ts';
+import { readTrace } from './trace.ts';
+
+const time = integer('it', 0, MAX_END);
+
+const command = objectOf<NodeCommand>({
+  node: text,
+  name: text,
+  about: text,
+  args: listOf(
+    objectOf<ArgumentSpec>({
+      name: text,
+      choices: z.optional(texts),
+      isInteger: mark,
+      example: z.optional(text),
+    }),
+    MAX_ITEMS,
+  ),
+});
+
+const node = objectOf<Live.LiveNode>({
+  name: text,
+  group: text,
+  is: z.enum(['up', 'down', 'paused']),
+  timers: listOf(
+    z.object({ node: text, part: text, timer: text, key: text, n: whole, due: whole }),
+  ),
+});
+
+/** The page puts these into its link, so they have a link's rules. */
+const added = z.custom<readonly TimedAction[]>((given) => {
+  const parsed = parseInterventions(given);
+  return parsed.ok && parsed.value.every((one) => 'at' in one);
+}, 'expected actions');
+
+export function readLiveView(value: unknown, request: Live.LiveRequest): Live.LiveView {
+  const trace = readTrace(parse(z.object({ trace: z.unknown() }), value).trace);
+  const verdict = z.intersection(
+    createVerdictSchema(whole) satisfies z.ZodMiniType<Verdict>,
+    z.object({ at: z.nullable(time) }),
+  );
+  const schema = objectOf<Omit<Live.LiveView, 'trace'>>({
+    ends: time,
+    added,
+    at: time,
+    nextAt: z.nullable(whole),
+    indexes: z.instanceof(Uint32Array),
+    status: createStatusSchema(trace.length),
+    verdicts: listOf(verdict, MAX_ITEMS),
+    fingerprint,
+    events: whole,
+    limit: z.nullable(text),
+    setup: request.needsSetup ? createSetupSchema(request.spec.code) : z.optional(z.never()),
+  });
+  const view = { ...parse(schema, value), trace };
+  check(view.indexes.length === trace.length, 'an index for each event');
+  check(view.at <= view.ends && (view.nextAt ?? Infinity) > view.at, 'times in order');
+  check(view.added.length === 0 || request.actions !== undefined, 'only the requested actions');
+  return view;
+}
+
+/** A protocol has no aliases, offers or spares. */
+function createStatusSchema(events: number): z.ZodMiniType<Live.LiveStatus> {
+  const name = { from: text, to: text, type: text, n: whole, copy: whole };
+  const event = integer('it', 0, events - 1);
+  return objectOf<Live.LiveStatus>({
+    aliases: z.object({}),
+    offers: emptyList,
+    spares: emptyList,
+    nodes: listOf(node, MAX_ITEMS),
+    messages: listOf(
+      objectOf<Live.LiveMessage>({ ...name, event, due: z.nullable(whole), isHeld: flag }),
+    ),
+    commands: listOf(command),
+    isPartitioned: flag,
+    network: objectOf<Live.NetworkSettings>({
+      loss: whole,
+      latency: z.nullable(objectOf<Range>({ low: whole, high: whole })),
+    }),
+  });
+}
+
+function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSetup> {
+  return objectOf<Live.LiveSetup>({
+    pace: whole.check(z.minimum(1)),
+    starts: time,
+    settles: whole,
+    bugs: emptyList,
+    suggestions: emptyList,
+    lesson: createLessonSchema(code),
+    links,
+    protocols: emptyList,
+  });
+}
