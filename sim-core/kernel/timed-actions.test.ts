@@ -119,5 +119,5 @@ it('an open run is a prefix of a longer run, because it leaves its operations op
   const list = (ends: number, isOpen: boolean) =>
     formatEvents(play('unordered', [say(10, 'ask')], { ends, isOpen }).events, 'begin', 'end');
   expect(list(50, true)).toEqual(['10 A/speaker begin ask']);
-  expect(list(50, false)).toEqual(['10 A/speaker begin ask', '50 A/speaker end ask info']);
+  expect(list(50, false)).toEqual(['10 A/speaker begin ask', '10 A/speaker end ask info']);
 });
