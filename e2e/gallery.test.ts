@@ -3,8 +3,15 @@ import { expect, type Page } from '@playwright/test';
 import { freshTest, test } from './fixtures.ts';
 import { waitForIdle, open } from './page-actions.ts';
 
-test('the home page offers the tour, six lessons and folded topics', async ({ page }) => {
+test('the home page offers live clusters, the tour, six lessons and topics', async ({ page }) => {
   await open(page);
+  await expect(page.getByRole('main').getByRole('link').first()).toHaveAttribute(
+    'href',
+    '#/live/raft',
+  );
+  await expect(
+    page.getByRole('navigation', { name: 'Live clusters' }).getByRole('link'),
+  ).toHaveCount(5);
   await expect(page.getByRole('link', { name: 'three-minute tour' })).toHaveAttribute(
     'href',
     '#/tour',

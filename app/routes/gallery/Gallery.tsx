@@ -1,4 +1,4 @@
-/** Gallery, the home page: the tour, the starter lessons, and every lesson by topic. */
+/** Gallery, the home page: live clusters, the tour, starter lessons, and every lesson by topic. */
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { CARDS, STARTERS } from '../../../scenarios/cards.ts';
@@ -60,22 +60,39 @@ function Opening() {
         <h1>A distributed systems simulator</h1>
         <p className={styles['lead']}>
           Lightcone runs Raft, key-value stores, RPC and locks in your browser, and draws every
-          message. Predict what happens, drop a message, and see why the protocol holds or breaks.
+          message. Send a request, crash the leader, and see why the protocol holds or breaks.
         </p>
         <p className={styles['begin']}>
-          <a className={controls['primary']} href="#/tour">
-            <PlayIcon /> Take the three-minute tour
+          <a className={controls['primary']} href="#/live/raft">
+            <PlayIcon /> Play with a live cluster
           </a>
-          <a className={controls['button']} href="#/playground">
-            Write your own protocol
+          <a className={controls['button']} href="#/tour">
+            Take the three-minute tour
           </a>
-          <a href="#/teach?course=ninety-minutes">Or follow the 90-minute course</a>
+        </p>
+        <p className={styles['more']}>
+          <a href="#/playground">Write your own protocol</a>
+          <a href="#/teach?course=ninety-minutes">Follow the 90-minute course</a>
         </p>
       </div>
-      <HeroFigure />
+      <nav className={styles['live']} aria-label="Live clusters">
+        <a href="#/live/raft" tabIndex={-1} aria-hidden>
+          <HeroFigure />
+        </a>
+        <p>
+          Live:
+          {Object.entries(LIVE_TITLES).map(([id, title]) => (
+            <a key={id} className={controls['button']} href={`#/live/${id}`}>
+              {title}
+            </a>
+          ))}
+        </p>
+      </nav>
     </div>
   );
 }
+
+const LIVE_TITLES = { raft: 'Raft', store: 'Store', kvs: 'KVS', rpc: 'RPC', ring: 'Ring' };
 
 function Starters() {
   const lessons = STARTERS.flatMap((starter) => CARDS.filter(({ id }) => id === starter));

@@ -1,83 +1,70 @@
-/**
- * Light cone illustration at the top of the gallery. It shows an event, its causal past, its causal
- * future and the events concurrent with it.
- */
+/** The illustration at the top of the gallery: a Raft cluster whose old leader has crashed. */
+import type { Point } from '../../model/canvas/geometry.ts';
 import styles from './plate.module.css';
 
-const LANES = [34, 100, 166] as const;
-const HERE = { x: 236, y: LANES[1] };
+const SERVERS = [
+  { x: 130, y: 34, is: 'leader', terms: [0, 0, 1, 1] },
+  { x: 226, y: 98, is: 'follower', terms: [0, 0, 1, 1] },
+  { x: 190, y: 184, is: 'follower', terms: [0, 0, 1] },
+  { x: 70, y: 184, is: 'down', terms: [0, 0] },
+  { x: 34, y: 98, is: 'follower', terms: [0, 0, 1] },
+] as const;
 
-/** Each arrow is [start time, start lane, end time, end lane]. */
-const REQUESTS = [
-  [58, 0, 96, 1],
-  [124, 2, 170, 1],
-  [204, 0, 236, 1],
-  [250, 1, 300, 2],
-  [330, 0, 372, 1],
-] as const;
-const REPLIES = [
-  [104, 1, 150, 0],
-  [262, 1, 316, 0],
-] as const;
-const LOST_TO = [206, 134] as const;
+const [LEADER, ...FOLLOWERS] = SERVERS;
+
+/** How far each message has come, from the leader to a follower. */
+const PROGRESS = [0.38, 0.68, 0.45, 0.62];
 
 export function HeroFigure() {
   return (
     <svg className={styles['plate']} viewBox="0 0 440 214" aria-hidden="true">
-      <path
-        className={styles['past']}
-        d={`M${HERE.x} ${HERE.y} L204 34 V16 H14 V184 H124 V166 Z`}
-      />
-      <path
-        className={styles['future']}
-        d={`M${HERE.x} ${HERE.y} L316 34 V16 H426 V184 H300 V166 Z`}
-      />
-      {LANES.map((y) => (
-        <rect key={y} className={styles['lane']} x="14" y={y - 5} width="412" height="10" rx="5" />
+      {FOLLOWERS.map((server, n) => (
+        <Message key={n} to={server} progress={PROGRESS[n] ?? 0} isReply={n === 0} />
       ))}
-      {REQUESTS.map((arrow) => (
-        <Arrow key={arrow.join()} arrow={arrow} kind="request" />
+      {SERVERS.map(({ x, y, is, terms }, n) => (
+        <g key={n} className={styles['server']} data-is={is}>
+          <circle cx={x} cy={y} r="24" />
+          <text x={x} y={y}>{`S${n + 1}`}</text>
+          {is === 'down' && <path d={`M${x + 12} ${y - 26} l14 14 m0 -14 l-14 14`} />}
+          <Log row={n} terms={terms} />
+        </g>
       ))}
-      {REPLIES.map((arrow) => (
-        <Arrow key={arrow.join()} arrow={arrow} kind="reply" />
-      ))}
-      <path className={styles['request']} d={`M182 ${LANES[1]} L${LOST_TO.join(' ')}`} />
-      <circle className={styles['dot']} cx="182" cy={LANES[1]} r="3" />
-      <path className={styles['lost']} d="M201 129 l10 10 m0 -10 l-10 10" />
-      <circle className={styles['ring']} cx={HERE.x} cy={HERE.y} r="11" />
-      <circle className={styles['here']} cx={HERE.x} cy={HERE.y} r="5" />
-      <text className={styles['before']} x="20" y="203">
-        what could have caused it
-      </text>
-      <text className={styles['after']} x="420" y="203" textAnchor="end">
-        what it could affect
-      </text>
     </svg>
   );
 }
 
-interface ArrowProps {
-  readonly arrow: readonly [number, number, number, number];
-  readonly kind: 'request' | 'reply';
+interface MessageProps {
+  readonly to: Point;
+  readonly progress: number;
+  readonly isReply: boolean;
 }
 
-function Arrow({ arrow: [x1, from, x2, to], kind }: ArrowProps) {
-  const [y1 = 0, y2 = 0] = [LANES[from], LANES[to]];
-  const length = Math.hypot(x2 - x1, y2 - y1);
-  const [ux, uy] = [(x2 - x1) / length, (y2 - y1) / length];
-  const tip = [x2 - 5 * ux, y2 - 5 * uy] as const;
-  const wing = (side: number) =>
-    `${tip[0] - 8 * ux - side * 3.4 * uy} ${tip[1] - 8 * uy + side * 3.4 * ux}`;
+function Message({ to, progress, isReply }: MessageProps) {
+  const [x, y] = [LEADER.x + (to.x - LEADER.x) * progress, LEADER.y + (to.y - LEADER.y) * progress];
   return (
-    <g>
-      <path className={styles[kind]} d={`M${x1} ${y1} L${tip.join(' ')}`} />
-      <path
-        className={styles['tip']}
-        data-kind={kind}
-        d={`M${tip.join(' ')} L${wing(1)} L${wing(-1)} Z`}
-      />
-      <circle className={styles['dot']} cx={x1} cy={y1} r="3" />
-      <circle className={styles['dot']} cx={x2} cy={y2} r="3" />
+    <>
+      <path className={styles['link']} d={`M${LEADER.x} ${LEADER.y} L${to.x} ${to.y}`} />
+      <circle className={styles[isReply ? 'reply' : 'request']} cx={x} cy={y} r="6" />
+    </>
+  );
+}
+
+function Log({ row, terms }: { readonly row: number; readonly terms: readonly number[] }) {
+  const y = 28 + 34 * row;
+  return (
+    <g className={styles['log']}>
+      <text x="296" y={y + 13}>{`S${row + 1}`}</text>
+      {terms.map((term, index) => (
+        <rect
+          key={index}
+          x={316 + 30 * index}
+          y={y}
+          width="27"
+          height="26"
+          rx="4"
+          data-term={term}
+        />
+      ))}
     </g>
   );
 }
