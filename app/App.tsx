@@ -17,6 +17,7 @@ const Gallery = lazyComponent(
   null,
 );
 const Lab = lazyComponent(async () => (await import('./routes/lab/Lab.tsx')).Lab, <Skeleton />);
+const Live = lazyComponent(async () => (await import('./routes/live/Live.tsx')).Live, <Skeleton />);
 const Challenges = lazyComponent(
   async () => (await import('./routes/challenges/Challenges.tsx')).Challenges,
 );
@@ -61,6 +62,7 @@ function Route({ state }: { readonly state: SessionState }) {
   const { run, place, embed, problem } = state;
   if (run && place === 'lab') return embed ? <Embed run={run} /> : <Lab run={run} />;
   if (run && place === 'explore' && hasSpec(run)) return <Explore run={run} />;
+  if (place === 'live') return <Live />;
   if (problem && isEmbedded(location.hash)) return <EmbeddedProblem problem={problem} />;
   if (place === 'challenges') return <Challenges query={state.query} />;
   if (place === 'assignments') return <Assignments query={state.query} />;
@@ -71,7 +73,8 @@ function Route({ state }: { readonly state: SessionState }) {
 }
 
 /** True if the URL names a run and no run has loaded yet. */
-function isEmpty({ run }: SessionState): boolean {
+function isEmpty({ run, place }: SessionState): boolean {
+  if (place === 'live') return false;
   return run === null && !isGallery(location.hash) && !parsePageRoute(location.hash);
 }
 

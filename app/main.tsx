@@ -11,7 +11,7 @@ import { resetState } from './ui/page/state.ts';
 import { startStorage } from './ui/page/storage.ts';
 import { startPlayback } from './routes/lab/playback.ts';
 import { startAddress } from './session/address.ts';
-import { onProtocolLink } from './session/visit.ts';
+import { onLiveLink, onProtocolLink } from './session/visit.ts';
 import { startTitle } from './session/title.ts';
 import { IS_WATCHING } from './session/watching.ts';
 import { startTheme } from './ui/controls/theme.ts';
@@ -25,6 +25,10 @@ watchUncaughtErrors();
 onProtocolLink(async (link, visit) => {
   const { followProtocol } = await load(() => import('./session/protocol/follow-protocol.ts'))();
   if (!visit.aborted) await followProtocol(link, visit);
+});
+onLiveLink(async (link, visit) => {
+  const { followLive } = await load(() => import('./session/live/follow-live.ts'))();
+  if (!visit.aborted) await followLive(link, visit);
 });
 startAddress();
 if (IS_WATCHING) void import('./routes/playground/watch.ts').then(({ watchSaves }) => watchSaves());

@@ -10,21 +10,24 @@ import './ui/style/base.css';
 
 const ROUTES = {
   lab: () => import('./routes/lab/Lab.tsx'),
+  live: () => import('./routes/live/Live.tsx'),
   gallery: () => import('./routes/gallery/Gallery.tsx'),
 } as const;
 
 /** True if the URL names a run: `#/raft/election?seed=7`. */
 const isLink = /^#\/[\w-]+\/[\w-]+/.test(location.hash);
+/** True if the link most likely opens the live screen, which requests its own views. */
+const isLive = /^#\/live\/(?!.*run\.screen=lab)/.test(location.hash);
 
 startWorker(
-  isLink && !location.hash.includes('/playground/')
+  isLink && !isLive && !location.hash.includes('/playground/')
     ? location.hash.replace('#/explore/', '#/')
     : '',
 );
 // Preloads the route before the router has started.
-void ROUTES[isLink ? 'lab' : 'gallery']();
+void ROUTES[isLive ? 'live' : isLink ? 'lab' : 'gallery']();
 // A bare lesson link starts with its question.
-if (isLink && /^[^?]*$|[?&](?:ask|story\.stage)\b/.test(location.hash))
+if (isLink && !isLive && /^[^?]*$|[?&](?:ask|story\.stage)\b/.test(location.hash))
   void import('./routes/ask/PredictionView.tsx');
 // A link with edits, code or a comparison needs the schemas (`model/run/link-parser.ts`).
 if (/[?&](?:x=|code=|with-)/.test(location.hash)) void import('../sim-core/spec/schema.ts');

@@ -37,7 +37,7 @@ export function isUrlInSync(): boolean {
 
 export function startAddress(): void {
   onNavigated(() => write('push'));
-  onFramesIdle(() => write('replace'));
+  onFramesIdle(replaceAddress);
   current.subscribe(scheduleWrite);
   // Starting or stopping a comparison adds a history entry.
   current.subscribe((now, before) => {
@@ -49,6 +49,18 @@ export function startAddress(): void {
   // Our own writes fire no `hashchange`, so this event comes from typing, a link or Back.
   addEventListener('hashchange', followUrl);
   followUrl();
+}
+
+/** Writes the URL now. A live run needs this, because the page is never idle while it plays. */
+export function replaceAddress(): void {
+  write('replace');
+}
+
+let buildLiveHash = (): string | null => null;
+
+/** Sets the function that returns the live screen's hash. */
+export function onLiveAddress(build: () => string | null): void {
+  buildLiveHash = build;
 }
 
 function followUrl(): void {
@@ -88,6 +100,7 @@ function write(mode: HistoryMode): void {
 function currentHash(): string | null {
   const { run, place, problem, pending, embed } = current.getState();
   if (problem || pending || location.hash !== lastHash) return null;
+  if (place === 'live') return buildLiveHash();
   // An imported recording cannot be represented in the URL.
   if (place === 'lab') {
     return run && hasSpec(run) ? buildAddressBarHash(run, player.getState(), embed) : null;

@@ -4,6 +4,7 @@
 export type PageName =
   | 'gallery'
   | 'lab'
+  | 'live'
   | 'explore'
   | 'challenges'
   | 'assignments'

@@ -5,7 +5,8 @@ import { isOutcomeSecret } from '../model/run/stage.ts';
 
 export function startTitle(): void {
   current.subscribe((state) => {
-    document.title = formatTitle(state);
+    // The live screen names its own run.
+    if (state.place !== 'live') document.title = formatTitle(state);
   });
 }
 

@@ -10,7 +10,7 @@ import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
-import { isLiveId } from '../../sim-core/lesson/live.ts';
+import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
 import { loadCardsFor } from '../model/run/load-cards.ts';
 import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';
@@ -80,7 +80,10 @@ export async function follow(hash: string): Promise<void> {
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
   const parsed = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
   if (!parsed) return;
-  const open = (lessons: readonly LessonCard[]) => followLink(link, parsed, place, lessons);
+  const open = (lessons: readonly LessonCard[]) =>
+    place === 'lab' && parsed.ok && opensLive(parsed.value)
+      ? followLiveLink(link, parsed.value, lessons, visit)
+      : followLink(link, parsed, place, lessons);
   const id = parsed.ok ? parsed.value.spec.scenario : '';
   const hasOwnCards = isModelId(id) || isLiveId(id);
   if (!parsed.ok || (id !== PROTOCOL_ID && !hasOwnCards)) return open(CARDS);
@@ -122,6 +125,36 @@ let followProtocol: ProtocolFollower = async () => undefined;
 /** Sets the function that follows a link with code. */
 export function onProtocolLink(follower: ProtocolFollower): void {
   followProtocol = follower;
+}
+
+export interface LiveLink {
+  readonly link: Link;
+  /** The cards among which the link's lesson was found. */
+  readonly systems: readonly LessonCard[];
+}
+
+type LiveFollower = (link: LiveLink, visit: AbortSignal) => Promise<void>;
+let followLive: LiveFollower = async () => undefined;
+
+/** Sets the function that opens the live screen. */
+export function onLiveLink(follower: LiveFollower): void {
+  followLive = follower;
+}
+
+async function followLiveLink(
+  hash: string,
+  parsed: ParsedLink,
+  lessons: readonly LessonCard[],
+  visit: AbortSignal,
+): Promise<void> {
+  const resolved = resolveLink(parsed, lessons);
+  if (!resolved.ok) return current.setState(showProblem(toPageProblem(resolved.error, hash)));
+  const { link } = resolved.value;
+  current.setState(beginRun({ spec: link.spec, history: NO_HISTORY }));
+  const systems = isLiveId(link.spec.scenario) ? lessons : [];
+  await followLive({ link, systems }, visit).catch(reportRunFailure);
+  if (!visit.aborted && fromFile?.hash === hash) current.setState(addNotices(fromFile.notices));
+  fromFile = null;
 }
 
 /** Opens the link read from a run file, and shows the file's notices with the run. */

@@ -85,6 +85,6 @@ export function findOtherEnd(
 }
 
 /** Counts the sorted numbers that are at most `limit`. This is also the insertion index. */
-export function countUpTo(ascending: readonly number[], limit: number): number {
+export function countUpTo(ascending: ArrayLike<number>, limit: number): number {
   return bisectRight(ascending, limit);
 }

@@ -58,7 +58,7 @@ export function Banners() {
  */
 function ChangedRun() {
   const replay = useStore(current, (state) => state.replay);
-  const showsRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
+  const showsRun = useStore(current, ({ place }) => ['lab', 'explore', 'live'].includes(place));
   // Hide the causes, the advice and the offered run while the outcome is hidden, because each of
   // them reveals it.
   const isSecret = useStore(current, ({ asking, run }) => {

@@ -7,6 +7,7 @@ import { current } from '../../session/current.ts';
 import type { PageName } from '../../session/routes.ts';
 import { follow } from '../../session/visit.ts';
 import { toFullUrl, buildHash } from '../../session/build-link.ts';
+import { buildLiveHash, live } from '../../session/live/live.ts';
 import { load } from '../../ui/page/loads.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
 import type { CheckOptions, RunRequest, RunSummary } from './compute.ts';
@@ -61,7 +62,17 @@ export function startAutomation(): void {
 const loadCompute = load(() => import('./compute.ts'));
 const loadRunSource = load(() => import('../../session/protocol/run-source.ts'));
 
-async function open(link: string, { trust }: OpenOptions = {}): Promise<void> {
+/** A live run opens paused, because a page that plays is never idle. */
+async function open(link: string, options: OpenOptions = {}): Promise<void> {
+  live.setState({ opensPaused: true });
+  try {
+    await openLink(link, options);
+  } finally {
+    live.setState({ opensPaused: false });
+  }
+}
+
+async function openLink(link: string, { trust }: OpenOptions): Promise<void> {
   await followLink(link);
   const { source, status } = protocolStore.getState();
   if (trust !== true || status !== 'unconfirmed' || source === null) return;
@@ -96,6 +107,19 @@ function state(): PageState {
   const { run: shown, place, problem, embed } = current.getState();
   const now = player.getState();
   const { selected, at, playing } = now;
+  const { view, isPlaying } = live.getState();
+  if (place === 'live' && view) {
+    return {
+      place,
+      link: toFullUrl(buildLiveHash() ?? ''),
+      fingerprint: view.fingerprint,
+      event: view.indexes.at(-1) ?? null,
+      selected: null,
+      at,
+      playing: isPlaying,
+      problem: problem?.sentence ?? null,
+    };
+  }
   return {
     place,
     link:

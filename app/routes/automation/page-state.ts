@@ -8,6 +8,7 @@ import { player } from '../../session/player.ts';
 import { isUrlInSync } from '../../session/address.ts';
 import { onRequestsDone, pendingRequests } from '../../session/client.ts';
 import { current } from '../../session/current.ts';
+import { live } from '../../session/live/live.ts';
 import { presenting } from '../../session/presenting.ts';
 import { theme } from '../../ui/controls/theme.ts';
 import { onLoads, pendingLoads } from '../../ui/page/loads.ts';
@@ -15,6 +16,7 @@ import { onLoads, pendingLoads } from '../../ui/page/loads.ts';
 export function startPageState(): void {
   current.subscribe(markBusy);
   player.subscribe(markBusy);
+  live.subscribe((now, before) => now.opensPaused === before.opensPaused && markBusy());
   galleryFilter.subscribe(markBusy);
   theme.subscribe(markBusy);
   presenting.subscribe(markBusy);
@@ -55,7 +57,7 @@ function markBusy(): void {
 
 function showFingerprint(): void {
   const { run, place } = current.getState();
-  const fingerprint = place === 'lab' ? run?.fingerprint : null;
+  const fingerprint = (place === 'lab' ? run : live.getState().run)?.fingerprint;
   if (fingerprint) document.body.dataset['fingerprint'] = fingerprint;
   else delete document.body.dataset['fingerprint'];
 }

@@ -13,7 +13,8 @@ const MAX_FRAME_TIME = 100;
 export function startPlayback(): void {
   let running = false;
   player.subscribe(({ playing }) => {
-    if (!playing || running) return;
+    // The live screen has its own clock.
+    if (!playing || running || current.getState().place === 'live') return;
     running = true;
     onEveryFrame(createPlaybackStep(() => (running = false)));
   });

@@ -6,6 +6,7 @@ import { fixTheme, theme } from '../../ui/controls/theme.ts';
 import type { EngineKind } from '../../worker/sandbox/frame.ts';
 import { closeIdleSandboxes } from '../client.ts';
 import { current, dismissProblem, enterPage, showProblem } from '../current.ts';
+import { live } from '../live/live.ts';
 import { pause, player } from '../player.ts';
 import { present } from '../presenting.ts';
 import { isConfirmed } from './consent.ts';
@@ -84,8 +85,9 @@ async function loadAndOpen(
   // A request that is cancelled never settles.
   await Promise.race([link.open([lesson.value]), abandoned]);
   if (visit.aborted) return null;
-  const { problem } = current.getState();
-  if (!problem && getProtocolRun()?.spec.code === code) return ok(null);
+  const { problem, place } = current.getState();
+  const shown = place === 'live' ? live.getState().spec : getProtocolRun()?.spec;
+  if (!problem && shown?.code === code) return ok(null);
   return err(problem?.sentence ?? 'The protocol’s run could not be shown.', {
     line: problem?.line,
   });

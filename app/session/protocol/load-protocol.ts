@@ -13,6 +13,7 @@ import { Sandbox } from '../../worker/sandbox/sandbox.ts';
 import { registerSandbox } from '../../worker/start-worker.ts';
 import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../client.ts';
 import { current, type SessionState } from '../current.ts';
+import { live } from '../live/live.ts';
 import { forgetCode, rememberCode, trackBusySandbox } from './consent.ts';
 import { NO_PROTOCOL, protocolStore } from '../protocol-store.ts';
 import { onReset } from '../../ui/page/state.ts';
@@ -42,6 +43,7 @@ current.subscribe((now, before) => {
 });
 
 function showsProtocol(state: SessionState): boolean {
+  if (state.place === 'live') return live.getState().spec?.code !== undefined;
   return state.place === 'playground' || getProtocolRun(state) !== null;
 }
 

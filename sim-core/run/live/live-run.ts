@@ -14,7 +14,7 @@ import type { Recorder } from '../../kernel/recorder.ts';
 import { isBound, loop, newWorld } from '../../kernel/run-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
-import type { RunSpec, TimedAction } from '../../spec/spec.ts';
+import type { Intervention, RunSpec, TimedAction } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import { recordFingerprint } from '../../trace/fingerprint.ts';
 import { nodeInfo, recordTrace, type TraceRecorder } from '../../trace/record.ts';
@@ -61,6 +61,14 @@ export class LiveRun {
     addIntervention(this.world, action);
     this.advance(action.at, false);
     return this.world.faultSchedule.acted.has(action);
+  }
+
+  /** Lists the actions that the run started with, whose time has passed without an effect. */
+  listNotApplied(): Intervention[] {
+    const { spec, faultSchedule } = this.world;
+    return spec.interventions.filter(
+      (one) => 'at' in one && one.at <= this.now && !faultSchedule.acted.has(one),
+    );
   }
 
   /** Returns the reason why the run cannot go on, or null. */

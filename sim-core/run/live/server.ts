@@ -117,7 +117,10 @@ class Session {
       fingerprint: result?.fingerprint ?? run.getFingerprint(),
       events: result?.events ?? whole.length,
       limit: run.findLimit(),
-      ...(needsSetup && { setup: describeSetup(this.prepared) }),
+      ...(needsSetup && {
+        setup: describeSetup(this.prepared),
+        notApplied: run.listNotApplied().map(describeNotApplied),
+      }),
     });
   }
 

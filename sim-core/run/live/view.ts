@@ -44,6 +44,8 @@ export interface LiveView {
   /** The reason why the run cannot go on, if it has reached a limit. */
   readonly limit: string | null;
   readonly setup?: LiveSetup;
+  /** Comes with the setup. Describes each action so far that had no effect. */
+  readonly notApplied?: readonly string[];
 }
 
 export interface LiveVerdict extends Verdict {

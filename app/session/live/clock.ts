@@ -1,0 +1,68 @@
+/**
+ * The live clock. It moves the playhead at a fixed rate, and asks the worker only when the playhead
+ * reaches the next event. The run is never ahead of the playhead, so an action can happen now.
+ */
+import { ok } from '../../../sim-core/base/result.ts';
+import { MAX_END } from '../../../sim-core/spec/spec.ts';
+import { onEveryFrame } from '../../ui/page/frames.ts';
+import { replaceAddress } from '../address.ts';
+import { addNotices, current } from '../current.ts';
+import { player } from '../player.ts';
+import { getLiveSnapshot, live, type LiveState } from './live.ts';
+import { enqueue, fetchView, hasTasks, showView, toRequest } from './requests.ts';
+
+/** The most that the clock gets ahead of the screen, in real milliseconds. A slow worker slows it. */
+const MAX_LEAD = 100;
+/** Real milliseconds between writes of the URL while the run plays. */
+const ADDRESS_INTERVAL = 1000;
+
+let stop: (() => void) | null = null;
+
+/** Runs the clock whenever the store says so. */
+export function startClock(): void {
+  live.subscribe((state) => {
+    if (isRunning(state) === (stop !== null)) return;
+    stop?.();
+    stop = isRunning(state) ? onEveryFrame(createTick()) : null;
+    player.setState({ playing: stop !== null });
+  });
+}
+
+function isRunning({ view, isPlaying, holds }: LiveState): boolean {
+  return view !== null && isPlaying && holds === 0;
+}
+
+function createTick(): (now: number) => boolean {
+  let [last, written, lead] = [-1, -Infinity, 0];
+  return (now) => {
+    const { view, setup, spec, speed } = live.getState();
+    if (!view || !setup || !spec) return false;
+    lead = Math.min(MAX_LEAD, lead + (last < 0 ? 0 : now - last));
+    last = now;
+    if (now - written >= ADDRESS_INTERVAL) {
+      written = now;
+      replaceAddress();
+    }
+    if (hasTasks()) return true;
+    // A finished run and a run at its limit play only up to their end.
+    const end = spec.open && view.limit === null ? MAX_END : view.ends;
+    const at = Math.min(end, player.getState().at + (lead * setup.pace * speed) / 1000);
+    lead = 0;
+    if (at < Math.min(end, view.nextAt ?? end)) player.setState({ at });
+    else void enqueue(() => advanceTo(at));
+    return true;
+  };
+}
+
+async function advanceTo(at: number) {
+  const now = getLiveSnapshot();
+  if (!now) return ok(null);
+  const request = toRequest({ spec: now.spec, at: Math.floor(at) });
+  const view = await fetchView(request);
+  if (view.ok) showView(request, view.value, at);
+  else {
+    live.setState({ isPlaying: false });
+    current.setState(addNotices([view.error]));
+  }
+  return ok(null);
+}

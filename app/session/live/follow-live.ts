@@ -1,0 +1,79 @@
+/** Opens a link on the live screen, and closes the run when the user leaves the screen. */
+import { compareReplay } from '../../../sim-core/spec/replay.ts';
+import { fixTheme, theme } from '../../ui/controls/theme.ts';
+import { prefersReducedMotion } from '../../ui/page/motion.ts';
+import { onLiveAddress, replaceAddress } from '../address.ts';
+import { current, enterPage, showProblem } from '../current.ts';
+import { toPageProblem } from '../page-problem.ts';
+import { player, START } from '../player.ts';
+import { present } from '../presenting.ts';
+import type { LiveLink } from '../visit.ts';
+import { startClock } from './clock.ts';
+import { describeNotApplied, pauseLive, seekLive } from './controls.ts';
+import { buildLiveHash, live, NO_LIVE_RUN } from './live.ts';
+import { cancelTasks, enqueue, replaceRun } from './requests.ts';
+
+startClock();
+onLiveAddress(buildLiveHash);
+current.subscribe((now, before) => {
+  // The run stays on the screen while another loads, but it must not move that one's playhead.
+  if (now.pending && !before.pending) stopRun();
+  if (before.place !== 'live' || now.place === 'live') return;
+  stopRun();
+  live.setState(NO_LIVE_RUN);
+});
+// A panel's link to an event moves the playhead there.
+player.subscribe(({ stepped, at }, before) => {
+  const isJump = stepped !== null && stepped !== before.stepped;
+  const { place, pending } = current.getState();
+  if (isJump && place === 'live' && !pending) void seekLive(at);
+});
+addEventListener('pagehide', replaceAddress);
+document.addEventListener('visibilitychange', () => {
+  if (document.hidden && live.getState().isPlaying) void pauseLive();
+});
+
+function stopRun(): void {
+  cancelTasks();
+  if (live.getState().isPlaying) live.setState({ isPlaying: false });
+}
+
+export async function followLive({ link, systems }: LiveLink, visit: AbortSignal): Promise<void> {
+  const { spec, view: fields } = link;
+  stopRun();
+  const abandoned = new Promise<null>((done) => visit.addEventListener('abort', () => done(null)));
+  let isLoading = true;
+  visit.addEventListener('abort', () => isLoading && cancelTasks());
+  const request = { spec, ...(fields.time !== undefined && { at: fields.time }) };
+  const view = await Promise.race([enqueue(() => replaceRun(request)), abandoned]);
+  isLoading = false;
+  if (!view) return;
+  if (!view.ok) {
+    const problem = toPageProblem(view.error, location.hash);
+    return current.setState(showProblem({ ...problem, line: view.line }));
+  }
+  const replay = compareReplay(link, view.value.fingerprint);
+  player.setState({ ...START, at: view.value.at });
+  present(fields.present === true);
+  theme.setState(fixTheme(fields.embed ? fields.theme : undefined));
+  current.setState({
+    ...enterPage({ place: 'live', query: '' }),
+    run: null,
+    against: null,
+    comparedSpec: null,
+    outdated: null,
+    replay: replay.same === false ? replay : null,
+    notices: describeNotApplied(view.value),
+    embed: fields.embed === true,
+  });
+  const isStill = live.getState().opensPaused || prefersReducedMotion() || document.hidden;
+  const isPlaying = spec.ends === undefined && fields.time === undefined && !isStill;
+  live.setState({
+    systems,
+    isPlaying,
+    speed: fields.speed ?? 1,
+    refusal: null,
+    undo: [],
+    redo: [],
+  });
+}

@@ -1,0 +1,100 @@
+/** Live views as recordings, so that the lab's panels can show them. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import type { Micros } from '../../../sim-core/base/time.ts';
+import { classifyConflict } from '../../../sim-core/checkers/claim.ts';
+import type { LiveSetup, LiveView } from '../../../sim-core/run/live/view.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { openMoments } from '../../../sim-core/trace/moment.ts';
+import { computeSpans, type Spans } from '../../../sim-core/trace/spans.ts';
+import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
+import { countUpTo } from '../../model/axis/steps.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { attachWindow, getWindow } from '../../model/run/window.ts';
+import { annotateVerdicts } from '../../model/text/tone.ts';
+
+export interface ShownView {
+  readonly view: LiveView;
+  readonly run: OpenRecording;
+}
+
+/** @param before the previous view of the same run */
+export function openView(
+  view: LiveView,
+  { spec, setup }: { readonly spec: RunSpec; readonly setup: LiveSetup },
+  before: ShownView | null,
+): OpenRecording {
+  const { lesson, links, pace } = setup;
+  const { status, fingerprint } = view;
+  const variant = lesson.variants.find(({ id }) => id === spec.variant);
+  assert(variant !== undefined, "the run's variant must exist in its lesson");
+  // What does not change keeps its identity, so that it causes no new layout.
+  const { nodes, guide } = before?.run.trace.data ?? view.trace;
+  const trace = openTrace({ ...view.trace, nodes, ...(guide && { guide }) });
+  const spans = addArrivals(computeSpans(trace), view);
+  const findLanes = (names: readonly string[]) =>
+    nodes.flatMap(({ name }, lane) => (names.includes(name) ? lane : []));
+  attachWindow(trace, {
+    pace,
+    spares: findLanes(status.spares),
+    callers: findLanes(status.commands.map(({ node }) => node)),
+    planned: listPlannedArrivals(view, before),
+  });
+  const verdicts = view.verdicts.map((verdict) => ({
+    ...verdict,
+    witness: verdict.witness.flatMap((event) => findInWindow(view, event) ?? []),
+  }));
+  return {
+    title: lesson.title,
+    links,
+    trace,
+    spans,
+    momentAt: openMoments(trace, spans),
+    verdicts: annotateVerdicts(verdicts, lesson, variant, guide),
+    claims: lesson.claims,
+    conflict: classifyConflict(lesson.claims, view.verdicts),
+    fingerprint,
+    measured: [],
+    beats: [],
+    solved: null,
+    recorded: null,
+  };
+}
+
+/** Returns the window at a later time before its next event, so that its open spans reach then. */
+export function extendWindow(
+  run: OpenRecording,
+  at: number,
+): Pick<OpenRecording, 'trace' | 'spans'> {
+  const window = getWindow(run.trace);
+  if (!window || at <= run.trace.ends) return run;
+  // The diagram only draws this time, so it may be fractional.
+  const ends = at as Trace['ends'];
+  const trace = { ...run.trace, ends, data: { ...run.trace.data, ends } };
+  attachWindow(trace, window);
+  return { trace, spans: { ...run.spans } };
+}
+
+function addArrivals(spans: Spans, { status }: LiveView): Spans {
+  const arrivals = new Map(status.messages.map(({ event, due }) => [event, due]));
+  const messages = spans.messages.map((span) => {
+    const due = arrivals.get(span.from) ?? null;
+    return due === null ? span : { ...span, due };
+  });
+  return { ...spans, messages };
+}
+
+function listPlannedArrivals(view: LiveView, before: ShownView | null): Map<number, Micros> {
+  const planned = new Map<number, Micros>();
+  for (const { event, due } of view.status.messages) if (due !== null) planned.set(event, due);
+  for (const [event, due] of (before && getWindow(before.run.trace)?.planned) ?? []) {
+    const kept = findInWindow(view, before?.view.indexes[event] ?? -1);
+    if (kept !== null) planned.set(kept, due);
+  }
+  return planned;
+}
+
+/** @param event an index in the whole run */
+function findInWindow({ indexes }: LiveView, event: number): number | null {
+  const position = countUpTo(indexes, event) - 1;
+  return indexes[position] === event ? position : null;
+}

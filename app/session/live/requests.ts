@@ -1,0 +1,109 @@
+/**
+ * Requests of the live screen. One is in flight at a time, and tasks run in the order in which the
+ * user gave them. A response becomes the store's view, and moves the playhead.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { err, type Result } from '../../../sim-core/base/result.ts';
+import { applyView } from '../../../sim-core/run/live/view.ts';
+import type { LiveRequest, LiveView } from '../../../sim-core/run/live/view.ts';
+import { reportPageError } from '../../ui/failures/page-error.ts';
+import { onReset } from '../../ui/page/state.ts';
+import { requestLiveView } from '../client.ts';
+import { player } from '../player.ts';
+import { live, type LiveSnapshot } from './live.ts';
+import { openView } from './open-view.ts';
+
+/** A window has the events of this many seconds at normal speed. */
+export const WINDOW_SECONDS = 16;
+
+interface Queue {
+  last: Promise<unknown>;
+  length: number;
+  cancel: () => void;
+}
+
+const createQueue = (): Queue => ({ last: Promise.resolve(), length: 0, cancel: () => undefined });
+let queue = createQueue();
+onReset(cancelTasks);
+
+/** Runs a task after all earlier ones. An internal error pauses the run, and is reported. */
+export function enqueue<T>(task: () => Promise<Result<T>>): Promise<Result<T>> {
+  const own = queue;
+  own.length++;
+  const run = async (): Promise<Result<T>> => {
+    try {
+      return own === queue ? await task() : err(CLOSED);
+    } catch (thrown) {
+      live.setState({ isPlaying: false });
+      reportPageError(thrown);
+      return err('Lightcone failed.');
+    } finally {
+      own.length--;
+    }
+  };
+  return (own.last = own.last.then(run));
+}
+
+export const CLOSED = 'No live run is open.';
+
+export function hasTasks(): boolean {
+  return queue.length > 0;
+}
+
+/** Drops the waiting tasks. The request in flight never settles. */
+export function cancelTasks(): void {
+  queue.cancel();
+  queue = createQueue();
+}
+
+export function fetchView(request: LiveRequest): Promise<Result<LiveView>> {
+  const pace = live.getState().setup?.pace;
+  const pending = requestLiveView({ ...(pace && { span: pace * WINDOW_SECONDS }), ...request });
+  queue.cancel = pending.stop;
+  return pending.answer;
+}
+
+/** Returns the request for a time, which continues the run if the time is after its end. */
+export function toRequest({ spec, at }: LiveSnapshot): LiveRequest {
+  const ends = spec.ends ?? 0;
+  if (at < ends) return { spec, at };
+  return { spec: at > ends ? { ...spec, ends: at, open: true } : spec };
+}
+
+/** @param at the playhead, which stays before the view's next event */
+export function showView(request: LiveRequest, view: LiveView, at: number = view.at): void {
+  const state = live.getState();
+  const setup = view.setup ?? state.setup;
+  assert(setup !== null, 'the first view of a run has its setup');
+  const spec = applyView(request.spec, view);
+  const before = !view.setup && state.view && state.run && { view: state.view, run: state.run };
+  const run = openView(view, { spec, setup }, before || null);
+  const isAtLimit = view.limit !== null && view.at === view.ends;
+  const isOver = isAtLimit || (!spec.open && view.at === view.ends);
+  const latest = isOver ? view.at : Math.max(view.at, (view.nextAt ?? Infinity) - 1);
+  // A selection is an index into the previous window.
+  player.setState({ at: Math.min(at, latest), stepped: null, selected: null });
+  live.setState({ spec, setup, view, run, ...(isOver && { isPlaying: false }) });
+}
+
+/** Requests a view and shows it. */
+export async function moveTo(request: LiveRequest): Promise<Result<LiveView>> {
+  const view = await fetchView(request);
+  if (view.ok) showView(request, view.value);
+  return view;
+}
+
+/** Shows a run that does not continue the present one. */
+export async function replaceRun(request: LiveRequest): Promise<Result<LiveView>> {
+  // The length of a window depends on the pace, which only the setup has.
+  const first = await fetchView({ ...request, needsSetup: true });
+  if (!first.ok) return first;
+  const { setup, notApplied = [] } = first.value;
+  assert(setup !== undefined, 'a view has the setup that was requested');
+  const next = { ...request, spec: applyView(request.spec, first.value) };
+  const second = await fetchView({ ...next, span: setup.pace * WINDOW_SECONDS });
+  if (!second.ok) return second;
+  const view = { ...second.value, setup, notApplied };
+  showView(next, view);
+  return { ...second, value: view };
+}
