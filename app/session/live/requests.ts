@@ -41,7 +41,9 @@ export function enqueue<T>(task: () => Promise<Result<T>>): Promise<Result<T>> {
       own.length--;
     }
   };
-  return (own.last = own.last.then(run));
+  const result = own.last.then(run);
+  own.last = result;
+  return result;
 }
 
 export const CLOSED = 'No live run is open.';

@@ -63,6 +63,7 @@ export function readLiveView(value: unknown, request: Live.LiveRequest): Live.Li
     fingerprint,
     events: whole,
     limit: z.nullable(text),
+    notApplied: z.optional(listOf(text)),
     setup: request.needsSetup ? createSetupSchema(request.spec.code) : z.optional(z.never()),
   });
   const view = { ...parse(schema, value), trace };
