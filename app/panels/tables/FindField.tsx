@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { MAX_SEARCH_LENGTH } from '../../../sim-core/spec/schema.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { findEvents, player } from '../../session/player.ts';
+import { CompletionList } from '../../ui/controls/CompletionList.tsx';
 import { getCompletions, type Completion } from './completions.ts';
 import styles from './query.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -51,63 +52,8 @@ export function FindField({ trace, errorId }: FindFieldProps) {
         />
       </Popover.Anchor>
       {/* No portal, so that the suggestions stay inside the field's landmark. */}
-      <SuggestionList id={list} suggestions={offered} />
+      <CompletionList id={list} items={offered.items} at={at} onTake={offered.accept} />
     </Popover.Root>
-  );
-}
-
-interface SuggestionListProps {
-  readonly id: string;
-  readonly suggestions: Suggestions;
-}
-
-function SuggestionList({ id, suggestions: { items, at, accept } }: SuggestionListProps) {
-  return (
-    <Popover.Content
-      className={styles['offered'] ?? ''}
-      id={id}
-      role="listbox"
-      aria-label="Suggestions"
-      side="top"
-      align="start"
-      sideOffset={6}
-      onOpenAutoFocus={(event) => event.preventDefault()}
-      onCloseAutoFocus={(event) => event.preventDefault()}
-    >
-      {items.map((item, index) => (
-        <Option
-          key={item.text}
-          id={`${id}-${index}`}
-          item={item}
-          chosen={index === at}
-          onTake={() => accept(item)}
-        />
-      ))}
-    </Popover.Content>
-  );
-}
-
-interface OptionProps {
-  readonly id: string;
-  readonly item: Completion;
-  readonly chosen: boolean;
-  readonly onTake: () => void;
-}
-
-/** The field keeps the focus, so that the user can continue typing. */
-function Option({ id, item, chosen, onTake }: OptionProps) {
-  return (
-    <div
-      id={id}
-      role="option"
-      aria-selected={chosen}
-      onPointerDown={(event) => {
-        event.preventDefault();
-        onTake();
-      }}
-    >
-      <code>{item.text}</code> <span>{item.words}</span>
-    </div>
   );
 }
 

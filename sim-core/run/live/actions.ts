@@ -154,6 +154,7 @@ function resolveNetwork(change: ActionOf<'network'>, now: NetworkSettings): Resu
   const { loss = now.loss, latency = now.latency } = change;
   if (!Number.isInteger(loss) || loss < 0 || loss > 100)
     return err('The loss should be a whole percentage from 0 to 100.');
+  if (latency && latency.low > latency.high) return err('Write the least latency first.');
   const rules: Rule[] = [];
   if (loss > 0) rules.push({ type: 'loss', chance: { num: loss, of: 100 } });
   if (latency) rules.push({ type: 'latency', latency: { shape: 'uniform', ...latency } });
@@ -196,7 +197,8 @@ function resolveMessageEdit(
   const onLink = status.messages.filter((one) => one.from === from && one.to === to);
   const found = onLink.filter(isEditable).find(({ type, n, copy }) => {
     const { message = type, number = n + 1 } = action;
-    return type === message && n + 1 === number && copy === (action.copy ?? copy);
+    const isType = type.toLowerCase() === message.toLowerCase();
+    return isType && n + 1 === number && copy === (action.copy ?? copy);
   });
   if (!found) {
     const what = [action.message ?? 'message', action.number].join(' ').trimEnd();

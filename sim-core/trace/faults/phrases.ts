@@ -73,5 +73,5 @@ export function formatCommand({ name, args }: Pick<Command, 'name' | 'args'>): s
 
 /** Quotes a word that the console would otherwise split or skip. */
 export function formatWord(word: string): string {
-  return /^[^\s"'|;]+$/.test(word) ? word : JSON.stringify(word);
+  return /^[^\s"“”'|;]+$/.test(word) ? word : JSON.stringify(word);
 }
