@@ -13,6 +13,8 @@ export type { LogEntry } from './raft/messages.ts';
 export type { Server as RaftServer } from './raft/server.ts';
 export type { Master } from './ring/master-rules.ts';
 export type { Member } from './ring/member-rules.ts';
+export type { RingRecord } from './ring/record.ts';
+export type { RepairedMember } from './ring/repaired-member-rules.ts';
 export type { RepairedMaster } from './ring/repaired-master-state.ts';
 export type { Ring as StoreRing } from './store/ring-rules.ts';
 export type { Shard } from './store/shard.ts';

@@ -10,6 +10,7 @@ import type { PartCall, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import type { ClientRequest, StateMachine } from '../raft/index.ts';
+import type { ClientCommand, ClientResponse } from './live-record.ts';
 import { jobName, type Delivered, type JobResult } from './messages.ts';
 import {
   recordRunner,
@@ -35,6 +36,8 @@ const { createMachine } = defineMachine<RecordState, Request | Delivered<JobResu
 export interface RecordSettings {
   /** True if requests with the same key are deduplicated. */
   readonly keys: boolean;
+  /** False exempts the submissions of jobs from that. */
+  readonly jobKeys?: boolean;
   /** True if the record notifies the Master on the same node of new jobs. */
   readonly announces: boolean;
   /** Rule 10: true if the record writes each command to disk before it replies. */
@@ -42,12 +45,13 @@ export interface RecordSettings {
 }
 
 export function createRecordMachine(machine: StateMachine, settings: RecordSettings) {
-  const { keys, announces, isDurable = false } = settings;
+  const { keys, jobKeys = true, announces, isDurable = false } = settings;
 
   function isDuplicate(
     { sessions: known }: RecordState,
-    { clientId, sequenceNum }: Request,
+    { clientId, sequenceNum, command }: Request,
   ): boolean {
+    if (!jobKeys && (command as RecordCommand).op === 'submit') return false;
     return keys && sequenceNum <= (known[clientId]?.sequenceNum ?? 0);
   }
 
@@ -86,16 +90,22 @@ export function createRecordMachine(machine: StateMachine, settings: RecordSetti
 }
 
 function addsEntry({ command }: Request, response: Json): boolean {
-  const { op } = command as RecordCommand;
-  return op === 'submit' || (op === 'done' && (response as ReportResponse).outcome === 'recorded');
+  const { op } = command as RecordCommand | ClientCommand;
+  if (op === 'done') return (response as ReportResponse).outcome === 'recorded';
+  return ['submit', 'add', 'remove'].includes(op) && !(response as ClientResponse).refusal;
 }
 
-/** Reports the job or result that the request has just added, if any. */
+/** Reports the job, result or wanted list that the request has just added, if any. */
 function recorded(record: RecordState, request: Request): readonly Fact[] {
   if (!addsEntry(request, record.sessions[request.clientId]?.response ?? null)) return [];
   const command = request.command as RecordCommand;
   if (command.op === 'done') return [committed(record, command.job, command.member)];
-  return [submissionFact(record, request)];
+  return [command.op === 'submit' ? submissionFact(record, request) : wantedFact(record)];
+}
+
+function wantedFact({ state, entries }: RecordState): Fact {
+  const { wanted } = state as RingRecord;
+  return { fact: 'committed', store: 'ring', key: 'wanted list', version: entries, value: wanted };
 }
 
 /** Counts a result. If a client submitted the job, also stores which member ran it. */

@@ -210,10 +210,10 @@ function addResult(record: RingRecord, job: number): RingRecord {
   return { ...record, done: job, missing: [...missing, ...listJobs(done + 1, job - 1)] };
 }
 
-function hasResult({ done, missing }: RingRecord, job: number): boolean {
+export function hasResult({ done, missing }: RingRecord, job: number): boolean {
   return job <= done && !missing.includes(job);
 }
 
-function listJobs(first: number, last: number): readonly number[] {
+export function listJobs(first: number, last: number): readonly number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, n) => first + n);
 }

@@ -1,4 +1,5 @@
 /** Rules of the repaired Master and its standbys. The rule numbers refer to `repaired.ts`. */
+import { formatList } from '../../base/format.ts';
 import { flatMap } from '../../base/lists.ts';
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
@@ -269,8 +270,9 @@ export function syncWithRecord(
 }
 
 export function applyCheckResponse(master: RepairedMaster, { response }: Decision) {
-  const { beat, jobs } = response.record;
-  return { beat, clock: jobs === master.clock.jobs ? master.clock : { ...master.clock, jobs } };
+  const { beat, jobs, wanted } = response.record;
+  const clock = jobs === master.clock.jobs ? master.clock : { ...master.clock, jobs };
+  return { beat, clock, ...(master.isLive && { wanted }) };
 }
 
 export function takesOverReleased(master: RepairedMaster, decision: Decision): boolean {
@@ -311,6 +313,26 @@ export function leads({ term }: RepairedMaster): Fact {
 
 export function resigns({ term }: RepairedMaster): Fact {
   return { fact: 'resigns', term };
+}
+
+// Notes, which tell the user of a live ring what the Master does.
+
+export function describeRound({ next, members, taking }: RepairedMaster): string {
+  const silent = members.filter((name) => !taking.includes(name));
+  const without = silent.length === 0 ? '' : `It drops ${formatList(silent)} for not replying.`;
+  return `The Master starts a resize to ${formatMembers(next ?? [])}. ${without}`.trimEnd();
+}
+
+export function describeResumed({ members }: RepairedMaster): string {
+  return `The ring has resumed with ${formatMembers(members)}.`;
+}
+
+export function describeTakeOver({ self }: RepairedMaster): string {
+  return `${self} takes over the ring.`;
+}
+
+function formatMembers(members: readonly NodeId[]): string {
+  return members.length === 0 ? 'no members' : formatList(members);
 }
 
 // Outgoing messages.

@@ -48,6 +48,8 @@ export type RepairedMaster = {
   readonly acts: boolean;
   /** The Master's count of leadership checks in its last heartbeat to this standby. */
   readonly beat: number;
+  /** True if only the record receives the operator's requests. */
+  readonly isLive?: true;
 };
 
 export interface RepairedSettings {
@@ -59,9 +61,14 @@ export interface RepairedSettings {
   readonly masters: readonly NodeId[];
   /** Number of consecutive missed health checks after which a member is dropped. */
   readonly checks: number;
+  /** True if the Master resends an unacknowledged SYNC. */
+  readonly resends: boolean;
 }
 
-export type RepairedStart = Pick<RepairedMaster, 'clock' | 'members' | 'subscribers' | 'acts'>;
+export type RepairedStart = Pick<
+  RepairedMaster,
+  'clock' | 'members' | 'subscribers' | 'acts' | 'isLive'
+>;
 
 export function initialMaster(
   { self, lives = 0 }: PartInput,

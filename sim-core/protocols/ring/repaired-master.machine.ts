@@ -13,7 +13,16 @@
  * for permission to take over. It then resends SYNC 3 if that was decided, and otherwise starts a
  * new round.
  */
-import { call, defineMachine, fact, send, setTimer, update, when } from '../../kernel/machine.ts';
+import {
+  call,
+  defineMachine,
+  fact,
+  note,
+  send,
+  setTimer,
+  update,
+  when,
+} from '../../kernel/machine.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import * as plain from './master-rules.ts';
 import type {
@@ -78,21 +87,20 @@ const rejected = {
 export function createRepairedMasterMachine(settings: RepairedSettings, start: RepairedStart) {
   const roundRules = rules.repairedRules(settings);
   const begins = { guard: when(roundRules.mustBegin), target: 'stopping' } as const;
-  const restartsRound = {
-    guard: when(roundRules.mustRestartRound),
-    target: 'stopping',
-    reenter: true,
-  } as const;
+  const mustRestart = when(roundRules.mustRestartRound);
+  const restartsRound = { guard: mustRestart, target: 'stopping', reenter: true } as const;
   const allReplied = when(rules.haveAllReplied);
   const check = [send(roundRules.checkMembers), update(roundRules.tick)];
   const checkLeadership = [update(rules.snapshotReplies), call(rules.checkLeadership)];
-  const isAlone = settings.masters.length === 1;
+  const isAlone = settings.masters.length === 1 && !start.isLive;
   const checks = isAlone ? [update(rules.snapshotReplies), ...check] : checkLeadership;
+  const beginRound = [fact(roundRules.drops), update(roundRules.begin), call(rules.decide)];
+  const awaitResumed = releasing(roundRules, settings, start);
   return createMachine({
     id: 'master',
     context: ({ input }: { input: PartInput }) => initialMaster(input, start),
     // The operator's request reaches all Masters.
-    entry: setTimer(() => RESIZE),
+    entry: start.isLive ? [] : setTimer(() => RESIZE),
     initial: 'starting',
     states: {
       starting: {
@@ -103,7 +111,7 @@ export function createRepairedMasterMachine(settings: RepairedSettings, start: R
       },
       normal: { always: begins },
       stopping: {
-        entry: [fact(roundRules.drops), update(roundRules.begin), call(rules.decide)],
+        entry: [...beginRound, ...tell(start, rules.describeRound)],
         always: [
           restartsRound,
           { guard: allReplied, target: 'cutting', actions: fact(plain.believesStopped) },
@@ -120,12 +128,12 @@ export function createRepairedMasterMachine(settings: RepairedSettings, start: R
       },
       releasing: {
         entry: [update(rules.decides('release')), call(rules.decideRelease)],
-        ...releasing(roundRules, settings),
+        ...awaitResumed,
         on: { answered: onReleased },
       },
       // After a takeover, resend the recorded decision instead of deciding again.
-      resuming: { entry: sendSync, ...releasing(roundRules, settings) },
-      deputy: createStandbyState(),
+      resuming: { entry: sendSync, ...awaitResumed },
+      deputy: createStandbyState(start),
     },
     on: {
       SUBSCRIBE: { actions: update(rules.subscribe) },
@@ -139,7 +147,7 @@ export function createRepairedMasterMachine(settings: RepairedSettings, start: R
             { guard: when(rules.isCheckPending), actions: scheduleCheck },
             { actions: [scheduleCheck, ...checks] },
           ],
-      again: { guard: when(rules.isWaiting), actions: sendSync },
+      again: settings.resends ? { guard: when(rules.isWaiting), actions: sendSync } : {},
       answered: [
         { guard: accepted('check'), actions: [update(rules.applyCheckResponse), ...check] },
         rejected,
@@ -154,18 +162,33 @@ function secondResize({ secondList }: RepairedSettings) {
   return { secondResize: { actions: update(wantSecondList) } };
 }
 
-function releasing({ haveAllResumed }: rules.RepairedRules, { secondList }: RepairedSettings) {
+/** Only a live ring has notes. */
+function tell({ isLive }: RepairedStart, describe: (master: RepairedMaster) => string) {
+  return isLive ? [note(describe)] : [];
+}
+
+function releasing(
+  { haveAllResumed }: rules.RepairedRules,
+  { secondList }: RepairedSettings,
+  start: RepairedStart,
+) {
   const awaitOperator = secondList === null ? [] : [setTimer(() => SECOND_RESIZE)];
-  const resized = [update(rules.finishRound), fact(plain.believesRunning), ...awaitOperator];
+  const resized = [
+    update(rules.finishRound),
+    fact(plain.believesRunning),
+    ...awaitOperator,
+    ...tell(start, rules.describeResumed),
+  ];
   return { always: { guard: when(haveAllResumed), target: 'normal', actions: resized } } as const;
 }
 
-function createStandbyState() {
+function createStandbyState(start: RepairedStart) {
   const becomeMaster = [
     update(rules.syncWithRecord),
     fact(rules.leads),
     update(rules.resetHealthChecks),
     scheduleCheck,
+    ...tell(start, rules.describeTakeOver),
   ];
   return createStateConfig({
     entry: resetFailoverTimer,

@@ -36,14 +36,17 @@ export type RepairedMember = Member & {
   readonly said: number;
   readonly confirmed: number;
   readonly expired: number;
+  /** In a live ring, the latest jobs that the member ran, also before a crash. No rule reads it. */
+  readonly history?: readonly number[];
 };
 
 const NO_LIST = -1;
+const MAX_HISTORY = 48;
 
 type Sync = NumberedSync;
 
 export function initialRepaired(
-  { self, lives = 0 }: PartInput,
+  { self, lives = 0, restored }: PartInput,
   start: MemberStart,
 ): RepairedMember {
   const hasRestarted = lives > 0;
@@ -62,6 +65,7 @@ export function initialRepaired(
     again: [],
     unconfirmed: 0,
     ...serials,
+    ...restored,
   };
 }
 
@@ -96,8 +100,9 @@ export function report({ self, since, job }: RepairedMember): PartCall {
   return { part: 'client', type: 'command', payload: { command } };
 }
 
-export function finish({ job, unconfirmed }: RepairedMember): Partial<RepairedMember> {
-  return { job: 0, done: job, unconfirmed: unconfirmed + 1 };
+export function finish({ job, unconfirmed, history }: RepairedMember): Partial<RepairedMember> {
+  const finished = { job: 0, done: job, unconfirmed: unconfirmed + 1 };
+  return history ? { ...finished, history: [...history, job].slice(-MAX_HISTORY) } : finished;
 }
 
 type Report = RecordResponse<Extract<RecordCommand, { readonly op: 'done' }>, ReportResponse>;

@@ -26,6 +26,7 @@ import { ms, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import { raftLibrary, raftServer, type StateMachine } from '../raft/index.ts';
 import type { RingConfig } from './as-written.ts';
+import { liveRecord } from './live-record.ts';
 import type { MemberStart } from './member-rules.ts';
 import { MASTER } from './messages.ts';
 import { createRecordMachine } from './record.machine.ts';
@@ -57,28 +58,39 @@ export interface Repairs {
    * A second list, and how long after the first resize the operator requests it. Defaults to none.
    */
   readonly secondResize?: { readonly to: readonly NodeId[]; readonly after: Micros };
+  /** Time without a heartbeat after which a standby tries to take over. Defaults to 300 ms. */
+  readonly failover?: Micros;
+  /** True if the Master resends an unacknowledged SYNC (rule 8). Defaults to true. */
+  readonly resends?: boolean;
+  /** True if a single-server record recognises a retried submission. Defaults to true. */
+  readonly jobKeys?: boolean;
+  /**
+   * True if clients change the wanted list in the record (`live-record.ts`). The Master reads it at
+   * each health check, and ignores `to` and `resize`. Defaults to false.
+   */
+  readonly isLive?: boolean;
 }
 
 /** Interval for resending an unacknowledged SYNC. */
 const RESEND_INTERVAL = ms(100);
-/** Time without a heartbeat after which a standby tries to take over. */
-const FAILOVER_TIMEOUT = ms(300);
 /** Time that a client of the record waits before it tries another server. */
 const RECORD_TIMEOUT = ms(100);
 
 export function repairedMasters(ring: RingConfig, repairs: Repairs): readonly NodeSpec[] {
   const { deputies = [], check = ms(200), checks = 6, secondResize } = repairs;
+  const { failover = ms(300), resends = true, isLive = false } = repairs;
   const { clock, members, subscribers, to, resize } = ring;
   const masters = [MASTER, ...deputies];
-  const settings = { to, checks, masters, secondList: secondResize?.to ?? null };
+  const settings = { to, checks, masters, resends, secondList: secondResize?.to ?? null };
   return masters.map((name) => {
     const acts = name === MASTER;
-    const machine = createRepairedMasterMachine(settings, { clock, members, subscribers, acts });
+    const start = { clock, members, subscribers, acts, ...(isLive && { isLive }) };
+    const machine = createRepairedMasterMachine(settings, start);
     const timers = {
       resize,
       check: exactly(check),
       again: exactly(RESEND_INTERVAL),
-      silence: exactly(FAILOVER_TIMEOUT),
+      silence: exactly(failover),
       ...(secondResize ? { secondResize: exactly(secondResize.after) } : {}),
     };
     const part = definePart({ name: 'master', machine, timers, durable: [] });
@@ -90,6 +102,7 @@ export function repairedMasters(ring: RingConfig, repairs: Repairs): readonly No
 export function repairedMember({
   lease = ms(600),
   serialNumbers = true,
+  isLive = false,
   ...repairs
 }: Repairs): (start: MemberStart) => readonly Part[] {
   assert(serialNumbers || lease === null, 'a lease needs replies with serial numbers');
@@ -98,30 +111,32 @@ export function repairedMember({
     machine: createRepairedMemberMachine({ lease: lease !== null, serialNumbers }),
     timers: { work: exactly(0), subscribe: exactly(0), lease: exactly(lease ?? 0) },
     durable: [],
+    ...(isLive && { ghost: 'history' }),
   });
   // A separate thread records results while the member runs its next job.
   const library = { ...recordLibrary(repairs), thread: 'record' };
-  return (start) => [{ ...part, options: start }, library];
+  return (start) => [{ ...part, options: isLive ? { ...start, history: [] } : start }, library];
 }
 
 /** A single server keeps the record on its disk. Several servers replicate it with Raft. */
 export function recordServers(ring: RingConfig, repairs: Repairs): readonly NodeSpec[] {
-  const { record = [RECORD], refuses = true } = repairs;
+  const { record = [RECORD], refuses = true, jobKeys = true, isLive } = repairs;
   const { clock, members } = ring;
-  const machine = ringRecord({ clock, members, master: MASTER, refuses });
+  const machine = (isLive ? liveRecord : ringRecord)({ clock, members, master: MASTER, refuses });
   if (record.length === 1)
-    return record.map((name) => defineNode(name, 'record', [singleServerRecord(machine)]));
+    return record.map((name) => defineNode(name, 'record', [singleServerRecord(machine, jobKeys)]));
   const times = { electionTimeout: { low: ms(150), high: ms(300) }, heartbeat: ms(50) };
   return record.map((name) => raftServer(name, { servers: record, machine, ...times }));
 }
 
 const RECORD = 'Record';
 
-function singleServerRecord(machine: StateMachine): Part {
+function singleServerRecord(machine: StateMachine, jobKeys: boolean): Part {
+  const settings = { keys: true, jobKeys, announces: false, isDurable: true };
   const durable = ['state', 'sessions', 'entries'];
   return definePart({
     name: 'record',
-    machine: createRecordMachine(machine, { keys: true, announces: false, isDurable: true }),
+    machine: createRecordMachine(machine, settings),
     timers: {},
     durable,
     records: [durable],

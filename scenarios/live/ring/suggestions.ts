@@ -1,0 +1,62 @@
+/** Things to try on the live ring. */
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Suggestion } from '../../../sim-core/lesson/live.ts';
+
+export const SUGGESTIONS: readonly Suggestion[] = [
+  {
+    title: 'Crash a member during a resize',
+    steps: [
+      {
+        lines: ['X batch 12', 'Y add D'],
+        watch: 'The Master stops the members for a resize. Take the next step before they resume.',
+        takes: ms(420),
+      },
+      {
+        lines: ['crash B'],
+        watch: 'The Master drops the silent B. A, C and D finish all 12 jobs, each once.',
+        takes: ms(3000),
+      },
+      {
+        lines: ['restart B'],
+        watch: 'B has forgotten its list, and rejoins in a new resize.',
+        takes: ms(1000),
+      },
+    ],
+  },
+  {
+    title: 'Crash the Master',
+    steps: [
+      {
+        lines: ['X batch 6', 'Y remove C', 'crash Master'],
+        watch: 'Deputy misses the heartbeats, takes over and removes C. A and B run the jobs.',
+        takes: ms(2400),
+      },
+      {
+        lines: ['restart Master', 'Y add C'],
+        watch: 'The old Master returns as a standby, and Deputy adds C again.',
+        takes: ms(1000),
+      },
+    ],
+  },
+  {
+    title: 'Drop a member that is alive',
+    bugs: ['no-fencing'],
+    steps: [
+      {
+        lines: ['partition A | Record', 'X batch 6'],
+        watch: 'A runs a job, but cannot record its result.',
+        takes: ms(600),
+      },
+      {
+        lines: ['partition A | Master Deputy'],
+        watch: 'The Master drops A. B runs the job again, while A still uses the old list.',
+        takes: ms(2000),
+      },
+      {
+        lines: ['heal'],
+        watch: 'The record accepts A’s late result, so the job has two results.',
+        takes: ms(400),
+      },
+    ],
+  },
+];
