@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { solve } from '../scenarios/testing/assignment-answers.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { open } from './page-actions.ts';
+import { open, waitForIdle } from './page-actions.ts';
 
 const GRADED = { timeout: 120_000 };
 
@@ -27,7 +27,8 @@ test('a student sees a counterexample, fixes the code and hands it in', async ({
   await expect(status).toContainText('You have edited the code since.');
   await page.reload();
   await grade.click();
-  await expect(status).toContainText('Your code passes.', GRADED);
+  await waitForIdle(page);
+  expect(await status.textContent()).toContain('Your code passes.');
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the file' }).click();
   expect(readFileSync(await (await saved).path(), 'utf8')).toBe(solve('two-phase-commit'));

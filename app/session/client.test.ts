@@ -28,15 +28,16 @@ afterEach(() => {
 });
 
 it('matches responses to requests in any order', async () => {
-  const { requestRun, pendingRequests } = await import('./client.ts');
+  const { requestRun } = await import('./client.ts');
+  const { pendingLoads } = await import('../ui/page/loads.ts');
   const first = requestRun(spec);
   const second = requestRun(spec);
-  expect(pendingRequests()).toBe(2);
+  expect(pendingLoads()).toBe(2);
   workers[0]!.say({ type: 'inputError', id: 2, error: 'Second.' });
   workers[0]!.say({ type: 'inputError', id: 1, error: 'First.' });
   expect(await first.answer).toEqual({ ok: false, error: 'First.' });
   expect(await second.answer).toEqual({ ok: false, error: 'Second.' });
-  expect(pendingRequests()).toBe(0);
+  expect(pendingLoads()).toBe(0);
 });
 
 it('requests a run’s state machines and the transitions of its steps', async () => {
@@ -55,16 +56,16 @@ it('requests a run’s state machines and the transitions of its steps', async (
 });
 
 it('ignores the response to a cancelled request', async () => {
-  const { requestRun, onRequestsDone, pendingRequests } = await import('./client.ts');
-  const answered = vi.fn<() => void>();
-  onRequestsDone(answered);
+  const { requestRun } = await import('./client.ts');
+  const { onLoads, pendingLoads } = await import('../ui/page/loads.ts');
+  const counts: number[] = [];
+  onLoads(() => counts.push(pendingLoads()));
   const stale = requestRun(spec);
   stale.stop();
   expect(workers[0]!.heard.at(-1)).toEqual({ type: 'stop', id: 1 });
   workers[0]!.say({ type: 'inputError', id: 1, error: 'Stale.' });
   expect(await Promise.race([stale.answer, Promise.resolve('nothing')])).toBe('nothing');
-  expect(pendingRequests()).toBe(0);
-  expect(answered).toHaveBeenCalledTimes(1);
+  expect(counts).toEqual([1, 0]);
 });
 
 it('replaces a worker that is stuck on a cancelled run, and resends the rest', async () => {

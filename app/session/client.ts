@@ -9,7 +9,7 @@ import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts'
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
 import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { FetchError, classifyLoadError } from '../ui/page/loads.ts';
+import { FetchError, classifyLoadError, trackPending } from '../ui/page/loads.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { WorkerRequest, Grade, SimulationWorker, WorkerResponse } from '../worker/messages.ts';
 import { isWorkerForbidden, nextWorker } from '../worker/start-worker.ts';
@@ -77,16 +77,6 @@ export function requestJob<Name extends JobName>(
   return sendRequest((id) => ({ ...(request as JobRequest), type: 'job', id }), onPartial);
 }
 
-/** Returns the number of pending requests. */
-export function pendingRequests(): number {
-  return pending.size;
-}
-
-/** Calls back when the last pending request completes or is cancelled. */
-export function onRequestsDone(callback: () => void): void {
-  doneListeners.add(callback);
-}
-
 /** If a cancelled request is older than this many milliseconds, the worker is replaced. */
 const CANCEL_TIMEOUT = 500;
 
@@ -96,11 +86,11 @@ interface PendingEntry {
   readonly since: number;
   readonly settle: (answer: Result<unknown>) => void;
   readonly fail: (error: Error) => void;
+  readonly release: () => void;
   readonly onSoFar: ((answer: unknown) => void) | undefined;
 }
 
 const pending = new Map<number, PendingEntry>();
-const doneListeners = new Set<() => void>();
 /** The sandbox of each protocol by its code, and the page's own worker under `undefined`. */
 const workers = new Map<string | undefined, SimulationWorker>();
 let lastId = 0;
@@ -115,7 +105,7 @@ function sendRequest<T>(
     const since = performance.now();
     // The request determines the response type.
     const callbacks = { settle, onSoFar: onPartial } as Pick<PendingEntry, 'settle' | 'onSoFar'>;
-    pending.set(id, { question: message, since, ...callbacks, fail });
+    pending.set(id, { question: message, since, ...callbacks, fail, release: trackPending() });
   });
   if (isWorkerForbidden()) {
     pending.get(id)?.settle(err(SANDBOXED));
@@ -169,8 +159,8 @@ function listPending(code: string | undefined): PendingEntry[] {
 }
 
 function done(id: number): void {
+  pending.get(id)?.release();
   pending.delete(id);
-  if (pending.size === 0) for (const callback of doneListeners) callback();
 }
 
 function getWorker(code: string | undefined): SimulationWorker {

@@ -1,6 +1,6 @@
 /** Opens dropped or chosen files. The format detection code is loaded on first use. */
 import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';
-import { load } from '../../ui/page/loads.ts';
+import { load, trackWork } from '../../ui/page/loads.ts';
 import { reportRunFailure } from '../../session/current.ts';
 
 /** A file's name may be a path. */
@@ -10,7 +10,7 @@ export async function openFiles(
 ): Promise<void> {
   try {
     const { openByFormat } = await fetchOpener();
-    await openByFormat(files, options);
+    await trackWork(openByFormat(files, options));
   } catch (error) {
     reportRunFailure(error);
   }

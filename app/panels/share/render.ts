@@ -1,5 +1,6 @@
 /** Renders an image as SVG, as PNG or on a canvas. */
 import type { Palette } from '../../model/canvas/palette.ts';
+import { trackWork } from '../../ui/page/loads.ts';
 import type { RunImage } from './image.ts';
 import { svgBrush } from './svg-brush.ts';
 
@@ -19,14 +20,14 @@ export function renderSvg(image: RunImage, colors: Palette): string {
 export function renderPng(image: RunImage, colors: Palette, scale: Scale): Promise<Blob | null> {
   const canvas = document.createElement('canvas');
   drawOn(canvas, image, colors, FACTORS[scale]);
-  return new Promise((done) => canvas.toBlob(done, 'image/png'));
+  return trackWork(new Promise((done) => canvas.toBlob(done, 'image/png')));
 }
 
 /** Returns true if the image was copied to the clipboard. */
 export async function copyPng(image: RunImage, colors: Palette, scale: Scale): Promise<boolean> {
   try {
     const png = renderPng(image, colors, scale).then((blob) => blob ?? new Blob());
-    await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);
+    await trackWork(navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]));
     return true;
   } catch {
     return false;

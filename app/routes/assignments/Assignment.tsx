@@ -7,6 +7,7 @@ import { packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ShortRunView } from '../explore/counterexample/ShortRunView.tsx';
 import { copyText } from '../../ui/page/clipboard.ts';
+import { trackWork } from '../../ui/page/loads.ts';
 import { save } from '../../ui/page/save.ts';
 import { CodeEditor } from '../playground/editor/code-editor.ts';
 import { startLanguageService } from '../playground/language/client.ts';
@@ -32,7 +33,7 @@ export function Assignment({ card }: { readonly card: AssignmentCard }) {
         onEdit: (text) => draft.update(() => text),
         onRun: () => setRequest({ card, source: draft.getState() }),
         onFocus: startLanguageService,
-        onDropFile: (file) => void file.text().then((text) => draft.update(() => text)),
+        onDropFile: (file) => void trackWork(file.text()).then((text) => draft.update(() => text)),
       }),
   );
   useEffect(() => (host.current ? editor.mount(host.current) : undefined), [editor]);

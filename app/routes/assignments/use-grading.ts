@@ -1,5 +1,6 @@
 /** Grades a source in a worker of its own, which ends when the request changes. */
 import { useEffect, useState } from 'react';
+import { trackPending } from '../../ui/page/loads.ts';
 import type { Grading, GradingRequest } from '../../worker/assignment-messages.ts';
 
 const STARTING: Grading = { status: 'working', text: 'Loading the grader' };
@@ -21,6 +22,8 @@ export function useGrading(request: GradingRequest | null): Grading | null {
     worker.postMessage(request);
     return () => worker.terminate();
   }, [request]);
-  if (!request) return null;
-  return latest?.request === request ? latest.grading : STARTING;
+  const shown = request && (latest?.request === request ? latest.grading : STARTING);
+  const isWorking = shown?.status === 'working';
+  useEffect(() => (isWorking ? trackPending() : undefined), [isWorking]);
+  return shown;
 }

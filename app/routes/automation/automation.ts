@@ -2,6 +2,7 @@
 import { CARDS } from '../../../scenarios/cards.ts';
 import { toCatalogueEntry, type CatalogueEntry } from '../../../sim-core/lesson/catalogue.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
+import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import type { PageName } from '../../session/routes.ts';
@@ -40,7 +41,14 @@ interface PageState {
   /** Playhead time in microseconds. */
   readonly at: number;
   readonly playing: boolean;
+  /** The error that prevented showing what was requested. */
   readonly problem: string | null;
+  /** The verdicts of the run on the screen. */
+  readonly verdicts: readonly Pick<Verdict, 'claim' | 'outcome' | 'sentence' | 'code'>[];
+  /** What the page reports about the link and its run, apart from `problem`. */
+  readonly notices: readonly string[];
+  /** A sentence for each intervention that matched nothing. */
+  readonly notApplied: readonly string[];
 }
 
 declare global {
@@ -104,7 +112,9 @@ function afterHashChange(callback: () => void): void {
 }
 
 function state(): PageState {
-  const { run: shown, place, problem, embed } = current.getState();
+  const { run: shown, place, problem, embed, notices, replay } = current.getState();
+  const { error } = protocolStore.getState();
+  const visible = place === 'lab' || place === 'explore' ? shown : null;
   const now = player.getState();
   const { selected, at, playing } = now;
   const { view, isPlaying } = live.getState();
@@ -132,5 +142,14 @@ function state(): PageState {
     at,
     playing,
     problem: problem?.sentence ?? null,
+    verdicts: (visible?.verdicts ?? []).map(({ claim, outcome, sentence, code }) => {
+      return { claim, outcome, sentence, ...(code && { code }) };
+    }),
+    notices: [
+      ...(visible && replay?.same === false ? [replay.sentence] : []),
+      ...(error ? [error.error] : []),
+      ...notices,
+    ],
+    notApplied: visible && hasSpec(visible) ? visible.notApplied : [],
   };
 }

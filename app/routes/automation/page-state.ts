@@ -6,7 +6,6 @@ import { galleryFilter } from '../../session/gallery-filter.ts';
 import { drawOnNextFrame, onFramesIdle } from '../../ui/page/frames.ts';
 import { player } from '../../session/player.ts';
 import { isUrlInSync } from '../../session/address.ts';
-import { onRequestsDone, pendingRequests } from '../../session/client.ts';
 import { current } from '../../session/current.ts';
 import { live } from '../../session/live/live.ts';
 import { presenting } from '../../session/presenting.ts';
@@ -20,12 +19,12 @@ export function startPageState(): void {
   galleryFilter.subscribe(markBusy);
   theme.subscribe(markBusy);
   presenting.subscribe(markBusy);
-  onRequestsDone(markBusy);
   onLoads(markBusy);
   onFramesIdle(markIdleIfDone);
   addEventListener('hashchange', markBusy);
-  document.addEventListener('click', markBusy, { capture: true });
-  document.addEventListener('keydown', markBusy, { capture: true });
+  // An input may start work only after the next render.
+  for (const type of ['click', 'keydown', 'input', 'change', 'drop'])
+    document.addEventListener(type, markBusy, { capture: true });
   document.fonts.addEventListener('loading', markBusy);
   document.fonts.addEventListener('loadingdone', markBusy);
   markBusy();
@@ -63,7 +62,6 @@ function showFingerprint(): void {
 }
 
 function markIdleIfDone(): void {
-  const hasRequests = pendingRequests() + pendingLoads() > 0;
-  const isWaiting = hasRequests || document.fonts.status !== 'loaded';
+  const isWaiting = pendingLoads() > 0 || document.fonts.status !== 'loaded';
   if (!isWaiting && isUrlInSync()) document.body.setAttribute('data-idle', '');
 }

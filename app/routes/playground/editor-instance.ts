@@ -3,9 +3,10 @@ import { protocolStore } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
 import { CodeEditor } from './editor/code-editor.ts';
 import { openSourceFile } from './files.ts';
-import { askLanguageService, startLanguageService } from './language/client.ts';
+import { askLanguageService, languageStatus, startLanguageService } from './language/client.ts';
 import type { TypeProblem } from './language/service.ts';
 import { editText, runText, workspace } from './workspace.ts';
+import { trackPending } from '../../ui/page/loads.ts';
 import { createStore, onReset } from '../../ui/page/state.ts';
 
 export const typeProblems = createStore<readonly TypeProblem[]>(() => []);
@@ -28,11 +29,17 @@ function isReadOnly(): boolean {
 /** In milliseconds. The run starts first, because the two compete for the processor. */
 const TYPE_CHECK_DELAY = 500;
 
-let timer: ReturnType<typeof setTimeout> | undefined;
+let cancelTypeCheck = (): void => undefined;
 
 function scheduleTypeCheck(): void {
-  clearTimeout(timer);
-  timer = setTimeout(() => void checkTypes(), TYPE_CHECK_DELAY);
+  cancelTypeCheck();
+  if (languageStatus.getState() === 'off') return;
+  const release = trackPending();
+  const timer = setTimeout(() => void checkTypes().finally(release), TYPE_CHECK_DELAY);
+  cancelTypeCheck = () => {
+    clearTimeout(timer);
+    release();
+  };
 }
 
 async function checkTypes(): Promise<void> {
@@ -46,6 +53,7 @@ async function checkTypes(): Promise<void> {
 
 editor.open(workspace.getState().text);
 onReset(() => editor.forgetView());
+onReset(() => cancelTypeCheck());
 editor.setReadOnly(isReadOnly());
 protocolStore.subscribe(() => editor.setReadOnly(isReadOnly()));
 workspace.subscribe(({ text }, before) => {

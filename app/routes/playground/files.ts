@@ -1,5 +1,6 @@
 /** Opens and downloads a protocol as a TypeScript file. */
 import { MAX_SOURCE_BYTES } from '../../../sim-core/spec/protocol-code.ts';
+import { trackWork } from '../../ui/page/loads.ts';
 import { fileName, save } from '../../ui/page/save.ts';
 import { current } from '../../session/current.ts';
 import { findTitle } from './examples.ts';
@@ -16,7 +17,7 @@ export async function openSourceFile(file: File): Promise<void> {
   };
   if (!/\.m?[jt]s$/i.test(file.name)) return refuse('is not a protocol. Choose a .ts file.');
   if (file.size > MAX_SOURCE_BYTES) return refuse('is larger than the limit of 100 kB.');
-  const text = await file.text().catch(() => null);
+  const text = await trackWork(file.text()).catch(() => null);
   if (text === null) return refuse('could not be read. Choose the file again.');
   openText(text);
 }

@@ -1,17 +1,22 @@
-/** Lazy loading. The page is not idle while a load is pending. */
+/**
+ * Pending work, such as lazy loading. All work that outlasts the current task registers here, and
+ * the page is not idle until it has ended.
+ */
 
 /** Wraps a dynamic `import()`. The result can be passed to `React.lazy`. */
 export function load<T>(fetch: () => Promise<T>): () => Promise<T> {
   return async () => {
-    const isDone = trackPending();
     try {
-      return await fetch();
+      return await trackWork(fetch());
     } catch (thrown) {
       throw thrown instanceof Error ? classifyLoadError(thrown.message, thrown) : thrown;
-    } finally {
-      isDone();
     }
   };
+}
+
+/** Registers a promise as pending work until it settles. */
+export function trackWork<T>(work: Promise<T>): Promise<T> {
+  return work.finally(trackPending());
 }
 
 /**
@@ -38,7 +43,7 @@ export class FetchError extends Error {
 export const FETCH_ERROR_HINT =
   'The connection was lost, or Lightcone has been updated since you opened this page.';
 
-/** Registers pending work other than a load. Returns a function that marks the work as done. */
+/** Registers pending work. Returns a function that marks the work as done. */
 export function trackPending(): () => void {
   let isDone = false;
   pending++;
@@ -51,12 +56,12 @@ export function trackPending(): () => void {
   };
 }
 
-/** Returns the number of pending loads. */
+/** Returns the number of pending loads, requests and other work. */
 export function pendingLoads(): number {
   return pending;
 }
 
-/** Calls back when a load starts or ends. */
+/** Calls back when any work starts or ends. */
 export function onLoads(callback: () => void): void {
   listeners.add(callback);
 }

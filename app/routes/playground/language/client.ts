@@ -1,5 +1,6 @@
 /** The page's side of the language service. TypeScript is large, so it is fetched on request. */
 import type { LanguageAnswers, LanguageRequest } from './service.ts';
+import { trackWork } from '../../../ui/page/loads.ts';
 import { createStore, onReset } from '../../../ui/page/state.ts';
 
 export type LanguageStatus = 'off' | 'loading' | 'ready' | 'failed';
@@ -21,9 +22,13 @@ export function startLanguageService(): void {
     worker?.terminate();
     worker = null;
     languageStatus.setState('failed');
-    for (const resolve of waiting.values()) resolve(null);
-    waiting.clear();
+    abandonRequests();
   });
+}
+
+function abandonRequests(): void {
+  for (const resolve of waiting.values()) resolve(null);
+  waiting.clear();
 }
 
 /** Resolves to null if the service is not running, or cannot analyse the text. */
@@ -31,13 +36,14 @@ export function askLanguageService<Method extends keyof LanguageAnswers>(
   method: Method,
   request: LanguageRequest,
 ): Promise<LanguageAnswers[Method] | null> {
-  return new Promise((resolve) => {
+  const answer = new Promise<LanguageAnswers[Method] | null>((resolve) => {
     if (!worker || languageStatus.getState() === 'off') return resolve(null);
     const id = ++lastId;
     // The reply with this id answers this method.
     waiting.set(id, (value) => resolve(value as LanguageAnswers[Method] | null));
     worker.postMessage({ id, method, request } satisfies LanguageMessage);
   });
+  return trackWork(answer);
 }
 
 export interface LanguageMessage {
@@ -54,4 +60,4 @@ export interface LanguageReply {
 let worker: Worker | null = null;
 let lastId = 0;
 const waiting = new Map<number, (value: unknown) => void>();
-onReset(() => waiting.clear());
+onReset(abandonRequests);
