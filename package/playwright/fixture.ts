@@ -1,70 +1,125 @@
 /**
- * `lightcone/playwright`: Playwright's `test` with a fixture that opens lessons. The fixture serves
+ * `lightcone/playwright`: Playwright's `test` and `expect`, with fixtures that open runs. They serve
  * the page from this package, so a project needs no server and no `baseURL`.
  *
  *     import { expect, test } from 'lightcone/playwright';
  *
- *     test('an entry has two owners', async ({ openLesson }) => {
- *       const page = await openLesson('store/put-versus-update?variant=both-update&seed=19');
- *       await expect(page.getByRole('complementary', { name: 'Story' })).toContainText('A read');
+ *     test('an entry has two owners', async ({ scenario }) => {
+ *       await scenario.open('store/put-versus-update?variant=both-update&seed=19');
+ *       expect(scenario).toViolate('silent-conflict');
  *     });
  *
- * Use Playwright's `mergeTests` to combine it with a project's own fixtures.
+ * Use Playwright's `mergeTests` and `mergeExpects` to combine them with a project's own.
  */
 import {
+  expect as baseExpect,
   test as base,
+  type Expect,
   type Page,
   type PlaywrightTestArgs,
   type PlaywrightTestOptions,
   type PlaywrightWorkerArgs,
   type PlaywrightWorkerOptions,
+  type TestInfo,
   type TestType,
 } from '@playwright/test';
 import { servePage } from '../../cli/page-server.ts';
+import { toHold, toViolate } from './matchers.ts';
+import type { Scenario } from './scenario-types.ts';
+import { createScenario } from './scenario.ts';
+import { checkFingerprint, goToEnd, isLiveLink, listPageProblems, showLink } from './show-link.ts';
 
-export { expect } from '@playwright/test';
+export type * from './scenario-types.ts';
 
 export interface LessonFixtures {
   /**
    * Opens a link in the test's `page`, and returns the page once it is idle. The run is not
-   * animated. The playhead is at its end, unless the link says where to look.
+   * animated. The playhead is at its end, unless the link says where to look. A broken link
+   * gives a warning and does not reject.
    *
    * @param link a lesson id with a query (`store/counter?seed=7`), or any Lightcone link
    * @param options `trust` runs a link's code in the page's sandbox. Otherwise it is only shown.
    */
   openLesson(link: string, options?: { readonly trust?: boolean }): Promise<Page>;
+  /** A run that the test controls. The test's `page` shows it after each call. */
+  scenario: Scenario;
 }
+
+export const expect: Expect<{ toHold: typeof toHold; toViolate: typeof toViolate }> =
+  baseExpect.extend({ toHold, toViolate });
 
 export const test: TestType<
   PlaywrightTestArgs & PlaywrightTestOptions & LessonFixtures,
   PlaywrightWorkerArgs & PlaywrightWorkerOptions
 > = base.extend<LessonFixtures>({
-  openLesson: async ({ page }, provide) => {
-    const server = await servePage(0);
-    if (!server.ok) throw new Error(server.error);
-    await provide(async (link, { trust = false } = {}) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      const route = link.replace(/^[^#]*#\/?/, '');
-      // A link with only a lesson id would start with the lesson's question.
-      const whole = route.includes('?') ? route : `${route}?show`;
-      await page.goto(`${server.value.address}#/${whole}`);
-      await page.locator('body[data-idle]').waitFor();
-      if (trust) await page.evaluate('lightcone.open(location.hash, { trust: true })');
-      if (!NAMES_POSITION.test(whole)) await goToEnd(page);
-      return page;
-    });
-    await server.value.close();
-  },
+  openLesson: ({ page }, provide, info) =>
+    withServer((address) =>
+      provide(async (link, { trust = false } = {}) => {
+        const route = link.replace(/^[^#]*#\/?/, '');
+        // A link with only a lesson id would start with the lesson's question.
+        const whole = route.includes('?') ? route : `${route}?show`;
+        await showLink(page, `${address}#/${whole}`, trust);
+        await warnOfProblems(page, whole, info);
+        if (!NAMES_POSITION.test(whole)) await goToEnd(page, whole);
+        return page;
+      }),
+    ),
+  scenario: ({ page }, provide, info) =>
+    withServer(async (address) => {
+      const control = createScenario(async (link, fingerprint) => {
+        await showLink(page, address + link, needsConsent(link));
+        await checkFingerprint(page, fingerprint);
+        await goToEnd(page, link);
+      });
+      await provide(control.scenario);
+      let hasFailed = true;
+      try {
+        if (info.status === 'passed') control.checkEnd();
+        hasFailed = info.status !== 'passed' && info.status !== 'skipped';
+      } finally {
+        const link = hasFailed ? control.findLink() : null;
+        if (link !== null) await attachRun(page, address, link, info);
+      }
+    }),
 });
 
 /** Matches a link that names a moment, a selection, a window or a presentation. */
 const NAMES_POSITION = /[?&](?:at|time|selected|claim|from|present)(?:[=&]|$)/;
 
-/** A run opens at the end of its figure, which may be before the end of the run. */
-async function goToEnd(page: Page): Promise<void> {
-  if (!(await page.getByRole('button', { name: 'Play', exact: true }).isVisible())) return;
-  await page.keyboard.press('End');
-  // End also selects the last event.
-  await page.keyboard.press('Escape');
-  await page.locator('body[data-idle]').waitFor();
+/** A scenario shows untrusted code as an embed, which needs no consent. */
+function needsConsent(link: string): boolean {
+  return /[?&]code=/.test(link) && !/&embed&/.test(link);
+}
+
+async function withServer(work: (address: string) => Promise<void>): Promise<void> {
+  const server = await servePage(0);
+  if (!server.ok) throw new Error(server.error);
+  try {
+    await work(server.value.address);
+  } finally {
+    await server.value.close();
+  }
+}
+
+async function warnOfProblems(page: Page, link: string, { annotations }: TestInfo): Promise<void> {
+  const problems = await listPageProblems(page);
+  // The live screen does not report interventions, because they may still match later.
+  if (problems.length === 0 && isLiveLink(link) && !/[?&]code=/.test(link))
+    problems.push(...(await (await import('./open-run.ts')).listLinkProblems(link)));
+  for (const problem of problems) {
+    const description = `openLesson(${JSON.stringify(link.slice(0, 200))}): ${problem}`;
+    annotations.push({ type: 'warning', description });
+    console.warn(`Warning: ${description}`);
+  }
+}
+
+/** Draws the figure in a new tab, because the test may have moved or closed its own. */
+async function attachRun(page: Page, address: string, link: string, info: TestInfo): Promise<void> {
+  await info.attach('link', { body: link, contentType: 'text/plain' });
+  const tab = await page.context().newPage();
+  await showLink(tab, address + link, needsConsent(link));
+  const path = info.outputPath('figure.png');
+  await tab.screenshot({ path });
+  info.attachments.push({ name: 'figure', path, contentType: 'image/png' });
+  await tab.close();
 }

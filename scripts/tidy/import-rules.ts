@@ -200,7 +200,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   ],
   // The public API, which runs in Node and in browsers.
   package: [...FRONT_END, 'quickjs', 'scenarios'],
-  'package/playwright': ['cli/page-server.ts', '@playwright/test'],
+  'package/playwright': [...FRONT_END, 'package', 'cli/page-server.ts', '@playwright/test'],
   e2e: [
     'node:',
     '@playwright/test',

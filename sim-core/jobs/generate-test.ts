@@ -2,7 +2,7 @@
  * Test generation. Turns a failing run into a regression test for another project. See `follow` in
  * `package/index.ts`.
  */
-import type { Json } from '../base/json.ts';
+import { fieldsToSource, oneLine, toSource, toTemplate } from '../base/to-source.ts';
 import { writeLink } from '../spec/link.ts';
 import { PROTOCOL_ID, unpackCode } from '../spec/protocol-code.ts';
 import { run } from '../run/run.ts';
@@ -91,13 +91,12 @@ function callProtocol(
     const url = toSource(path.replace(/[%#?]/g, encodeURIComponent));
     return `await loadProtocol(new URL(${url}, import.meta.url))`;
   };
-  const escaped = source.ok ? source.value.replace(/[\\`]|\$(?=\{)/g, '\\$&') : '';
   const loading =
     file === undefined
       ? [
           '// To test your own file instead of this copy of its code, write:',
           `// const protocol = ${toLoader('./mine.ts')};`,
-          `const protocol = await loadProtocol(\`\\\n${escaped}\n\`);`,
+          `const protocol = await loadProtocol(${toTemplate(source.ok ? source.value : '')});`,
         ]
       : [`const protocol = ${toLoader(file)};`];
   return {
@@ -143,28 +142,4 @@ function specLines(scenario: Scenario, spec: RunSpec, intervention: Steps): stri
     `  ] }${others.join('')}],`,
     '}',
   ];
-}
-
-/** Formats plain data as JavaScript source. */
-function toSource(value: Json | object): string {
-  if (typeof value === 'string') {
-    return /^[ -&(-[\]-~]*$/.test(value) ? `'${value}'` : JSON.stringify(value);
-  }
-  if (Array.isArray(value)) return `[${value.map(toSource).join(', ')}]`;
-  return typeof value === 'object' && value !== null
-    ? `{ ${fieldsToSource(value)} }`
-    : String(value);
-}
-
-function fieldsToSource(fields: object): string {
-  return Object.entries(fields)
-    .map(
-      ([name, value]) => `${/^[a-z]\w*$/i.test(name) ? name : toSource(name)}: ${toSource(value)}`,
-    )
-    .join(', ');
-}
-
-/** Removes line breaks, so that user input in a step description cannot end its comment. */
-function oneLine(sentence: string): string {
-  return sentence.replace(/[\p{Cc}\u2028\u2029]/gu, ' ');
 }

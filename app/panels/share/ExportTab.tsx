@@ -1,4 +1,4 @@
-/** Export tab of the Share dialog: files, a transcript, Mermaid and Jepsen. Loaded on first use. */
+/** Export tab of the Share dialog: files, texts for other tools, and a test. Loaded on first use. */
 import { useMemo, useState } from 'react';
 import { toChoices, writeEdn } from '../../../sim-core/formats/exports/edn/write.ts';
 import type { Exported } from '../../../sim-core/formats/exports/exported.ts';
@@ -17,6 +17,7 @@ import { Choice } from './Choice.tsx';
 import { getRecording } from './recording-text.ts';
 import { RecordingFile } from './RecordingFile.tsx';
 import { RunFile } from './RunFile.tsx';
+import { SaveLiveTest } from './SaveLiveTest.tsx';
 import { TextExport } from './TextExport.tsx';
 import styles from './share.module.css';
 
@@ -25,14 +26,16 @@ const FORMAT_LABELS = {
   transcript: 'Transcript',
   mermaid: 'Mermaid',
   edn: 'Jepsen',
+  test: 'Save as a test',
 } as const;
 
 export default function ExportTab({ run }: { readonly run: OpenRecording }) {
   const [format, setFormat] = useState<keyof typeof FORMAT_LABELS>('file');
   const hasHistory = run.spans.operations.length > 0 && getContent(run.trace.data) !== 'spans';
-  const { edn: _, ...withoutHistory } = FORMAT_LABELS;
+  const { edn, test, ...always } = FORMAT_LABELS;
+  const offered = { ...always, ...(hasHistory && { edn }), ...(hasSpec(run) && { test }) };
   // The choice returns only the formats that it offers.
-  const formats = hasHistory ? FORMAT_LABELS : (withoutHistory as typeof FORMAT_LABELS);
+  const formats = offered as typeof FORMAT_LABELS;
   return (
     <>
       <Choice name="Format" words={formats} value={format} onChange={setFormat} />
@@ -41,6 +44,7 @@ export default function ExportTab({ run }: { readonly run: OpenRecording }) {
       {format === 'transcript' && <Transcript run={run} />}
       {format === 'mermaid' && <Mermaid run={run} />}
       {format === 'edn' && <Jepsen run={run} />}
+      {format === 'test' && hasSpec(run) && <SaveLiveTest {...run} />}
     </>
   );
 }

@@ -150,7 +150,7 @@ function resolvePartition(
   return ok({ type: 'partition', wall: { type: 'groups', groups } });
 }
 
-function resolveNetwork(change: ActionOf<'network'>, now: NetworkSettings): Result<Fault> {
+export function resolveNetwork(change: ActionOf<'network'>, now: NetworkSettings): Result<Fault> {
   const { loss = now.loss, latency = now.latency } = change;
   if (!Number.isInteger(loss) || loss < 0 || loss > 100)
     return err('The loss should be a whole percentage from 0 to 100.');

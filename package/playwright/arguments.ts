@@ -1,0 +1,44 @@
+/** Checks of a test's arguments. Playwright runs a test without checking its types. */
+import { suggest } from '../../sim-core/base/nearest.ts';
+import { quoted } from '../../sim-core/base/quoted.ts';
+import type { Micros } from '../../sim-core/base/time.ts';
+import { InputError } from '../input-error.ts';
+import type { Duration, Time } from './scenario-types.ts';
+
+const DURATION = /^(\d{1,12})(?:\.(\d+?)0*)? ?(us|ms|s)$/;
+const DECIMALS: Readonly<Record<string, number>> = { us: 0, ms: 3, s: 6 };
+
+/** A bare number is rejected, because its author may mean milliseconds. */
+export function parseDuration(duration: Duration): Micros {
+  const [, whole, fraction = '', unit = ''] = DURATION.exec(duration) ?? [];
+  const decimals = DECIMALS[unit] ?? 0;
+  if (whole === undefined || fraction.length > decimals) {
+    const expected = 'whole microseconds with a unit, such as “250ms” or “1.5s”';
+    throw new InputError(`A duration should be ${expected}, not ${quoted(duration)}.`);
+  }
+  return Number(whole + fraction.padEnd(decimals, '0'));
+}
+
+export function parseTime(time: Time): Micros {
+  if (typeof time !== 'number') return parseDuration(time);
+  if (Number.isSafeInteger(time) && time >= 0) return time;
+  throw new InputError(`A time should be a whole number of microseconds, not ${time}.`);
+}
+
+/** Returns the object, unless it has an unknown field. */
+export function checkFields<Given extends object>(
+  method: string,
+  given: Given,
+  known: readonly string[],
+): Given {
+  if (typeof given !== 'object' || given === null)
+    throw new InputError(`${method} needs an object with fields such as “${known[0]}”.`);
+  const unknown = Object.keys(given).find((name) => !known.includes(name));
+  if (unknown === undefined) return given;
+  throw new InputError(`${method} has no field ${quoted(unknown)}. ${suggest(unknown, known)}`);
+}
+
+export function checkName(name: string, what = 'node'): string {
+  if (typeof name === 'string') return name;
+  throw new InputError(`A ${what} should be given by its name, not as ${quoted(name)}.`);
+}

@@ -1,0 +1,76 @@
+/** Loading of what a test opens. The library's rules of trust apply. */
+import { suggest } from '../../sim-core/base/nearest.ts';
+import { quoted } from '../../sim-core/base/quoted.ts';
+import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
+import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import type { LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
+import { compareReplay } from '../../sim-core/spec/replay.ts';
+import { toLink } from '../convert.ts';
+import { InputError, unwrap } from '../input-error.ts';
+import { isProtocolInput, readProtocolSource } from '../protocol-input.ts';
+import { makeRun, type RunInput } from '../runs.ts';
+import { withRequest } from '../with-protocol.ts';
+import { checkFields, parseTime } from './arguments.ts';
+import type { OpenOptions, ScenarioInput } from './scenario-types.ts';
+import { TestRun } from './test-run.ts';
+
+const SPEC_OPTIONS = ['variant', 'seed', 'parameters', 'interventions', 'ends', 'open'];
+const OPTIONS = ['until', 'show', 'trust', ...SPEC_OPTIONS];
+const PROTOCOL_PATH = /^[^#?]*\.[cm]?[jt]s$/i;
+
+export async function openRun(what: ScenarioInput, options: OpenOptions): Promise<TestRun> {
+  const { until, show: _, ...runOptions } = checkFields('open', options, OPTIONS);
+  const input = await toRunInput(what);
+  const isTrusted = isProtocolInput(input) || options.trust === true;
+  return withRequest(input, runOptions, (request, scenarios) => {
+    const prepared = unwrap(prepareRun(scenarios, request.spec));
+    const [skipped] = prepared.skipped;
+    if (skipped) throw new InputError(skipped.sentence);
+    const run = new TestRun(prepared, chooseView(request, isTrusted));
+    const isNew = prepared.spec.ends === undefined && request.fingerprint === undefined;
+    const goesLive = isNew && opensLive(request);
+    // The test's own actions may yet cause the message or the event that an intervention names.
+    if (!isNew || (until === undefined && !goesLive)) verify(run, request);
+    if (until !== undefined) run.startAt(parseTime(until));
+    else if (goesLive) run.startAt(undefined);
+    const claims = prepared.cluster.claims.map(({ name }) => name);
+    const { claim } = request.view;
+    if (claim === undefined || claims.includes(claim) || run.hasVerdict(claim)) return run;
+    throw new InputError(`This run has no claim ${quoted(claim)}. ${suggest(claim, claims)}`);
+  });
+}
+
+/** Describes a wrong fingerprint and unmatched interventions. Code runs only in QuickJS. */
+export async function listLinkProblems(link: string): Promise<string[]> {
+  const { same, fingerprint, notApplied } = await makeRun(link, {});
+  const differs = same === false ? [compareReplay(toLink(link), fingerprint).sentence] : [];
+  return [...differs, ...notApplied.map(describeNotApplied)];
+}
+
+function verify(run: TestRun, request: ParsedLink): void {
+  const { same, sentence } = compareReplay(request, run.getFingerprint());
+  if (same === false) throw new InputError(sentence);
+  run.checkApplied();
+}
+
+async function toRunInput(what: ScenarioInput): Promise<RunInput> {
+  if (typeof what !== 'string' && (typeof what !== 'object' || what === null))
+    throw new InputError('open needs a link, a run spec or a protocol’s file.');
+  if (typeof what !== 'string' && 'describe' in what)
+    throw new InputError('The page cannot show an imported protocol. Open the path of its file.');
+  if (typeof what !== 'string' && !('href' in what)) return what;
+  const text = typeof what === 'string' ? what : what.href;
+  return PROTOCOL_PATH.test(text) ? readProtocolSource(text) : text;
+}
+
+/** The page runs untrusted code only in an embed, which uses QuickJS. */
+function chooseView(request: ParsedLink, isTrusted: boolean): LinkView {
+  const { spec, view } = request;
+  if (spec.code !== undefined && !isTrusted) return { embed: true };
+  if (opensLive(request)) return view.screen ? { screen: view.screen } : {};
+  return {
+    ...(isLiveId(spec.scenario) && { screen: 'lab' }),
+    ...(view.show && { show: view.show }),
+  };
+}

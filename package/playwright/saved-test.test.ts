@@ -1,0 +1,116 @@
+/** “Save as a test” and the fixture `scenario` together: a saved test repeats its run exactly. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { SCENARIOS } from '../../scenarios/live/scenarios.ts';
+import { createDraw, playAtRandom, startLive } from '../../scenarios/live/testing/play.ts';
+import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
+import { writeSavedTest } from '../../sim-core/run/live/saved-test.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import { runCluster } from '../../sim-core/run/run.ts';
+import { parseLink } from '../../sim-core/spec/schema.ts';
+import { unwrap } from '../input-error.ts';
+import { withRequest } from '../with-protocol.ts';
+import { toHold, toViolate } from './matchers.ts';
+import { createScenario } from './scenario.ts';
+
+/** Runs a saved test, and returns the spec that it ends with. */
+async function replay(text) {
+  const { scenario, checkEnd } = createScenario(async () => undefined);
+  const check =
+    (matcher) =>
+    (...args) =>
+      expect(matcher(scenario, ...args).pass).toBe(true);
+  const matchers = { toHold: check(toHold), toViolate: check(toViolate) };
+  let done;
+  new Function('test', 'expect', text.replace(/^import .*/, ''))(
+    (_, body) => (done = body({ scenario })),
+    (value) => (value === scenario ? matchers : expect(value)),
+  );
+  await done;
+  checkEnd();
+  return unwrap(parseLink(scenario.link)).spec;
+}
+
+function save(input, options = {}) {
+  return withRequest(input, options, (request, scenarios) => {
+    const { cluster, spec } = unwrap(prepareRun(scenarios, request.spec));
+    const result = runCluster(cluster, spec);
+    return writeSavedTest({ ...result, notApplied: result.notApplied.map(describeNotApplied) });
+  });
+}
+
+const fault = (at, type, fields) => ({ do: 'fault', at, fault: { type, ...fields } });
+
+test.each(SCENARIOS.map((one) => [one.lesson.id, one]))('%s at random', async (_, scenario) => {
+  for (const seed of [1, 2]) {
+    const player = startLive(scenario, { seed });
+    playAtRandom(player, createDraw(seed), 20);
+    if (seed === 2) unwrap(player.finish());
+    const text = writeSavedTest({ ...player.view, spec: player.spec });
+    expect(text).not.toContain('interventions');
+    expect(await replay(text)).toEqual(player.spec);
+  }
+});
+
+test('an edited lesson has a line for each action, and its other edits in the spec', async () => {
+  const message = { from: 'A', to: 'server', n: 0, copy: 0 };
+  const interventions = [
+    fault(2000, 'pause', { node: 'B' }),
+    { do: 'delay', by: 500, type: 'get', ...message },
+    { do: 'drop', type: 'putt', ...message },
+    fault(9500, 'resume', { node: 'B' }),
+  ];
+  const text = await save({ scenario: 'store/counter', seed: 7, interventions });
+  expect(text).toMatchInlineSnapshot(`
+    "import { expect, test } from 'lightcone/playwright';
+
+    test('store/counter violates update-lost', async ({ scenario }) => {
+      await scenario.open({
+        scenario: 'store/counter', variant: 'get-and-update', seed: 7,
+        interventions: [
+          { do: 'delay', by: 500, from: 'A', to: 'server', type: 'get', n: 0, copy: 0 },
+        ],
+      }, { until: '1.999ms' });
+      await scenario.pause('B');
+      await scenario.advance('7.499ms');
+      await scenario.resume('B');
+      await scenario.finish();
+
+      expect(scenario).toViolate('update-lost');
+      expect(scenario).toViolate('lost-silently');
+      expect(scenario).toHold('everybody-counts');
+      expect(scenario).toHold('store-is-linearizable');
+      expect(scenario).toHold('sessions-are-kept');
+      expect(scenario).toHold('exactly-once');
+      // Remove this line to accept other runs with the same verdicts.
+      expect(scenario.fingerprint).toBe('1e2d2254c12b6ce6');
+    });
+    "
+  `);
+  await replay(text);
+});
+
+test.each([
+  ['no edits', {}],
+  ['faults at one time', { interventions: ['A', 'B'].map((node) => fault(9, 'pause', { node })) }],
+  ['a fault without an action', { interventions: [fault(9, 'clockStep', { node: 'A', by: 5 })] }],
+  ['steps', { interventions: [{ do: 'steps', steps: [{ fault: { type: 'pause', node: 'A' } }] }] }],
+  ['its own end', { ends: 5000 }],
+  ['no actions yet', { scenario: 'live/raft', ends: 5000, open: true }],
+  ['no end', { scenario: 'live/raft', interventions: [fault(9, 'crash', { node: 'S1' })] }],
+])('a run with %s', async (_, fields) => {
+  const spec = { scenario: 'store/counter', ...fields };
+  expect(await replay(await save(spec))).toMatchObject(spec);
+});
+
+test('a user’s text and code are escaped', async () => {
+  const text = '\'"`${a}\\ \u2028*/';
+  const command = { do: 'command', at: 9, node: 'A', name: 'write', args: [text] };
+  const spec = { scenario: 'live/raft', interventions: [command], ends: 9, open: true };
+  expect(await replay(await save(spec))).toMatchObject(spec);
+  const starter = readFileSync(new URL('../../examples/starter.ts', import.meta.url), 'utf8');
+  const source = `${starter}// \` \${a} \\`;
+  const interventions = [fault(9, 'pause', { node: 'bank' })];
+  const saved = await save({ source }, { interventions });
+  expect(await replay(saved)).toMatchObject({ interventions });
+});

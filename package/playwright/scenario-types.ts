@@ -1,0 +1,131 @@
+/** The public types of the fixture `scenario`. They do not refer to the engine's own types. */
+import type { Json } from '../../sim-core/base/json.ts';
+import type { ProtocolSource } from '../protocol-input.ts';
+import type { RunOptions, RunSpec, Verdict } from '../runs.ts';
+
+/** Simulated time with its unit: `'250ms'`, `'1.5s'`. */
+export type Duration = `${number}${'us' | 'ms' | 's'}`;
+
+/** The time since the start of the run. A number is microseconds, as in all results. */
+export type Time = Duration | number;
+
+/** A link, a run spec, the path or `file:` URL of a protocol, or a protocol's source. */
+export type ScenarioInput = string | RunSpec | ProtocolSource | { readonly href: string };
+
+/** Only a protocol takes the fields of a spec as options. */
+export interface OpenOptions extends RunOptions {
+  /** Pauses the run at this time, so that the test can act before its end. */
+  readonly until?: Time | undefined;
+  /** False leaves the test's `page` alone, which makes a long test much faster. */
+  readonly show?: boolean | undefined;
+}
+
+/** Selects the oldest message in flight that matches. */
+export interface MessageFilter {
+  readonly from: string;
+  readonly to: string;
+  /** The message's type. */
+  readonly message?: string;
+  /** Counted from 1 among the messages of this type on this link. */
+  readonly number?: number;
+  /** 0 is the original. */
+  readonly copy?: number;
+}
+
+export interface NetworkChange {
+  /** The percentage of messages that are lost. */
+  readonly loss?: number;
+  /** The least and the most. Null restores the cluster's own latency. */
+  readonly latency?: readonly [Duration, Duration] | null;
+}
+
+export interface WaitOptions {
+  /** The default is `'10s'`. */
+  readonly within?: Duration;
+  /** The time between two tests of the condition. The default is `'10ms'`. */
+  readonly every?: Duration;
+}
+
+export interface PartState {
+  /** The state machine's state, such as `'leader'`. A nested state is an object. */
+  readonly state: Json;
+  /** The machine's data, or the `state` of a protocol's role. */
+  readonly context: { readonly [field: string]: Json };
+}
+
+/** `state` and `context` are those of the node's first part. */
+export interface NodeState extends PartState {
+  readonly name: string;
+  readonly is: 'up' | 'down' | 'paused';
+  readonly parts: { readonly [name: string]: PartState };
+}
+
+/** A client's call, such as a write. */
+export interface Operation {
+  readonly node: string;
+  readonly name: string;
+  readonly key: string;
+  readonly args: { readonly [field: string]: Json };
+  /** `info` means that the operation ended without a known result. */
+  readonly outcome: 'ok' | 'fail' | 'info' | 'pending';
+  readonly value: Json;
+  readonly error: string;
+  /** Times in microseconds. `ended` is null while the operation is pending. */
+  readonly begun: number;
+  readonly ended: number | null;
+}
+
+/**
+ * A run that a test controls. A node is given by its name, or by an alias such as `leader`. Each
+ * action takes one microsecond, and rejects with an `InputError` if it cannot be done.
+ */
+export interface Scenario {
+  /**
+   * Opens a run. A lesson or a protocol runs to its end, and a live cluster has just started.
+   * Rejects an unknown name or field, a wrong fingerprint and an intervention that matches nothing.
+   */
+  open(what: ScenarioInput, options?: OpenOptions): Promise<void>;
+  command(node: string, name: string, ...args: readonly (string | number)[]): Promise<void>;
+  /** Performs lines of the live screen's console, such as `'crash leader'`. */
+  perform(...lines: readonly [string, ...string[]]): Promise<void>;
+  crash(node: string): Promise<void>;
+  restart(node: string): Promise<void>;
+  pause(node: string): Promise<void>;
+  resume(node: string): Promise<void>;
+  isolate(node: string): Promise<void>;
+  /** Fires a timer now. The default is the node's main timeout. */
+  timeout(node: string, timer?: string, key?: string): Promise<void>;
+  /** A single group is cut off from all other nodes. */
+  partition(...groups: readonly (readonly string[])[]): Promise<void>;
+  heal(): Promise<void>;
+  drop(message: MessageFilter): Promise<void>;
+  hold(message: MessageFilter): Promise<void>;
+  release(message: MessageFilter): Promise<void>;
+  network(change: NetworkChange): Promise<void>;
+  advance(by: Duration): Promise<void>;
+  advanceTo(time: Time): Promise<void>;
+  /** Advances until the condition is true, and rejects if the time runs out first. */
+  advanceUntil(condition: () => boolean, options?: WaitOptions): Promise<void>;
+  /**
+   * Ends the run, so that its claims are decided. By default, a lesson or a protocol runs to its own
+   * end. A live cluster, or a run that is past its own end, gets time to settle.
+   */
+  finish(after?: Duration): Promise<void>;
+  /** The present, in microseconds. */
+  readonly now: number;
+  readonly fingerprint: string;
+  /** A fragment that opens the run so far. */
+  readonly link: string;
+  readonly verdicts: readonly Verdict[];
+  /** Throws if the run has no such claim. */
+  verdict(claim: string): Verdict;
+  /** Returns a node's state now, or at an earlier time. */
+  nodeState(node: string, at?: Time): NodeState;
+  /** Lists the operations of one node or of all nodes, in the order in which they began. */
+  operations(node?: string): readonly Operation[];
+}
+
+export interface HoldOptions {
+  /** Accepts a claim that holds only because its premise never occurred. */
+  readonly allowUnexercised?: boolean;
+}

@@ -1,0 +1,203 @@
+/**
+ * The run behind the fixture `scenario`. It is computed in Node, and the page only shows it. While
+ * it goes on, a live player continues it. Once it has ended, it is an ordinary run.
+ */
+import { assert } from '../../sim-core/base/assert.ts';
+import { suggest } from '../../sim-core/base/nearest.ts';
+import { quoted } from '../../sim-core/base/quoted.ts';
+import { formatTime, type Micros } from '../../sim-core/base/time.ts';
+import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
+import { DEFAULT_SETTINGS, isLiveId } from '../../sim-core/lesson/live.ts';
+import { findClaimId } from '../../sim-core/lesson/protocol-names.ts';
+import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
+import { findNode, readNetwork, type LiveAction } from '../../sim-core/run/live/actions.ts';
+import { LivePlayer } from '../../sim-core/run/live/player.ts';
+import { readLastMoment, readStatus } from '../../sim-core/run/live/status.ts';
+import { finishSpec } from '../../sim-core/run/live/view.ts';
+import type { PreparedRun } from '../../sim-core/run/prepare.ts';
+import { runCluster, type RunResult } from '../../sim-core/run/run.ts';
+import { writeRunLink, type LinkView } from '../../sim-core/spec/link.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { cutTrace } from '../../sim-core/trace/cut.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
+import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
+import { InputError, unwrap } from '../input-error.ts';
+import type { Verdict } from '../runs.ts';
+import type { NodeState, Operation } from './scenario-types.ts';
+
+export class TestRun {
+  /** True if the test has been told of an intervention that matched nothing. */
+  hasReportedUnmatched = false;
+  private player: LivePlayer | null = null;
+  /** The spec while there is no player. */
+  private resting: RunSpec;
+  private recorded: RunResult | null = null;
+  /** An action applies or is refused, so only the opened spec's interventions can be unmatched. */
+  private areAllApplied: boolean;
+
+  constructor(
+    private readonly prepared: PreparedRun,
+    private readonly view: LinkView,
+  ) {
+    this.resting = prepared.spec;
+    this.areAllApplied = prepared.spec.interventions.length === 0;
+  }
+
+  /** @param ends undefined for the time at which the cluster has started */
+  startAt(ends: Micros | undefined): void {
+    const { spec, scenario } = this.prepared;
+    const start = ends === undefined ? spec : { ...spec, ends, open: true as const };
+    this.player = unwrap(LivePlayer.start([scenario], start));
+    this.areAllApplied = spec.interventions.length === 0;
+    if (ends !== undefined) this.checkReached(ends);
+  }
+
+  act(actions: readonly (LiveAction | string)[]): void {
+    const player = this.resume();
+    unwrap(player.act(...actions));
+    this.player = player;
+  }
+
+  advanceTo(time: Micros): void {
+    const now = this.getNow();
+    if (time < now)
+      throw new InputError(`The run is already at ${formatTime(now)}, after ${formatTime(time)}.`);
+    const player = this.resume();
+    unwrap(player.advance(time - now));
+    this.player = player;
+    this.checkReached(time);
+  }
+
+  finish(after: Micros | undefined): void {
+    const [spec, now] = [this.getSpec(), this.getNow()];
+    if (after === undefined && !spec.open) return this.checkApplied();
+    const settles = this.prepared.cluster.live?.settles ?? DEFAULT_SETTINGS.settles;
+    const ownEnd = after === undefined ? this.findOwnEnd() : null;
+    this.resting = ownEnd ?? finishSpec({ ...spec, ends: now }, after ?? settles);
+    this.player = null;
+    this.checkApplied();
+  }
+
+  /** Throws if an intervention has matched nothing so far. */
+  checkApplied(): void {
+    const unmatched = this.areAllApplied ? [] : this.record().notApplied;
+    this.areAllApplied = unmatched.length === 0;
+    if (this.areAllApplied) return;
+    this.hasReportedUnmatched = true;
+    throw new InputError(unmatched.map(describeNotApplied).join(' '));
+  }
+
+  getSpec(): RunSpec {
+    return this.player?.spec ?? this.resting;
+  }
+
+  getNow(): Micros {
+    return (this.player?.view ?? this.record()).ends;
+  }
+
+  getFingerprint(): string {
+    return (this.player?.view ?? this.record()).fingerprint;
+  }
+
+  getLink(): string {
+    return writeRunLink({ spec: this.getSpec(), fingerprint: this.getFingerprint() }, this.view);
+  }
+
+  hasVerdict(claim: string): boolean {
+    return (this.player?.view ?? this.record()).verdicts.some((one) => one.claim === claim);
+  }
+
+  listVerdicts(): Verdict[] {
+    this.checkApplied();
+    const { scenario, spec } = this.prepared;
+    return (this.player?.view ?? this.record()).verdicts.map((verdict) => {
+      const { claim, outcome, sentence, witness } = verdict;
+      const flags = flagVerdict(verdict, scenario.lesson, spec.variant);
+      return { claim, outcome, sentence, witness, ...flags };
+    });
+  }
+
+  findVerdict(written: string): Verdict {
+    const [verdicts, id] = [this.listVerdicts(), findClaimId(this.prepared.scenario, written)];
+    const claims = verdicts.map(({ claim }) => claim);
+    const found = verdicts[claims.includes(written) ? claims.indexOf(written) : claims.indexOf(id)];
+    if (found) return found;
+    throw new InputError(`This run has no claim ${quoted(written)}. ${suggest(written, claims)}`);
+  }
+
+  readNode(written: string, at: Micros = this.getNow()): NodeState {
+    const { moment, status } = this.look(at);
+    const { name, is } = unwrap(findNode(written, status));
+    const snapshots = moment.nodes.find((node) => node.name === name)?.state?.parts ?? [];
+    const parts = snapshots.map(({ name: part, value, context }) => {
+      return [part, { state: value, context }] as const;
+    });
+    const first = parts[0]?.[1] ?? { state: null, context: {} };
+    return { name, is, ...first, parts: Object.fromEntries(parts) };
+  }
+
+  listOperations(written: string | undefined): Operation[] {
+    const now = this.getNow();
+    const owner = written === undefined ? undefined : this.readNode(written).name;
+    const trace = this.player ? openTrace(unwrap(this.player.look(now, now)).trace) : this.open();
+    const own = computeSpans(trace).operations.filter(({ node }) => node === (owner ?? node));
+    return own.map(({ node, name, key, args, outcome, value, error, begun, ended }) => {
+      const call = { node, name, key, args, begun: trace.at(begun) };
+      const hasEnded = ended >= 0 && ended < trace.length && trace.kind(ended) === 'end';
+      return hasEnded
+        ? { ...call, outcome, value, error, ended: trace.at(ended) }
+        : { ...call, outcome: 'pending', value: null, error: '', ended: null };
+    });
+  }
+
+  private look(at: Micros) {
+    const now = this.getNow();
+    if (at > now)
+      throw new InputError(`The run is only at ${formatTime(now)}, before ${formatTime(at)}.`);
+    if (this.player) {
+      const { trace, status } = unwrap(this.player.look(at));
+      return { moment: readLastMoment(openTrace(trace)), status };
+    }
+    const whole = this.open();
+    const trace = openTrace(cutTrace(whole.data, whole.lastBefore(at) + 1));
+    const moment = readLastMoment(trace);
+    const network = readNetwork(this.resting.interventions, at);
+    const { cluster } = this.prepared;
+    return {
+      moment,
+      status: readStatus(trace, moment, { cluster, network, findArrival: () => null }),
+    };
+  }
+
+  /** Returns the spec without an end of its own, if the lesson's end is still to come. */
+  private findOwnEnd(): RunSpec | null {
+    const { ends: _, open: __, ...spec } = this.getSpec();
+    if (isLiveId(spec.scenario) || this.prepared.spec.ends !== undefined) return null;
+    return this.record(spec).ends >= this.getNow() ? spec : null;
+  }
+
+  /** A run that has ended goes on from its end. */
+  private resume(): LivePlayer {
+    if (this.player) return this.player;
+    const spec = { ...this.resting, ends: this.getNow(), open: true as const };
+    return unwrap(LivePlayer.start([this.prepared.scenario], spec));
+  }
+
+  private checkReached(time: Micros): void {
+    if (this.getNow() >= time) return;
+    const limit = this.player?.view.limit ?? 'This run cannot go on.';
+    throw new InputError(limit, { code: 'live-limit' });
+  }
+
+  private record(spec = this.getSpec()): RunResult {
+    if (this.recorded?.spec !== spec)
+      this.recorded = runCluster(this.prepared.cluster, spec, { record: true });
+    return this.recorded;
+  }
+
+  private open(): Trace {
+    const { trace } = this.record();
+    assert(trace !== null, 'the run was recorded');
+    return openTrace(trace);
+  }
+}

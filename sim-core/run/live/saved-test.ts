@@ -1,0 +1,165 @@
+/**
+ * “Save as a test”: a run as a Playwright test for the fixture `scenario` (`package/playwright`).
+ * The test repeats the actions, and checks the verdicts and the fingerprint. In contrast, the test
+ * of a counterexample (`jobs/generate-test.ts`) follows its steps loosely, to outlive a fix.
+ */
+import { formatTime, type Micros } from '../../base/time.ts';
+import { fieldsToSource, toSource, toTemplate } from '../../base/to-source.ts';
+import { isExercised, type Verdict } from '../../checkers/claim.ts';
+import { describeNotApplied } from '../../lesson/describe-fault.ts';
+import { isLiveId } from '../../lesson/live.ts';
+import { writeRunLink } from '../../spec/link.ts';
+import { unpackCode } from '../../spec/protocol-code.ts';
+import { pickEnd, type Intervention, type RunSpec } from '../../spec/spec.ts';
+import type { LiveAction } from './actions.ts';
+import { isDecided } from './decided.ts';
+import { splitActions } from './split-actions.ts';
+
+export interface SavedRun {
+  readonly spec: RunSpec;
+  readonly verdicts: readonly Verdict[];
+  readonly fingerprint: string;
+  /** The sentences about interventions that matched nothing. The test omits those interventions. */
+  readonly notApplied?: readonly string[];
+}
+
+/** The page computes the run again after each call. A longer test would exceed its time limit. */
+const MAX_SHOWN_CALLS = 12;
+const WIDTH = 96;
+
+/** Returns a file that is valid JavaScript and TypeScript. */
+export function writeSavedTest(run: SavedRun): string {
+  const { spec, verdicts, fingerprint, notApplied = [] } = run;
+  const interventions = spec.interventions.filter((one) => {
+    const isTooLate = 'at' in one && one.at > (spec.ends ?? Infinity);
+    return one.do === 'steps' || !(isTooLate || notApplied.includes(describeNotApplied(one)));
+  });
+  const violated = verdicts.find((one) => one.outcome === 'violated' && isDecided(one, verdicts));
+  const subject = spec.code === undefined ? spec.scenario : 'my protocol';
+  const result = violated ? `violates ${violated.claim}` : 'violates no claim';
+  const body = [
+    ...writeCalls({ ...spec, interventions }, fingerprint),
+    '',
+    ...verdicts.map((verdict) => writeAssertion(verdict, verdicts)),
+    '// Remove this line to accept other runs with the same verdicts.',
+    `expect(scenario.fingerprint).toBe(${toSource(fingerprint)});`,
+  ];
+  return [
+    `import { expect, test } from 'lightcone/playwright';`,
+    '',
+    ...writeSource(spec),
+    `test(${toSource(`${subject} ${result}`)}, async ({ scenario }) => {`,
+    ...body.map((line) => line && `  ${line}`),
+    '});',
+    '',
+  ].join('\n');
+}
+
+function writeSource({ code }: RunSpec): string[] {
+  const source = code === undefined ? null : unpackCode(code);
+  if (!source?.ok) return [];
+  return [
+    '// This code runs directly, with all your rights. To test your own file instead of this copy,',
+    `// open './mine.ts' in place of { source }.`,
+    `const source = ${toTemplate(source.value)};`,
+    '',
+  ];
+}
+
+function writeCalls(spec: RunSpec, fingerprint: string): string[] {
+  const { ends, open, interventions } = spec;
+  // Only a link with a fingerprint tells this run from a new live run.
+  if (ends === undefined && isLiveId(spec.scenario))
+    return [writeCall('open', toSource(writeRunLink({ spec, fingerprint })))];
+  const { given, actions } = splitActions(interventions);
+  const [first] = actions;
+  if (!first && open && ends !== undefined && !interventions.some((one) => one.do === 'steps'))
+    return writeOpen(spec, given, { until: formatDuration(ends) });
+  if (!first || (open && ends === undefined)) return writeOpen(spec, interventions, {}, spec);
+  const calls: string[] = [];
+  let now = first.at - 1;
+  const wait = (until: Micros): void => {
+    if (until > now) calls.push(writeCall('advance', toSource(formatDuration(until - now))));
+  };
+  for (const { at, action } of actions) {
+    wait(at - 1);
+    calls.push(writeAction(action));
+    now = at;
+  }
+  if (ends === undefined) calls.push(writeCall('finish'));
+  else if (open) wait(ends);
+  else calls.push(writeCall('finish', toSource(formatDuration(ends - now))));
+  const isLong = calls.length > MAX_SHOWN_CALLS;
+  const options = { until: formatDuration(first.at - 1), ...(isLong && { show: false }) };
+  return [...writeOpen(spec, given, options), ...calls];
+}
+
+function writeOpen(
+  { scenario, code, variant, seed, parameters }: RunSpec,
+  given: readonly Intervention[],
+  options: object,
+  end: Pick<RunSpec, 'ends' | 'open'> = {},
+): string[] {
+  const isProtocol = code !== undefined;
+  const fields = fieldsToSource({
+    ...(!isProtocol && { scenario }),
+    variant,
+    seed,
+    ...(Object.keys(parameters).length > 0 && { parameters }),
+    ...pickEnd(end),
+    ...(isProtocol && options),
+  });
+  const start = `await scenario.open(${isProtocol ? '{ source }, ' : ''}{`;
+  const hasOptions = !isProtocol && Object.keys(options).length > 0;
+  const close = `}${hasOptions ? `, ${toSource(options)}` : ''});`;
+  const line = `${start} ${fields} ${close}`;
+  if (given.length === 0) return line.length <= WIDTH ? [line] : [start, `  ${fields},`, close];
+  const list = given.flatMap(writeIntervention).map((one) => `    ${one}`);
+  return [start, `  ${fields},`, '  interventions: [', ...list, '  ],', close];
+}
+
+function writeIntervention(one: Intervention): string[] {
+  const { do: kind, ...fields } = one;
+  if (one.do !== 'steps') return [`${toSource({ do: kind, ...fields })},`];
+  const { steps, ...others } = one;
+  const lines = steps.map((step) => `  ${toSource(step)},`);
+  return [`{ ${fieldsToSource(others)}, steps: [`, ...lines, '] },'];
+}
+
+function writeAction(action: LiveAction): string {
+  return writeCall(action.type, ...listArguments(action).map(toSource));
+}
+
+function listArguments(action: LiveAction): readonly (string | object)[] {
+  const { type: _, ...fields } = action;
+  if (action.type === 'command') return [action.node ?? '', action.name, ...action.args];
+  if (action.type === 'partition') return action.groups;
+  if (action.type === 'timeout')
+    return [action.node, action.timer ?? '', ...(action.key ? [action.key] : [])];
+  if (action.type === 'network' && action.latency) {
+    const { low, high } = action.latency;
+    return [{ ...fields, latency: [low, high].map(formatDuration) }];
+  }
+  if ('node' in action) return [action.node];
+  return action.type === 'heal' ? [] : [fields];
+}
+
+function writeCall(method: string, ...args: readonly string[]): string {
+  return `await scenario.${method}(${args.join(', ')});`;
+}
+
+function writeAssertion(verdict: Verdict, all: readonly Verdict[]): string {
+  const { outcome, code } = verdict;
+  const claim = toSource(verdict.claim);
+  if (!isDecided(verdict, all)) {
+    const expected = toSource(code ? { code } : { outcome });
+    return `expect(scenario.verdict(${claim})).toMatchObject(${expected});`;
+  }
+  if (outcome === 'violated') return `expect(scenario).toViolate(${claim});`;
+  const options = isExercised(verdict) ? '' : ', { allowUnexercised: true }';
+  return `expect(scenario).toHold(${claim}${options});`;
+}
+
+function formatDuration(micros: Micros): string {
+  return formatTime(micros).replace(' ', '');
+}
