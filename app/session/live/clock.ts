@@ -35,7 +35,7 @@ function isRunning({ view, isPlaying, holds }: LiveState): boolean {
 function createTick(): (now: number) => boolean {
   let [last, written, lead] = [-1, -Infinity, 0];
   return (now) => {
-    const { view, setup, spec, speed } = live.getState();
+    const { view, setup, spec, speed, stopsAt } = live.getState();
     if (!view || !setup || !spec) return false;
     lead = Math.min(MAX_LEAD, lead + (last < 0 ? 0 : now - last));
     last = now;
@@ -46,9 +46,12 @@ function createTick(): (now: number) => boolean {
     if (hasTasks()) return true;
     // A finished run and a run at its limit play only up to their end.
     const end = spec.open && view.limit === null ? MAX_END : view.ends;
-    const at = Math.min(end, player.getState().at + (lead * setup.pace * speed) / 1000);
+    const from = player.getState().at;
+    const goal = stopsAt !== null && from < stopsAt ? stopsAt : Infinity;
+    const at = Math.min(end, goal, from + (lead * setup.pace * speed) / 1000);
+    if (at === goal) live.setState({ isPlaying: false });
     lead = 0;
-    if (at < Math.min(end, view.nextAt ?? end)) player.setState({ at });
+    if (at < Math.min(end, goal, view.nextAt ?? end)) player.setState({ at });
     else void enqueue(() => advanceTo(at));
     return true;
   };

@@ -78,6 +78,12 @@ export async function seekLive(at: Micros): Promise<void> {
   });
 }
 
+/** Pauses, and goes forward to a time unless the playhead has passed it. */
+export async function skipLive(to: Micros): Promise<void> {
+  live.setState({ isPlaying: false });
+  await control(({ spec, at }) => moveTo(toRequest({ spec, at: Math.max(at, to) })));
+}
+
 /** A step gives up after this many instants at which nothing can be seen. */
 const MAX_SILENT_INSTANTS = 200;
 

@@ -26,6 +26,8 @@ export interface LiveState {
   readonly speed: number;
   /** Number of open menus and drags that stop the clock. */
   readonly holds: number;
+  /** A time at which the clock pauses, such as the next step of a suggestion. */
+  readonly stopsAt: Micros | null;
   /** True while a script opens a link, which must not start to play. */
   readonly opensPaused: boolean;
   /** The systems that the user can switch between. */
@@ -59,6 +61,7 @@ export const live = createStore<LiveState>(() => ({
   ...NO_LIVE_RUN,
   speed: 1,
   holds: 0,
+  stopsAt: null,
   opensPaused: false,
   systems: [],
 }));

@@ -1,0 +1,52 @@
+/** Makes the nodes, messages and partitions inside it act on the live run. Shows menus and hints. */
+import { Portal } from 'radix-ui';
+import { useEffect, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { holdLive } from '../../session/live/controls.ts';
+import { HasActions } from '../../timeline/actions.ts';
+import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { LiveHandlersContext, type LiveHandlers } from '../topology/live-handlers.ts';
+import { act, acting, closeMenu, openTarget } from './acting.ts';
+import { LiveMenu } from './LiveMenu.tsx';
+import styles from './menu.module.css';
+
+const HANDLERS: LiveHandlers = {
+  open: openTarget,
+  hold: holdLive,
+  partition: (groups, at) => void act(at, { type: 'partition', groups }),
+};
+
+export function LiveTargets({ children }: { readonly children: ReactNode }) {
+  const menu = useStore(acting, (state) => state.menu);
+  useEffect(() => closeMenu, []);
+  return (
+    <LiveHandlersContext value={HANDLERS}>
+      <HasActions value>{children}</HasActions>
+      <Portal.Root>
+        {menu && <LiveMenu key={menu.id} menu={menu} />}
+        <Hint />
+      </Portal.Root>
+    </LiveHandlersContext>
+  );
+}
+
+/** The hint stays until the user's next gesture. */
+function Hint() {
+  const hint = useStore(acting, (state) => state.hint);
+  useEffect(() => {
+    const listening = new AbortController();
+    const hide = (): void => acting.setState({ hint: null });
+    for (const type of ['pointerdown', 'keydown', 'hashchange'])
+      addEventListener(type, hide, { capture: true, signal: listening.signal });
+    return () => listening.abort();
+  }, []);
+  if (!hint) return null;
+  const { x, y } = hint.at;
+  const left = `clamp(8px, ${x}px - var(--width) / 2, 100vw - var(--width) - 8px)`;
+  const down = y > innerHeight / 2 ? { bottom: innerHeight - y + 40 } : { top: y + 12 };
+  return (
+    <p role="alert" className={styles['hint']} style={{ left, ...down }}>
+      <SafeText text={hint.text} />
+    </p>
+  );
+}

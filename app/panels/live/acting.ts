@@ -1,0 +1,83 @@
+/** The live screen's open menu and its hint, and the functions that act for the user. */
+import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { findSpanByEvent } from '../../model/trace-index/trace-index.ts';
+import { holdLive, perform } from '../../session/live/controls.ts';
+import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
+import { createStore } from '../../ui/page/state.ts';
+import { buildHealMenu, buildMessageMenu, buildNodeMenu, buildPartitionMenu } from './menus.ts';
+import type { Item, Menu, MenuContext } from './menus.ts';
+
+export type BuildMenu = (context: MenuContext) => Menu;
+
+export interface OpenMenu {
+  readonly id: number;
+  readonly build: BuildMenu;
+  readonly at: ClientPoint;
+  /** Lets the clock run again. */
+  readonly release: () => void;
+}
+
+interface ActingState {
+  readonly menu: OpenMenu | null;
+  /** Why the latest action was refused, and where the user gave it. */
+  readonly hint: { readonly text: string; readonly at: ClientPoint } | null;
+  /** The text in the console. */
+  readonly draft: string;
+}
+
+export const acting = createStore<ActingState>(() => ({ menu: null, hint: null, draft: '' }));
+
+export const CONSOLE_ID = 'live-console';
+
+let opened = 0;
+
+/** The clock stands still while a menu is open. */
+export function openMenu(build: BuildMenu, at: ClientPoint): void {
+  const release = holdLive();
+  closeMenu();
+  acting.setState({ menu: { id: ++opened, build, at, release }, hint: null });
+}
+
+export function closeMenu(): void {
+  const { menu } = acting.getState();
+  if (!menu) return;
+  acting.setState({ menu: null });
+  menu.release();
+}
+
+/** Opens the actions on what was clicked in the topology or the timeline. */
+export function openTarget(run: OpenRecording, target: ToolTarget, at: ClientPoint): void {
+  openMenu(chooseMenu(run, target), { x: at.x, y: at.y });
+}
+
+function chooseMenu({ trace, spans }: OpenRecording, target: ToolTarget): BuildMenu {
+  if (target.on === 'gap') return buildPartitionMenu;
+  const span = target.on === 'event' ? findSpanByEvent(trace, spans, target.event) : null;
+  if (span) {
+    const { node: from, peer: to, type, n } = trace.event(span.sent);
+    return (context) => buildMessageMenu({ from, to, type, n, copy: span.copy }, context);
+  }
+  if (target.on === 'event' && trace.kind(target.event) === 'partition') return buildHealMenu;
+  const node = trace.nodes[target.on === 'lane' ? target.lane : trace.lane(target.event)];
+  return node ? (context) => buildNodeMenu(node.name, context) : buildPartitionMenu;
+}
+
+/** Performs actions, or shows at a point why they are refused. Returns true if they were done. */
+export async function act(at: ClientPoint, ...actions: (LiveAction | string)[]): Promise<boolean> {
+  const done = await perform(...actions);
+  acting.setState({ hint: done.ok ? null : { text: done.error, at } });
+  return done.ok;
+}
+
+export function chooseItem({ action }: Item, at: ClientPoint): void {
+  if (typeof action !== 'string') return void act(at, action);
+  acting.setState({ draft: action });
+  document.getElementById(CONSOLE_ID)?.focus();
+}
+
+/** Returns the point below a button. */
+export function locate({ currentTarget }: { readonly currentTarget: Element }): ClientPoint {
+  const { left, width, bottom } = currentTarget.getBoundingClientRect();
+  return { x: left + width / 2, y: bottom };
+}
