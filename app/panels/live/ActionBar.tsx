@@ -59,8 +59,10 @@ function Commands() {
 
 function readFaults({ view }: LiveState) {
   const { offers = [], messages = [], isPartitioned = false, commands = [] } = view?.status ?? {};
+  // A node's own offers are in its menu, beside its commands.
+  const changes = offers.filter(({ on, command }) => on !== command.node);
   return {
-    offers: [...new Set(offers.map(({ label }) => label))].sort(),
+    offers: [...new Set(changes.map(({ label }) => label))].sort(),
     held: messages.filter(({ isHeld }) => isHeld).length,
     hasCommands: commands.length > 0,
     isPartitioned,

@@ -1,8 +1,10 @@
 /** The console's output: the latest commands with their results, the faults, and clients' notes. */
+import type { Micros } from '../../../sim-core/base/time.ts';
 import { describeIntervention, capitalise } from '../../../sim-core/lesson/describe-fault.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
 import type { Command, RunSpec } from '../../../sim-core/spec/spec.ts';
 import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
+import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
@@ -17,12 +19,16 @@ export interface OutputLine {
   readonly tone: Operation['outcome'] | 'waiting' | 'none';
 }
 
-type Run = Pick<OpenRecording, 'trace' | 'spans'>;
-
 interface Given extends Command {
   readonly event: number;
+  readonly at: Micros;
+  /** The time of the node's next crash, which empties its queue. */
+  readonly lostAt: Micros;
   operation?: Operation;
 }
+
+type Run = Pick<OpenRecording, 'trace' | 'spans'>;
+type Outcome = Pick<OutputLine, 'result' | 'tone'>;
 
 const MAX_LINES = 40;
 const PLAIN = { node: '', result: '', tone: 'none' } as const;
@@ -34,73 +40,99 @@ export function listOutput(run: Run, spec: RunSpec, status: LiveStatus): OutputL
   for (let event = 0; event < trace.length; event++) {
     const kind = trace.kind(event);
     if (kind !== 'command' && kind !== 'note') continue;
-    const { node, data, why } = trace.event(event);
-    // The kernel recorded the data of a command.
-    if (kind === 'command') given.push({ ...(data as unknown as Command), node, event });
-    else if (why === '' && isClient(node)) notes.push(event);
+    const { node, data, why, at } = trace.event(event);
+    if (kind === 'command') {
+      // The kernel recorded this data.
+      const { name, args } = data as Pick<Command, 'name' | 'args'>;
+      given.push({ node, name, args, event, at, lostAt: findCrash(spec, node, at) });
+    } else if (why === '' && isClient(node)) notes.push(event);
   }
   const operations = run.spans.operations.filter(({ node }) => isClient(node));
-  const others = operations.filter((operation) => !attach(operation, given, trace));
+  const others = attachOperations(given, operations, trace);
   const toSentence = (event: number): OutputLine => {
     return { ...PLAIN, at: trace.at(event), text: describeEvent(trace.event(event)) };
   };
   const lines = [
     ...given.map((command): OutputLine => {
-      const { node, event, operation } = command;
-      const line = { ...PLAIN, at: trace.at(event), node, text: formatCommand(command) };
-      if (operation) return { ...line, ...describeResult(operation, trace) };
-      if (!isQueued(command, run, status)) return line;
-      return { ...line, result: 'waiting for its turn', tone: 'waiting' };
+      const { node, at, operation } = command;
+      const outcome = operation ? describeResult(operation, trace) : describeWait(command, run);
+      return { ...PLAIN, at, node, text: formatCommand(command), ...outcome };
     }),
-    ...others.filter(({ ended }) => ended >= 0).map(({ ended }) => toSentence(ended)),
+    ...others.map((one) => ({ ...toSentence(one.begun), ...describeResult(one, trace) })),
     ...notes.map(toSentence),
     ...listFaults(spec, trace),
   ];
   return lines.sort((a, b) => a.at - b.at).slice(-MAX_LINES);
 }
 
+function findCrash({ interventions }: RunSpec, node: string, after: Micros): Micros {
+  for (const one of interventions) {
+    const isCrash = one.do === 'fault' && one.fault.type === 'crash' && one.fault.node === node;
+    if (isCrash && one.at > after) return one.at;
+  }
+  return Infinity;
+}
+
 /**
- * Gives an operation to its command: the one at the same instant, or else the oldest of its name
- * that has none. A queue may start it much later, so the window may lack the chain of causes.
+ * Gives each command its operation, and returns the operations that have no command. The chain of
+ * causes does not help, because an operation from a queue is caused by the end of the previous one.
+ * Such an operation goes to the oldest command that has its name and its arguments.
  */
-function attach(operation: Operation, given: readonly Given[], trace: Trace): boolean {
-  const { node, name, begun } = operation;
-  const free = given.filter(
-    (one) =>
-      one.node === node && !one.operation && one.event < begun && !hasCrashed(one, begun, trace),
-  );
-  const command =
-    free.find(({ event }) => trace.at(event) === trace.at(begun)) ??
-    free.find((one) => one.name === name);
-  if (command) command.operation = operation;
-  return command !== undefined;
+function attachOperations(given: readonly Given[], operations: readonly Operation[], trace: Trace) {
+  const listFree = ({ node, begun }: Operation): Given[] =>
+    given.filter((one) => {
+      const isWaiting = !one.operation && one.event < begun && trace.at(begun) < one.lostAt;
+      return isWaiting && one.node === node;
+    });
+  const attach = (operation: Operation, fits: (command: Given) => boolean): boolean => {
+    const command = listFree(operation).find(fits);
+    if (command) command.operation = operation;
+    return command !== undefined;
+  };
+  // A command such as `get` may begin an operation of another name, such as `lookup`.
+  const hasName = (command: Given, { name }: Operation): boolean =>
+    command.name === name ||
+    given.some((one) => one.name === command.name && one.operation?.name === name);
+  const hasArguments = ({ args }: Given, operation: Operation): boolean => {
+    const text = JSON.stringify([operation.key, operation.args]);
+    return args.every((word) => text.includes(JSON.stringify(word).slice(1, -1)));
+  };
+  return operations
+    .filter((one) => !attach(one, ({ at }) => at === trace.at(one.begun)))
+    .filter(
+      (one) => !attach(one, (command) => hasName(command, one) && hasArguments(command, one)),
+    );
 }
 
-/** A crash empties the node's queue. */
-function hasCrashed({ event, node }: Given, until: number, trace: Trace): boolean {
-  for (let later = event; later < until; later++)
-    if (trace.kind(later) === 'crash' && trace.event(later).node === node) return true;
-  return false;
-}
-
-function describeResult({ ended, outcome, node }: Operation, trace: Trace) {
-  if (ended < 0) return { result: 'waiting…', tone: 'waiting' } as const;
+function describeResult({ ended, outcome, node }: Operation, trace: Trace): Outcome {
+  if (ended < 0) return { result: 'waiting…', tone: 'waiting' };
   const event = trace.event(ended);
   return { result: describeEvent(event).replace(`${node}’s ${event.type} `, ''), tone: outcome };
 }
 
-/** True if the node is paused, or has been busy with other operations since the command. */
-function isQueued(command: Given, { trace, spans }: Run, { nodes }: LiveStatus): boolean {
-  const { node, event } = command;
-  const own = spans.operations.filter((operation) => operation.node === node);
-  const wasBusy = own.some(({ begun, ended }) => begun < event && (ended < 0 || ended > event));
-  const isBusy = wasBusy && own.some(({ ended }) => ended < 0);
-  const pause = spans.intervals.find(
-    ({ kind, from, until }) =>
-      kind === 'paused' && until < 0 && from < event && nodes[trace.lane(from)]?.name === node,
-  );
-  return (isBusy || pause !== undefined) && !hasCrashed(command, trace.length, trace);
+/** A command without an operation waits while its node stays paused or busy, unless it has acted. */
+function describeWait(command: Given, { trace, spans }: Run): Outcome | null {
+  const { node, event, at, lostAt } = command;
+  const lane = trace.lane(event);
+  for (let next = event + 1; next < trace.length && trace.at(next) === at; next++)
+    if (SIGNS_OF_WORK.includes(trace.kind(next)) && trace.lane(next) === lane) return null;
+  const periods = [
+    ...spans.intervals.filter((one) => one.kind === 'paused' && one.lane === lane),
+    ...spans.operations
+      .filter((one) => one.node === node)
+      .map(({ begun, ended }) => ({ from: begun, until: ended })),
+  ].sort((a, b) => a.from - b.from);
+  let busyUntil = at;
+  for (const { from, until } of periods) {
+    if (trace.at(from) > busyUntil) break;
+    busyUntil = Math.max(busyUntil, until < 0 ? Infinity : trace.at(until));
+  }
+  if (lostAt <= Math.min(busyUntil, trace.ends))
+    return { result: 'lost in the crash', tone: 'fail' };
+  return busyUntil === Infinity ? { result: 'waiting for its turn', tone: 'waiting' } : null;
 }
+
+const SIGNS_OF_WORK: readonly EventKind[] = ['send', 'open', 'close', 'note'];
 
 /** The window drops old faults, so they come from the spec. */
 function listFaults({ interventions }: RunSpec, { ends, data }: Trace): OutputLine[] {

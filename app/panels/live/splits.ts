@@ -10,14 +10,17 @@ export function listSplits(status: LiveStatus): Split[] {
   const { nodes, commands, spares, aliases } = status;
   const members = nodes.filter(({ name }) => !spares.includes(name));
   const hasCommands = ({ name }: LiveNode): boolean => commands.some(({ node }) => node === name);
-  const leader = members.find(({ name }) => name === aliases['leader']);
-  const main = leader?.group ?? findLargestGroup(members, hasCommands);
+  const main = findLargestGroup(members, hasCommands);
   const all = members.filter(({ group }) => group === main);
-  // Neighbours stay together, so that a straight line can show the partition.
-  const start = leader ? all.indexOf(leader) : 0;
+  const leader = all.find(({ name }) => name === aliases['leader']);
+  // Neighbours stay together, so that a straight line can show the partition. Without a leader,
+  // the first server is often the root, so it stays with the majority.
+  const start = leader ? all.indexOf(leader) : 1;
   const servers = [...all.slice(start), ...all.slice(0, start)];
   const clients = members.filter((node) => node.group !== main && hasCommands(node));
-  const escort = clients.length > 1 ? clients.slice(0, 1) : [];
+  const first = clients.length > 1 ? clients.slice(0, 1) : [];
+  // If there are nodes of a third kind, the clients may not talk to these servers at all.
+  const escort = all.length + clients.length === members.length ? first : [];
   const toSplit = (label: string, side: readonly LiveNode[], others = escort): Split[] => {
     const near = [...nodes.filter((node) => side.includes(node)), ...others];
     const far = [...all, ...nodes.filter((node) => !all.includes(node))];
@@ -33,6 +36,7 @@ export function listSplits(status: LiveStatus): Split[] {
     ...toSplit('The leader in the majority', leader ? servers.slice(1, minority + 1) : []),
     ...toSplit('Two halves', isEven ? servers.slice(0, half) : []),
     ...toSplit('A minority and a majority', isEven || leader ? [] : servers.slice(0, half)),
+    ...toSplit('One client apart', first, []),
     ...toSplit(clients.length > 1 ? 'The clients apart' : 'The client apart', clients, []),
   ];
 }
