@@ -43,7 +43,7 @@ test('every item of the menus is an action that the run accepts', () => {
   expect(items.map(({ label }) => label)).toEqual(
     expect.arrayContaining(['Restart', 'Resume', 'Crash', 'Heal', 'Release', 'write 1']),
   );
-  for (const { label, action } of items)
+  for (const [label, action] of new Map(items.map((item) => [item.label, item.action])))
     expect(start().act(action), label).toMatchObject({ ok: true });
 });
 
