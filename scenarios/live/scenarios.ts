@@ -1,7 +1,8 @@
 /** The live clusters as scenarios. They are not in the lists of lessons, and load on demand. */
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { kvs } from './kvs.ts';
 import { raft } from './raft.ts';
 import { ring } from './ring/system.ts';
 import { toScenario } from './system.ts';
 
-export const SCENARIOS: readonly Scenario[] = [raft, ring].map(toScenario);
+export const SCENARIOS: readonly Scenario[] = [raft, kvs, rpc, ring].map(toScenario);

@@ -11,7 +11,7 @@ import { LIVE_ID, listVariantBugs, toBugVariant } from '../../sim-core/lesson/li
 import type { LiveBug, LiveOptions, LiveSettings } from '../../sim-core/lesson/live.ts';
 import type { Cluster, Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
-import { holds, TOO_RARE_FOR_SEEDS } from '../vocabulary.ts';
+import { holds, observed, TOO_RARE_FOR_SEEDS } from '../vocabulary.ts';
 
 export interface LiveSystem
   extends Omit<LiveSettings, 'bugs'>, Pick<LiveOptions, 'read' | 'refuse'> {
@@ -32,6 +32,8 @@ export interface LiveSystem
   readonly size: Readonly<Record<'least' | 'usual' | 'most', number>> & { readonly of: string };
   /** At most four, because each set of them is a variant. */
   readonly bugs: readonly SystemBug[];
+  /** Claims that only report what a user's commands did, and that no variant guarantees. */
+  readonly observations?: readonly string[];
   build(bugs: readonly string[], size: number): Omit<Cluster, 'script'>;
 }
 
@@ -81,7 +83,7 @@ function toLesson(system: LiveSystem): Lesson {
     challenge: '',
     goal: null,
     seed,
-    variants: listSubsets(system.bugs).map((bugs) => toVariant(bugs, names)),
+    variants: listSubsets(system.bugs).map((bugs) => toVariant(bugs, names, system.observations)),
     parameters: [{ name: 'size', title: `Number of ${of}`, unit: '', ...size }],
     faultModel,
     ...(picture && { picture }),
@@ -96,10 +98,15 @@ function listSubsets<Item>(items: readonly Item[]): Item[][] {
     .sort((a, b) => a.length - b.length);
 }
 
-function toVariant(bugs: readonly SystemBug[], claims: readonly string[]): Variant {
+function toVariant(
+  bugs: readonly SystemBug[],
+  claims: readonly string[],
+  observations: readonly string[] = [],
+): Variant {
+  const seen = Object.fromEntries(observations.map((name) => [name, observed(TOO_RARE_FOR_SEEDS)]));
   const id = toBugVariant(bugs.map((bug) => bug.id));
   if (bugs.length === 0) {
-    const expect = Object.fromEntries(claims.map((name) => [name, holds]));
+    const expect = { ...Object.fromEntries(claims.map((name) => [name, holds])), ...seen };
     return { id, title: 'correct', kind: 'correct', ends: 'holds', expect, story: [] };
   }
   const violated = bugs.flatMap(({ violates }) => violates);
@@ -109,7 +116,7 @@ function toVariant(bugs: readonly SystemBug[], claims: readonly string[]): Varia
     rule: bugs.map(({ about }) => about).join(' '),
     kind: 'buggy',
     ends: 'violated',
-    expect: Object.fromEntries(violated.map((name) => [name, TOO_RARE_FOR_SEEDS])),
+    expect: { ...Object.fromEntries(violated.map((name) => [name, TOO_RARE_FOR_SEEDS])), ...seen },
     story: [],
   };
 }

@@ -11,9 +11,11 @@
  *                                patience [tries left] / close, open, send
  *                                patience [none left] / end (info)
  *
- * A client without a timeout (the timer `patience`) waits forever, as a plain REQ socket does.
+ * A client without a timeout (the timer `patience`) waits forever, as a plain REQ socket does. A
+ * client that takes commands does not think: it makes the next call in its queue.
  */
-import { begin, call, defineMachine, end, update, when } from '../../kernel/machine.ts';
+import type { CommandInput } from '../../kernel/command-spec.ts';
+import { begin, call, defineMachine, end, note, update, when } from '../../kernel/machine.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -33,6 +35,8 @@ export interface ClientSettings {
   readonly hasTimeout: boolean;
   /** If true, each request carries a deadline. */
   readonly saysUntil: boolean;
+  /** True if a user's commands start the requests. */
+  readonly takesCommands: boolean;
   /** Returns the mean timeout of the current attempt, in microseconds. */
   readonly getTimeout: (client: Client) => Micros;
 }
@@ -45,18 +49,26 @@ export type Client = {
   readonly used?: number;
   /** Attempts made for the current request. */
   readonly sends: number;
+  /** A user's current call, and the calls that wait for it. */
+  readonly current?: ProcedureCall;
+  readonly queue?: readonly ProcedureCall[];
 };
+
+type ProcedureCall = Pick<Request, 'procedure' | 'amount'>;
 
 /** An input carries the clock if requests have deadlines. */
 type ClockInput = { readonly clock?: number };
 
-const client = defineMachine<Client, SocketResult & ClockInput>()('think', 'patience');
+const client = defineMachine<Client, (SocketResult | CommandInput) & ClockInput>()(
+  'think',
+  'patience',
+);
 
 /** Creates the client's state machine. Its socket is the part `req`. */
 export function createClientMachine(settings: ClientSettings) {
   const { requests, sends, renews, compares, hasTimeout, getTimeout, saysUntil } = settings;
+  const { takesCommands } = settings;
 
-  const isFinished = ({ number, used = 0 }: Client) => used + requests <= number;
   const canRetry = (context: Client) => context.sends < sends;
   const isMatchingReply = (context: Client, received: Received) =>
     !compares || getReply(received).number === context.number;
@@ -75,11 +87,12 @@ export function createClientMachine(settings: ClientSettings) {
       ? [callSocket('req', 'close'), callSocket('req', 'open')]
       : [recvFrom('req', NON_BLOCKING)];
 
+  const retry = [...(takesCommands ? [note(describeRetry)] : []), call(resetSocket)];
   const timeout = hasTimeout
     ? {
         after: {
           patience: [
-            { guard: when(canRetry), target: 'asking', actions: call(resetSocket) },
+            { guard: when(canRetry), target: 'asking', actions: retry },
             { target: 'thinking', actions: [end(giveUp), call(resetSocket)] },
           ],
         },
@@ -89,11 +102,9 @@ export function createClientMachine(settings: ClientSettings) {
     id: 'client',
     context: ({ input }) => initialClient(input, requests),
     initial: 'thinking',
+    ...(takesCommands && { on: { command: { actions: update(queueCall) } } }),
     states: {
-      thinking: {
-        always: { guard: when(isFinished), target: 'done' },
-        after: { think: { target: 'asking', actions: [update(startRequest), begin(operation)] } },
-      },
+      thinking: takesCommands ? awaitsCommand : createThinking(requests),
       asking: {
         entry: [update(countSend), call(sendRequest)],
         on: { sent: 'waiting' },
@@ -115,6 +126,22 @@ export function createClientMachine(settings: ClientSettings) {
   });
 }
 
+function createThinking(requests: number) {
+  const isFinished = ({ number, used = 0 }: Client) => used + requests <= number;
+  return client.createStateConfig({
+    always: { guard: when(isFinished), target: 'done' },
+    after: { think: { target: 'asking', actions: [update(startRequest), begin(operation)] } },
+  });
+}
+
+const awaitsCommand = client.createStateConfig({
+  always: {
+    guard: when(hasQueuedCall),
+    target: 'asking',
+    actions: [update(takeCall), update(startRequest), begin(operation)],
+  },
+});
+
 /** Options for a non-blocking receive, which cancels the pending receive by replacing it. */
 const NON_BLOCKING = { timeout: 0 };
 
@@ -129,12 +156,29 @@ function startRequest({ number }: Client): Partial<Client> {
   return { number: number + 1, sends: 0 };
 }
 
+function queueCall({ queue = [] }: Client, { name, args: [amount] }: CommandInput) {
+  const queued = { procedure: name, ...(amount !== undefined && { amount: Number(amount) || 0 }) };
+  return { queue: [...queue, queued] };
+}
+
+function hasQueuedCall({ queue = [] }: Client): boolean {
+  return queue.length > 0;
+}
+
+function takeCall({ queue: [current = {}, ...queue] = [] }: Client): Partial<Client> {
+  return { current, queue };
+}
+
+function describeRetry({ self, number, sends }: Client): string {
+  return `timed out, and sends ${requestId({ client: self, number })} again (attempt ${sends + 1})`;
+}
+
 function countSend({ sends }: Client): Partial<Client> {
   return { sends: sends + 1 };
 }
 
-function request({ self, number }: Client, until: Pick<Request, 'until'>): PartCall {
-  const body = { client: self, number, ...until };
+function request({ self, number, current }: Client, until: Pick<Request, 'until'>): PartCall {
+  const body = { client: self, number, ...current, ...until };
   return sendTo('req', { as: 'request', body, about: requestId(body) });
 }
 
@@ -142,9 +186,10 @@ function listen(): PartCall {
   return recvFrom('req');
 }
 
-function operation({ self, number }: Client): Begin {
+function operation({ self, number, current = {} }: Client): Begin {
   const request = requestId({ client: self, number });
-  return { operation: 'call', key: 'server', args: { number }, request };
+  const { procedure = 'call', ...args } = current;
+  return { operation: procedure, key: 'server', args: { number, ...args }, request };
 }
 
 /** Ends the call with the reply's result and number. The number may differ from the request's. */

@@ -7,8 +7,10 @@ import { exactly, type Range } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
+import type { CommandSpecs } from '../../kernel/command-spec.ts';
 import { RANDOM, defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import { simplifiedSocket, type SocketOptions } from '../zeromq/index.ts';
+import { NEW_ACCOUNT } from './account.ts';
 import { createClientMachine, type Client } from './client.machine.ts';
 import { createHttpClientMachine } from './http-client.machine.ts';
 import { createHttpServerMachine } from './http-server.machine.ts';
@@ -28,6 +30,9 @@ const REQUEST_TIMEOUT: Micros = ms(2500);
 /** `REQUEST_RETRIES`: the total number of attempts per request. */
 const REQUEST_RETRIES = 3;
 
+/** Request numbers that each life of a client has for commands. A run has fewer actions. */
+const MAX_COMMANDS = 1000;
+
 export interface ClientOptions {
   /**
    * Node names, which stand for the node's `rep` socket, or socket addresses such as `Q/frontend`.
@@ -35,8 +40,13 @@ export interface ClientOptions {
   readonly servers: readonly Address[];
   /** Number of requests to make. Default: 1. */
   readonly requests?: number;
-  /** Think time before each request. */
-  readonly think: Range;
+  /** Think time before each request. Default: none. */
+  readonly think?: Range;
+  /**
+   * Procedures that a user calls, which replace `requests` and `think`. A procedure's argument is
+   * its amount. Default: none.
+   */
+  readonly commands?: CommandSpecs;
   /**
    * Timeout of each attempt, in microseconds. The client gives up after the last. With `[]`, it
    * sends once and waits forever, as a plain REQ socket does.
@@ -77,10 +87,13 @@ export const BACKOFF: readonly Range[] = [1, 2, 4].map((times) => ({
 
 /** Parts: `client`, and its socket `req`. */
 export function rpcClient(name: NodeId, options: ClientOptions): NodeSpec {
-  const { servers, requests = 1, think, patience = LAZY_PIRATE } = options;
+  const { servers, commands, think = exactly(0), patience = LAZY_PIRATE } = options;
+  const takesCommands = commands !== undefined;
+  const requests = takesCommands ? MAX_COMMANDS : (options.requests ?? 1);
   const { renews = true, compares = true, saysUntil = false } = options;
   const getTimeout = ({ sends }: Client) => patience[sends - 1] ?? exactly(REQUEST_TIMEOUT);
-  const machine = getClientMachine({ requests, renews, compares, saysUntil, patience });
+  const settings = { requests, renews, compares, saysUntil, patience, takesCommands };
+  const machine = getClientMachine(settings);
   const timers = { think, patience: (context: object) => getTimeout(context as Client) };
   const connects = servers.map((to) => (to.includes('/') ? to : `${to}/rep`));
   return defineNode(name, 'clients', [
@@ -89,6 +102,7 @@ export function rpcClient(name: NodeId, options: ClientOptions): NodeSpec {
       machine,
       timers,
       durable: [],
+      ...(commands && { commands }),
       ...(saysUntil
         ? { reads: { think: ['clock'], patience: ['clock'], received: ['clock'] } }
         : {}),
@@ -99,7 +113,7 @@ export function rpcClient(name: NodeId, options: ClientOptions): NodeSpec {
 
 type Settings = Required<
   Pick<ClientOptions, 'requests' | 'renews' | 'compares' | 'saysUntil' | 'patience'>
->;
+> & { readonly takesCommands: boolean };
 
 const machines = new Map<string, ReturnType<typeof createClientMachine>>();
 
@@ -129,20 +143,24 @@ export interface ServerOptions {
   readonly work: Work;
   /** Deduplication policy. Default: `nothing`. */
   readonly remembers?: DedupPolicy;
+  /** Apply each request to an account, and reply with the balance. Default: false. */
+  readonly keepsAccount?: boolean;
   /** A server behind a proxy connects to the proxy. By default the socket binds. */
   readonly socket?: SocketOptions;
 }
 
 /** Parts: `server`, and its socket `rep`. */
 export function rpcServer(name: NodeId, options: ServerOptions): NodeSpec {
-  const { work, remembers = 'nothing' } = options;
+  const { work, remembers = 'nothing', keepsAccount = false } = options;
+  const durable = ['effects', 'results', ...(keepsAccount ? ['account'] : [])];
   return defineNode(name, 'servers', [
     definePart({
       name: 'server',
       machine: createServerMachine(work, remembers),
       timers: { work: (context) => (context as unknown as Pick<Server, 'takes'>).takes },
-      durable: ['effects', 'results'],
-      records: remembers === 'with the effect' ? [['effects', 'results']] : [],
+      durable,
+      records: remembers === 'with the effect' ? [durable] : [],
+      ...(keepsAccount && { options: { account: NEW_ACCOUNT } }),
       reads: { received: [RANDOM, 'clock'] },
     }),
     simplifiedSocket('rep', 'REP', options.socket),

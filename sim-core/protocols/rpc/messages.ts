@@ -10,6 +10,9 @@ export type Request = {
   readonly number: number;
   /** Deadline for the reply, on the shared clock. Default: none. */
   readonly until?: number;
+  /** For a user's call: the command, and its argument if it has one. */
+  readonly procedure?: string;
+  readonly amount?: number;
 };
 
 export type Reply = {

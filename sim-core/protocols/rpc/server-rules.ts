@@ -4,6 +4,7 @@ import type { Json } from '../../base/json.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { RANDOM, type PartInput } from '../../kernel/part.ts';
 import type { Received } from '../zeromq/index.ts';
+import { applyCall, type Account } from './account.ts';
 import { requestId, getRequest, type Reply, type Request } from './messages.ts';
 
 export interface Work {
@@ -16,6 +17,8 @@ export interface Work {
   readonly slow?: { readonly chance: Ratio; readonly takes: Range };
   /** Durations for specific clients. */
   readonly for?: { readonly [client: string]: Range };
+  /** Durations of specific procedures. */
+  readonly of?: { readonly [procedure: string]: Range };
 }
 
 /**
@@ -37,6 +40,8 @@ export type ServerState = {
   readonly results: Results;
   /** Number of requests that had an effect. Durable, as the effect itself would be. */
   readonly effects: number;
+  /** Present if the server keeps an account. */
+  readonly account?: Account;
 };
 
 /**
@@ -90,12 +95,12 @@ export function executed(request: Request): Fact {
 }
 
 export function initialServerState(
-  { self, restored }: PartInput,
+  { self, restored, opened }: PartInput,
   remembers: DedupPolicy,
 ): ServerState {
-  const { effects = 0, results = {} } = (restored ?? {}) as Partial<ServerState>;
+  const { effects = 0, results = {}, account } = { ...opened, ...restored } as Partial<ServerState>;
   const isSaved = remembers === 'with the effect' || remembers === 'before the work';
-  return { self: self.node, effects, results: isSaved ? results : {} };
+  return { self: self.node, effects, results: isSaved ? results : {}, ...(account && { account }) };
 }
 
 export function recordStarted({ results }: ServerState, job: Request): Partial<ServerState> {
@@ -109,6 +114,13 @@ export function finish(
   remembers: DedupPolicy,
 ): Partial<ServerState> {
   const effects = serving.effects + 1;
-  if (remembers === 'nothing') return { effects };
-  return { effects, results: { ...serving.results, [requestId(job)]: effects } };
+  const account = serving.account && applyCall(serving.account, job, effects);
+  const done = { effects, ...(account && { account }) };
+  if (remembers === 'nothing') return done;
+  return { ...done, results: { ...serving.results, [requestId(job)]: getResult(done) } };
+}
+
+/** Returns the result of the latest request. */
+export function getResult({ effects, account }: Pick<ServerState, 'effects' | 'account'>): number {
+  return account?.balance ?? effects;
 }

@@ -34,7 +34,8 @@ export function createServerMachine(work: serving.Work, remembers: serving.Dedup
     const random = (received as serving.ReceivedRequest)[RANDOM];
     return {
       job,
-      takes: serving.getWorkDuration(work, taken, random, job.client),
+      takes:
+        work.of?.[job.procedure ?? ''] ?? serving.getWorkDuration(work, taken, random, job.client),
       taken: taken + 1,
     };
   };
@@ -101,8 +102,9 @@ function executed({ job }: Server) {
   return job === null ? [] : serving.executed(job);
 }
 
-function sendReply({ job, effects }: Server): readonly PartCall[] {
-  return job === null ? [] : [reply({ client: job.client, number: job.number, result: effects })];
+function sendReply(context: Server): readonly PartCall[] {
+  const [{ job }, result] = [context, serving.getResult(context)];
+  return job === null ? [] : [reply({ client: job.client, number: job.number, result })];
 }
 
 function sendCachedReply(context: Server, received: Received): PartCall {

@@ -36,6 +36,8 @@ const SLACK = 256;
 const MAX_EVENTS = 4000;
 /** Number of commands, results and notes that a window keeps for the console. */
 const MAX_OUTPUTS = 60;
+/** Number of commits and notifications that a window keeps for the watchers' table. */
+const MAX_CHANGES = 100;
 
 export class Windows {
   /** Sorted by `from`. */
@@ -134,6 +136,7 @@ function listKeptEvents(trace: Trace): number[] {
   return [
     ...starts,
     ...recent,
+    ...listWatchEvents(trace),
     ...messages
       .filter(({ sent }) => sends.has(sent))
       .flatMap(({ from, until, delays }) => [from, until, ...delays.slice(-2)]),
@@ -142,4 +145,23 @@ function listKeptEvents(trace: Trace): number[] {
     ...timers.filter(({ ended }) => ended < 0).map(({ set }) => set),
     ...intervals.filter(({ until }) => until < 0).map(({ from }) => from),
   ].filter((event) => event >= 0);
+}
+
+/** Lists the starts of open instances and of their watches, and the latest changes of stores. */
+function listWatchEvents(trace: Trace): number[] {
+  const instances = new Map<string, number[]>();
+  const changes: number[] = [];
+  for (let event = 0; event < trace.length; event++) {
+    const kind = trace.kind(event);
+    const fact = kind === 'fact' ? trace.type(event) : '';
+    if (fact === 'committed' || fact === 'observed') changes.push(event);
+    if (kind !== 'open' && kind !== 'close' && kind !== 'crash' && fact !== 'watches') continue;
+    const { node, part, peerPart } = trace.event(event);
+    if (kind === 'open') instances.set(`${node}/${peerPart}`, [event]);
+    else if (kind === 'close') instances.delete(`${node}/${peerPart}`);
+    else if (kind === 'fact') instances.get(`${node}/${part}`)?.push(event);
+    else
+      for (const name of instances.keys()) if (name.startsWith(`${node}/`)) instances.delete(name);
+  }
+  return [...[...instances.values()].flat(), ...changes.slice(-MAX_CHANGES)];
 }

@@ -1,0 +1,214 @@
+/** A live Flux instance with its key-value store, and two clients at different brokers. */
+import { ms } from '../../sim-core/base/time.ts';
+import { TCP_NEVER_DUPLICATES, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import type { Command } from '../../sim-core/network/faults.ts';
+import { fluxClient, fluxInstance } from '../../sim-core/protocols/flux/index.ts';
+import { WAIT_VERSION_NEVER_EARLY } from '../../sim-core/protocols/kvs/claim-words.ts';
+import { contract } from '../../sim-core/protocols/kvs/claims.ts';
+import { chainMissesStates, watchesCatchUp } from '../../sim-core/protocols/kvs/console-claims.ts';
+import { kvsModules } from '../../sim-core/protocols/kvs/index.ts';
+import { EVENTLOG } from '../../sim-core/protocols/kvs/programs/console-watches.ts';
+import { CONSOLE_CONTENTS, kvsConsole } from '../../sim-core/protocols/kvs/programs/console.ts';
+import type { ConsoleClient } from '../../sim-core/protocols/kvs/programs/console.ts';
+import { normalizeKey, splitKey } from '../../sim-core/protocols/kvs/treeobj.ts';
+import type { NodeMoment } from '../../sim-core/trace/moment.ts';
+import { FAMILY } from '../kvs/family.ts';
+import { VERSION_HELD } from '../kvs/instance.ts';
+import { prose, within } from '../vocabulary.ts';
+import type { LiveSystem } from './system.ts';
+
+const FAULT_MODEL: FaultModel = {
+  assumptions: [
+    TCP_NEVER_DUPLICATES,
+    {
+      sentence: 'The store assumes that rank0 keeps its disk, which has the only checkpoint.',
+      source: 'flux_kvs_commit(3), FLUX_KVS_SYNC',
+      neededFor: 'safety',
+      faults: ['disk-loss'],
+      nodes: ['rank0'],
+      lesson: 'store/reply-means-done',
+    },
+    {
+      sentence: 'No process takes over from a crashed broker, so each must restart.',
+      source: 'Flux RFC 3, Background',
+      neededFor: 'progress',
+      faults: ['crash'],
+      nodes: ['rank*'],
+      lesson: 'kvs/broker-dies',
+    },
+    {
+      sentence: prose`A watcher’s broker must stay connected: a broker that rejoins misses a version
+        that arrives while it subscribes.`,
+      source: 'flux-core, kvs.c: getroot_completion',
+      neededFor: 'progress',
+      claims: ['latest-known'],
+      faults: ['loss', 'restart'],
+      nodes: ['rank*'],
+      links: ['rank*>rank*'],
+      lesson: 'pubsub/slow-joiner',
+    },
+  ],
+  progressClaims: ['each-commit-name-answered-once'],
+};
+
+const BUGS: LiveSystem['bugs'] = [
+  {
+    id: 'no-sync',
+    title: 'no checkpoints',
+    about: 'Commits stay in rank0’s memory, so a restart of rank0 loses acknowledged commits.',
+    lesson: 'store/reply-means-done',
+    violates: ['read-your-writes', 'monotonic-reads', 'latest-known', 'append-stream-is-a-prefix'],
+  },
+  {
+    id: 'lost-setroot',
+    title: 'a lost announcement goes unnoticed',
+    about: prose`Brokers ignore a broken connection between them, so a watcher never hears of a
+      commit whose announcement you drop.`,
+    lesson: 'kvs/lost-setroot',
+    violates: ['latest-known', 'each-commit-name-answered-once'],
+  },
+  {
+    id: 'two-caches',
+    title: 'a watch starts from an old version',
+    about: prose`A broker that already has a watcher starts a new watch from a second cache, which
+      is 100 ms behind, so a watch just after a put can report the old value.`,
+    lesson: 'kvs/two-caches',
+    violates: ['read-your-writes', 'monotonic-reads'],
+  },
+];
+
+const SUGGESTIONS: LiveSystem['suggestions'] = [
+  {
+    title: 'Lose the watch-chaining race',
+    steps: [
+      {
+        lines: ['A chain', 'B launch'],
+        watch: 'A hears of the job and only then watches its state, so A never sees “reserved”.',
+        takes: ms(220),
+      },
+      {
+        lines: ['A follow'],
+        watch: 'The log was appended to and never overwritten, so A now sees every state.',
+        takes: ms(120),
+      },
+    ],
+  },
+  {
+    title: 'Read a stale value',
+    steps: [
+      {
+        lines: ['partition rank1 A', 'B put limit 5'],
+        watch: 'B’s commit succeeds, but the announcement cannot reach rank1.',
+        takes: ms(70),
+      },
+      {
+        lines: ['A get limit', 'A watch limit'],
+        watch: 'rank1 answers from its cache, so A reads the old value.',
+        takes: ms(50),
+      },
+      {
+        lines: ['heal'],
+        watch: 'rank1 gets the announcement, fetches the new value and notifies A.',
+        takes: ms(80),
+      },
+    ],
+  },
+  {
+    title: 'Restart a watcher’s broker',
+    steps: [
+      { lines: ['A watch limit'], watch: 'A’s watch reports the current value.', takes: ms(70) },
+      {
+        lines: ['crash rank1', 'B put limit 1', 'B put limit 2'],
+        watch: 'A loses its connection, and B commits two values meanwhile.',
+        takes: ms(130),
+      },
+      {
+        lines: ['restart rank1'],
+        watch: 'A reconnects and watches again. It is notified of 2, and never of 1.',
+        takes: ms(170),
+      },
+    ],
+  },
+];
+
+export const kvs: LiveSystem = {
+  id: 'kvs',
+  title: 'Flux KVS',
+  about: prose`The broker rank0 holds a tree of keys, and the other ranks cache it. The client A
+    uses rank1, and B uses the last rank.`,
+  source: { document: 'Flux RFC 9', where: 'Anti-Patterns, “Watch chaining”, L38–44' },
+  family: FAMILY,
+  picture: { holds: [VERSION_HELD] },
+  faultModel: FAULT_MODEL,
+  seed: 1,
+  size: { of: 'brokers', least: 2, usual: 3, most: 7 },
+  pace: ms(20),
+  starts: ms(20),
+  settles: ms(3000),
+  bugs: BUGS,
+  observations: ['states-missed'],
+  suggestions: SUGGESTIONS,
+  build(bugs, size) {
+    const program = kvsConsole(!bugs.includes('no-sync'));
+    const lag = { watchesOwnRoot: true, watchBehind: within(100, 100) };
+    const options = {
+      contents: CONSOLE_CONTENTS,
+      answersFirst: false,
+      ...(bugs.includes('two-caches') && lag),
+    };
+    // Below rank 2, each round trip to rank 0 has two more hops.
+    const createClient = (name: string, rank: number) =>
+      fluxClient(name, { rank, program, timeout: ms(rank > 2 ? 220 : 140) });
+    const brokers = fluxInstance({
+      size,
+      hasIdleBrokers: true,
+      noticesBreaks: !bugs.includes('lost-setroot'),
+      modules: (rank) => kvsModules(rank, options),
+    });
+    const used = contract().filter(({ name }) => name !== WAIT_VERSION_NEVER_EARLY.name);
+    return {
+      nodes: [createClient('A', 1), createClient('B', size - 1), ...brokers],
+      network: {
+        links: 'ordered',
+        rules: [{ type: 'latency', latency: { shape: 'uniform', ...within(9, 13) } }],
+      },
+      claims: [chainMissesStates(), ...used, watchesCatchUp()],
+    };
+  },
+  read: (nodes) => ({
+    offers: nodes.flatMap((node) =>
+      listWatchedKeys(node).map((key) => ({
+        on: node.name,
+        label: `Cancel the watch of ${key}`,
+        command: { node: node.name, name: 'unwatch', args: [key] },
+      })),
+    ),
+  }),
+  refuse,
+};
+
+function refuse({ node, name, args: [key] }: Command, nodes: readonly NodeMoment[]): string | null {
+  const client = nodes.find((one) => one.name === node);
+  if (!client) return null;
+  if (key !== undefined && splitKey(key).length === 0)
+    return 'A key needs a name, such as “limit” or “a.b”.';
+  if (name === 'put' && splitKey(key ?? '')[0] === EVENTLOG)
+    return `Only launch writes to ${EVENTLOG}. Choose another key.`;
+  if (name === 'unwatch') {
+    const isWatched = client.paused || listWatchedKeys(client).includes(normalizeKey(key ?? ''));
+    return isWatched ? null : `${node} does not watch ${key}.`;
+  }
+  const broker = `rank${String(readContext(client, 'flux')?.['rank'])}`;
+  const isDown = nodes.some((one) => one.name === broker && one.down);
+  return isDown ? `${node} reaches the store only through ${broker}, which is down.` : null;
+}
+
+function listWatchedKeys(node: NodeMoment): string[] {
+  // Only a client has this part, which is the console.
+  const client = readContext(node, 'program') as Partial<ConsoleClient> | undefined;
+  return [...new Set(client?.watches?.map(({ key }) => key))];
+}
+
+function readContext({ state, down }: NodeMoment, part: string) {
+  return down ? undefined : state?.parts.find(({ name }) => name === part)?.context;
+}

@@ -1,0 +1,87 @@
+/** Claims about the watches that a user starts (`programs/console-watches.ts`). */
+import { count, formatList } from '../../base/format.ts';
+import { holds, violated, type Claim } from '../../checkers/claim.ts';
+import { firstBreach } from '../../checkers/first-breach.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
+import { readFact, toWitness } from '../../checkers/stated.ts';
+import { STATES_MISSED } from './claim-words.ts';
+import { ABOUT, JOB_STATES } from './programs/console-watches.ts';
+import { LATEST_KNOWN } from './stream-claim-words.ts';
+
+/** Violated as soon as a chained watch reports a job's state without the earlier ones. */
+export function chainMissesStates(): Claim {
+  const claim = firstBreach(STATES_MISSED, 'A chained watch reported the next state', () => {
+    /** Commit events by key and value, and each watch's number of states so far. */
+    const [commits, seen] = [new Map<string, number>(), new Map<string, number>()];
+    return (event) => {
+      const committed = readFact(event, 'committed');
+      if (committed) commits.set(`${committed.key} ${String(committed.value)}`, event.index);
+      const belief = readFact(event, 'believes');
+      if (!belief?.about.startsWith(ABOUT.state)) return null;
+      const key = belief.about.slice(ABOUT.state.length);
+      const [watch, reached] = [`${event.node} ${key}`, JOB_STATES.indexOf(String(belief.value))];
+      if (reached < 0) return null;
+      const missed = JOB_STATES.slice(seen.get(watch) ?? 0, reached).filter((state) =>
+        commits.has(`${key} ${state}`),
+      );
+      seen.set(watch, Math.max(seen.get(watch) ?? 0, reached + 1));
+      if (missed.length === 0) return 'fine';
+      const writes = [...missed, belief.value].flatMap((one) => commits.get(`${key} ${one}`) ?? []);
+      const sentence = `${event.node}’s chained watch never saw that ${key} was`;
+      return violated(`${sentence} ${formatList(missed)}.`, toWitness([...writes, event.index]));
+    };
+  });
+  return { ...claim, isFinal: true };
+}
+
+interface KeyValue {
+  readonly key: string;
+  readonly value: string | null;
+  readonly event: number;
+}
+
+/** Every open watch ends with the last value that a commit gave to its key by name. */
+export function watchesCatchUp(): Claim {
+  return {
+    ...LATEST_KNOWN,
+    monitor() {
+      const stored = new Map<string, KeyValue>();
+      const watches = new Map<string, KeyValue & { readonly node: string }>();
+      return {
+        eventKinds: ['committed', 'believes', 'noticed', 'crash'],
+        see(entry) {
+          const { kind, node, index: event } = entry;
+          const committed = readFact(entry, 'committed');
+          if (committed) store(stored, { ...committed, value: String(committed.value), event });
+          const [belief, ended] = [readFact(entry, 'believes'), readFact(entry, 'noticed')];
+          if (belief?.about.startsWith(ABOUT.key)) {
+            const key = belief.about.slice(ABOUT.key.length);
+            const value = belief.value === null ? null : String(belief.value);
+            watches.set(`${node} ${belief.about}`, { node, key, value, event });
+          }
+          if (ended) watches.delete(`${node} ${ended.about}`);
+          if (kind !== 'crash') return;
+          for (const [name, watch] of watches) if (watch.node === node) watches.delete(name);
+        },
+        verdict(run) {
+          for (const { node, key, value, event } of watches.values()) {
+            const latest = stored.get(key);
+            if (!latest || latest.value?.trim() === value) continue;
+            const sentence = `${node}’s watch never reported that ${key} is ${latest.value}.`;
+            return judgeMissingEvent(sentence, run, { witness: toWitness([event, latest.event]) });
+          }
+          const { size } = watches;
+          if (size === 0) return holds('No client watches a key.', 0);
+          return holds(`The latest value has reached ${count(size, 'watcher')}.`, size);
+        },
+      };
+    },
+  };
+}
+
+/** A write also replaces the values above and below its key, and notifies no watcher of those. */
+function store(stored: Map<string, KeyValue>, write: KeyValue): void {
+  for (const key of stored.keys())
+    if (key.startsWith(`${write.key}.`) || write.key.startsWith(`${key}.`)) stored.delete(key);
+  stored.set(write.key, write);
+}
