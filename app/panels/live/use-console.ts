@@ -57,8 +57,6 @@ export function useConsole() {
     });
   };
   const press = (event: KeyboardEvent): void => {
-    // No key in the field is a shortcut of the screen.
-    event.stopPropagation();
     const { key, shiftKey, nativeEvent } = event;
     const { items, at, recalled } = state;
     const by = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;

@@ -6,7 +6,7 @@ import { useEffect, useRef, useState, type MouseEvent, type PointerEvent } from 
 import { distance, turnsRight, type Point } from '../../model/canvas/geometry.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
-import { hitTest } from './hit.ts';
+import { hitTest, toLocal } from './hit.ts';
 import type { LiveHandlers } from './live-handlers.ts';
 import type { Ground, Traffic } from './scene.ts';
 import { getPoint } from './use-long-press.ts';
@@ -71,7 +71,7 @@ function useGestures(props: LiveSurfaceProps, setLine: (line: Line | null) => vo
     setLine(null);
   };
   const getLine = (pointer: PointerEvent<HTMLElement>): Line | null => {
-    const [from, to] = [press.current?.from, toLocal(pointer)];
+    const [from, to] = [press.current?.from, locate(pointer)];
     return from && distance(from, to) >= MIN_LINE ? [from, to] : null;
   };
   const openPressed = (click: MouseEvent<HTMLElement>): void => {
@@ -90,7 +90,7 @@ function useGestures(props: LiveSurfaceProps, setLine: (line: Line | null) => vo
       end();
       if (!pointer.isPrimary) return;
       capturePointer(pointer.currentTarget, pointer.pointerId);
-      const from = toLocal(pointer);
+      const from = locate(pointer);
       const event = hitTest({ ...ground, queues: [] }, { ...traffic, losses: [] }, from, REACH);
       const release = handlers.hold();
       press.current = { from, time: pointer.timeStamp, event, run, release, isDrag: false };
@@ -134,7 +134,6 @@ function listSides({ run, ground }: LiveSurfaceProps, [from, to]: Line): string[
   );
 }
 
-function toLocal({ clientX, clientY, currentTarget }: MouseEvent<HTMLElement>): Point {
-  const { left, top } = currentTarget.getBoundingClientRect();
-  return { x: clientX - left, y: clientY - top };
+function locate({ clientX, clientY, currentTarget }: MouseEvent<HTMLElement>): Point {
+  return toLocal(currentTarget, { x: clientX, y: clientY });
 }

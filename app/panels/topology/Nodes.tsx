@@ -4,6 +4,7 @@ import { handlePointer } from '../editing/apply-edit.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
+import { useMagnified } from '../../ui/page/magnified.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
 import type { Layout } from './layout.ts';
@@ -152,6 +153,7 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
   const drag = useRef<Drag | null>(null);
   const dragged = useRef(false);
   const live = use(LiveHandlersContext);
+  const zoom = useMagnified();
   const at = layout.at[lane] ?? { x: 0, y: 0 };
   const name = run.trace.nodes[lane]?.name ?? '';
   const move = (to: Point) => moveNode(getArrangementKey(run), name, to, layout.room);
@@ -178,7 +180,7 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
       held.moved ||= Math.hypot(by.x, by.y) > DRAG_THRESHOLD;
       if (!held.moved) return;
       dragged.current = true;
-      move({ x: held.node.x + by.x, y: held.node.y + by.y });
+      move({ x: held.node.x + by.x / zoom, y: held.node.y + by.y / zoom });
     },
     onPointerUp: () => (drag.current = null),
     onClick: (event: React.MouseEvent<HTMLElement>) => {

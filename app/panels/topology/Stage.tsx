@@ -14,7 +14,7 @@ import { Layer } from '../../model/canvas/Layer.tsx';
 import { onPalette, palette } from '../../model/canvas/palette.ts';
 import { findSpanByEvent } from '../../model/trace-index/trace-index.ts';
 import { inspectNothing, handleClick } from './edits.ts';
-import { hitTest } from './hit.ts';
+import { hitTest, toLocal } from './hit.ts';
 import { placeLabels } from './labels.ts';
 import type { Layout } from './layout.ts';
 import { LiveHandlersContext } from './live-handlers.ts';
@@ -126,9 +126,4 @@ function getPoint({
   readonly clientY: number;
 }) {
   return { x, y };
-}
-
-function toLocal(element: HTMLElement | null, { x, y }: Point): Point {
-  const box = element?.getBoundingClientRect();
-  return { x: x - (box?.left ?? 0), y: y - (box?.top ?? 0) };
 }
