@@ -112,9 +112,7 @@ function afterHashChange(callback: () => void): void {
 }
 
 function state(): PageState {
-  const { run: shown, place, problem, embed, notices, replay } = current.getState();
-  const { error } = protocolStore.getState();
-  const visible = place === 'lab' || place === 'explore' ? shown : null;
+  const { run: shown, place, embed } = current.getState();
   const now = player.getState();
   const { selected, at, playing } = now;
   const { view, isPlaying } = live.getState();
@@ -127,7 +125,7 @@ function state(): PageState {
       selected: null,
       at,
       playing: isPlaying,
-      problem: problem?.sentence ?? null,
+      ...readReports(),
     };
   }
   return {
@@ -141,15 +139,25 @@ function state(): PageState {
     selected,
     at,
     playing,
+    ...readReports(),
+  };
+}
+
+function readReports(): Pick<PageState, 'problem' | 'verdicts' | 'notices' | 'notApplied'> {
+  const { run, place, problem, notices, replay } = current.getState();
+  const { error } = protocolStore.getState();
+  const { view } = live.getState();
+  const shown = place === 'live' ? view : place === 'lab' || place === 'explore' ? run : null;
+  return {
     problem: problem?.sentence ?? null,
-    verdicts: (visible?.verdicts ?? []).map(({ claim, outcome, sentence, code }) => {
+    verdicts: (shown?.verdicts ?? []).map(({ claim, outcome, sentence, code }) => {
       return { claim, outcome, sentence, ...(code && { code }) };
     }),
     notices: [
-      ...(visible && replay?.same === false ? [replay.sentence] : []),
+      ...(shown && replay?.same === false ? [replay.sentence] : []),
       ...(error ? [error.error] : []),
       ...notices,
     ],
-    notApplied: visible && hasSpec(visible) ? visible.notApplied : [],
+    notApplied: shown && 'notApplied' in shown ? (shown.notApplied ?? []) : [],
   };
 }
