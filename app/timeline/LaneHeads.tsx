@@ -86,10 +86,11 @@ function getRowStyle({ y }: Row, rows: readonly Row[]): CSSProperties {
   return { top: y, '--pitch': `${Math.min(44, ...gaps)}px` } as CSSProperties;
 }
 
-/** The packed lanes of a comparison may leave no room for a name's second line. */
-function hasRoomBelow({ row, y, strand }: Row, { rows, height, isPaired }: Scene['plot']): boolean {
+/** The packed lanes of a comparison or a live run may leave no room for a name's second line. */
+function hasRoomBelow({ row, y, strand }: Row, plot: Scene['plot']): boolean {
+  const { rows, height, isPaired, isLive } = plot;
   const next = rows[row + 1];
-  return !isPaired || strand !== null || (next ? next.y - y >= 28 : height - y >= 20);
+  return !(isPaired || isLive) || strand !== null || (next ? next.y - y >= 28 : height - y >= 20);
 }
 
 /** Says how many lanes are scrolled out below, because a scroll bar may be invisible. */

@@ -21,6 +21,7 @@ import { createLogicalScale } from './logical.ts';
 import { findIdlePeriods } from './idle-periods.ts';
 import { createStoryScale } from './story.ts';
 import { createWarpedScale } from './warped.ts';
+import { getWindow } from './window.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 
 /** Width of a break, as a fraction of the run's total non-idle time. */
@@ -47,8 +48,11 @@ const SCALE_FACTORIES: Readonly<Record<Axis, (trace: TimedRun) => TimeScale>> = 
   warped: createWarpedScale,
 };
 
-function createPhysicalScale({ data, length, ends }: TimedRun): TimeScale {
+function createPhysicalScale(run: TimedRun): TimeScale {
+  const { data, length, ends } = run;
   const times = data.at.subarray(0, length);
+  // A live run's diagram moves at a fixed rate.
+  if (getWindow(run)) return createScaleWithBreaks(ends, [], times);
   const { quiet: gaps, minGap } = findIdlePeriods(times, ends);
   // The length of a span's bar is its duration, so time within a span is not idle.
   const quiet =

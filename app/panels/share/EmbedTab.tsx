@@ -111,7 +111,11 @@ interface Dimensions {
 }
 
 /** @param dimensions null if the frame fills its container */
-function buildSnippet(address: string, title: string, dimensions: Dimensions | null): string {
+export function buildSnippet(
+  address: string,
+  title: string,
+  dimensions: Dimensions | null,
+): string {
   const [src, name] = [escapeAttribute(address), escapeAttribute(title)];
   const attributes = dimensions
     ? `width="${dimensions.width}" height="${dimensions.height}" style="border:0;max-width:100%"`

@@ -5,6 +5,7 @@ import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import { type OpenRecording, getFileNameParts } from '../../model/run/open-run.ts';
 import { listSteps } from '../../model/figure/steps.ts';
+import { getWindow } from '../../model/axis/window.ts';
 import { isSameView } from '../../model/run/story-view.ts';
 import { findFigureView } from '../../session/span.ts';
 import { useTheme, type ColourTheme } from '../../ui/controls/theme.ts';
@@ -77,7 +78,7 @@ function chooseOptions(run: OpenRecording): ImageOptions & Required<TopologyOpti
   const isAtFigure =
     step === null && selected === null && (playing || isSameView(view, findFigureView(run)));
   const of = isAtFigure ? 'figure' : 'screen';
-  return { of, title: true, steps: true, legend: true, timeline: false };
+  return { of, title: true, steps: true, legend: true, timeline: getWindow(run.trace) !== null };
 }
 
 interface ExportButtonsProps {

@@ -43,7 +43,10 @@ function listShareMethods(run: OpenRecording): readonly ShareMethod[] {
 }
 
 export default function ShareTabs({ run }: RecordingTabProps) {
-  const methods = listShareMethods(run);
+  return <ShareMethods methods={listShareMethods(run)} />;
+}
+
+export function ShareMethods({ methods }: { readonly methods: readonly ShareMethod[] }) {
   return (
     <Tabs.Root defaultValue={methods[0]?.title ?? ''}>
       <Tabs.List className={styles['tabs'] ?? ''} aria-label="Ways to share">

@@ -1,5 +1,6 @@
 /** Log table. Shows each server's entries with their terms and commit status. */
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import { getWindow } from '../../model/axis/window.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import {
   logTableAt,
@@ -21,10 +22,15 @@ export interface LogTableProps {
 export function LogTable({ run: { trace }, event }: LogTableProps) {
   const [open, setOpen] = useState(true);
   const table = useMemo(() => logTableAt(trace, event), [trace, event]);
-  const { columns, packed, rows, leader, focus, omitted } = table;
-  const scroller = useScrollTo(focus);
+  const { columns, packed, leader, focus, omitted } = table;
+  const window = getWindow(trace);
+  // A live run's table follows the end of the logs, and omits the spares that have no entry.
+  const scroller = useScrollTo(window ? (columns.at(-1) ?? focus) : focus, columns[0]);
+  const rows = table.rows.filter(({ lane, cells, snapshot }) => {
+    return !window?.spares.includes(lane) || snapshot !== null || cells.some(Boolean);
+  });
   return (
-    <section className={styles.logs} aria-label="Logs">
+    <section className={styles.logs} aria-label="Logs" data-live={window ? true : undefined}>
       <button
         type="button"
         className={styles.fold}
@@ -180,13 +186,13 @@ function Legend({ leader }: { readonly leader: string | null }) {
 }
 
 /** Keeps a column and the next one in view. Scrolls only the table. */
-function useScrollTo(column: number) {
+function useScrollTo(column: number, firstColumn = 1) {
   const scroller = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const box = scroller.current;
     const table = box?.querySelector('table');
     const heads = [...(table?.querySelectorAll<HTMLElement>('thead th + th') ?? [])];
-    const place = heads.findIndex((head) => head.dataset['focus'] !== undefined);
+    const place = column - firstColumn;
     const [first, focus] = [heads[0], heads[place]];
     if (!box || !table || !first || !focus) return;
     const startOf = (head: HTMLElement) => head.offsetLeft - first.offsetLeft;
@@ -200,6 +206,6 @@ function useScrollTo(column: number) {
     );
     table.style.marginInlineEnd = `${Math.max(0, start + box.clientWidth - table.offsetWidth)}px`;
     box.scrollLeft = start;
-  }, [column]);
+  }, [column, firstColumn]);
   return scroller;
 }

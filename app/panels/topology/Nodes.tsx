@@ -6,13 +6,14 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
 import { useMagnified } from '../../ui/page/magnified.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
+import { getCommunication } from './communication.ts';
 import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
 import type { Layout } from './layout.ts';
 import { LiveHandlersContext } from './live-handlers.ts';
 import {
   describeInbox,
   describeNode,
-  getNodeCaption,
+  listNodeCaptions,
   describeTimer,
   type NodeCaption,
 } from './node-text.ts';
@@ -20,7 +21,6 @@ import { moveNode, getArrangementKey } from './arrangement.ts';
 import { getQueueMarks } from './queues.ts';
 import type { Stage, TimerMark } from './scene.ts';
 import { getPoint, useLongPress } from './use-long-press.ts';
-import { hasNodeStates } from '../../session/tabs.ts';
 import styles from './topology.module.css';
 import type { ClientPoint } from '../../timeline/props.ts';
 
@@ -34,13 +34,7 @@ export interface NodesProps {
 export function Nodes({ run, world, timers, selected }: NodesProps) {
   const { moment, talk, layout } = world;
   const { trace } = run;
-  const words = useMemo(
-    () =>
-      trace.nodes.map((_, lane) =>
-        getNodeCaption(moment, lane, trace.data.guide?.words?.states, hasNodeStates(trace)),
-      ),
-    [trace, moment],
-  );
+  const words = useMemo(() => listNodeCaptions(trace, moment), [trace, moment]);
   const selectedLane = selected !== null && selected < trace.length ? trace.lane(selected) : -1;
   return (
     <ol className={styles.nodes} aria-label="Nodes" data-size={layout.size.name}>
@@ -136,7 +130,7 @@ const Node = memo(function Node(props: NodeProps) {
 });
 
 function isCaller({ run, lane }: NodeProps): boolean {
-  return run.spans.operations.some((operation) => operation.lane === lane);
+  return getCommunication(run.trace, run.spans).callers.has(lane);
 }
 
 /** A shorter movement counts as a click, not a drag. */

@@ -72,6 +72,25 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   );
 }
 
+/** The nodes and messages alone, for a screen that has its own place for the logs or the ring. */
+export function BareTopology({ run }: { readonly run: OpenRecording }) {
+  const room = useRef<HTMLDivElement>(null);
+  const layout = useLayout(run, useSize(room));
+  const event = useStore(player, (state) => currentEvent(state, run.trace));
+  const world = useMemo(() => layout && createStage(run, layout, event), [run, layout, event]);
+  return (
+    <section className={styles.bare} aria-label="Topology">
+      <div ref={room} className={styles.room}>
+        {layout && world && <Stage run={run} world={world} layout={layout} />}
+      </div>
+      <div className={styles.foot}>
+        {world && <Legend world={world} />}
+        <ResetPositions run={run} />
+      </div>
+    </section>
+  );
+}
+
 function useLayout(run: OpenRecording, size: Size | null): Layout | null {
   const arrangement = useStore(arrangements, (all) => getArrangement(all, getArrangementKey(run)));
   return useMemo(() => {
@@ -85,7 +104,7 @@ const SHAPE_LABELS: Readonly<Record<LayoutShape, string>> = { ring: 'Ring', colu
 function ShapeChoice({ run }: { readonly run: OpenRecording }) {
   const { trace, spans } = run;
   const key = getArrangementKey(run);
-  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
+  const { shape } = useStore(arrangements, (all) => getArrangement(all, key));
   const shown = shape ?? chooseShape(trace.nodes, getCommunication(trace, spans));
   return (
     <div className={styles.shapes}>
@@ -96,9 +115,14 @@ function ShapeChoice({ run }: { readonly run: OpenRecording }) {
         onChange={(chosen) => setShape(key, chosen)}
         onMouseDown={leaveFocus}
       />
-      {Object.keys(moved).length > 0 && (
-        <Button onClick={() => setShape(key, shape)}>Reset positions</Button>
-      )}
+      <ResetPositions run={run} />
     </div>
   );
+}
+
+function ResetPositions({ run }: { readonly run: OpenRecording }) {
+  const key = getArrangementKey(run);
+  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
+  if (Object.keys(moved).length === 0) return null;
+  return <Button onClick={() => setShape(key, shape)}>Reset positions</Button>;
 }

@@ -46,15 +46,23 @@ export function moveNode(key: string, node: string, to: Point, { width, height }
 /** Lays a run's nodes out in the user's shape and at the user's positions. */
 export function arrangeNodes(
   { trace, spans }: OpenRecording,
-  { shape, moved }: NodeArrangement,
+  arrangement: NodeArrangement,
   room: StageSize,
 ): Layout {
   const { nodes } = trace;
   const communication = getCommunication(trace, spans);
+  const known = layouts.get(communication.pairs);
+  if (known?.arrangement === arrangement && known.layout.room === room) return known.layout;
+  const { shape, moved } = arrangement;
   const chosen = shape ?? chooseShape(nodes, communication);
   const names = nodes.map(({ name }) => name);
-  return withMoved(layOutNodes(nodes, communication, chosen, room), names, moved);
+  const layout = withMoved(layOutNodes(nodes, communication, chosen, room), names, moved);
+  layouts.set(communication.pairs, { arrangement, layout });
+  return layout;
 }
+
+/** The latest layout of each run. All windows of a live run share it, with its cached curves. */
+const layouts = new WeakMap<object, { arrangement: NodeArrangement; layout: Layout }>();
 
 /**
  * Applies the user's positions, and keeps the nodes fully visible.

@@ -5,12 +5,15 @@
 import type { MessageSpan, Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
+import { getWindow, type RunWindow } from '../../model/axis/window.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getTimerLength } from '../../model/shapes/timers.ts';
 
 export interface Communication {
-  /** Every pair of lanes that exchanged a message, the lower lane first. */
+  /** The pairs that decide the layout. In a live run they are all that could ever talk. */
   readonly pairs: readonly LanePair[];
+  /** Every pair of lanes that exchanged a message, the lower lane first. */
+  readonly links: readonly LanePair[];
   /** Lanes that call operations. */
   readonly callers: ReadonlySet<number>;
   /** Lost messages, in order of loss. */
@@ -31,14 +34,44 @@ export interface LanePair {
 const cache = new WeakMap<Spans, Communication>();
 
 export function getCommunication(trace: Trace, spans: Spans): Communication {
-  return memoize(cache, spans, () => computeCommunication(trace, spans));
+  return memoize(cache, spans, () => {
+    const own = computeCommunication(trace, spans);
+    const window = getWindow(trace);
+    return window ? addEarlierWindows(own, trace, window) : own;
+  });
+}
+
+/** What the windows of each live run have shown so far. */
+const memories = new WeakMap<Trace['nodes'], LiveMemory>();
+
+interface LiveMemory extends Pick<Communication, 'pairs' | 'callers'> {
+  readonly links: Map<string, LanePair>;
+  readonly longest: Map<string, number>;
+}
+
+/** The nodes, links and timer rings of a live run must not change as its window moves. */
+function addEarlierWindows(own: Communication, { nodes }: Trace, window: RunWindow): Communication {
+  const { links, ...memory } = memoize(memories, nodes, (): LiveMemory => {
+    const isClient = (lane: number): boolean => nodes[lane]?.group === 'clients';
+    const pairs = nodes
+      .flatMap((_, high) => nodes.slice(0, high).map((__, low) => [low, high] as const))
+      .filter((lanes) => !lanes.every(isClient))
+      .map((lanes) => ({ lanes, messages: 0 }));
+    return { pairs, callers: new Set(window.callers), links: new Map(), longest: new Map() };
+  });
+  for (const link of own.links) links.set(link.lanes.join(), link);
+  for (const [name, length] of own.longest)
+    memory.longest.set(name, Math.max(length, memory.longest.get(name) ?? 0));
+  return { ...own, ...memory, links: [...links.values()] };
 }
 
 function computeCommunication(trace: Trace, spans: Spans): Communication {
   const lost = spans.messages.filter(({ fate }) => fate === 'lost');
   lost.sort((a, b) => a.until - b.until);
+  const pairs = countPairs(trace, spans);
   return {
-    pairs: countPairs(trace, spans),
+    pairs,
+    links: pairs,
     callers: new Set(spans.operations.map(({ lane }) => lane)),
     lost,
     lostBy: lost.map(({ until }) => until),

@@ -4,6 +4,7 @@
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { getWindow } from '../../model/axis/window.ts';
 import { between, distance, type Point } from '../../model/canvas/geometry.ts';
 
 /** A quadratic curve from rim to rim, with the control point `over`. */
@@ -61,7 +62,8 @@ export const NEARLY = 0.72;
  * Returns a message's progress, from 0 at the sender's rim to 1 at the receiver's. A delayed
  * message slows down near the end, as in the space-time diagram. Progress never decreases.
  *
- * @param stopAt the progress at which an event stopped the message
+ * @param stopAt the progress at which an event stopped the message; for -1, the progress at which
+ *   a message in flight is due
  */
 export function getProgress(
   trace: Trace,
@@ -76,6 +78,10 @@ export function getProgress(
     if (at < until) return interpolate([from, until], at, [passed, fraction]);
     [from, passed] = [until, fraction];
   }
+  if (span.due !== undefined)
+    return interpolate([from, span.due], at, [passed, Math.max(passed, stopAt(-1))]);
+  // A message that waits in a live run stays where it is.
+  if (span.until < 0 && getWindow(trace)) return passed;
   const until = span.until < 0 ? trace.ends : trace.at(span.until);
   const end = fate === 'lost' ? stopAt(span.until) : fate === 'delivered' ? 1 : NEARLY;
   return interpolate([from, until], at, [passed, Math.max(passed, end)]);

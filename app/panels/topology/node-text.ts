@@ -5,6 +5,9 @@ import { formatTime } from '../../../sim-core/base/time.ts';
 import type { Moment, NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { Operation, StatusInterval } from '../../../sim-core/trace/spans.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { getWindow } from '../../model/axis/window.ts';
+import { hasNodeStates } from '../../session/tabs.ts';
 import { formatState } from '../../model/trace-index/changes.ts';
 import { findTerm } from '../../model/trace-index/terms.ts';
 import { getMessageLabels } from '../../model/text/labels.ts';
@@ -29,11 +32,12 @@ export interface NodeCaption {
 }
 
 /** Node status, most serious first. */
-type NodeCondition = 'down' | 'paused' | 'blocked' | 'busy' | 'up';
+type NodeCondition = 'down' | 'paused' | 'blocked' | 'busy' | 'spare' | 'up';
 
 /**
  * @param names display names of states
  * @param hasStates false for a recording without states, in which no state says that a node started
+ * @internal
  */
 export function getNodeCaption(
   moment: Moment,
@@ -59,6 +63,17 @@ export function getNodeCaption(
     condition,
     role: machines.map(({ value }) => value).find(isRole) ?? null,
   };
+}
+
+/** Returns the caption of each node. A spare of a live run has no state worth showing. */
+export function listNodeCaptions(trace: Trace, moment: Moment): NodeCaption[] {
+  const spares = getWindow(trace)?.spares ?? [];
+  return trace.nodes.map((_, lane) => {
+    const names = trace.data.guide?.words?.states;
+    const caption = getNodeCaption(moment, lane, names, hasNodeStates(trace));
+    const isSpare = spares.includes(lane) && caption.condition === 'up';
+    return isSpare ? { ...caption, state: 'not a member', condition: 'spare' } : caption;
+  });
 }
 
 /** Formats a pending call: "put car=roadster". */

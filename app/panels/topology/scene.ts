@@ -15,6 +15,7 @@ import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { getWindow } from '../../model/axis/window.ts';
 import { findSpanByEvent, getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { getLiteralLabels, getMessageLabels } from '../../model/text/labels.ts';
 import { getTimerLength } from '../../model/shapes/timers.ts';
@@ -123,7 +124,7 @@ export function computeGround(stage: Stage): Ground {
   const partitions = moment.partitions.flatMap(({ started, wall: partition }) =>
     computeCuts(partition, getCutContext(stage)).map((cut) => ({ ...cut, event: started })),
   );
-  const links = talk.pairs.flatMap(({ lanes }): LinkMark[] => {
+  const links = talk.links.flatMap(({ lanes }): LinkMark[] => {
     const [a, b] = [layout.at[lanes[0]], layout.at[lanes[1]]];
     if (!a || !b) return [];
     const curve = linkBetween(a, b, getBend(layout, ...lanes));
@@ -150,23 +151,33 @@ function findJustArrived({ trace, spans, event }: Stage, at: number): MessageSpa
   return span?.until === event ? [span] : [];
 }
 
-const stops = new WeakMap<Layout, Map<number, number>>();
+const stops = new WeakMap<Stage, Map<number, number>>();
 
 /**
- * Returns how far a message got before an event dropped or delayed it: to the partition, or most of
- * the way.
+ * Returns how far a message got before an event dropped or delayed it: to the partition, to the
+ * place where the user of a live run caught it, or most of the way.
+ * @param event -1 for the arrival of a message that is still in flight
  */
-function getStopFraction(stage: Stage, event: number): number {
-  const { trace, layout } = stage;
-  if (trace.why(event) !== 'partition') return NEARLY;
-  const cache = memoize(stops, layout, () => new Map<number, number>());
-  return memoize(cache, event, () => stopAtPartition(stage, event));
+function getStopFraction(stage: Stage, span: MessageSpan, event: number): number {
+  const { trace } = stage;
+  const why = event < 0 ? '' : trace.why(event);
+  const planned = why === 'you' ? getWindow(trace)?.planned.get(span.from) : undefined;
+  const sent = trace.at(span.from);
+  if (planned !== undefined && planned > sent)
+    return Math.min(0.9, (trace.at(event) - sent) / (planned - sent));
+  if (event >= 0 && why !== 'partition') return NEARLY;
+  const cache = memoize(stops, stage, () => new Map<number, number>());
+  return event < 0
+    ? memoize(cache, span.from, () => stopAtPartition(stage, span, trace.length) ?? 1)
+    : memoize(cache, event, () => stopAtPartition(stage, span, event) ?? 0.5);
 }
 
-function stopAtPartition(stage: Stage, event: number): number {
+/** Returns null if no partition is in the message's way at this event. */
+function stopAtPartition(stage: Stage, { sent }: MessageSpan, event: number): number | null {
   const { trace, spans, layout } = stage;
+  if (spans.partitions.length === 0) return null;
   const context = getCutContext(stage);
-  const [lane, peer] = [trace.peerLane(event), trace.lane(event)];
+  const [lane, peer] = [trace.lane(sent), trace.peerLane(sent)];
   const partition = spans.partitions.find(
     ({ started, healed, wall: one }) =>
       started < event &&
@@ -174,7 +185,7 @@ function stopAtPartition(stage: Stage, event: number): number {
       isBlocked(one, context.names, lane, peer),
   );
   const [from, to] = [layout.at[lane], layout.at[peer]];
-  if (!partition || !from || !to) return 0.5;
+  if (!partition || !from || !to) return null;
   const met = computeCuts(partition.wall, context).filter((cut) => crosses(cut, from, to));
   const fractions = met.map((cut) => getCutFraction(cut, from, to));
   return fractions.length === 0 ? 0.5 : Math.max(0.1, Math.min(...fractions) - 0.05);
@@ -182,7 +193,7 @@ function stopAtPartition(stage: Stage, event: number): number {
 
 function getCutContext({ trace, talk, layout }: Stage): CutContext {
   const names = trace.nodes.map(({ name }) => name);
-  return { names, layout, pairs: talk.pairs, peers: findPeers(trace.nodes, talk.pairs) };
+  return { names, layout, pairs: talk.links, peers: findPeers(trace.nodes, talk.pairs) };
 }
 
 function createMessageMark(stage: Stage, span: MessageSpan, at: number): MessageMark[] {
@@ -190,8 +201,9 @@ function createMessageMark(stage: Stage, span: MessageSpan, at: number): Message
   const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
   const curve = getCurve(layout, lane, peer);
   if (!curve) return [];
-  const fraction = getProgress(trace, span, at, (event) => getStopFraction(stage, event));
+  const fraction = getProgress(trace, span, at, (event) => getStopFraction(stage, span, event));
   const { event, shape, words } = getLabels(trace, spans, span);
+  const arrives = span.fate === 'delivered' ? trace.at(span.until) : span.due;
   const held = span.delays.findLast((delay) => delay <= stage.moment.event);
   return [
     {
@@ -206,7 +218,7 @@ function createMessageMark(stage: Stage, span: MessageSpan, at: number): Message
       heading: headingOn(curve, fraction),
       copy: span.copy > 0,
       held: held === undefined ? '' : getDelayLabel(trace.why(held)),
-      left: span.fate === 'delivered' ? trace.at(span.until) - at : null,
+      left: arrives === undefined ? null : arrives - at,
     },
   ];
 }
@@ -236,6 +248,8 @@ function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels
 
 /** Lifetime of a ✕, as a fraction of the run's playback time. */
 const LINGERS = 0.04;
+/** The same in a live run, in seconds at normal speed. */
+const LINGERS_LIVE = 1.5;
 const MAX_LOSSES = 40;
 
 /**
@@ -245,7 +259,8 @@ const MAX_LOSSES = 40;
 function listLosses(stage: Stage, at: number): LossMark[] {
   const { trace, talk, moment } = stage;
   const timeScale = getTimeScale(trace);
-  const whole = LINGERS * timeScale.toAxis(trace.ends);
+  const pace = getWindow(trace)?.pace;
+  const whole = pace ? LINGERS_LIVE * pace : LINGERS * timeScale.toAxis(trace.ends);
   const last = countUpTo(talk.lostBy, moment.event);
   const shown = new Map<number, LossMark>();
   for (const span of talk.lost.slice(Math.max(0, last - MAX_LOSSES), last)) {
@@ -264,13 +279,15 @@ function createLossMark(stage: Stage, span: MessageSpan, ink: number): LossMark 
   const curve = getCurve(layout, trace.lane(sent), trace.peerLane(sent));
   if (!curve) return null;
   const fraction = getProgress(trace, span, trace.at(until), (event) =>
-    getStopFraction(stage, event),
+    getStopFraction(stage, span, event),
   );
   return { event: until, at: pointOn(curve, fraction), ink, words: getLossLabel(why) };
 }
 
 /** Timers longer than this multiple of the run's length are hidden. */
 const ENDLESS = 4;
+/** The same in a live run, in seconds at normal speed. */
+const ENDLESS_LIVE = 600;
 
 function createTimerMark(
   { trace, talk, layout }: Stage,
@@ -279,7 +296,9 @@ function createTimerMark(
 ): TimerMark[] {
   const { set, lane, name } = timer;
   const length = getDuration(trace, timer);
-  if (length === null || length > trace.ends * ENDLESS || layout.size.name === 'small') return [];
+  const pace = getWindow(trace)?.pace;
+  const most = pace ? ENDLESS_LIVE * pace : ENDLESS * trace.ends;
+  if (length === null || length > most || layout.size.name === 'small') return [];
   const left = Math.max(0, trace.at(set) + length - at);
   const longest = talk.longest.get(name) ?? length;
   const ring = getRingIndex(talk, name);

@@ -253,13 +253,18 @@ function roundPlayhead(now: LiveSnapshot): LiveSnapshot {
   return getLiveSnapshot() ?? now;
 }
 
-/** Returns the time of the last event before `until` that shows in the topology, or 0. */
 function findVisibleTime(trace: Trace, until: number): Micros {
+  const event = findVisibleEvent(trace, until);
+  return event < 0 ? 0 : trace.at(event);
+}
+
+/** Returns the last event before a time that shows in the topology, or -1. */
+export function findVisibleEvent(trace: Trace, until: number): number {
   for (let event = trace.lastBefore(until - 1); event >= 0; event--) {
     const kind = trace.kind(event);
-    if (isShown(kind, false) && !UNSEEN.includes(kind)) return trace.at(event);
+    if (isShown(kind, false) && !UNSEEN.includes(kind)) return event;
   }
-  return 0;
+  return -1;
 }
 
 const UNSEEN: readonly EventKind[] = ['fact', 'timerFired'];

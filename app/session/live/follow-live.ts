@@ -53,7 +53,7 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     return current.setState(showProblem({ ...problem, line: view.line }));
   }
   const replay = compareReplay(link, view.value.fingerprint);
-  player.setState({ ...START, at: view.value.at });
+  player.setState({ ...START, show: 'topology', at: view.value.at });
   present(fields.present === true);
   theme.setState(fixTheme(fields.embed ? fields.theme : undefined));
   current.setState({

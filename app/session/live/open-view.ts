@@ -9,7 +9,7 @@ import { computeSpans, type Spans } from '../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
-import { attachWindow, getWindow } from '../../model/run/window.ts';
+import { attachWindow, getWindow } from '../../model/axis/window.ts';
 import { annotateVerdicts } from '../../model/text/tone.ts';
 
 export interface ShownView {
@@ -33,10 +33,12 @@ export function openView(
   const spans = addArrivals(computeSpans(trace), view);
   const findLanes = (names: readonly string[]) =>
     nodes.flatMap(({ name }, lane) => (names.includes(name) ? lane : []));
+  const clients = nodes.flatMap(({ group }, lane) => (group === 'clients' ? lane : []));
   attachWindow(trace, {
     pace,
+    picture: lesson.picture,
     spares: findLanes(status.spares),
-    callers: findLanes(status.commands.map(({ node }) => node)),
+    callers: clients.length > 0 ? clients : findLanes(status.commands.map(({ node }) => node)),
     planned: listPlannedArrivals(view, before),
   });
   const verdicts = view.verdicts.map((verdict) => ({

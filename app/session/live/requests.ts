@@ -6,15 +6,13 @@ import { assert } from '../../../sim-core/base/assert.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
 import { applyView } from '../../../sim-core/run/live/view.ts';
 import type { LiveRequest, LiveView } from '../../../sim-core/run/live/view.ts';
+import { WINDOW_SECONDS } from '../../model/axis/window.ts';
 import { reportPageError } from '../../ui/failures/page-error.ts';
 import { onReset } from '../../ui/page/state.ts';
 import { requestLiveView } from '../client.ts';
 import { player } from '../player.ts';
 import { live, type LiveSnapshot } from './live.ts';
 import { openView } from './open-view.ts';
-
-/** A window has the events of this many seconds at normal speed. */
-export const WINDOW_SECONDS = 16;
 
 interface Queue {
   last: Promise<unknown>;

@@ -1,5 +1,5 @@
 /**
- * The rows of a compared run that is short of height. Each gap gets only what it needs, and the
+ * The rows of a live run, or of a compared run that is short of height. Each gap gets only what it needs, and the
  * bars shrink before the lanes come closer than a fair distance.
  */
 import { range, sum } from 'd3-array';
@@ -29,6 +29,13 @@ const CANDIDATES: readonly Packing[] = [
   ...range(28, 19, -1).map((pitch) => ({ pitch, barScale: 0.3 })),
 ];
 
+/** On a live run the calls matter most, so the lanes come close before the bars lose their labels. */
+const LIVE_CANDIDATES: readonly Packing[] = [
+  ...range(100, 72, -7).map((percent) => ({ pitch: LANE.fair, barScale: percent / 100 })),
+  ...range(36, 14, -1).map((pitch) => ({ pitch, barScale: 0.72 })),
+  ...range(70, 9, -10).map((percent) => ({ pitch: 15, barScale: percent / 100 })),
+];
+
 /** Room between a bar and the lane above it, and beside an outer lane, at a scale of 1. */
 const CLEARANCE = 10;
 const MARGIN = 34;
@@ -44,7 +51,7 @@ function listDistances(specs: readonly RowSpec[], { pitch, barScale }: Packing):
     hasBarsBelow(row, specs.length) === isBelow ? measureBars(specs[row]?.bars ?? 0) : 0;
   const getMargin = (bars: number) => Math.max(MIN_MARGIN, barScale * Math.max(MARGIN, bars));
   const gaps = specs.slice(1).map(({ folded }, above) => {
-    const least = folded || specs[above]!.folded ? FOLDED_PITCH : pitch;
+    const least = folded || specs[above]!.folded ? Math.min(pitch, FOLDED_PITCH) : pitch;
     return Math.max(least, barScale * (getBars(above + 1, false) + CLEARANCE));
   });
   return [getMargin(getBars(0, false)), ...gaps, getMargin(getBars(specs.length - 1, true))];
@@ -59,9 +66,11 @@ export function packRows(
   { top, bottom }: Box,
   specs: readonly RowSpec[],
   weights: readonly number[],
+  isLive = false,
 ): RowLayout {
+  const candidates = isLive ? LIVE_CANDIDATES : CANDIDATES;
   const packing =
-    CANDIDATES.find((one) => measurePackedRows(specs, one) <= bottom - top) ?? PACKINGS.closest;
+    candidates.find((one) => measurePackedRows(specs, one) <= bottom - top) ?? candidates.at(-1)!;
   const { pitch, barScale } = packing;
   const distances = listDistances(specs, packing);
   const spare = Math.max(0, bottom - top - sum(distances));

@@ -13,6 +13,7 @@ import { findEntry } from '../../../sim-core/trace/relatives.ts';
 import type { Arrangement } from '../../model/run/arrangement.ts';
 import type { Box } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { getWindow } from '../../model/axis/window.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { weighGaps } from './gaps.ts';
 import { measurePackedRows, PACKINGS, packRows } from './packed-rows.ts';
@@ -55,11 +56,13 @@ export interface Plot extends RowLayout {
   readonly dot: number;
   /** Top of the fault strip above the lanes. */
   readonly strip: number;
-  /** The x at which the run stops for a question, or null if it does not. */
+  /** The x at which the run stops for a question, or of a live run's present. Otherwise null. */
   readonly stop: number | null;
   readonly axis: number | null;
   /** True for one of two compared runs. */
   readonly isPaired: boolean;
+  /** True for a window on a live run. */
+  readonly isLive: boolean;
   /** False if the axis is not painted, because the other compared run has the same one. */
   readonly hasAxis: boolean;
   /** Where the outcomes of two compared runs part, and the place of its label among the ticks. */
@@ -135,10 +138,13 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
   const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');
   const isRecording = whole && traceIndex.trace.data.annotations !== undefined;
+  const isLive = getWindow(traceIndex.trace) !== null;
   // A recording's lanes scroll, so its footer does not depend on them.
   const footer = options.pairing
     ? layOutPairedFooter(height, options.pairing, measurePairedPlot(traceIndex, arrangement))
-    : layOutFooter(options, isRecording ? Infinity : wanted);
+    : isLive
+      ? LIVE_FOOTER
+      : layOutFooter(options, isRecording ? Infinity : wanted);
   const side = whole ? 16 : 0;
   const area = {
     left: gutter,
@@ -153,7 +159,7 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const { rows, ...sizes } = isRecording
     ? stackRows(traceIndex, area, assignment.specs)
     : footer.isPacked
-      ? packRows(area, assignment.specs, weights)
+      ? packRows(area, assignment.specs, weights, isLive)
       : positionRows(lanesArea, assignment.specs, weights, maxScale);
   const shift = Math.min(scrolled, sizes.overflow);
   const visibleRows = keepPinned(rows, scrolled).map((row) => row && scrollRow(row, shift, area));
@@ -174,10 +180,11 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     hidden: assignment.hidden,
     dot: whole ? 3 : 2,
     strip: EDGE - shift,
-    stop: options.hasQuestion ? scale.x(traceIndex.trace.ends) : null,
+    stop: options.hasQuestion || isLive ? scale.x(traceIndex.trace.ends) : null,
     axis: whole ? axis : null,
     parting: parting === null ? null : placeParting(scale.x(parting), area, axis),
     isPaired: options.pairing !== undefined,
+    isLive,
     hasAxis: options.pairing?.hasAxis ?? true,
     axisEnd: options.pairing ? timeScale.ends : traceIndex.trace.ends,
   };
@@ -292,9 +299,15 @@ export function measurePairedPlot(
 interface Footer {
   readonly verdicts: number;
   readonly height: number;
-  /** True for a compared run that is short of height. */
+  /** True for a live run, and for a compared run that is short of height. */
   readonly isPacked?: boolean;
 }
+
+const LIVE_FOOTER: Footer = {
+  verdicts: VERDICT_ROW,
+  height: VERDICT_ROW + TICK_LABELS,
+  isPacked: true,
+};
 
 function layOutPairedFooter(
   height: number,

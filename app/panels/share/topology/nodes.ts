@@ -3,19 +3,17 @@ import { drawLabel, fillBox, strokeBox } from '../../../model/canvas/brush.ts';
 import type { Brush, Pen } from '../../../model/canvas/brush.ts';
 import { boxAround, type Point } from '../../../model/canvas/geometry.ts';
 import { termColors, type Palette } from '../../../model/canvas/palette.ts';
-import { hasNodeStates } from '../../../session/tabs.ts';
 import type { Layout } from '../../topology/layout.ts';
-import { getNodeCaption, type NodeCaption } from '../../topology/node-text.ts';
+import { listNodeCaptions, type NodeCaption } from '../../topology/node-text.ts';
 import type { Stage } from '../../topology/scene.ts';
 import { shorten } from '../image.ts';
 
 export function paintNodes(brush: Brush, stage: Stage, palette: Palette): void {
   const { trace, talk, layout, moment } = stage;
-  const names = trace.data.guide?.words?.states;
+  const captions = listNodeCaptions(trace, moment);
   trace.nodes.forEach(({ name }, lane) => {
-    const at = layout.at[lane];
-    if (!at) return;
-    const caption = getNodeCaption(moment, lane, names, hasNodeStates(trace));
+    const [at, caption] = [layout.at[lane], captions[lane]];
+    if (!at || !caption) return;
     const node = { name, at, caption, size: layout.size, isClient: talk.callers.has(lane) };
     paintBody(brush, node, palette);
     paintCaption(brush, node, palette);

@@ -3,6 +3,7 @@
  * panel's layout, scene and painter. The panel's HTML parts have painters in this folder.
  */
 import { withOffset } from '../offset.ts';
+import { followPresent, getWindow } from '../../../model/axis/window.ts';
 import { line } from '../../../model/canvas/geometry.ts';
 import { strokePath } from '../../../model/canvas/brush.ts';
 import { listSteps } from '../../../model/figure/steps.ts';
@@ -44,13 +45,17 @@ export function createTopologyImage(
   const { part, items, event } = layOutTopology(run, state);
   const time = `at ${formatTime(Math.floor(state.at))}`;
   const below = { of: 'screen', title: false, steps: false, legend: true } as const;
-  const timeline = options.timeline ? layOutRun(run, state, below, null) : null;
+  const window = getWindow(run.trace);
+  const view = window ? followPresent(window, state.at, WIDTH) : state.view;
+  const verdicts = run.verdicts.filter(({ code }) => code !== 'pending');
+  const decided = window ? { ...run, verdicts } : run;
+  const timeline = options.timeline ? layOutRun(decided, { ...state, view }, below, null) : null;
   const steps = options.steps ? listSteps(run).filter((step) => step.event <= event) : [];
   const legend = [...items, ...(timeline?.legend ?? [])].filter(({ label }, index, all) => {
     return all.findIndex((item) => item.label === label) === index;
   });
   return stackParts(`${run.title}, ${time}`, [
-    ...(options.title ? [layOutTitle(run, listKnownVerdicts(run, event), time)] : []),
+    ...(options.title ? [layOutTitle(run, listKnownVerdicts(decided, event), time)] : []),
     part,
     ...(timeline ? [timeline.figure] : []),
     layOutNotes('', '', steps),

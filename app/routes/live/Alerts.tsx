@@ -1,0 +1,81 @@
+/** What the live screen announces: a violation, a limit and, for screen readers, the present. */
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { formatTime } from '../../../sim-core/base/time.ts';
+import { describeVerdictFully } from '../../model/text/claim-text.ts';
+import { describeTimedEvent } from '../../model/text/sentences.ts';
+import { findVisibleEvent } from '../../session/live/controls.ts';
+import { live, type LiveState } from '../../session/live/live.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { CloseIcon } from '../../ui/controls/icons.tsx';
+import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { openInLab } from './lab-links.ts';
+import { downloadRunFile } from './run-file.ts';
+import controls from '../../ui/style/controls.module.css';
+import styles from './live.module.css';
+
+export function Alerts() {
+  const limit = useStore(live, ({ view, refusal }) => refusal ?? view?.limit ?? null);
+  return (
+    <>
+      {limit !== null && (
+        <div role="alert" className={styles['alert']}>
+          <p>{limit} Save it, or start over.</p>
+          <Button onClick={downloadRunFile}>Download the run file</Button>
+        </div>
+      )}
+      <Violation />
+    </>
+  );
+}
+
+/** Returns the claim that was violated last. */
+function findViolation({ run, view }: LiveState) {
+  const getTime = (claim: string) => view?.verdicts.find((one) => one.claim === claim)?.at ?? 0;
+  const violated = run?.verdicts.filter(({ tone }) => tone === 'violated') ?? [];
+  const [latest] = violated.toSorted((a, b) => getTime(b.claim) - getTime(a.claim));
+  return latest && { ...latest, id: `${latest.claim} ${getTime(latest.claim)}` };
+}
+
+function Violation() {
+  const id = useStore(live, (state) => findViolation(state)?.id);
+  const claim = useStore(live, (state) => findViolation(state)?.claim);
+  const words = useStore(live, (state) => {
+    const verdict = findViolation(state);
+    return verdict ? describeVerdictFully(verdict) : '';
+  });
+  const [dismissed, setDismissed] = useState<string>();
+  // After an Undo, the same violation is new again.
+  if (dismissed !== undefined && dismissed !== id) setDismissed(undefined);
+  if (claim === undefined || id === dismissed) return null;
+  return (
+    <div role="alert" className={styles['alert']} data-violated>
+      <p>
+        <SafeText text={words} />
+      </p>
+      <Button look="primary" onClick={() => void openInLab({ claim })}>
+        Why?
+      </Button>
+      <Button look="icon" aria-label="Dismiss the violation" onClick={() => setDismissed(id)}>
+        <CloseIcon />
+      </Button>
+    </div>
+  );
+}
+
+export function Announcer() {
+  const words = useStore(live, describePresent);
+  return (
+    <div className={controls['hidden']} role="status" aria-live="polite" data-announcer>
+      {words}
+    </div>
+  );
+}
+
+/** Events follow each other too fast to be read while the run plays. */
+function describePresent({ run, view, isPlaying }: LiveState): string {
+  if (!run || !view || isPlaying) return 'Playing.';
+  const event = findVisibleEvent(run.trace, Infinity);
+  const last = event < 0 ? '' : ` Last event: ${describeTimedEvent(run.trace.event(event))}`;
+  return `Paused at ${formatTime(view.at)}.${last}`;
+}

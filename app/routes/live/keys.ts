@@ -1,0 +1,88 @@
+/** Keys of the live screen, and the commands that they share with its buttons. */
+import { finishLive, pauseLive, playLive, redoLive } from '../../session/live/controls.ts';
+import { restartLive, seekLive, stepBackLive } from '../../session/live/controls.ts';
+import { stepLive, undoLive } from '../../session/live/controls.ts';
+import { current } from '../../session/current.ts';
+import { live } from '../../session/live/live.ts';
+import { present, presenting } from '../../session/presenting.ts';
+import { keyName } from '../../ui/page/key-name.ts';
+import { prefersReducedMotion } from '../../ui/page/motion.ts';
+
+export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 32] as const;
+
+export function togglePlay(): void {
+  if (live.getState().isPlaying) void pauseLive();
+  else playLive();
+}
+
+export async function startOver(): Promise<void> {
+  await restartLive();
+  if (!prefersReducedMotion()) playLive();
+}
+
+function changeSpeed(by: 1 | -1): void {
+  live.setState(({ speed }) => {
+    const next = by > 0 ? SPEEDS.find((one) => one > speed) : SPEEDS.findLast((one) => one < speed);
+    return { speed: next ?? speed };
+  });
+}
+
+interface LiveKey {
+  /** As `keyName` gives them. */
+  readonly names: readonly string[];
+  readonly label: string;
+  readonly does: string;
+  readonly act: () => unknown;
+}
+
+export const KEYS: readonly LiveKey[] = [
+  { names: [' '], label: 'Space', does: 'Pause or play', act: togglePlay },
+  { names: ['arrowright', 'pagedown'], label: '→', does: 'Step', act: stepLive },
+  { names: ['arrowleft', 'pageup'], label: '←', does: 'Step back', act: stepBackLive },
+  { names: ['end'], label: 'End', does: 'Go to the latest moment', act: () => seekLive(Infinity) },
+  { names: ['['], label: '[', does: 'Play more slowly', act: () => changeSpeed(-1) },
+  { names: [']'], label: ']', does: 'Play faster', act: () => changeSpeed(1) },
+  { names: ['ctrl+z'], label: 'Ctrl+Z', does: 'Undo', act: undoLive },
+  { names: ['ctrl+y'], label: 'Ctrl+Y', does: 'Redo', act: redoLive },
+  { names: ['f'], label: 'F', does: 'Finish the run', act: finishLive },
+  {
+    names: ['p'],
+    label: 'P',
+    does: 'Start or end Present',
+    act: () => present(!presenting.getState().on && !current.getState().embed),
+  },
+  { names: ['escape'], label: 'Esc', does: 'End Present', act: () => present(false) },
+  {
+    names: ['?'],
+    label: '?',
+    does: 'Show this help',
+    act: () => document.getElementById('open-help')?.click(),
+  },
+];
+
+/** Handles the keys until the returned function is called. */
+export function startKeys(): () => void {
+  const listening = new AbortController();
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const pressed = keyName(event);
+    const name = pressed === 'ctrl+z' && event.shiftKey ? 'ctrl+y' : pressed;
+    const key = KEYS.find(({ names }) => names.includes(name));
+    if (!key || event.defaultPrevented || isForTarget(name, event.target)) return;
+    event.preventDefault();
+    key.act();
+  };
+  addEventListener('keydown', onKeyDown, { signal: listening.signal });
+  return () => listening.abort();
+}
+
+/** True if the focused element has its own use for the key. */
+function isForTarget(name: string, target: EventTarget | null): boolean {
+  if (!(target instanceof Element)) return false;
+  if (target.closest('[role=dialog], [role=menu]')) return true;
+  // An empty console has no typing to undo.
+  const isEmpty = target instanceof HTMLInputElement && target.value === '';
+  if (target.matches('input:not([type=range]), textarea'))
+    return !(isEmpty && name.startsWith('ctrl+'));
+  if (name === ' ') return target.matches('button, select, summary');
+  return /^(?:arrow|page|end)/.test(name) && target.matches('input, select, [role=group]');
+}

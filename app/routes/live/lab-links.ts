@@ -1,0 +1,26 @@
+/** The ways from the live screen to the lab and to Explore. Each opens the same run. */
+import type { LinkView } from '../../../sim-core/spec/link.ts';
+import { toFullUrl } from '../../session/build-link.ts';
+import { current } from '../../session/current.ts';
+import { pauseLive } from '../../session/live/controls.ts';
+import { buildLiveHash } from '../../session/live/live.ts';
+import { present } from '../../session/presenting.ts';
+import { toExploreHash } from '../../session/routes.ts';
+
+export function openInLab(view: LinkView = {}): Promise<void> {
+  return leave(() => buildLiveHash({ ...view, screen: 'lab' }));
+}
+
+export function openInExplore(claim: string): Promise<void> {
+  return leave(() => toExploreHash(buildLiveHash({ claim }) ?? ''));
+}
+
+/** Pausing writes the URL, to which Back returns. An embed opens a new tab instead. */
+async function leave(build: () => string | null): Promise<void> {
+  await pauseLive();
+  const hash = build();
+  if (!hash) return;
+  if (current.getState().embed) return void open(toFullUrl(hash), '_blank', 'noopener');
+  location.hash = hash;
+  present(false);
+}
