@@ -49,7 +49,9 @@ export function refuse({ node, name, args }: Command, nodes: readonly NodeMoment
 
 /** Returns the current list, and the list that is wanted once the clients' commands have arrived. */
 function readLists(nodes: readonly NodeMoment[]): Pick<RingRecord, 'wanted' | 'of'> {
-  const record = getFields(readPart(nodes, 'Record', 'record')['state']) as Partial<RingRecord>;
+  const record = getFields(
+    readPart(nodes, 'Record', 'record')['state'] ?? null,
+  ) as Partial<RingRecord>;
   // A record that crashed before its first command has an empty disk.
   const first = nodes
     .map(({ name }) => name)

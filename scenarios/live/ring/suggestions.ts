@@ -8,7 +8,7 @@ export const SUGGESTIONS: readonly Suggestion[] = [
     steps: [
       {
         lines: ['X batch 12', 'Y add D'],
-        watch: 'The Master stops the members for a resize. Take the next step before they resume.',
+        watch: 'The Master starts a resize that adds D, and tells the members to stop.',
         takes: ms(420),
       },
       {

@@ -16,6 +16,7 @@ import {
   describeJob,
   formatMaster,
   describeMember,
+  formatSilence,
   formatStatus,
 } from './ring-text.ts';
 import beside from '../../../ui/style/beside.module.css';
@@ -41,7 +42,7 @@ export function JobRingPanel({
     () => computeJobRing(trace, momentAt(until), table),
     [trace, momentAt, until, table],
   );
-  if (ring === null) return null;
+  if (ring === null) return <p className={styles['brief']}>No Master or member is running.</p>;
   const context: RingContext = { trace, until, ring, table };
   const dial = layOutDial(ring);
   if (isBrief) {
@@ -55,7 +56,7 @@ export function JobRingPanel({
     );
   }
   return (
-    <section className={beside['panel']} aria-label="Ring">
+    <section className={`${beside['panel']} ${ring.live ? styles['live'] : ''}`} aria-label="Ring">
       <h2>{summarizeRing(ring)}</h2>
       <Clock at={context} dial={dial} />
       <div className={beside['told']}>
@@ -79,7 +80,7 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
   return (
     <div className={`${beside['picture']} ${styles['dial']}`}>
       <Bands dial={dial} />
-      {dial.jobs.map(({ job, x, y }) => (
+      {dial.jobs.map(({ job, behind = 0, x, y }) => (
         <button
           key={job.number}
           type="button"
@@ -91,6 +92,7 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
           {...jumpTo(at.trace, () => findJobEvent(at, job.number))}
         >
           {job.number}
+          {behind > 0 && <small>+{behind}</small>}
         </button>
       ))}
       {dial.members.map(({ member, x, y }) => (
@@ -170,7 +172,7 @@ function Members({ at }: { readonly at: RingContext }) {
       <thead>
         <tr>
           <th scope="col">Member</th>
-          <th scope="col">List in use</th>
+          <th scope="col">{ring.live ? 'List' : 'List in use'}</th>
           <th scope="col">Status</th>
         </tr>
       </thead>
@@ -179,7 +181,10 @@ function Members({ at }: { readonly at: RingContext }) {
           <tr key={member.name} data-standing={member.status}>
             <th scope="row">{member.name}</th>
             <td data-old={isBehind(member) || undefined}>{formatList(member)}</td>
-            <td>{formatStatus(member, ring)}</td>
+            <td>
+              {formatStatus(member, ring)}
+              <small>{formatSilence(member, ring)}</small>
+            </td>
           </tr>
         ))}
       </tbody>
@@ -203,6 +208,9 @@ function Legend({ ring, hasBars }: LegendProps) {
   const states = new Map<JobState, number>();
   for (const job of ring.jobs)
     states.set(getJobState(job), (states.get(getJobState(job)) ?? 0) + 1);
+  // A live ring omits its older jobs, which are done.
+  const omitted = (ring.live?.jobs ?? 0) - ring.jobs.length;
+  if (omitted > 0) states.set('done', (states.get('done') ?? 0) + omitted);
   return (
     <ul className={styles['signs']} data-bars={hasBars || undefined}>
       {[...states].map(([state, jobs]) => (
@@ -230,7 +238,7 @@ function placeAt({ x, y }: CirclePoint): CSSProperties {
 
 /** Returns the event at which the job was last started or completed. */
 function findJobEvent({ trace, until, ring, table }: RingContext, number: number): number | null {
-  const job = ring.jobs[number - 1];
+  const job = ring.jobs.find((one) => one.number === number);
   const member = ring.members.find(({ name }) => name === job?.runs);
   if (!member) return job && job.event >= 0 ? job.event : null;
   return findLastChange(trace, { lane: member.lane, part: table.member }, 'job', until);

@@ -16,10 +16,16 @@ export interface Dial {
   /** True if there is room for the members' names. */
   readonly isNamed: boolean;
   /** Empty if there are too many jobs. */
-  readonly jobs: readonly (CirclePoint & { readonly job: Job })[];
+  readonly jobs: readonly PlacedJob[];
   readonly bars: readonly Bar[];
   /** Width of a bar. */
   readonly barWidth: number;
+}
+
+interface PlacedJob extends CirclePoint {
+  readonly job: Job;
+  /** Number of further jobs that wait at this hour, in a live ring. */
+  readonly behind?: number;
 }
 
 /** Adjacent hours that have the same owner in one list. */
@@ -49,7 +55,7 @@ export function getJobState({ done, runs }: Job): JobState {
   return done.length > 0 ? 'done' : 'waits';
 }
 
-const RADII = { members: 143, band: 120, jobs: 84, least: 46 } as const;
+const RADII = { members: 143, band: 120, jobs: 84, liveJobs: 74, least: 46 } as const;
 /** Circumference of the circle of members. */
 const CIRCUMFERENCE = 2 * Math.PI * RADII.members;
 export const BAND = 16;
@@ -63,9 +69,11 @@ const MAX_BARS = 60;
 const SHORT = 3;
 
 export function layOutDial(ring: JobRing): Dial {
-  const { hours, lists, members, jobs } = ring;
+  const { hours, lists, members, live } = ring;
   const toAngle = (hour: number) => (hour / hours) * 2 * Math.PI;
-  const rows = assignRows(jobs);
+  const jobs = live ? pickCurrentJobs(ring) : ring.jobs.map((job) => ({ job }));
+  const rows = assignRows(jobs.map(({ job }) => job));
+  const outermost = live ? RADII.liveJobs : RADII.jobs;
   const isRoomy = hours <= MAX_HOURS && rows.every((row) => row < ROWS);
   return {
     sectors: lists.flatMap((_, list) => computeSectors(ring, list, toAngle)),
@@ -74,14 +82,27 @@ export function layOutDial(ring: JobRing): Dial {
       return { member, ...onCircle(circleAt(RADII.members), toAngle(member.hour)) };
     }),
     jobs: isRoomy
-      ? jobs.map((job, place) => {
-          const circle = circleAt(RADII.jobs - (rows[place] ?? 0) * ROW);
-          return { job, ...onCircle(circle, toAngle(job.hour)) };
+      ? jobs.map((one, place) => {
+          const circle = circleAt(outermost - (rows[place] ?? 0) * ROW);
+          return { ...one, ...onCircle(circle, toAngle(one.job.hour)) };
         })
       : [],
     bars: isRoomy ? [] : computeBars(ring),
     barWidth: Math.min(BAND, (Math.PI * RADII.jobs) / Math.min(hours, MAX_BARS)),
   };
+}
+
+/**
+ * A live ring has any number of jobs, so each hour shows one: the running job, or else the next to
+ * run, or else the latest.
+ */
+function pickCurrentJobs({ hours, jobs }: JobRing): Omit<PlacedJob, keyof CirclePoint>[] {
+  return Array.from({ length: hours }, (_, place) => place + 1).flatMap((hour) => {
+    const here = jobs.filter((job) => job.hour === hour);
+    const waiting = here.filter((job) => getJobState(job) === 'waits');
+    const job = here.find(({ runs }) => runs !== '') ?? waiting[0] ?? here.at(-1);
+    return job ? { job, behind: waiting.filter((other) => other !== job).length } : [];
+  });
 }
 
 function circleAt(radius: number): Circle {

@@ -12,6 +12,7 @@ import { getExecutions } from '../../../model/trace-index/executions.ts';
 import { getFieldChanges } from '../../../model/trace-index/field-steps.ts';
 import type { DataFields } from '../../../model/text/format-data.ts';
 import { read, type Shape, type Shaped } from '../../../model/shapes/shape.ts';
+import { readLiveRing, type LiveRing } from './live-ring.ts';
 
 export interface JobRing {
   readonly hours: number;
@@ -20,7 +21,9 @@ export interface JobRing {
   readonly master: MasterView | null;
   /** All members that have a position, in node order. */
   readonly members: readonly MemberView[];
+  /** A live ring lists only its latest jobs, and those without a result. */
   readonly jobs: readonly Job[];
+  readonly live?: LiveRing;
 }
 
 interface MemberList {
@@ -41,6 +44,8 @@ export interface MasterView {
   readonly next: readonly string[] | null;
   /** During a resize, the old list applies up to this job. */
   readonly syncTo: number;
+  /** Number of health checks since each member last replied. */
+  readonly missed: { readonly [member: string]: number };
 }
 
 export interface MemberView {
@@ -56,6 +61,8 @@ export interface MemberView {
   readonly job: number;
   /** True if a message to or from this member is in flight. */
   readonly hasMessageInFlight: boolean;
+  /** The name of the state machine's state, or `paused`. */
+  readonly state: string;
 }
 
 export interface Job {
@@ -75,27 +82,33 @@ export interface RingParts {
 }
 
 export function computeJobRing(trace: Trace, moment: Moment, parts: RingParts): JobRing | null {
-  const first = findClock(trace, parts);
+  const first = findClock(trace, moment, parts);
   if (first === null) return null;
-  const clock = { ...first, jobs: Math.max(first.jobs, ...listJobCounts(moment, parts)) };
+  const clock = {
+    ...first,
+    jobs: Math.max(first.jobs, ...listClocks(moment, parts).map(({ jobs }) => jobs)),
+  };
   const { hours, places } = clock;
+  const live = readLiveRing(moment, parts.member);
+  const master = masterAt(moment, parts.master);
   const members = Object.entries(places).flatMap(([name, hour]): MemberView[] => {
     const lane = trace.nodes.findIndex((node) => node.name === name);
     if (lane < 0) return [];
     const hasMessageInFlight = moment.inFlight.some(({ sent }) => {
       return trace.peerLane(sent) === lane || trace.lane(sent) === lane;
     });
-    return [memberAt(moment, lane, parts.member, { name, hour, hasMessageInFlight })];
+    const member = memberAt(moment, lane, parts.member, { name, hour, hasMessageInFlight });
+    return [live && isLeftBehind(member, live) ? { ...member, status: 'out' } : member];
   });
   members.sort((a, b) => a.lane - b.lane);
-  const master = masterAt(moment, parts.master);
-  const lists = findLists(members, master);
+  const lists = findLists(members, master, live?.members);
   return {
     hours,
     master,
     members,
     lists: lists.map((list) => ({ members: list, owners: computeOwners(list, clock) })),
-    jobs: jobsAt(trace, moment, clock, members),
+    jobs: jobsAt(trace, moment, { clock, members, live }),
+    ...(live && { live }),
   };
 }
 
@@ -107,14 +120,15 @@ const MEMBER = {
 } satisfies Shape<Member>;
 
 const MASTER = {
-  acts: 'json',
+  term: 'number',
+  missed: { '*': 'number' },
   epoch: 'number',
   phase: 'number',
   heard: ['string'],
   syncTo: 'number',
   members: ['string'],
   next: 'json',
-} satisfies Shape<Master & Pick<RepairedMaster, 'acts'>> satisfies Shape<RepairedMaster>;
+} satisfies Shape<Master & Pick<RepairedMaster, 'term' | 'missed'>> satisfies Shape<RepairedMaster>;
 
 type Clock = Shaped<typeof MEMBER.clock>;
 
@@ -122,7 +136,12 @@ type Clock = Shaped<typeof MEMBER.clock>;
  * Returns the clock's configuration. Every node has the same one, and only its job count changes
  * during a run.
  */
-function findClock(trace: Trace, { master }: RingParts): Clock | null {
+function findClock(trace: Trace, moment: Moment, parts: RingParts): Clock | null {
+  const [current] = listClocks(moment, parts);
+  return current ?? findEarlierClock(trace, parts);
+}
+
+function findEarlierClock(trace: Trace, { master }: RingParts): Clock | null {
   for (const [lane, { parts }] of trace.nodes.entries()) {
     const [first] = parts.includes(master)
       ? getFieldChanges(trace, { lane, part: master }, 'clock')
@@ -133,11 +152,12 @@ function findClock(trace: Trace, { master }: RingParts): Clock | null {
   return null;
 }
 
-/** Returns the job count known to each node. Clients may submit more jobs during the run. */
-function listJobCounts(moment: Moment, { master, member }: RingParts): readonly number[] {
-  return moment.nodes.flatMap((_node, lane) =>
-    [master, member].map((part) => read(MEMBER, contextAt(moment, lane, part)).clock.jobs),
-  );
+/** Returns the clock of each running node. Clients may submit more jobs during the run. */
+function listClocks(moment: Moment, { master, member }: RingParts): readonly Clock[] {
+  return moment.nodes
+    .flatMap((_node, lane) => [master, member].map((part) => contextAt(moment, lane, part)))
+    .map((context) => read(MEMBER.clock, context?.['clock']))
+    .filter(({ hours }) => hours > 0);
 }
 
 function contextAt({ nodes }: Moment, lane: number, name: string): DataFields | undefined {
@@ -146,13 +166,18 @@ function contextAt({ nodes }: Moment, lane: number, name: string): DataFields | 
   return part?.value === null ? undefined : part?.context;
 }
 
-/** Returns the active Master. Any others are standbys. */
+function stateAt({ nodes }: Moment, lane: number, name: string): string {
+  return read('string', nodes[lane]?.state?.parts.find((one) => one.name === name)?.value);
+}
+
+/** Returns the latest Master that acts as one. It may have started as a standby. */
 function masterAt(moment: Moment, part: string): MasterView | null {
   const masters = moment.nodes.flatMap(({ name }, lane) => {
     const context = contextAt(moment, lane, part);
-    return context ? { ...read(MASTER, context), name, lane } : [];
+    const acts = context && stateAt(moment, lane, part) !== 'deputy';
+    return acts ? { ...read(MASTER, context), name, lane } : [];
   });
-  const [master] = masters.filter(({ acts }) => acts !== false).sort((a, b) => b.epoch - a.epoch);
+  const [master] = masters.sort((a, b) => b.term - a.term || b.epoch - a.epoch);
   if (!master) return null;
   return { ...master, next: master.next === null ? null : read(['string'], master.next) };
 }
@@ -164,9 +189,16 @@ function memberAt(
   place: Pick<MemberView, 'name' | 'hour' | 'hasMessageInFlight'>,
 ): MemberView {
   const { phase, job, members } = read(MEMBER, contextAt(moment, lane, part));
-  const known = { ...place, lane, phase, members };
+  const state = moment.nodes[lane]?.paused ? 'paused' : stateAt(moment, lane, part);
+  const known = { ...place, lane, phase, members, state };
   const isDown = moment.nodes[lane]?.down === true;
   return { ...known, job, status: isDown ? 'down' : getStatus(known) };
+}
+
+/** Nobody tells a dropped member. It keeps its list, but runs no job once it has stopped. */
+function isLeftBehind({ name, status, state }: MemberView, live: LiveRing): boolean {
+  const isDropped = !live.taking.includes(name) && !live.members.includes(name);
+  return isDropped && (status === 'stands' || state === 'suspended');
 }
 
 /** A member that has not started is not in a list yet. */
@@ -182,10 +214,11 @@ function getStatus({ phase, members, name }: Pick<MemberView, 'phase' | 'members
 function findLists(
   members: readonly MemberView[],
   master: MasterView | null,
+  recorded?: readonly string[],
 ): readonly (readonly string[])[] {
   const inUse = members.filter(({ status }) => status === 'works' || status === 'stands');
   const known = [...inUse, ...(master ? [master] : [])].map((one) => one.members);
-  const newest = master?.next ?? master?.members ?? known[0] ?? [];
+  const newest = master?.next ?? master?.members ?? recorded ?? known[0] ?? [];
   // A newcomer has no list yet, so it causes no conflict.
   const older = known.find((list) => list.length > 0 && list.join() !== newest.join());
   return older ? [older, newest] : [newest];
@@ -205,12 +238,14 @@ function computeOwners(members: readonly string[], { hours, places }: Clock): re
   return owners;
 }
 
-function jobsAt(
-  trace: Trace,
-  { event }: Moment,
-  { hours, step, jobs }: Clock,
-  members: readonly MemberView[],
-): readonly Job[] {
+interface JobSources {
+  readonly clock: Clock;
+  readonly members: readonly MemberView[];
+  readonly live: LiveRing | null;
+}
+
+function jobsAt(trace: Trace, { event }: Moment, { clock, members, live }: JobSources): Job[] {
+  const { hours, step, jobs } = clock;
   const executions = new Map<string, Pick<Job, 'done' | 'event'>>();
   for (const one of getExecutions(trace)) {
     if (one.event > event) break;
@@ -220,9 +255,10 @@ function jobsAt(
     executions.set(one.request, { done: [...done, name], event: one.event });
   }
   const running = new Map(members.map(({ job, name }) => [job, name]));
-  return Array.from({ length: jobs }, (_, place) => {
-    const number = place + 1;
-    const { done = [], event: last = -1 } = executions.get(`job ${number}`) ?? {};
+  const numbers = live ? [...live.runners.keys()] : Array.from({ length: jobs }, (_, n) => n + 1);
+  return numbers.map((number) => {
+    const { done: seen = [], event: last = -1 } = executions.get(`job ${number}`) ?? {};
+    const done = live?.runners.get(number) ?? seen;
     const hour = (step * number) % hours || hours;
     return { number, hour, runs: running.get(number) ?? '', done, event: last };
   });

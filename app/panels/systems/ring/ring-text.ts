@@ -3,9 +3,11 @@ import { count } from '../../../../sim-core/base/format.ts';
 import { formatListOrNone } from '../../../../sim-core/lesson/resolve.ts';
 import { getJobState } from './dial.ts';
 import type { Job, JobRing, MasterView, MemberView } from './job-ring.ts';
+import type { LiveRing } from './live-ring.ts';
 
 /** Returns the diagram's title, which is the most serious finding. */
 export function summarizeRing(ring: JobRing): string {
+  if (ring.live) return summarizeLiveRing(ring, ring.live);
   return (
     describeDuplicates(ring) ??
     describeOldList(ring) ??
@@ -15,6 +17,45 @@ export function summarizeRing(ring: JobRing): string {
     describePhase(ring) ??
     describeProgress(ring)
   );
+}
+
+/** A live ring goes on, so what happens now comes before what has happened. */
+function summarizeLiveRing(ring: JobRing, live: LiveRing): string {
+  if (live.isRecordDown) return 'The record is down, so nothing can be decided or recorded';
+  if (!ring.master) return 'No Master is acting';
+  const isRunning = ring.master.next === null;
+  return (
+    describeDown(ring) ??
+    (isRunning ? describeOldList(ring) : describeResize(ring.master, live)) ??
+    describeChange(ring, live) ??
+    describeDuplicates(ring) ??
+    describeResults(ring, live)
+  );
+}
+
+function describeResize({ phase, heard, next }: MasterView, { taking }: LiveRing): string {
+  const resize = `Resizing to ${next?.join(' ') || 'no members'}`;
+  if (phase === 0) return resize;
+  const awaited = taking.filter((name) => !heard.includes(name));
+  const wait = awaited.length === 0 ? 'all have replied' : `waiting for ${formatNames(awaited)}`;
+  return `${resize}, phase ${phase}: ${wait}`;
+}
+
+/** Describes a client's request that the Master has not acted on yet. */
+function describeChange({ members, master }: JobRing, live: LiveRing): string | null {
+  const isSilent = ({ name }: MemberView) => (master?.missed[name] ?? 0) > 1;
+  const changing = members.filter((member) => {
+    const isWanted = live.wanted.includes(member.name);
+    return isWanted !== live.members.includes(member.name) && !(isWanted && isSilent(member));
+  });
+  return changing.length === 0 ? null : `The wanted list is now ${live.wanted.join(' ')}`;
+}
+
+function describeResults({ members }: JobRing, { jobs, unfinished }: LiveRing): string {
+  const active = members.filter(({ status, state }) => status === 'works' && state !== 'suspended');
+  const subject = `${count(active.length, 'member')} ${active.length === 1 ? 'is' : 'are'} active`;
+  if (jobs === 0) return `No jobs yet; ${subject}`;
+  return `${jobs - unfinished.length} of ${count(jobs, 'job')} done; ${subject}`;
 }
 
 function describeDuplicates(ring: JobRing): string | null {
@@ -119,12 +160,34 @@ export function describeMember(member: MemberView, ring: JobRing): string {
 }
 
 /** Returns a member's status, such as "job 14", "job 14 again" or "idle". */
-export function formatStatus({ job, status, phase }: MemberView, { jobs }: JobRing): string {
+export function formatStatus(member: MemberView, ring: JobRing): string {
+  const { job, status, phase } = member;
+  const special = ring.live && formatLiveStatus(member, ring.live);
+  if (special) return special;
   if (status === 'down') return 'down';
-  const known = jobs[job - 1];
+  const known = ring.jobs.find(({ number }) => number === job);
   if (known) return `job ${job}${known.done.length > 0 ? ' again' : ''}`;
   if (status === 'stands') return `blocked, phase ${phase}`;
   return status === 'out' ? 'not in the list' : 'idle';
+}
+
+function formatLiveStatus({ name, job, status, state }: MemberView, live: LiveRing): string | null {
+  if (status === 'down') return null;
+  if (state === 'paused') return 'paused';
+  if (status === 'out') return live.wanted.includes(name) ? 'waits to join' : 'spare';
+  if (state === 'suspended') return 'lease expired';
+  if (job > 0) return null;
+  if (['working', 'catchingUp', 'settling'].includes(state)) return 'recording';
+  return status === 'stands' ? 'stopped' : null;
+}
+
+/** Returns how long the Master has not heard from a member, or '' if that is as usual. */
+export function formatSilence({ name }: MemberView, { master, live }: JobRing): string {
+  const missed = master?.missed[name] ?? 0;
+  if (!live || missed < 2) return '';
+  if (live.taking.includes(name) && (master?.next ?? master?.members)?.includes(name))
+    return `missed ${missed} checks`;
+  return live.wanted.includes(name) ? 'dropped' : '';
 }
 
 /** "Job 14: run by D and by A" */

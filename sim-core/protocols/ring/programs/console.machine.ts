@@ -2,6 +2,7 @@
  * Client of a live ring. It sends a user's commands to the record one at a time, and polls for the
  * results of its jobs. Each command is an operation, and the results are notes.
  */
+import { getItem } from '../../../base/checked.ts';
 import { formatList } from '../../../base/format.ts';
 import { exactly } from '../../../base/integers.ts';
 import type { NodeId } from '../../../base/names.ts';
@@ -104,8 +105,8 @@ function pop({ queue }: RingConsole): Partial<RingConsole> {
   return { queue: queue.slice(1) };
 }
 
-function sendCommand({ queue: [command = null] }: RingConsole): PartCall {
-  return { part: 'client', type: 'command', payload: { command } };
+function sendCommand({ queue }: RingConsole): PartCall {
+  return { part: 'client', type: 'command', payload: { command: getItem(queue, 0) } };
 }
 
 function startOperation({ queue: [command] }: RingConsole): Begin {
