@@ -3,6 +3,7 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { kvs } from './kvs.ts';
 import { raft } from './raft.ts';
 import { ring } from './ring/system.ts';
+import { rpc } from './rpc.ts';
 import { toScenario } from './system.ts';
 
 export const SCENARIOS: readonly Scenario[] = [raft, kvs, rpc, ring].map(toScenario);
