@@ -11,9 +11,11 @@ import { EVENTLOG } from '../../sim-core/protocols/kvs/programs/console-watches.
 import { CONSOLE_CONTENTS, kvsConsole } from '../../sim-core/protocols/kvs/programs/console.ts';
 import type { ConsoleClient } from '../../sim-core/protocols/kvs/programs/console.ts';
 import { normalizeKey, splitKey } from '../../sim-core/protocols/kvs/treeobj.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
 import type { NodeMoment } from '../../sim-core/trace/moment.ts';
 import { FAMILY } from '../kvs/family.ts';
 import { VERSION_HELD } from '../kvs/instance.ts';
+import { LABELS } from '../kvs/labels.ts';
 import { prose, within } from '../vocabulary.ts';
 import type { LiveSystem } from './system.ts';
 
@@ -49,6 +51,22 @@ const FAULT_MODEL: FaultModel = {
     },
   ],
   progressClaims: ['each-commit-name-answered-once'],
+};
+
+const COMMITTED = ['{outcome=ok}{key}={value}', '{outcome=ok}{value}'];
+
+const GUIDE: Guide = {
+  ...FAMILY.guide,
+  words: { ...FAMILY.guide?.words, fields: { ...FAMILY.guide?.words?.fields, rootseq: 'version' } },
+  labels: {
+    ...LABELS,
+    operations: {
+      put: COMMITTED,
+      launch: COMMITTED,
+      commit: COMMITTED,
+      get: ['{outcome=ok}get {key} → {result}', '{outcome=ok}get → {result}'],
+    },
+  },
 };
 
 const BUGS: LiveSystem['bugs'] = [
@@ -138,6 +156,7 @@ export const kvs: LiveSystem = {
     uses rank1, and B uses the last rank.`,
   source: { document: 'Flux RFC 9', where: 'Anti-Patterns, “Watch chaining”, L38–44' },
   family: FAMILY,
+  guide: GUIDE,
   picture: { holds: [VERSION_HELD] },
   faultModel: FAULT_MODEL,
   seed: 1,

@@ -11,14 +11,15 @@ function readAccount({ nodes }) {
   return parts.find(({ name }) => name === 'server').context.account;
 }
 
+// The screen pauses between the steps, while the reply is in flight.
+test('a suggestion deposits twice', () => {
+  const played = playSuggestion(scenario, rpc.suggestions[0], 0);
+  expect(played.violated).toEqual(['executed-twice']);
+  expect(readAccount(played).balance).toBe(20);
+});
+
 describe.each([0, seconds(9)])('a suggestion with pauses of %i µs', (delay) => {
   const play = (index) => playSuggestion(scenario, rpc.suggestions[index], delay);
-
-  test('deposits twice', () => {
-    const played = play(0);
-    expect(played.violated).toEqual(['executed-twice']);
-    expect(readAccount(played).balance).toBe(20);
-  });
 
   test('gives up on a call that is executed later', () => {
     const played = play(1);

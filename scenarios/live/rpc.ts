@@ -45,8 +45,21 @@ const FAULT_MODEL: FaultModel = {
   ],
 };
 
+const WORDS = FAMILY.guide?.words;
+
 const GUIDE: Guide = {
   ...FAMILY.guide,
+  words: {
+    ...WORDS,
+    of: ['connection', 'result'],
+    fields: { ...WORDS?.fields, number: 'request', result: 'balance' },
+    reads: {
+      call: 'body.procedure',
+      amount: 'body.amount',
+      request: 'body.number',
+      balance: 'body.result',
+    },
+  },
   keeps: [{ shape: 'rows', part: 'server', field: 'account', title: 'Account' }],
   labels: {
     messages: {
@@ -104,10 +117,11 @@ const SUGGESTIONS: LiveSystem['suggestions'] = [
     title: 'Deposit twice with one call',
     bugs: ['no-keys'],
     steps: [
+      { lines: ['A deposit 10'], watch: 'S deposits 10, and sends its reply.', takes: ms(730) },
       {
-        lines: ['A deposit 10', 'timeout A'],
-        watch: 'A times out too early and retries, so S deposits 10 twice.',
-        takes: seconds(2.5),
+        lines: ['drop S A reply'],
+        watch: 'A cannot tell that its call was executed. It retries, and S deposits 10 again.',
+        takes: seconds(4),
       },
     ],
   },

@@ -52,7 +52,7 @@ export function startCommit(future: string, ...ops: readonly Op[]): PartCall {
   return start(future, commitRpc(ops, []));
 }
 
-function commitRpc(ops: readonly Op[], flags: readonly CommitFlag[]): Rpc {
+export function commitRpc(ops: readonly Op[], flags: readonly CommitFlag[]): Rpc {
   return { topic: 'kvs.commit', payload: { namespace: PRIMARY, ops, flags } };
 }
 
@@ -69,7 +69,7 @@ export function startLookup(future: string, key: string, at?: Version): PartCall
   return start(future, lookupRpc(key, at));
 }
 
-function lookupRpc(key: string, at: Version | undefined): Rpc {
+export function lookupRpc(key: string, at?: Version): Rpc {
   const root = at && { rootdir: { type: 'dirref', data: [at.rootref] }, rootseq: at.rootseq };
   const payload = { key, flags: [], ...(root ?? { namespace: PRIMARY }) };
   return { topic: 'kvs.lookup', payload };

@@ -193,7 +193,8 @@ function eachCommitAnsweredOnce(): Claim {
   };
 }
 
-const COMMITS: readonly string[] = ['commit', 'fence'];
+/** A user's commit has the name of its command. */
+const COMMITS: readonly string[] = ['commit', 'fence', 'put', 'launch'];
 
 function findResponses({ copies }: RequestRecord): readonly number[] {
   return copies.filter(({ direction }) => direction === 'back').map(({ event }) => event);

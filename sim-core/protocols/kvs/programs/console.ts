@@ -7,7 +7,7 @@ import type { Effect } from '../../../kernel/effects.ts';
 import { defineMachine, handle, type HandlerResult } from '../../../kernel/machine.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
 import { COMMS_ERROR } from '../../flux/handle.ts';
-import { reconnect, type HandleResult } from '../../flux/index.ts';
+import { invoke, reconnect, type HandleResult } from '../../flux/index.ts';
 import * as kvs from '../calls.ts';
 import type { Op } from '../transaction.ts';
 import { normalizeKey } from '../treeobj.ts';
@@ -22,10 +22,14 @@ export type ConsoleClient = watching.Watches & {
   readonly jobs: number;
 };
 
-type QueuedRequest =
-  | { readonly lookup: string }
-  /** `job` is set for the commits of `launch`. */
-  | { readonly commit: readonly Op[]; readonly job?: string };
+type QueuedRequest = {
+  /** The first operation of a command has the command's name. */
+  readonly operation: 'put' | 'get' | 'launch' | 'commit';
+  readonly key: string;
+  readonly value?: string;
+  /** Set for the commits of `launch`. */
+  readonly job?: string;
+};
 
 type Input = CommandInput | HandleResult | watching.WatchResponse | { type: typeof COMMS_ERROR };
 
@@ -82,9 +86,9 @@ function runCommand(client: Client, { name, args }: CommandInput): HandlerResult
   const [key, value = ''] = [normalizeKey(args[0] ?? ''), args[1]];
   switch (name) {
     case 'put':
-      return enqueue(client, [{ commit: [kvs.put(key, value)] }]);
+      return enqueue(client, [{ operation: name, key, value }]);
     case 'get':
-      return enqueue(client, [{ lookup: key }]);
+      return enqueue(client, [{ operation: name, key }]);
     case 'launch':
       return launchJob(client);
     case 'watch':
@@ -98,13 +102,11 @@ function runCommand(client: Client, { name, args }: CommandInput): HandlerResult
   }
 }
 
-/** Each state replaces the last in the job's key, and is appended to the log. */
 function launchJob(client: Client): HandlerResult {
   const jobs = client.jobs + 1;
   const job = `${client.self}${jobs}`;
-  const requests = JOB_STATES.map((state, index) => {
-    const ops = [kvs.put(toStateKey(job), state), kvs.append(EVENTLOG, `${job} ${state}\n`)];
-    return { commit: index === 0 ? [kvs.put(LATEST_JOB, job), ...ops] : ops, job };
+  const requests = JOB_STATES.map((value, index): QueuedRequest => {
+    return { operation: index === 0 ? 'launch' : 'commit', key: toStateKey(job), value, job };
   });
   const { changes, effects } = enqueue(client, requests);
   return { changes: { ...changes, jobs }, effects };
@@ -117,17 +119,27 @@ function enqueue(client: Client, requests: readonly QueuedRequest[]): HandlerRes
 
 function sendFirst({ syncs }: Client, [request]: readonly QueuedRequest[]): Effect[] {
   if (!request) return [];
-  const flags = syncs ? (['SYNC'] as const) : [];
-  const call = 'lookup' in request ? kvs.lookup(request.lookup) : kvs.commit(request.commit, flags);
-  return [{ type: 'call', params: call }];
+  const { operation, key, value } = request;
+  const rpc =
+    operation === 'get'
+      ? { ...kvs.lookupRpc(key), returns: 'val.data' }
+      : kvs.commitRpc(listOps(request), syncs ? ['SYNC'] : []);
+  const args = { key, ...(value !== undefined && { value }) };
+  return [{ type: 'call', params: invoke({ ...rpc, operation, key, args }) }];
+}
+
+/** A job's state replaces the last one in the job's key, and is also appended to the log. */
+function listOps({ operation, key, value = '', job }: QueuedRequest): Op[] {
+  if (job === undefined) return [kvs.put(key, value)];
+  const ops = [kvs.put(key, value), kvs.append(EVENTLOG, `${job} ${value}\n`)];
+  return operation === 'launch' ? [kvs.put(LATEST_JOB, job), ...ops] : ops;
 }
 
 /** A job stops at a commit that is not acknowledged, so it never skips a state. */
 function finishRequest(client: Client, { outcome }: Pick<HandleResult, 'outcome'>): HandlerResult {
   const [finished, ...others] = client.queue;
-  const getJob = (request?: QueuedRequest) => (request && 'job' in request ? request.job : null);
-  const failed = outcome === 'ok' ? null : getJob(finished);
-  const queue = others.filter((request) => failed === null || getJob(request) !== failed);
+  const failed = outcome === 'ok' ? undefined : finished?.job;
+  const queue = others.filter(({ job }) => job === undefined || job !== failed);
   const notes = queue.length < others.length ? [note(`abandons job ${failed}`)] : [];
   return { changes: { queue }, effects: [...notes, ...sendFirst(client, queue)] };
 }
