@@ -1,72 +1,256 @@
-/** A live Raft cluster that replicates one register, with two clients. */
+/** A live Raft cluster that replicates one register, with two clients and a spare server. */
 import { ms } from '../../sim-core/base/time.ts';
+import type { Claim } from '../../sim-core/checkers/claim.ts';
+import { linearizable } from '../../sim-core/checkers/linearizable.ts';
+import { toAnyModel } from '../../sim-core/checkers/models/all.ts';
+import { register as registerModel } from '../../sim-core/checkers/models/register.ts';
 import type { Payload } from '../../sim-core/kernel/effects.ts';
-import { defineNode } from '../../sim-core/kernel/part.ts';
+import { defineNode, type Part } from '../../sim-core/kernel/part.ts';
+import type { FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import type { Suggestion } from '../../sim-core/lesson/live.ts';
 import { consoleProgram } from '../../sim-core/protocols/program/console.ts';
 import { safety } from '../../sim-core/protocols/raft/claims/claims.ts';
+import { appliedTwice } from '../../sim-core/protocols/raft/claims/client-claims.ts';
 import { raftLibrary, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
+import type { RaftOptions } from '../../sim-core/protocols/raft/index.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
 import { datagrams, DEFAULT_TIMES, serverNames } from '../raft/cluster.ts';
 import { FAMILY } from '../raft/family.ts';
-import { FAULT_MODEL } from '../raft/fault-model.ts';
-import { within } from '../vocabulary.ts';
-import type { LiveSystem } from './system.ts';
+import { KEEPS_ITS_DISK, MAJORITY, UNIQUE_NUMBERS } from '../raft/fault-model.ts';
+import { LABELS } from '../raft/labels.ts';
+import { prose, within } from '../vocabulary.ts';
+import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
+import { CLIENTS, readRaft, refuseChange } from './raft-members.ts';
+import type { LiveSystem, SystemBug } from './system.ts';
+
+const PAPER = 'Ongaro and Ousterhout, Raft (extended version, 2014)';
+const LINEARIZABLE = 'register-is-linearizable';
+
+const BUGS: readonly SystemBug[] = [
+  {
+    id: 'early-ack',
+    title: 'commit without a majority',
+    about: 'A leader commits an entry as soon as it has stored the entry itself.',
+    lesson: 'raft/replication',
+    violates: ['leader-completeness', 'state-machine-safety', LINEARIZABLE],
+  },
+  {
+    id: 'local-reads',
+    title: 'local reads',
+    about: 'A leader answers a read without checking that it is still the leader.',
+    lesson: 'raft/stale-read',
+    violates: [LINEARIZABLE],
+  },
+  {
+    id: 'no-sessions',
+    title: 'no client sessions',
+    about: 'The servers execute a retried write again.',
+    lesson: 'raft/duplicate-command',
+    violates: ['applied-twice', LINEARIZABLE],
+  },
+  {
+    id: 'unsaved-votes',
+    title: 'votes not saved',
+    about: 'A server votes without writing its vote to disk, so a restart lets it vote again.',
+    lesson: 'raft/forgotten-vote',
+    violates: ['election-safety', 'log-matching', 'leader-completeness', 'state-machine-safety'],
+  },
+];
+
+const FIRST_WRITE = {
+  lines: ['A write 1'],
+  watch: 'The leader replies to A once a majority has the entry.',
+  takes: ms(200),
+};
+
+const SUGGESTIONS: readonly Suggestion[] = [
+  {
+    title: 'Crash the leader',
+    steps: [
+      FIRST_WRITE,
+      {
+        lines: ['crash leader', 'A write 2'],
+        watch: 'The others elect a new leader, and A retries until it finds that leader.',
+        takes: ms(550),
+      },
+      {
+        lines: ['restart crashed'],
+        watch: 'The old leader returns as a follower, and receives the entries that it missed.',
+        takes: ms(200),
+      },
+    ],
+  },
+  {
+    title: 'Write on both sides of a partition',
+    steps: [
+      FIRST_WRITE,
+      {
+        lines: ['partition leader follower A', 'A write 2', 'B write 3'],
+        watch: 'The old leader cannot commit A’s write. The majority elects a leader for B’s.',
+        takes: ms(600),
+      },
+      {
+        lines: ['heal'],
+        watch: 'The old leader steps down and deletes A’s entry. A’s retry then commits.',
+        takes: ms(320),
+      },
+    ],
+  },
+  {
+    title: 'Read a stale value',
+    bugs: ['local-reads'],
+    steps: [
+      FIRST_WRITE,
+      {
+        lines: ['partition leader A', 'B write 2'],
+        watch: 'The others elect a new leader. Wait until B’s write of 2 returns.',
+        takes: ms(600),
+      },
+      {
+        lines: ['A read'],
+        watch: 'The old leader still believes that it leads, so A reads the stale value 1.',
+        takes: ms(60),
+      },
+    ],
+  },
+];
+
+const GUIDE: Guide = {
+  ...FAMILY.guide,
+  words: {
+    ...FAMILY.guide?.words,
+    states: { ...FAMILY.guide?.words?.states, ready: '', idle: '', waiting: '' },
+  },
+  labels: {
+    ...LABELS,
+    operations: {
+      ...LABELS.operations,
+      AddServer: ['{outcome=ok}add {newServer}  ok', '{outcome=pending}add {newServer}'],
+      RemoveServer: ['{outcome=ok}remove {oldServer}  ok', '{outcome=pending}remove {oldServer}'],
+    },
+  },
+  claims: {
+    ...FAMILY.guide?.claims,
+    'election-safety': 'each term has at most one leader',
+    'state-machine-safety': 'all servers apply the same entries',
+    [LINEARIZABLE]: 'the register is linearizable',
+    [EVERY_COMMAND_ENDS]: 'every command is answered',
+  },
+};
+
+const FAULT_MODEL: FaultModel = {
+  assumptions: [
+    KEEPS_ITS_DISK,
+    { ...UNIQUE_NUMBERS, claims: [LINEARIZABLE, EVERY_COMMAND_ENDS] },
+    // The number of crashes that the cluster survives depends on its members at the time.
+    MAJORITY,
+  ],
+};
 
 export const raft: LiveSystem = {
   id: 'raft',
   title: 'Raft',
-  about: 'The servers replicate one register with Raft. The clients A and B read and write it.',
-  source: { document: 'Ongaro and Ousterhout, Raft (extended version, 2014)', where: 'Figure 2' },
+  about: prose`The servers replicate one register with Raft, and the clients A and B read and write
+    it. The last server is a spare, which you can add to the cluster.`,
+  source: { document: PAPER, where: 'Figure 2' },
   family: FAMILY,
+  guide: GUIDE,
   faultModel: FAULT_MODEL,
   seed: 1,
   size: { of: 'servers', least: 3, usual: 5, most: 7 },
-  pace: ms(40),
-  starts: ms(400),
+  pace: ms(50),
+  starts: ms(800),
   settles: ms(1500),
-  bugs: [
-    {
-      id: 'early-ack',
-      title: 'commit without a majority',
-      about: 'A leader commits an entry as soon as it has stored the entry itself.',
-      lesson: 'raft/replication',
-      violates: ['leader-completeness', 'state-machine-safety'],
-    },
-  ],
-  suggestions: [],
+  bugs: BUGS,
+  suggestions: SUGGESTIONS,
+  read: readRaft,
+  refuse: refuseChange,
   build(bugs, size) {
-    const servers = serverNames(size);
-    const submit = (command: Payload) => ({
-      part: 'client',
-      type: 'command',
-      payload: { command },
-    });
-    const program = consoleProgram({
-      write: {
-        about: 'Writes the register',
-        args: [{ name: 'value', example: '#' }],
-        isAsync: true,
-        call: (value) => submit({ op: 'write', value }),
-      },
-      read: {
-        about: 'Reads the register',
-        args: [],
-        isAsync: true,
-        call: () => submit({ op: 'read' }),
-      },
-    });
-    const library = raftLibrary({ servers, patience: ms(150), key: 'register' });
-    const acknowledgeAfter = bugs.includes('early-ack') ? 'one' : 'majority';
-    const options = { ...DEFAULT_TIMES, servers, machine: register(), acknowledgeAfter } as const;
-    const nodes = [
-      ...['A', 'B'].map((name) => defineNode(name, 'clients', [program, library])),
-      ...servers.map((name) => raftServer(name, options)),
+    const servers = serverNames(size + 1);
+    const options: RaftOptions = {
+      ...DEFAULT_TIMES,
+      servers,
+      members: serverNames(size),
+      machine: register(),
+      // Without a limit, the heartbeats to a server that is down would grow with the log.
+      maxEntries: 16,
+      changes: 'repaired',
+      dismissesOutsiders: true,
+      acknowledgeAfter: bugs.includes('early-ack') ? 'one' : 'majority',
+      reads: bugs.includes('local-reads') ? 'local' : 'readIndex',
+      sessions: !bugs.includes('no-sessions'),
+      persistsVotes: !bugs.includes('unsaved-votes'),
+    };
+    const parts = [
+      createProgram(servers),
+      raftLibrary({ servers, patience: ms(110), key: 'x', isInteractive: true }),
     ];
-    return { nodes, network: datagrams([], within(12, 20)), claims: safety() };
-  },
-  read(nodes) {
-    const leads = nodes.find(
-      ({ state, down }) => !down && JSON.stringify(state?.parts[0]?.value).includes('leader'),
-    );
-    return { aliases: { leader: leads?.name ?? '' } };
+    return {
+      nodes: [
+        ...CLIENTS.map((name) => defineNode(name, 'clients', parts)),
+        ...servers.map((name) => raftServer(name, options)),
+      ],
+      network: datagrams([], within(20, 26)),
+      claims: [
+        ...safety(),
+        registerIsLinearizable(),
+        appliedTwice(),
+        everyCommandEnds('Every command gets an answer, unless its client crashes.', PAPER),
+      ],
+    };
   },
 };
+
+function createProgram(servers: readonly string[]): Part {
+  const submit = (command: Payload) => ({ part: 'client', type: 'command', payload: { command } });
+  const server = (fromEnd: number) => {
+    return { name: 'server', choices: servers, example: `S${servers.length - fromEnd}` };
+  };
+  return consoleProgram({
+    write: {
+      about: 'Writes the register',
+      args: [{ name: 'value', example: '#' }],
+      isAsync: true,
+      call: (value) => submit({ op: 'write', value }),
+    },
+    read: {
+      about: 'Reads the register',
+      args: [],
+      isAsync: true,
+      call: () => submit({ op: 'read' }),
+    },
+    add: {
+      about: 'Adds a server to the cluster',
+      args: [server(0)],
+      isAsync: true,
+      call: (newServer) => submit({ op: 'AddServer', newServer }),
+    },
+    remove: {
+      about: 'Removes a server from the cluster',
+      args: [server(1)],
+      isAsync: true,
+      call: (oldServer) => submit({ op: 'RemoveServer', oldServer }),
+    },
+  });
+}
+
+/** A change of the members is an operation too, but not one of the register. */
+function registerIsLinearizable(): Claim {
+  const sentence = 'Some sequential order of all reads and writes explains every reply.';
+  const source = `${PAPER}, section 8`;
+  const info = { name: LINEARIZABLE, kind: 'always', sentence, source } as const;
+  const claim = linearizable(info, toAnyModel(registerModel));
+  return {
+    ...claim,
+    memory: { eventKinds: ['begin', 'end'] },
+    monitor() {
+      const monitor = claim.monitor();
+      return {
+        ...monitor,
+        see(event) {
+          if (event.kind !== 'begin' || event.type in registerModel.operations) monitor.see(event);
+        },
+      };
+    },
+  };
+}

@@ -4,6 +4,7 @@ import { kvs } from './kvs.ts';
 import { raft } from './raft.ts';
 import { ring } from './ring/system.ts';
 import { rpc } from './rpc.ts';
+import { store } from './store.ts';
 import { toScenario } from './system.ts';
 
-export const SCENARIOS: readonly Scenario[] = [raft, kvs, rpc, ring].map(toScenario);
+export const SCENARIOS: readonly Scenario[] = [raft, store, kvs, rpc, ring].map(toScenario);

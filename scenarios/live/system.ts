@@ -1,7 +1,7 @@
 /**
  * Live systems: healthy clusters without a script, whose clients wait for commands. Each becomes a
  * scenario, so that every command and the lab treat its runs like a lesson's. A variant is a set of
- * bugs, and the parameter `size` is the number of servers.
+ * bugs, and the parameter `size` is the number of servers or clients.
  */
 import { toClaimInfo } from '../../sim-core/checkers/claim.ts';
 import type { Family } from '../../sim-core/lesson/family.ts';

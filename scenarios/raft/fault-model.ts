@@ -20,7 +20,7 @@ const WITHOUT_A_SPARE_SERVER = [
   'raft/membership',
 ];
 
-const MAJORITY: Assumption = {
+export const MAJORITY: Assumption = {
   sentence: 'Raft makes progress only while a majority of the servers is up.',
   source: `${PAPER}, section 2`,
   neededFor: 'progress',
@@ -29,30 +29,34 @@ const MAJORITY: Assumption = {
   lesson: 'raft/replication',
 };
 
+export const KEEPS_ITS_DISK: Assumption = {
+  sentence: 'Raft assumes that a server keeps its term, vote and log on disk.',
+  source: `${PAPER}, section 2 and Figure 2`,
+  neededFor: 'safety',
+  faults: ['disk-loss'],
+  nodes: SERVERS,
+  lesson: 'raft/recovery',
+};
+
+export const UNIQUE_NUMBERS: Assumption = {
+  sentence: 'Sessions assume that a client never reuses a sequence number.',
+  source: `${PAPER}, section 8`,
+  neededFor: 'safety',
+  claims: [
+    'answered-for-another-command',
+    'its-client-was-not-told-ok',
+    'refused-by-own-lock',
+    'read-older-than-acknowledged',
+    'no-job-is-lost',
+  ],
+  faults: ['disk-loss'],
+  nodes: CLIENTS,
+  lesson: 'raft/duplicate-command',
+};
+
 const FOR_SAFETY: readonly Assumption[] = [
-  {
-    sentence: 'Raft assumes that a server keeps its term, vote and log on disk.',
-    source: `${PAPER}, section 2 and Figure 2`,
-    neededFor: 'safety',
-    faults: ['disk-loss'],
-    nodes: SERVERS,
-    lesson: 'raft/recovery',
-  },
-  {
-    sentence: 'Sessions assume that a client never reuses a sequence number.',
-    source: `${PAPER}, section 8`,
-    neededFor: 'safety',
-    claims: [
-      'answered-for-another-command',
-      'its-client-was-not-told-ok',
-      'refused-by-own-lock',
-      'read-older-than-acknowledged',
-      'no-job-is-lost',
-    ],
-    faults: ['disk-loss'],
-    nodes: CLIENTS,
-    lesson: 'raft/duplicate-command',
-  },
+  KEEPS_ITS_DISK,
+  UNIQUE_NUMBERS,
   {
     sentence: 'A lease assumes that the servers’ clocks run at nearly the same rate.',
     source: `${THESIS}, section 6.4.1`,

@@ -30,17 +30,19 @@ const MIGRATING = ['store/ring-lookup', 'store/migration-hole'];
 const FAILING_OVER = ['store/one-copy', 'store/replica-read'];
 const HIVES = [...MIGRATING, ...FAILING_OVER, 'store/split-ring', 'store/unless-otherwise-noted'];
 
+export const KEEPS_ITS_DISK: Assumption = {
+  sentence: 'The store assumes that a server keeps its disk.',
+  source: `${DISTRIBUTION}, Fault tolerance`,
+  neededFor: 'safety',
+  faults: ['disk-loss'],
+  nodes: ['server', 'N*'],
+  lesson: 'store/one-copy',
+  except: ['store/one-copy'],
+};
+
 const EVERY_STORE: readonly Assumption[] = [
   TCP_NEVER_DUPLICATES,
-  {
-    sentence: 'The store assumes that a server keeps its disk.',
-    source: `${DISTRIBUTION}, Fault tolerance`,
-    neededFor: 'safety',
-    faults: ['disk-loss'],
-    nodes: ['server', 'N*'],
-    lesson: 'store/one-copy',
-    except: ['store/one-copy'],
-  },
+  KEEPS_ITS_DISK,
   {
     sentence: 'The clients can finish only if they and the server restart after a crash.',
     source: `${DISTRIBUTION}, Fault tolerance`,

@@ -168,16 +168,7 @@ function createRules(program: ClientProgram) {
   }
 
   function request(context: Client): Outgoing {
-    const command = currentCommand(context);
-    const { op } = getFields(command.command);
-    const isQuery = queries && op === 'read';
-    const isOperatorRequest = OPERATOR_REQUESTS.includes(String(op));
-    return {
-      to: address(context.server, 'raft'),
-      type: isQuery ? 'ClientQuery' : isOperatorRequest ? String(op) : 'ClientRequest',
-      payload: isQuery ? { query: command.command } : command,
-      request: requestId(command),
-    };
+    return toRequest(address(context.server, 'raft'), currentCommand(context), queries);
   }
 
   function operation(context: Client): Begin {
@@ -220,14 +211,27 @@ const OPERATOR_REQUESTS = [
   'TransferLeadership',
 ];
 
-function canBeRejected({ commands, registers }: ClientProgram): boolean {
-  return (
-    registers ||
-    commands.some((command) => OPERATOR_REQUESTS.includes(String(getFields(command).op)))
-  );
+/** Returns the message for a command: a query, an operator's request or a ClientRequest. */
+export function toRequest(to: Outgoing['to'], command: Command, queries: boolean): Outgoing {
+  const { op } = getFields(command.command);
+  const isQuery = queries && op === 'read';
+  return {
+    to,
+    type: isQuery ? 'ClientQuery' : isOperatorRequest(op) ? String(op) : 'ClientRequest',
+    payload: isQuery ? { query: command.command } : command,
+    request: requestId(command),
+  };
 }
 
-const REJECTIONS = ['SESSION_EXPIRED', 'TIMEOUT', 'REFUSED'];
+export function isOperatorRequest(op: unknown): boolean {
+  return OPERATOR_REQUESTS.includes(String(op));
+}
+
+function canBeRejected({ commands, registers }: ClientProgram): boolean {
+  return registers || commands.some((command) => isOperatorRequest(getFields(command).op));
+}
+
+export const REJECTIONS = ['SESSION_EXPIRED', 'TIMEOUT', 'REFUSED'];
 
 function getFields(command: Json): Payload {
   return command as Payload; // A command is an object: `{ op, ... }`.
@@ -261,7 +265,7 @@ function gaveUp(): End {
  * Ends a rejected operation. Only an invalid change has definitely failed. The outcome of other
  * rejections is unknown.
  */
-function rejected(_client: Client, { status, response }: ClientReply): End {
+export function rejected(_client: unknown, { status, response }: ClientReply): End {
   if (status === 'REFUSED') return { outcome: 'fail', error: String(response) };
   return { outcome: 'info', error: status };
 }

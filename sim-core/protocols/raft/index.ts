@@ -74,6 +74,8 @@ export interface RaftOptions {
   readonly followersRead?: boolean;
   /** Number of applied entries after which a snapshot replaces them (section 7). Default: never. */
   readonly snapshotAfter?: number;
+  /** The most entries in one AppendEntries. Default: no limit. */
+  readonly maxEntries?: number;
   /**
    * Allows membership changes (thesis, chapter 4): one server at a time, as published or with the
    * fix of 2015, or any number at once by joint consensus. Default: fixed membership.
@@ -87,6 +89,8 @@ export interface RaftOptions {
    * 4.2.3).
    */
   readonly tellsRemoved?: boolean;
+  /** A leader tells a removed server that its removal is committed. Default: false. */
+  readonly dismissesOutsiders?: boolean;
   /** New voters catch up before they vote (thesis, 4.2.1). Default: true. */
   readonly catchesUp?: boolean;
   /** Allows leadership transfer (thesis, 3.10). Default: false. */
@@ -223,6 +227,11 @@ export interface LibraryOptions extends Pick<ClientOptions, 'servers' | 'patienc
   readonly key?: string;
   /** The part that handles requests on each server. Default: `raft`. */
   readonly part?: string;
+  /**
+   * For a user's commands. The library then sends reads as queries and accepts an operator's
+   * requests. It also tries every server in turn, whatever their hints. Default: false.
+   */
+  readonly isInteractive?: boolean;
 }
 
 /**
@@ -236,8 +245,9 @@ export function raftLibrary({
   attempts = Infinity,
   part = 'raft',
   key,
+  isInteractive = false,
 }: LibraryOptions): Part {
-  const machine = libraryMachine({ servers, attempts, part, key: key ?? null });
+  const machine = libraryMachine({ servers, attempts, part, key: key ?? null, isInteractive });
   const timers = { patience: { low: patience, high: patience } };
   return definePart({ name: 'client', machine, timers, durable: ['sequenceNum'] });
 }
@@ -268,8 +278,10 @@ export function resolveSettings(options: RaftOptions): Settings {
     reads: options.reads ?? null,
     followersRead: options.followersRead ?? false,
     snapshotAfter: snapshotAfter ?? null,
+    maxEntries: options.maxEntries ?? null,
     changes: options.changes ?? null,
     tellsRemoved: options.tellsRemoved ?? false,
+    dismissesOutsiders: options.dismissesOutsiders ?? false,
     catchesUp: options.catchesUp ?? true,
     transfers: options.transfers ?? false,
     sessionsExpire: sessionTimeout !== undefined,

@@ -16,6 +16,7 @@ import {
 import { recordWaitingClient, recalledFact, cachedReply } from './applying.ts';
 import * as membership from './membership.ts';
 import type { Delivered, ClientQuery } from './messages.ts';
+import * as outsiders from './outsiders.ts';
 import * as reads from './reads.ts';
 import { adoptNewerTerm, appendEntries, installSnapshot, requestVote } from './rpc-handlers.ts';
 import * as replication from './replication.ts';
@@ -89,9 +90,10 @@ export function leader(settings: Settings) {
 }
 
 /** Sends a round of heartbeats, with the entries that each follower lacks. */
-function sendHeartbeats({ reads: readMode }: Settings) {
+function sendHeartbeats({ reads: readMode, dismissesOutsiders }: Settings) {
   const round = readMode === 'lease' ? [update(reads.startRound), startLease] : [];
-  return [...round, send(replication.appendEntries)];
+  const dismiss = [send(outsiders.dismissals), update(outsiders.forgetDismissed)];
+  return [...round, send(replication.appendEntries), ...(dismissesOutsiders ? dismiss : [])];
 }
 
 /** Commits and applies the entries that enough servers have, and replies to their clients. */
@@ -290,6 +292,7 @@ function changeRules(settings: Settings) {
       actions: [
         ...append(appendConfiguration),
         ...(tellsRemoved ? [send(membership.sendToRemoved)] : []),
+        ...(settings.dismissesOutsiders ? [update(outsiders.noteRemoved)] : []),
       ],
     },
   ] as const;

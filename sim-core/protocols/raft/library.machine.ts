@@ -18,6 +18,7 @@ import {
   call,
   defineMachine,
   end,
+  note,
   persist,
   send,
   update,
@@ -25,6 +26,7 @@ import {
 } from '../../kernel/machine.ts';
 import type { Begin, End, Outgoing, PartCall, Payload } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
+import { isOperatorRequest, rejected, REJECTIONS, toRequest } from './client.machine.ts';
 import { requestId, type ClientReply, type Command, type Delivered } from './messages.ts';
 
 export interface LibraryProgram {
@@ -37,6 +39,8 @@ export interface LibraryProgram {
   readonly part: string;
   /** The key of the library's operations in histories, or null to record none. */
   readonly key: string | null;
+  /** See `LibraryOptions`. */
+  readonly isInteractive: boolean;
 }
 
 /** A command, and the part that waits for its response. */
@@ -50,6 +54,9 @@ export type Library = {
   readonly server: NodeId;
   /** Number of attempts for the command in flight. */
   readonly asked: number;
+  /** If interactive: the last server that it chose without a hint, and the command's timeouts. */
+  readonly guessed?: NodeId;
+  readonly timeouts?: number;
   readonly underway: QueuedCommand | null;
   readonly waiting: readonly QueuedCommand[];
 };
@@ -66,8 +73,8 @@ type Rule<I, Out> = (library: Library, input: I) => Out;
 
 const library = defineMachine<Library, Input>()('patience');
 
-export function libraryMachine({ servers, attempts, part, key }: LibraryProgram) {
-  const request = (current: Library) => requestTo(part, current);
+export function libraryMachine({ servers, attempts, part, key, isInteractive }: LibraryProgram) {
+  const request = (current: Library) => requestTo(part, current, isInteractive);
   const submit = [update(countAttempt), send(request)];
   const operation = (current: Library) => createOperation(key ?? '', current);
   const begins = key === null ? [] : [beginOperation(operation)];
@@ -89,6 +96,23 @@ export function libraryMachine({ servers, attempts, part, key }: LibraryProgram)
   }
   const isOutOfAttempts = ({ asked }: Library) => attempts <= asked;
   const tryNextServer = (current: Library) => next(servers, current);
+  const guessServer = (current: Library) => guess(servers, current);
+  const retry = { target: 'waiting', reenter: true } as const;
+  const search = [update(guessServer), ...submit];
+  const onTimeout = isInteractive
+    ? [
+        {
+          ...retry,
+          guard: when(isLate),
+          actions: [note(stillTrying), update(countTimeout), ...search],
+        },
+        { ...retry, actions: [update(countTimeout), ...search] },
+      ]
+    : [{ ...retry, actions: [update(tryNextServer), ...submit] }];
+  const onRefusal = [
+    ...finish(isRejected, gaveUp, rejected),
+    { ...retry, guard: when(knowsNoLeader), actions: search },
+  ];
   return library.createMachine({
     id: 'library',
     context: ({ input }: { input: PartInput }) => initialLibrary(servers, input),
@@ -97,21 +121,14 @@ export function libraryMachine({ servers, attempts, part, key }: LibraryProgram)
       idle: { on: { command: { target: 'waiting', actions: [update(queue), ...begin] } } },
       waiting: {
         after: {
-          patience: [
-            ...finish(isOutOfAttempts, gaveUp, unknown),
-            { target: 'waiting', reenter: true, actions: [update(tryNextServer), ...submit] },
-          ],
+          patience: [...finish(isOutOfAttempts, gaveUp, unknown), ...onTimeout],
         },
         on: {
           command: { actions: update(queue) },
           ClientReply: [
             ...finish(isOk, deliverResponse, ok),
-            {
-              guard: when(isHint),
-              target: 'waiting',
-              reenter: true,
-              actions: [update(followHint), ...submit],
-            },
+            { ...retry, guard: when(isHint), actions: [update(followHint), ...submit] },
+            ...(isInteractive ? onRefusal : []),
           ],
         },
       },
@@ -129,9 +146,10 @@ function hasMore({ waiting }: Library): boolean {
   return waiting.length > 0;
 }
 
-function startNextCommand({ sequenceNum, waiting }: Library): Partial<Library> {
+function startNextCommand({ sequenceNum, waiting, timeouts }: Library): Partial<Library> {
   const [inFlight = null, ...others] = waiting;
-  return { sequenceNum: sequenceNum + 1, underway: inFlight, waiting: others, asked: 0 };
+  const counts = { asked: 0, ...(timeouts ? { timeouts: 0 } : {}) };
+  return { sequenceNum: sequenceNum + 1, underway: inFlight, waiting: others, ...counts };
 }
 
 function clearCommand(): Partial<Library> {
@@ -147,20 +165,49 @@ function countAttempt({ asked }: Library): Partial<Library> {
 function createOperation(key: string, { self, sequenceNum, underway: inFlight }: Library): Begin {
   const { op, ...args } = (inFlight?.command ?? {}) as Payload;
   const request = requestId({ clientId: self, sequenceNum, command: null });
-  return { operation: String(op), key, args, request };
+  return { operation: String(op), key: isOperatorRequest(op) ? '' : key, args, request };
 }
 
 function requestTo(
   part: string,
   { self, sequenceNum, underway: inFlight, server }: Library,
+  isInteractive: boolean,
 ): Outgoing {
   const command: Command = { clientId: self, sequenceNum, command: inFlight?.command ?? null };
   const to = address(server, part);
+  if (isInteractive) return toRequest(to, command, true);
   return { to, type: 'ClientRequest', payload: command, request: requestId(command) };
 }
 
 function next(servers: readonly NodeId[], { server }: Library): Partial<Library> {
   return { server: servers[(servers.indexOf(server) + 1) % servers.length] ?? server };
+}
+
+/**
+ * Continues after the last guess. Continuing after a hinted server could loop between a leader in a
+ * minority and its follower.
+ */
+function guess(
+  servers: readonly NodeId[],
+  { server, guessed = server }: Library,
+): Partial<Library> {
+  const start = servers.indexOf(guessed) + 1;
+  const order = [...servers.slice(start), ...servers.slice(0, start)];
+  const chosen = order.find((one) => one !== server) ?? server;
+  return { server: chosen, guessed: chosen };
+}
+
+function countTimeout({ timeouts = 0 }: Library): Partial<Library> {
+  return { timeouts: timeouts + 1 };
+}
+
+/** True at a command's second timeout. */
+function isLate({ timeouts }: Library): boolean {
+  return timeouts === 1;
+}
+
+function stillTrying(): string {
+  return 'no answer yet, still trying';
 }
 
 function followHint({ server }: Library, { leaderHint }: ClientReply): Partial<Library> {
@@ -179,6 +226,15 @@ function isOk(library: Library, reply: Delivered<ClientReply>): boolean {
 
 function isHint(library: Library, reply: Delivered<ClientReply>): boolean {
   return isAwaited(library, reply) && reply.status === 'NOT_LEADER' && reply.leaderHint !== null;
+}
+
+function knowsNoLeader(library: Library, reply: Delivered<ClientReply>): boolean {
+  const isCurrent = isAwaited(library, reply) && reply.from === library.server;
+  return isCurrent && reply.status === 'NOT_LEADER';
+}
+
+function isRejected(library: Library, reply: Delivered<ClientReply>): boolean {
+  return isAwaited(library, reply) && REJECTIONS.includes(reply.status);
 }
 
 function deliverResponse({ underway: inFlight }: Library, { response }: ClientReply): PartCall {

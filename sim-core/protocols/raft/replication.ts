@@ -99,16 +99,17 @@ export function appendNew(server: Server): readonly Outgoing[] {
  * that the log no longer has.
  */
 export function appendEntriesTo(server: Server, follower: NodeId): Outgoing {
-  const { self, currentTerm, firstIndex, commitIndex, nextIndex, reading } = server;
+  const { self, currentTerm, firstIndex, commitIndex, nextIndex, reading, maxEntries } = server;
   const wanted = nextIndex[follower] ?? 1;
   if (wanted < firstIndex && canSendSnapshot(server)) return installSnapshotTo(server, follower);
   const next = Math.max(wanted, firstIndex);
+  const entries = entriesFrom(server, next);
   const payload: Omit<AppendEntries, 'type'> = {
     term: currentTerm,
     leaderId: self,
     prevLogIndex: next - 1,
     prevLogTerm: termAt(server, next - 1),
-    entries: entriesFrom(server, next),
+    entries: maxEntries === undefined ? entries : entries.slice(0, maxEntries),
     leaderCommit: commitIndex,
   };
   return {

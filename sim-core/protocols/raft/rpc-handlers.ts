@@ -5,6 +5,7 @@
 import { fact, persist, reply, send, setTimer, update, when } from '../../kernel/machine.ts';
 import * as elections from './elections.ts';
 import { refreshConfiguration } from './log.ts';
+import { noteCandidate } from './outsiders.ts';
 import * as rules from './rules.ts';
 import { tracksLeaderContact, awaitElection, LEADER, type Settings } from './settings.ts';
 import * as snapshots from './snapshots.ts';
@@ -14,6 +15,7 @@ type StepDownActions = readonly (typeof awaitElection)[];
 /** @param deposed extra actions for a leader, the only role without a running election timer */
 export function requestVote(settings: Settings, deposed: StepDownActions = []) {
   const ignored = { guard: when(elections.ignoresVote), actions: reply(elections.denyVote) };
+  const noted = settings.dismissesOutsiders ? [update(noteCandidate)] : [];
   return [
     ...(settings.refusesVotesWhileLed ? [ignored] : []),
     {
@@ -31,12 +33,13 @@ export function requestVote(settings: Settings, deposed: StepDownActions = []) {
       target: 'follower',
       actions: [
         update(rules.asOfTerm),
+        ...noted,
         ...deposed,
         ...persistVote(settings),
         reply(elections.denyVote),
       ],
     },
-    { actions: reply(elections.denyVote) },
+    { actions: [...noted, reply(elections.denyVote)] },
   ] as const;
 }
 

@@ -225,7 +225,7 @@ type Disk = Partial<Pick<Server, 'currentTerm' | 'votedFor' | 'log' | 'firstInde
 
 /** Restores the durable fields from disk and initialises the rest. */
 export function initialServer(
-  { first, initial, changes, mistake, reads: readMode }: Settings,
+  { first, initial, changes, mistake, maxEntries, reads: readMode }: Settings,
   { self, restored }: PartInput,
 ): Server {
   const disk = (restored ?? {}) as Disk;
@@ -247,6 +247,7 @@ export function initialServer(
     matchIndex: {},
     heard: [],
     ...(mistake === null ? {} : { mistake }),
+    ...(maxEntries === null ? {} : { maxEntries }),
     ...(mistake === 'answers by index' ? { waiting: {} } : {}),
     ...(changes === null ? {} : { first }),
     // Just before the crash, the server may have heard from a leader. That leader's lease relies on

@@ -15,6 +15,8 @@ import type { Transfer } from './transfer.ts';
 export type Server = {
   readonly self: NodeId;
   readonly mistake?: Mistake;
+  /** The most entries in one AppendEntries. */
+  readonly maxEntries?: number;
   /**
    * The latest configuration in the log, committed or not. Otherwise the snapshot's, or else the
    * initial one.
@@ -68,6 +70,8 @@ export type Server = {
   readonly heard: readonly NodeId[];
   readonly reading?: ReadState;
   readonly changing?: PendingChanges;
+  /** Servers that may not know that they are outside the configuration (`outsiders.ts`). */
+  readonly outsiders?: readonly NodeId[];
   readonly transfer?: Transfer | null;
 };
 

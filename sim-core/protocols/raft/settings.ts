@@ -44,8 +44,10 @@ export interface Settings {
   readonly followersRead: boolean;
   /** Number of applied entries after which a snapshot is taken. */
   readonly snapshotAfter: number | null;
+  readonly maxEntries: number | null;
   readonly changes: ChangeRule | null;
   readonly tellsRemoved: boolean;
+  readonly dismissesOutsiders: boolean;
   readonly catchesUp: boolean;
   readonly transfers: boolean;
   readonly sessionsExpire: boolean;

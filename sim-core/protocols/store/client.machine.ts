@@ -8,6 +8,7 @@
  *     ^                              |
  *     +------------------------------+  timeout, 60 s / end (info), result
  */
+import { assert } from '../../base/assert.ts';
 import { address } from '../../base/names.ts';
 import { seconds } from '../../base/time.ts';
 import { begin, call, defineMachine, end, send, update, when } from '../../kernel/machine.ts';
@@ -40,14 +41,23 @@ type Input = ProgramCall | Received<Reply>;
 
 const library = defineMachine<ClientContext, Input>()('timeout');
 
-/** @param server the node that has the store */
-export function clientMachine(server: string) {
-  const toServer = send((context: ClientContext, { request }: ProgramCall): Outgoing => ({
-    to: address(server, 'store'),
-    type: request.type,
-    payload: getFields(request),
-    request: requestId(context),
-  }));
+/**
+ * @param server the node that has the store
+ * @param resends true for the bug of sending a write again after each timeout
+ */
+export function clientMachine(server: string, resends = false) {
+  const toServer = send((context: ClientContext): Outgoing => {
+    const { request } = context;
+    assert(request !== null, 'a request is started before it is sent');
+    const to = address(server, 'store');
+    return { to, type: request.type, payload: getFields(request), request: requestId(context) };
+  });
+  const resend = {
+    guard: when(isWrite),
+    target: 'waiting',
+    reenter: true,
+    actions: toServer,
+  } as const;
   return library.createMachine({
     id: 'store',
     context: ({ input }) => ({
@@ -67,10 +77,13 @@ export function clientMachine(server: string) {
       },
       waiting: {
         after: {
-          timeout: {
-            target: 'idle',
-            actions: [end(endAsUnknown), call(unknownResult), update(clearRequest)],
-          },
+          timeout: [
+            ...(resends ? [resend] : []),
+            {
+              target: 'idle',
+              actions: [end(endAsUnknown), call(unknownResult), update(clearRequest)],
+            },
+          ],
         },
         on: {
           reply: {
@@ -82,6 +95,10 @@ export function clientMachine(server: string) {
       },
     },
   });
+}
+
+function isWrite({ request }: ClientContext): boolean {
+  return request?.type !== 'get';
 }
 
 export function identify({ self, lives }: PartInput): Pick<ClientContext, 'self' | 'lives'> {

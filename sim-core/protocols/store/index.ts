@@ -127,10 +127,11 @@ export function playingClient(
   return storeClient(name, server, [play(player), stream]);
 }
 
-function library(server: string, timeout: Micros = TIMEOUT) {
+/** @param resends true for the bug of sending a write again after each timeout */
+export function library(server: string, timeout: Micros = TIMEOUT, resends = false): Part {
   return definePart({
     name: 'store',
-    machine: clientMachine(server),
+    machine: clientMachine(server, resends),
     timers: { timeout: { low: timeout, high: timeout } },
     durable: [],
   });

@@ -1,0 +1,214 @@
+/** A live wrpme store: one server, and clients that race for its entries. */
+import { ms } from '../../sim-core/base/time.ts';
+import type { Claim } from '../../sim-core/checkers/claim.ts';
+import { executedAtMostOnce } from '../../sim-core/checkers/exactly-once.ts';
+import type { Fact } from '../../sim-core/kernel/facts.ts';
+import { defineNode, type Part } from '../../sim-core/kernel/part.ts';
+import { TCP_NEVER_DUPLICATES } from '../../sim-core/lesson/fault-model.ts';
+import type { Suggestion } from '../../sim-core/lesson/live.ts';
+import { consoleProgram } from '../../sim-core/protocols/program/console.ts';
+import * as words from '../../sim-core/protocols/store/claim-words.ts';
+import * as claims from '../../sim-core/protocols/store/claims.ts';
+import { acknowledgedWriteLost } from '../../sim-core/protocols/store/durability-claims.ts';
+import { library, storeServer } from '../../sim-core/protocols/store/index.ts';
+import { invoke } from '../../sim-core/protocols/store/programs/calls.ts';
+import type { Guide } from '../../sim-core/trace/guide.ts';
+import { FAMILY } from '../store/family.ts';
+import { KEEPS_ITS_DISK } from '../store/fault-model.ts';
+import { prose, within } from '../vocabulary.ts';
+import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
+import type { LiveSystem, SystemBug } from './system.ts';
+
+/** The clients, with the values that their buttons write. */
+const CARS = { A: 'roadster', B: 'sedan', C: 'coupe', D: 'van', E: 'pickup' };
+
+const TIMEOUT = ms(140);
+/** The time for which a write stays in the write cache. */
+const FLUSH = within(50, 50);
+
+const AT_MOST_ONCE = 'at-most-once';
+const LOSSES = ['acknowledged-write-lost', words.STORE_IS_LINEARIZABLE.name];
+
+const BUGS: readonly SystemBug[] = [
+  {
+    id: 'no-disk',
+    title: 'no disk',
+    about: 'The server keeps its entries only in memory, so a crash loses them.',
+    lesson: 'store/reply-means-done',
+    violates: LOSSES,
+  },
+  {
+    id: 'write-cache',
+    title: 'reply before the sync',
+    about: 'The server acknowledges a write 50 ms before the write reaches its disk.',
+    lesson: 'store/reply-means-done',
+    violates: LOSSES,
+  },
+  {
+    id: 'blind-retry',
+    title: 'blind retries',
+    about: 'After a timeout, a client sends its write again, and the server executes every copy.',
+    lesson: 'store/lost-reply',
+    violates: [AT_MOST_ONCE, words.STORE_IS_LINEARIZABLE.name],
+  },
+];
+
+const ROUND_TRIP = ms(35);
+
+const SUGGESTIONS: readonly Suggestion[] = [
+  {
+    title: 'Race a put against an update',
+    steps: [
+      {
+        lines: ['A put car roadster', 'B update car sedan'],
+        watch: 'If A’s put arrives first, both calls succeed. Otherwise the put is rejected.',
+        takes: ROUND_TRIP,
+      },
+      {
+        lines: ['A get car'],
+        watch: 'A reads sedan. If its put succeeded, no reply told it that its value was lost.',
+        takes: ROUND_TRIP,
+      },
+    ],
+  },
+  {
+    title: 'Hold the put, so that the update wins',
+    steps: [
+      {
+        lines: ['A put bike tandem', 'B update bike racer', 'hold A server put'],
+        watch: 'A’s put is held, so B’s update creates the entry.',
+        takes: ROUND_TRIP,
+      },
+      {
+        lines: ['release A server put'],
+        watch: 'The entry exists, so the server rejects the put and keeps B’s value.',
+        takes: ROUND_TRIP,
+      },
+    ],
+  },
+  {
+    title: 'Lose an acknowledged write',
+    bugs: ['no-disk'],
+    steps: [
+      {
+        lines: ['A update boat canoe'],
+        watch: 'The server acknowledges the write, but has it only in memory.',
+        takes: ROUND_TRIP,
+      },
+      {
+        lines: ['crash server', 'restart server'],
+        watch: 'The server restarts without its entries.',
+        takes: ROUND_TRIP,
+      },
+      {
+        lines: ['B get boat'],
+        watch: 'B does not find the entry, although A’s write was acknowledged.',
+        takes: ROUND_TRIP,
+      },
+    ],
+  },
+];
+
+const GUIDE: Guide = {
+  ...FAMILY.guide,
+  words: { ...FAMILY.guide?.words, states: { ...FAMILY.guide?.words?.states, ready: '' } },
+  claims: {
+    ...FAMILY.guide?.claims,
+    [AT_MOST_ONCE]: 'no call is executed twice',
+    [EVERY_COMMAND_ENDS]: 'every call gets a reply or times out',
+  },
+};
+
+export const store: LiveSystem = {
+  id: 'store',
+  title: 'Key-value store',
+  about: prose`One wrpme server stores the entries, and executes the clients’ calls in the order of
+    their arrival. A put fails if its key exists, and an update always succeeds.`,
+  source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution' },
+  family: FAMILY,
+  guide: GUIDE,
+  faultModel: { assumptions: [TCP_NEVER_DUPLICATES, KEEPS_ITS_DISK] },
+  seed: 1,
+  size: { of: 'clients', least: 2, usual: 2, most: 5 },
+  pace: ms(20),
+  starts: ms(10),
+  settles: ms(500),
+  bugs: BUGS,
+  observations: [words.SILENT_CONFLICT.name, words.CONFLICT_REFUSED.name],
+  suggestions: SUGGESTIONS,
+  build(bugs, size) {
+    const [isTransient, isCached] = [bugs.includes('no-disk'), bugs.includes('write-cache')];
+    const disk = isTransient ? 'transient' : isCached ? 'write cache' : 'sync';
+    const handle = library('server', TIMEOUT, bugs.includes('blind-retry'));
+    const clients = Object.entries(CARS)
+      .slice(0, size)
+      .map(([name, car]) => defineNode(name, 'clients', [createProgram(car), handle]));
+    return {
+      nodes: clients.toSpliced(1, 0, storeServer('server', {}, { disk })),
+      network: {
+        links: 'ordered',
+        rules: [{ type: 'latency', latency: { shape: 'uniform', ...within(8, 16) } }],
+      },
+      ...(isCached && { disks: FLUSH }),
+      claims: createClaims(),
+    };
+  },
+};
+
+function createProgram(car: string): Part {
+  const key = { name: 'key', example: 'car' };
+  const value = { name: 'value', example: car };
+  const expected = { name: 'expected', example: car === CARS.A ? CARS.B : CARS.A };
+  return consoleProgram({
+    put: {
+      about: 'Creates an entry, unless it exists',
+      args: [key, value],
+      call: (alias, content) => invoke({ type: 'put', alias, content }),
+      facts: conclude,
+    },
+    update: {
+      about: 'Creates or overwrites an entry',
+      args: [key, value],
+      call: (alias, content) => invoke({ type: 'update', alias, content }),
+      facts: conclude,
+    },
+    get: { about: 'Reads an entry', args: [key], call: (alias) => invoke({ type: 'get', alias }) },
+    cas: {
+      about: 'Overwrites an entry if it has the expected value',
+      args: [key, expected, value],
+      call: (alias, comparand, content) =>
+        invoke({ type: 'compare_and_swap', alias, content, comparand }),
+      facts: (outcome, alias, _, content) => conclude(outcome, alias, content),
+    },
+    remove: {
+      about: 'Removes an entry',
+      args: [key],
+      call: (alias) => invoke({ type: 'remove', alias }),
+      facts: conclude,
+    },
+  });
+}
+
+/** A client believes that its value is stored only if its last write of the key succeeded. */
+function conclude(outcome: string, about: string, value?: string): Fact[] {
+  if (outcome === 'ok' && value !== undefined) return [{ fact: 'believes', about, value }];
+  return [{ fact: 'noticed', about, value: null }];
+}
+
+function createClaims(): Claim[] {
+  const once = {
+    ...words.EXACTLY_ONCE,
+    name: AT_MOST_ONCE,
+    sentence: 'No call is executed twice.',
+  };
+  const rejected = 'A put or a swap is rejected because another write was first.';
+  const ends = 'Every call gets a reply or times out, unless its client crashes.';
+  return [
+    claims.storeIsLinearizable({}),
+    acknowledgedWriteLost(),
+    executedAtMostOnce(once, 'anywhere'),
+    everyCommandEnds(ends, 'wrpme manual, Network protocol'),
+    claims.silentConflict(),
+    { ...claims.conflictRefused(), sentence: rejected },
+  ];
+}
