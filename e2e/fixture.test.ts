@@ -30,6 +30,23 @@ test('openLesson leaves each lesson idle, at its end', async ({ openLesson }) =>
   expect([other === one, again]).toEqual([false, one]);
 });
 
+test('openLesson warns of a broken link, and still resolves', async ({ openLesson }, info) => {
+  const warn = async (link: string) => {
+    const before = info.annotations.length;
+    await openLesson(link);
+    return info.annotations.slice(before).map(({ type, description }) => `${type} ${description}`);
+  };
+  const drop = 'x=2.i45WSinKL1DSUXIE4uLUorLUIiCjoLSkREnHQMcgNhYA&seed=7';
+  for (const [link, problem] of [
+    ['store/put-versus-update?varient=both-put&seed=7', '“varient”'],
+    ['store/counter?seed=7&fp=0000000000000000&v=2', 'The run differs'],
+    ['store/counter?variant=nope', 'no variant “nope”'],
+    [`store/put-versus-update?${drop}`, 'putt .* matched nothing'],
+  ])
+    expect(await warn(link)).toEqual([expect.stringMatching(`^warning .*: .*${problem}`)]);
+  expect(await warn('store/counter?seed=7')).toEqual([]);
+});
+
 test('openLesson keeps the moment that a link names', async ({ openLesson }) => {
   const page = await openLesson('store/counter?seed=8&time=20000');
   expect(page.url()).toContain('time=20000');

@@ -2,14 +2,19 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import manifest from '../package.json' with { type: 'json' };
+import { raft } from '../scenarios/live/raft.ts';
+import { toScenario } from '../scenarios/live/system.ts';
+import { startLive, unwrap } from '../scenarios/live/testing/play.ts';
+import { BROWSER_ARGS } from '../scripts/browser.ts';
 import { tool } from '../scripts/command.ts';
+import { writeSavedTest } from '../sim-core/run/live/saved-test.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-installed-'));
@@ -163,6 +168,53 @@ describe.concurrent.each([
     expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
   });
 });
+
+test('a saved test passes in an outside project, and fails if its claim is inverted', async () => {
+  const player = startLive(toScenario(raft));
+  unwrap(player.act('A write 1'));
+  unwrap(player.advance(200_000));
+  unwrap(player.act('crash leader'));
+  const saved = writeSavedTest({ ...unwrap(player.finish()), spec: player.spec });
+  const claim = "('leader-completeness')";
+  const home = createPlaywrightProject({
+    'documented.spec.ts': extract('docs/api.md', /^### scenario\n+```ts\n(.*?)^```$/ms),
+    'inverted.spec.ts': saved.replace(`toHold${claim}`, `toViolate${claim}`),
+    'saved.spec.ts': saved,
+  });
+  const playwright = tool('playwright', 'test', '--reporter=json');
+  const { out, exit } = await runProgram(playwright.program, playwright.args, home);
+  const { suites, errors } = JSON.parse(out);
+  const results = suites.map(({ specs }) => specs[0].tests[0].results[0]);
+  const failure = expect.stringContaining('The claim “leader-completeness” holds.');
+  expect([exit, errors]).toEqual([1, []]);
+  expect(results.map(({ error }) => error?.message)).toEqual([undefined, failure, undefined]);
+  const [link, figure] = ['link', 'figure'].map((name) =>
+    results[1].attachments.find((one) => one.name === name),
+  );
+  expect(atob(link.body)).toContain(`fp=${player.view.fingerprint}`);
+  expect(readFileSync(figure.path, 'latin1').slice(1, 4)).toBe('PNG');
+  const { program, args } = tool('tsc', '-p', home);
+  expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
+});
+
+/** The project is inside the one with the packed file, and borrows this repository's Playwright. */
+function createPlaywrightProject(tests: Readonly<Record<string, string>>): string {
+  const home = join(folder, 'file/browser');
+  mkdirSync(home);
+  mkdirSync(join(folder, 'node_modules'));
+  for (const scope of ['@playwright', '@types'])
+    symlinkSync(join(root, 'node_modules', scope), join(folder, 'node_modules', scope), 'junction');
+  const launchOptions = { args: BROWSER_ARGS, executablePath: process.env['LIGHTCONE_BROWSER'] };
+  const config = { workers: 1, timeout: 0, use: { launchOptions } };
+  const lib = ['esnext', 'dom'];
+  const files = {
+    ...tests,
+    'playwright.config.mjs': `export default ${JSON.stringify(config)};`,
+    'tsconfig.json': JSON.stringify({ compilerOptions: { ...STRICT, lib, types: ['node'] } }),
+  };
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(home, name), content);
+  return home;
+}
 
 interface Manifest {
   readonly exports: Readonly<Record<string, string | Readonly<Record<string, string>>>>;

@@ -103,9 +103,9 @@ async function withServer(work: (address: string) => Promise<void>): Promise<voi
 
 async function warnOfProblems(page: Page, link: string, { annotations }: TestInfo): Promise<void> {
   const problems = await listPageProblems(page);
-  // The live screen does not report interventions, because they may still match later.
-  if (problems.length === 0 && isLiveLink(link) && !/[?&]code=/.test(link))
-    problems.push(...(await (await import('./open-run.ts')).listLinkProblems(link)));
+  // The live screen reports only the timed interventions, because others may still match later.
+  if (problems.length === 0 && isLiveLink(link) && /[?&]x=/.test(link) && !needsConsent(link))
+    problems.push(...(await (await import('./open-run.ts')).listUnmatched(link)));
   for (const problem of problems) {
     const description = `openLesson(${JSON.stringify(link.slice(0, 200))}): ${problem}`;
     annotations.push({ type: 'warning', description });

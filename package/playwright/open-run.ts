@@ -6,7 +6,6 @@ import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
-import { toLink } from '../convert.ts';
 import { InputError, unwrap } from '../input-error.ts';
 import { isProtocolInput, readProtocolSource } from '../protocol-input.ts';
 import { makeRun, type RunInput } from '../runs.ts';
@@ -41,11 +40,9 @@ export async function openRun(what: ScenarioInput, options: OpenOptions): Promis
   });
 }
 
-/** Describes a wrong fingerprint and unmatched interventions. Code runs only in QuickJS. */
-export async function listLinkProblems(link: string): Promise<string[]> {
-  const { same, fingerprint, notApplied } = await makeRun(link, {});
-  const differs = same === false ? [compareReplay(toLink(link), fingerprint).sentence] : [];
-  return [...differs, ...notApplied.map(describeNotApplied)];
+/** Describes a link's interventions that match nothing. */
+export async function listUnmatched(link: string): Promise<string[]> {
+  return (await makeRun(link, {})).notApplied.map(describeNotApplied);
 }
 
 function verify(run: TestRun, request: ParsedLink): void {
