@@ -1,4 +1,4 @@
-/** Export tab of the Share dialog: files, texts for other tools, and a test. Loaded on first use. */
+/** Export tab of the Share dialog: files, other formats and a test. Loaded on first use. */
 import { useMemo, useState } from 'react';
 import { toChoices, writeEdn } from '../../../sim-core/formats/exports/edn/write.ts';
 import type { Exported } from '../../../sim-core/formats/exports/exported.ts';
