@@ -15,7 +15,7 @@ lightcone init [file] [--assignment id] [--list]
 lightcone open <./mine.ts | files…> [--port n] [the import flags of convert]
     Serves the playground with your protocol until Ctrl+C, and runs the file again after each save.
     Given the files that convert takes, it serves their diagram instead, and prints its URL.
-    Only this machine can connect.
+    Given a link or a run file, it serves that run. Only this machine can connect.
     --port         The first port to try (default 4173).`,
   convert: `
 lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view] [--lanes a,b]
@@ -25,6 +25,7 @@ lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view]
     Prints files as a recording, as a Mermaid sequence diagram or as Jepsen EDN. It reads histories,
     Jepsen and Maelstrom folders, spans (OTLP, Jaeger, Zipkin), ShiViz logs and recordings, also
     with gzip; - is standard input. Standard error says what it assumed. See docs/importing.md.
+    It also converts one link or run file, without the other flags.
     --claim        Draws this claim's witness in Mermaid (default: that of the first failure).
     --view         Draws all events instead, up to 100 messages. --lanes, --from and --until do too.
     --list         Lists the traces, executions or inputs of the files.
@@ -40,11 +41,13 @@ lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view]
   list: `
 lightcone list [id|family]... [--json]
     Lists lessons with their concepts, variants, default seeds and parameters. The standalone models
-    follow them, and "list models" lists only those. Every command takes a model like a lesson.`,
+    follow them, and "list models" lists only those. Every command takes a model like a lesson.
+    "list live" lists the live clusters, which check and explore do not take.`,
   run: `
 lightcone run <id | ./mine.ts> [--variant v] [--seed n] [--param name=value]...
               [--json | --transcript | --history | --recording | --mermaid | --edn]
     Runs a lesson or your protocol once, and prints its verdicts, fingerprint and link.
+    A link or a run file also works. The options then replace its variant, seed and parameters.
     --param        Sets a parameter to a number or text. --think 60 is short for --param think=60.
     --transcript   Prints one event per line.
     --history      Prints the operations as a history file for judge.

@@ -108,3 +108,9 @@ function readTime({ values }: Arguments, flag: string): Result<number | undefine
     ? err(`--${flag} should be a time such as 1.5s, 200ms or 40steps, not ${quoted(text)}.`)
     : ok(Math.round(Number(number ?? 0) * factor));
 }
+
+/** Returns null unless the names are one link or one run file. Only those load the engine. */
+export async function findOnlyRun([name = '', ...more]: readonly string[]) {
+  if (more.length > 0 || !/#\/|\.json$/i.test(name)) return null;
+  return (await import('./run-arguments.ts')).findRunArgument(name);
+}

@@ -18,6 +18,7 @@ import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { validateFamily } from '../sim-core/run/validate-family.ts';
 import type { Family } from '../sim-core/lesson/family.ts';
 import type { Lesson } from '../sim-core/lesson/lesson.ts';
+import { isLiveId, LIVE_ID } from '../sim-core/lesson/live.ts';
 import { MODELS_ID } from '../sim-core/lesson/model-id.ts';
 import { isNamed } from '../sim-core/lesson/select-lessons.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
@@ -55,10 +56,13 @@ export async function loadKnownLessons(): Promise<readonly Lesson[]> {
 
 /**
  * Loads the lessons and the standalone models. Listing a model builds its state machines, so the
- * models are omitted if the arguments name only other families.
+ * models are omitted if the arguments name only other families. The live clusters are loaded only
+ * if an argument names them.
  */
 export async function loadLessonsAndModels(args: readonly string[]): Promise<readonly Lesson[]> {
-  const lessons = await loadKnownLessons();
+  const lessons = [...(await loadKnownLessons())];
+  const namesLive = args.some((arg) => arg === LIVE_ID || isLiveId(arg));
+  if (namesLive) lessons.push(...(await loadLiveScenarios()).map(({ lesson }) => lesson));
   const namesLesson = args.some((arg) => lessons.some(isNamed(arg)));
   if (namesLesson && !args.some((arg) => arg.startsWith(MODELS_ID))) return lessons;
   return [...lessons, ...(await loadModelScenarios()).map(({ lesson }) => lesson)];
@@ -89,7 +93,9 @@ export function getFamilyFolder(): string | undefined {
 /** Returns the file that defines an outside scenario, or null for a built-in one. */
 export function findOutsideFile({ family }: Scenario): string | null {
   const folder = process.env[FOLDER];
-  const isBuiltIn = family?.id === MODELS_ID || FAMILIES.some(({ id }) => id === family?.id);
+  const isBuiltIn = [MODELS_ID, LIVE_ID, ...FAMILIES.map(({ id }) => id)].includes(
+    family?.id ?? '',
+  );
   return folder === undefined || isBuiltIn ? null : findScenariosFile(folder);
 }
 

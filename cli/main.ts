@@ -72,7 +72,12 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
     case 'open':
       return (await import('./commands/open.ts')).open(args, process.stdin, terminal);
     case 'convert':
-      return (await import('./commands/convert.ts')).convert(args, process.stdin, terminal);
+      return (await import('./commands/convert.ts')).convert(
+        args,
+        process.stdin,
+        terminal,
+        (flags) => runOnLessonOrProtocol('replay', flags, terminal),
+      );
     case 'judge': {
       const { judge } = await import('./commands/judge.ts');
       return judge(args, process.stdin, terminal, () => performance.now());
@@ -107,6 +112,10 @@ async function runOnLessonOrProtocol(
   typed: readonly string[],
   terminal: Terminal,
 ): Promise<CommandResult> {
+  if (command === 'check' || command === 'explore') {
+    const refusal = await (await import('./run-arguments.ts')).findLiveRefusal(typed);
+    if (refusal !== null) return inputError(refusal);
+  }
   const { loadProtocolArguments, nameProtocol } = await import('./protocol/arguments.ts');
   const loaded = await loadProtocolArguments(command, typed);
   if (!loaded.ok) return inputError(loaded);

@@ -141,7 +141,10 @@ function formatText(
     formatVerdictRow(verdict, ink, isObservation(lesson, spec.variant, verdict.claim)),
   );
   const facts = [
-    [ink.soft('run'), `${events} events, ${formatTime(ends)} of simulated time`],
+    [
+      ink.soft('run'),
+      `${events} events, ${formatTime(ends)} of simulated time${spec.open ? ', still going on' : ''}`,
+    ],
     ...describeSettings(lesson, spec).map(([name, words]) => [ink.soft(`--${name}`), words]),
     ...measured.map((one) => [ink.soft(one.title.toLowerCase()), formatMeasurement(one)]),
     [ink.soft('fingerprint'), fingerprint],
@@ -205,7 +208,7 @@ export function formatVerdictRow(verdict: Verdict, ink: Ink, isObserved = false)
   const marks = {
     holds: ink.good(kind === 'never' ? '✓ never' : '✓ holds'),
     violated: ink.bad(kind === 'never' ? '✕ happened' : '✕ violated'),
-    unknown: ink.unsure('? unknown'),
+    unknown: verdict.code === 'pending' ? ink.soft('… pending') : ink.unsure('? unknown'),
   };
   const events = witness.length === 1 ? 'event' : 'events';
   const shown = witness.length === 0 ? '' : ` (${events} ${witness.join(', ')})`;

@@ -71,8 +71,8 @@ function followPrepared(
   { cluster, spec, scenario, skipped }: PreparedRun,
   mayMiss: readonly string[],
 ): Followed {
-  const { followed, notApplied } = runCluster(cluster, spec, { fuzzySteps: true });
   const stepList = findSteps(spec);
+  const { followed, notApplied } = runCluster(cluster, spec, { fuzzySteps: stepList !== null });
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
   const exact = stepList ? withSteps(spec, found, stepList) : spec;
   const result = runCluster(cluster, exact);

@@ -136,8 +136,9 @@ export async function explore(
 }
 
 /**
- * Finds a minimal counterexample of a lesson's run. For a protocol, it looks for a failing run,
- * first by model checking and then among 1,000 seeds. Returns null if there is no violation.
+ * Finds a minimal counterexample of a lesson's run, or of a link's. For a protocol, it looks for a
+ * failing run, first by model checking and then among 1,000 seeds. Returns null if there is no
+ * violation.
  *
  * @throws {InputError} as `explore` does
  */

@@ -16,7 +16,7 @@ import { InputError, unwrap } from './input-error.ts';
 import { loadScenarios } from './load.ts';
 import { isProtocolInput, type ProtocolInput } from './protocol-input.ts';
 import type { CheckOptions, Intervention } from './runs.ts';
-import { withProtocol } from './with-protocol.ts';
+import { withProtocol, withRequest } from './with-protocol.ts';
 
 export interface ExploreOptions {
   /** Defaults to the first variant. */
@@ -114,7 +114,7 @@ export function findCounterexample(
   options: ShrinkOptions,
 ): Promise<Counterexample | null> {
   const { claim: wanted, states } = options;
-  return withScenario(subject, options, (scenario, given) => {
+  return withRun(subject, options, (scenario, given) => {
     const limits = omitUndefined({ claim: wanted && findClaimId(scenario, wanted), states });
     const from = isProtocolInput(subject) ? 'any' : 'run';
     const result = runJob({ job: 'shrink', from, spec: given, ...limits }, [scenario]);
@@ -140,6 +140,17 @@ export function findCounterexample(
     };
   });
 }
+
+/** Like `withScenario`, but also takes a link. */
+const withRun: typeof withScenario = (subject, options, work) => {
+  if (isProtocolInput(subject) || !subject.includes('#/'))
+    return withScenario(subject, options, work);
+  return withRequest(
+    subject,
+    { variant: options.variant, seed: options.seed },
+    ({ spec }, scenarios) => work(unwrap(findScenario(spec.scenario, scenarios)), spec),
+  );
+};
 
 async function withScenario<Value>(
   subject: Subject,

@@ -32,6 +32,10 @@ export interface RunSpec {
   readonly seed?: number | undefined;
   /** Edits to the run, such as dropped or delayed messages, crashes and partitions. */
   readonly interventions?: readonly Intervention[] | undefined;
+  /** The run lasts exactly this many microseconds, whenever its lesson would end it. */
+  readonly ends?: number | undefined;
+  /** The run is still going on, so its undecided claims have the code `pending`. */
+  readonly open?: true | undefined;
 }
 
 /** A lesson's spec, a link, or a user's protocol. */

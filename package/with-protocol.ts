@@ -28,14 +28,14 @@ export async function withProtocol<Value>(
 /** Calls the work with a run's request, and the scenarios among which its own is. */
 export async function withRequest<Value>(
   input: RunInput,
-  { trust, variant, seed, parameters, interventions }: RunOptions,
+  { trust, variant, seed, parameters, interventions, ends, open }: RunOptions,
   work: (request: ParsedLink, scenarios: readonly Scenario[]) => Value,
 ): Promise<Value> {
   if (isProtocolInput(input)) {
     return withProtocol(input, (scenario) => {
       const id = variant && findVariantId(scenario, variant);
       const spec = { scenario: PROTOCOL_ID, variant: id, seed, parameters, interventions };
-      return work(toLink(spec), [scenario]);
+      return work(toLink({ ...spec, ends, open }), [scenario]);
     });
   }
   if ([variant, seed, parameters, interventions].some((option) => option !== undefined)) {
@@ -43,6 +43,8 @@ export async function withRequest<Value>(
       'A link or a spec has its own variant, seed, parameters and interventions.',
     );
   }
+  if (ends !== undefined || open !== undefined)
+    throw new InputError('A link or a spec has its own end.');
   const request = toLink(input);
   const { scenario: id, code } = request.spec;
   if (id !== PROTOCOL_ID) return work(request, await loadScenarios(id));

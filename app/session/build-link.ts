@@ -1,6 +1,8 @@
 /** Link generation. A link restores exactly what is on the screen. */
 import { writeExploreFields, writeLink } from '../../sim-core/spec/link.ts';
 import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
+import { isLiveId } from '../../sim-core/lesson/live.ts';
+import { pickEnd } from '../../sim-core/spec/spec.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { isSameData } from '../ui/page/merge.ts';
@@ -27,6 +29,8 @@ export function buildLink(run: OpenRun, state: Player, embed = false): Link {
   return {
     ...base,
     view: {
+      // A live cluster's link would otherwise open the live screen.
+      ...(isLiveId(spec.scenario) && { screen: 'lab' }),
       ...positionFields(state, trace),
       ...(selected === null ? {} : { selected }),
       ...tabField(state, trace),
@@ -122,7 +126,7 @@ function withoutAnswer({ spec, view }: Link, { lesson }: OpenRun): ParsedLink {
   const { scenario, parameters, interventions, variant, seed } = spec;
   const isDefaultRun = variant === lesson.variants[0]?.id && seed === lesson.seed;
   const named = isDefaultRun ? {} : { variant, seed };
-  return { spec: { scenario, parameters, interventions, ...named }, view };
+  return { spec: { scenario, parameters, interventions, ...named, ...pickEnd(spec) }, view };
 }
 
 /** Returns the full URL for sharing. */

@@ -6,7 +6,7 @@
  */
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { resolveSpec } from '../../sim-core/lesson/resolve.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { prefersReducedMotion } from '../ui/page/motion.ts';
 import { hasSpec, openRun, type OpenRun } from '../model/run/open-run.ts';
 import { arriveAfterChange, arriveAfterIntervention, startOver } from './arrive.ts';
@@ -36,7 +36,9 @@ export async function vary(
   const latest = getLatestRequest();
   if (!latest) return;
   const { left, history } = latest;
-  const spec = { ...latest.spec, ...change(latest.spec) };
+  const changed = change(latest.spec);
+  // The end that a user has set belongs to the edits.
+  const spec = { ...(changed.interventions ? withoutEdits(latest.spec) : latest.spec), ...changed };
   await request({ spec, history }, (shown) => {
     const run = openRun(shown);
     current.setState(({ comparedSpec }) => ({

@@ -6,14 +6,16 @@ import { exportRecording, findExportFormat } from '../../sim-core/formats/export
 import type { Choices } from '../../sim-core/formats/imports/source.ts';
 import { readArguments } from '../arguments.ts';
 import { commandResult, inputError, type CommandResult } from '../command-result.ts';
-import { describeImport, IMPORT_FLAGS, importFiles } from '../import-files.ts';
+import { describeImport, findOnlyRun, IMPORT_FLAGS, importFiles } from '../import-files.ts';
 import type { InputStream } from '../input.ts';
 import { formatTable, type Terminal } from '../terminal.ts';
 
+/** @param replay runs `lightcone replay`, which converts a link or a run file */
 export async function convert(
   args: readonly string[],
   standard: InputStream,
   terminal: Terminal,
+  replay?: (args: readonly string[]) => Promise<CommandResult>,
 ): Promise<CommandResult> {
   const read = readArguments(args, {
     switches: [...IMPORT_FLAGS.switches, 'list', 'view'],
@@ -27,6 +29,12 @@ export async function convert(
   if (misplaced && format.value !== 'mermaid')
     return inputError(`--${misplaced} needs --to mermaid.`);
   if (names.length === 0) return inputError('Name the files to convert, or - for standard input.');
+  if (replay && (await findOnlyRun(names))) {
+    const flag = [...switches, ...values.keys()].find((one) => one !== 'to');
+    if (flag !== undefined)
+      return inputError(`--${flag} does not apply to a run. Convert it to a recording first.`);
+    return replay([...names, `--${format.value}`]);
+  }
   const imported = await importFiles(read.value, standard, terminal);
   if (!imported.ok) return inputError(imported);
   const { choices, options } = imported.value;

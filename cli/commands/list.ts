@@ -31,8 +31,10 @@ export function list(
     ];
     return `${lesson.id}  ${lesson.title}\n${formatFacts(facts, terminal)}`;
   });
-  return commandResult(entries.join('\n\n'));
+  return commandResult([...entries, ...(names.length === 0 ? [LIVE] : [])].join('\n\n'));
 }
+
+const LIVE = 'Run “lightcone list live” to see the live clusters.';
 
 function toJsonEntry(lesson: Lesson, families: readonly Family[]) {
   const family = families.find(({ lessons }) => lessons.includes(lesson));

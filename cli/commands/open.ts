@@ -6,9 +6,11 @@ import { unwatchFile, watchFile } from 'node:fs';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { basename } from 'node:path';
 import { ok, type Result } from '../../sim-core/base/result.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
 import { readArguments, readCount } from '../arguments.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
-import { describeImport, IMPORT_FLAGS, importFiles, type ImportedFiles } from '../import-files.ts';
+import { describeImport, findOnlyRun, IMPORT_FLAGS, importFiles } from '../import-files.ts';
+import type { ImportedFiles } from '../import-files.ts';
 import type { InputStream } from '../input.ts';
 import { catchReadError, describeSource } from '../input-files.ts';
 import { HIGHEST_PORT } from '../listen.ts';
@@ -38,13 +40,20 @@ export async function open(
   const warn = (message: string): void => void process.stderr.write(`${message}\n`);
   const serve = (server: Result<PageServer>, query: string) => {
     if (!server.ok) return inputError(server);
-    const subject = more === undefined ? describeSource(file) : 'The diagram';
+    const source = more === undefined ? describeSource(file) : 'The diagram';
+    const subject = query.startsWith('#') ? 'The run' : source;
     const greeting = `${subject} is at ${server.value.address}${query} until you press Ctrl+C.`;
     return serveUntilStopped(server.value, port.value, greeting);
   };
+  const flag = [...switches, ...values.keys()].find((one) => one !== 'port');
+  const run = await findOnlyRun(names);
+  if (run) {
+    if (!run.ok) return inputError(run);
+    if (flag !== undefined) return inputError(`--${flag} does not apply to a run.`);
+    return serve(await servePage(port.value), writeLink(run.value));
+  }
   if (names.some((name) => PROTOCOL_FILE.test(name))) {
     if (more !== undefined) return inputError('Name one protocol file to open, such as ./mine.ts.');
-    const flag = [...switches, ...values.keys()].find((one) => one !== 'port');
     if (flag !== undefined) return inputError(`--${flag} does not apply to a protocol.`);
     return serve(await serveProtocol(file, port.value, warn), '?watch#/playground');
   }

@@ -66,7 +66,10 @@ function readSpec(
   const settings = typed.value.map(([name, text]) => {
     return [name, texts.some((one) => one.name === name) ? text : parseNumber(text)] as const;
   });
-  const link = scenarios.some(getOrigin) && !lesson ? readLinkArgument([scenario]) : null;
+  const isLink = /#\/|\.json$/i.test(scenario);
+  const link =
+    isLink || (scenarios.some(getOrigin) && !lesson) ? readLinkArgument([scenario]) : null;
+  if (isLink && link?.ok === false) return link;
   const base = link?.ok ? link.value.link.spec : { scenario, parameters: {} };
   return parseSpec({
     ...base,

@@ -6,6 +6,7 @@
 import { lowerFirst, count, formatNumber } from '../base/format.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { describeBudgets } from '../lesson/budgets.ts';
+import { isLiveSpec } from '../lesson/live.ts';
 import { buildCluster, run } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec, Step } from '../spec/spec.ts';
@@ -73,6 +74,7 @@ class Minimizer implements MinimizeTask {
     } else if (!shrinking.advance()) {
       const { spec, claim, limit } = shrinking.report();
       if (limit !== null) this.conclusion = { shorter: limit };
+      else if (isLiveSpec(spec)) this.conclusion = { shorter: `${MAY_BE_SHORTER} ${NOT_SEARCHED}` };
       else if (states === 0)
         this.conclusion = { shorter: 'The search for a shorter run was skipped.' };
       else this.search = searchShorter(scenario, spec, claim, options);
@@ -126,6 +128,7 @@ function conclude(scenario: Scenario, shrunk: ShrinkReport, search: SearchReport
 }
 
 const MAY_BE_SHORTER = 'There may be a shorter run.';
+const NOT_SEARCHED = 'Model checking does not apply to a live run.';
 
 /** Accepts the search's untimed counterexample only if it shows the same failure in a timed run. */
 function acceptShorter(

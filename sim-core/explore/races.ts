@@ -16,11 +16,13 @@
  */
 import { assert } from '../base/assert.ts';
 import { getItem } from '../base/checked.ts';
+import { bisect } from '../base/lists.ts';
 import type { Computation } from '../base/computation.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import type { DecisiveRace, Race, RaceReport } from '../reports/sample.ts';
-import { buildCluster, runCluster } from '../run/run.ts';
+import { isLiveSpec } from '../lesson/live.ts';
+import { buildCluster, runCluster, type RunResult } from '../run/run.ts';
 import type { Cluster, Scenario } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { computeSendPasts } from '../trace/causality.ts';
@@ -39,7 +41,8 @@ export function* exploreRaces(
   const original = runCluster(cluster, spec, { stepper, record: true });
   assert(original.trace !== null, 'a recorded run must have a trace');
   const trace = openTrace(original.trace);
-  const { all, ...counts } = findRaces(trace, cluster);
+  const window = isLiveSpec(spec) && !original.followed ? findWindow(trace, original) : null;
+  const { all, ...counts } = findRaces(trace, cluster, window);
   const progress = { events: 0, tried: 0, unturned: 0, decisive: [] as DecisiveRace[] };
   const isOver = (): boolean => progress.tried === counts.races || progress.events >= maxEvents;
 
@@ -70,6 +73,7 @@ export function* exploreRaces(
 
   const report = () => ({
     ...counts,
+    ...(window && { window }),
     ...progress,
     decisive: [...progress.decisive],
     isOver: isOver(),
@@ -82,16 +86,56 @@ export function* exploreRaces(
   return report();
 }
 
+type TimeWindow = NonNullable<RaceReport['window']>;
+
+/** A live run's races are sought among at most this many deliveries, on each side of its focus. */
+const WINDOW_DELIVERIES = 60;
+
+/**
+ * Returns the time before a live run's violation, or else around its last command. Returns null if
+ * the whole run is no longer than that.
+ */
+function findWindow(trace: Trace, { verdicts }: RunResult): TimeWindow | null {
+  const [deliveries, commands] = [listEvents(trace, 'deliver'), listEvents(trace, 'command')];
+  if (deliveries.length <= 2 * WINDOW_DELIVERIES) return null;
+  const violation = verdicts
+    .find(({ outcome, kind }) => {
+      return outcome === 'violated' && kind !== 'eventually';
+    })
+    ?.witness.at(-1);
+  const focus = violation ?? commands.at(-1) ?? trace.length;
+  const next = bisect(deliveries.length, (index) => getItem(deliveries, index) <= focus);
+  const end = Math.min(
+    deliveries.length,
+    violation === undefined ? next + WINDOW_DELIVERIES : next,
+  );
+  const near = deliveries.slice(Math.max(0, end - 2 * WINDOW_DELIVERIES), Math.max(1, end));
+  return { from: trace.at(getItem(near, 0)), until: trace.at(getItem(near, near.length - 1)) };
+}
+
+function listEvents(trace: Trace, kind: TraceEvent['kind']): number[] {
+  const events: number[] = [];
+  for (let event = 0; event < trace.length; event++)
+    if (trace.kind(event) === kind) events.push(event);
+  return events;
+}
+
 export interface RaceList extends Pick<RaceReport, 'races' | 'inLine'> {
   /** Adjacent pairs first, then pairs with one delivery between them, and so on. */
   readonly all: Generator<Race, undefined>;
 }
 
 /** Counts and enumerates the races of a run in O(events × lanes + pairs). */
-export function findRaces(trace: Trace, { network }: Pick<Cluster, 'network'>): RaceList {
+export function findRaces(
+  trace: Trace,
+  { network }: Pick<Cluster, 'network'>,
+  window: TimeWindow | null = null,
+): RaceList {
   const isOnOrderedLink = ({ first, second }: Race): boolean =>
     network.links !== 'unordered' && trace.peerLane(first) === trace.peerLane(second);
-  const arrivals = listArrivals(trace);
+  const arrivals = listArrivals(trace, window);
+  // Few of a live run's races can be tried, so the latest come first.
+  if (window) arrivals.reverse();
   const counts = { races: 0, inLine: 0 };
   for (const pair of listPairs(trace, arrivals))
     counts[isOnOrderedLink(pair) ? 'inLine' : 'races']++;
@@ -111,7 +155,7 @@ interface Arrival {
   readonly lastKnown: number;
 }
 
-function listArrivals(trace: Trace): readonly Arrival[] {
+function listArrivals(trace: Trace, window: TimeWindow | null): Arrival[] {
   const pasts = computeSendPasts(trace);
   const arrivalsByLane = trace.nodes.map((): number[] => []);
   const arrivals: Arrival[] = [];
@@ -119,6 +163,7 @@ function listArrivals(trace: Trace): readonly Arrival[] {
     const [lane, sent] = [trace.lane(event), trace.cause(event)];
     const laneArrivals = arrivalsByLane[lane];
     if (!laneArrivals || trace.kind(event) !== 'deliver' || trace.kind(sent) !== 'send') continue;
+    if (window && (trace.at(event) < window.from || trace.at(event) > window.until)) continue;
     arrivals.push({
       event,
       nodeArrivals: laneArrivals,
@@ -165,8 +210,10 @@ function findChangedVerdicts(
   before: readonly Verdict[],
   after: readonly Verdict[],
 ): DecisiveRace['changed'] {
+  // Work that a swap merely leaves unfinished changes nothing.
+  const read = ({ outcome, code }: Verdict) => (code === 'pending' ? 'holds' : outcome);
   return after
-    .filter((now) => before.some((was) => was.claim === now.claim && was.outcome !== now.outcome))
+    .filter((now) => before.some((was) => was.claim === now.claim && read(was) !== read(now)))
     .map(({ claim, outcome, sentence, premises }) => ({ claim, outcome, sentence, premises }));
 }
 

@@ -10,6 +10,7 @@ import { quoted } from '../base/quoted.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import { describeBudgets } from '../lesson/budgets.ts';
+import { isLiveSpec } from '../lesson/live.ts';
 import { isObservation } from '../lesson/observation.ts';
 import { resolveSpec } from '../lesson/resolve.ts';
 import type { Scenario } from '../lesson/scenario.ts';
@@ -26,6 +27,7 @@ import type { RunSpec } from '../spec/spec.ts';
 import { startMinimizing } from './minimize.ts';
 import type { MinimizeOptions } from './minimize.ts';
 import { searchProtocol, toModelSpec } from './search-protocol.ts';
+import { compactRun } from './shrink.ts';
 
 export interface ProtocolShrinkOptions extends MinimizeOptions {
   /** Defaults to the first variant that has a violation. */
@@ -127,7 +129,13 @@ export function* minimize(
   options: ProtocolShrinkOptions,
 ): Computation<Result<MinimizeReport>, MinimizeReport> {
   const seeds = options.seed === undefined ? {} : { seeds: 1 };
-  const task = startMinimizing(scenario, spec, { ...options, ...seeds });
+  const start =
+    isLiveSpec(spec) && !findSteps(spec)
+      ? yield* compactRun(scenario, spec, { ...options, ...seeds })
+      : ok({ spec, options });
+  if (!start.ok) return start;
+  const given = { ...options, ...start.value.options, ...seeds };
+  const task = startMinimizing(scenario, start.value.spec, given);
   if (!task.ok) return task;
   const result = (): MinimizeReport => task.value.report();
   while (task.value.advance()) yield { text: () => describeMinimizing(result()), result };

@@ -5,21 +5,24 @@
  * time, so every machine finds the same result.
  *
  * The claim determines what may be removed: any step (`shrink/fewer-steps.ts`), or only faults
- * (`shrink/fewer-faults.ts`).
+ * (`shrink/fewer-faults.ts`). A live run is compacted first (`shrink/fewer-actions.ts`).
  */
 import { suggest } from '../base/nearest.ts';
-import { formatList } from '../base/format.ts';
+import type { Computation } from '../base/computation.ts';
+import { count, formatList } from '../base/format.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import type { Claim, Verdict } from '../checkers/claim.ts';
+import type { Claim } from '../checkers/claim.ts';
+import { DEFAULT_SETTINGS } from '../lesson/live.ts';
 import { isObservation } from '../lesson/observation.ts';
 import { DEFAULT_SEEDS, type ShrinkReport } from '../reports/search.ts';
 import { buildCluster, runCluster, type RunResult } from '../run/run.ts';
-import type { Scenario } from '../lesson/scenario.ts';
+import type { Cluster, Scenario } from '../lesson/scenario.ts';
 import { PROTOCOL_ID } from '../spec/protocol-code.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { extractSteps } from '../run/extract-steps.ts';
 import { findSteps } from '../run/steps.ts';
+import { ActionShrinker } from './shrink/fewer-actions.ts';
 import { FaultShrinker, followToEnd } from './shrink/fewer-faults.ts';
 import { StepShrinker } from './shrink/fewer-steps.ts';
 import { isMoreReadable } from './shrink/readability.ts';
@@ -37,6 +40,8 @@ export interface ShrinkOptions {
    * `DEFAULT_SEEDS`.
    */
   readonly seeds?: number;
+  /** For a spec from `compactRun`: the size of the run that was compacted. */
+  readonly compacted?: ShrinkReport['before'];
 }
 
 export interface ShrinkTask {
@@ -59,22 +64,18 @@ const EVENTS_PER_ADVANCE = 5000;
 export function startShrinking(
   scenario: Scenario,
   spec: RunSpec,
-  { claim: requested, seeds = DEFAULT_SEEDS }: ShrinkOptions = {},
+  { claim: requested, seeds = DEFAULT_SEEDS, compacted }: ShrinkOptions = {},
 ): Result<ShrinkTask> {
   const cluster = buildCluster(scenario, spec);
-  // A protocol's observations, and a lesson's *eventually* observations, do not count as failures,
-  // unless they were requested.
-  const claims = cluster.claims.filter(({ name, kind }) => {
-    const mayBeIgnored = kind === 'eventually' || scenario.lesson.id === PROTOCOL_ID;
-    const isIgnored = mayBeIgnored && isObservation(scenario.lesson, spec.variant, name);
-    return !isIgnored || requested !== undefined;
-  });
-  const claim = findViolatedClaim(claims, runCluster(cluster, spec).verdicts, requested);
+  const isLoose = compacted !== undefined;
+  const result = runCluster(cluster, spec, { fuzzySteps: isLoose });
+  const claim = findViolatedClaim(scenario, cluster, result, requested);
   if (!claim.ok) return claim;
   const trials = new Trials(
     cluster,
     claim.value,
     findSafeVariants(scenario, spec, claim.value.name),
+    isLoose,
   );
   const original = trials.run(spec, { record: true });
   const first =
@@ -84,7 +85,37 @@ export function startShrinking(
   if (!original || !first)
     return err(describeUnshrinkable(claim.value.name), { code: 'not-shrinkable' });
   // A step-driven run has the same order with every seed.
-  return ok(new Shrinker(trials, original, first, findSteps(spec) ? 1 : seeds));
+  const maxSeeds = findSteps(spec) ? 1 : seeds;
+  return ok(new Shrinker(trials, original, first, { maxSeeds, compacted }));
+}
+
+/** Removes actions and pauses from a timed live run. Returns what `startShrinking` needs next. */
+export function* compactRun(
+  scenario: Scenario,
+  spec: RunSpec,
+  { claim: requested, seeds = DEFAULT_SEEDS }: ShrinkOptions,
+): Computation<Result<{ readonly spec: RunSpec; readonly options: ShrinkOptions }>, never> {
+  const cluster = buildCluster(scenario, spec);
+  const whole = runCluster(cluster, spec, { record: true, skipFingerprint: true });
+  const claim = findViolatedClaim(scenario, cluster, whole, requested);
+  if (!claim.ok) return claim;
+  const [trace, { name }] = [getTrace(whole), claim.value];
+  const last = whole.verdicts.find((one) => one.claim === name)?.witness.at(-1);
+  const interventions = spec.interventions.filter((one) => !whole.notApplied.includes(one));
+  const shrinker = new ActionShrinker(
+    new Trials(cluster, claim.value, [], true),
+    { ...spec, interventions, ends: whole.ends },
+    { ...DEFAULT_SETTINGS, ...cluster.live },
+  );
+  const text = (): string =>
+    `Shrinking: ${count(shrinker.spec.interventions.length, 'action')} so far`;
+  const work = shrinker.shrink(last === undefined ? whole.ends : trace.at(last), seeds > 1);
+  while (!work.next().done) yield { text };
+  return ok({ spec: shrinker.spec, options: { claim: name, compacted: measureRun(whole) } });
+}
+
+function measureRun(run: RunResult): ShrinkReport['before'] {
+  return { events: run.events, steps: extractSteps(getTrace(run)).length };
 }
 
 /** Runs the work to completion. */
@@ -101,7 +132,14 @@ export function shrink(
 
 type SeedShrinker = StepShrinker | FaultShrinker;
 
+interface ShrinkerOptions {
+  readonly maxSeeds: number;
+  readonly compacted: ShrinkOptions['compacted'];
+}
+
 class Shrinker implements ShrinkTask {
+  private readonly maxSeeds: number;
+  private readonly isCompacted: boolean;
   private readonly work = this.shrinkAll();
   private readonly before: ShrinkReport['before'];
   private best: Failure;
@@ -114,11 +152,13 @@ class Shrinker implements ShrinkTask {
     private readonly trials: Trials,
     private readonly original: RunResult,
     first: SeedShrinker,
-    private readonly maxSeeds: number,
+    { maxSeeds, compacted }: ShrinkerOptions,
   ) {
+    this.maxSeeds = maxSeeds;
+    this.isCompacted = compacted !== undefined;
     this.leader = first;
     this.best = first.best;
-    this.before = { events: original.events, steps: extractSteps(getTrace(original)).length };
+    this.before = compacted ?? measureRun(original);
   }
 
   advance(): boolean {
@@ -133,6 +173,7 @@ class Shrinker implements ShrinkTask {
     const origins = pieces.map(({ origin }) => origin).filter((origin) => origin >= 0);
     const budget = FIRST_SEED_BUDGET + POLISH_BUDGET + SEED_BUDGET * (this.maxSeeds - 1);
     const fraction = Math.max(trials.spent / budget, (seedsTried - 1) / this.maxSeeds);
+    const isOwnRun = spec.seed === original.spec.seed && !this.isCompacted;
     return {
       claim: verdict.claim,
       spec,
@@ -141,7 +182,7 @@ class Shrinker implements ShrinkTask {
       before,
       seed: spec.seed,
       seedsTried,
-      keptEvents: spec.seed === original.spec.seed ? origins.sort((a, b) => a - b) : [],
+      keptEvents: isOwnRun ? origins.sort((a, b) => a - b) : [],
       limit: this.leader instanceof FaultShrinker ? describeLimit(trials, best) : null,
       progress: this.isDone ? 1 : Math.min(0.99, fraction),
     };
@@ -229,10 +270,18 @@ function createStepShrinker(trials: Trials, original: RunResult): StepShrinker |
 }
 
 function findViolatedClaim(
-  claims: readonly Claim[],
-  verdicts: readonly Verdict[],
+  scenario: Scenario,
+  cluster: Cluster,
+  { spec, verdicts }: RunResult,
   requested: string | undefined,
 ): Result<Claim> {
+  // A protocol's observations, and a lesson's *eventually* observations, do not count as failures,
+  // unless they were requested.
+  const claims = cluster.claims.filter(({ name, kind }) => {
+    const mayBeIgnored = kind === 'eventually' || scenario.lesson.id === PROTOCOL_ID;
+    const isIgnored = mayBeIgnored && isObservation(scenario.lesson, spec.variant, name);
+    return !isIgnored || requested !== undefined;
+  });
   const violated = claims.filter(({ name }) =>
     verdicts.some(({ claim, outcome }) => claim === name && outcome === 'violated'),
   );
@@ -246,7 +295,9 @@ function findViolatedClaim(
     const hint = suggest(requested, names);
     return err(`This run has no claim ${quoted(requested)}. ${hint}`);
   }
-  if (violated.length === 0) return err(NOTHING_FAILS, { code: 'no-violation' });
+  const isPending = verdicts.some(({ code }) => code === 'pending');
+  if (violated.length === 0)
+    return err(`${NOTHING_FAILS}${isPending ? PENDING : ''}`, { code: 'no-violation' });
   const others = formatList(violated.map(({ name }) => name));
   return err(`This run does not violate ${requested}. It violates ${others}.`, {
     code: 'other-violation',
@@ -254,6 +305,7 @@ function findViolatedClaim(
 }
 
 const NOTHING_FAILS = 'This run violates no claim, so there is nothing to shrink.';
+const PENDING = ' Finish the run to decide its pending claims.';
 
 function describeUnshrinkable(claim: string): string {
   const why = 'timers never fire early and messages never beat their latency';

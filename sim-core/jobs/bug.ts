@@ -11,13 +11,13 @@ import { isBugHidden, listBugClaims } from '../lesson/bug.ts';
 import type { Variant } from '../lesson/lesson.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { run } from '../run/run.ts';
-import type { RunSpec } from '../spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../spec/spec.ts';
 import { createSingleTaskJob, type JobFactory } from './job.ts';
 import type { JobOptions, JobResult } from './schemas.ts';
 
 export const openBug: JobFactory<'bug'> = ({ scenario, spec }, limits) =>
   createSingleTaskJob<JobResult<'bug'>>(function* () {
-    const found = yield* findBug(scenario, { ...spec, interventions: [] }, limits);
+    const found = yield* findBug(scenario, withoutEdits(spec), limits);
     return ok({ report: found && { spec: found } });
   });
 

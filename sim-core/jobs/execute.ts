@@ -1,8 +1,10 @@
 /** Opening of any job, and the inline executor, which runs its tasks in the calling thread. */
 import type * as z from 'zod/mini';
 import { finish, type Computation, type ProgressListener } from '../base/computation.ts';
-import { ok, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/result.ts';
 import type { Scenario } from '../lesson/scenario.ts';
+import { isLiveId } from '../lesson/live.ts';
+import { NOT_SEARCHABLE } from '../run/live/not-searchable.ts';
 import { prepareRun } from '../run/prepare.ts';
 import { parseWith } from '../spec/field-schemas.ts';
 import { parseSpec } from '../spec/schema.ts';
@@ -40,6 +42,9 @@ const FACTORIES: { readonly [Name in JobName]: JobFactory<Name> } = {
   models: openModels,
 };
 
+/** The jobs whose results speak of all runs of a variant. */
+const SEARCHES: readonly JobName[] = ['check', 'explore', 'liveness', 'swarm'];
+
 export interface OpenJob<Name extends JobName = JobName> extends Job<JobResult<Name>> {
   readonly scenario: Scenario;
   /** Another thread opens the same job from this request. */
@@ -58,6 +63,7 @@ export function openJob<Name extends JobName>(
   if (!options.ok) return options;
   const prepared = prepareRun(scenarios, given.value);
   if (!prepared.ok) return prepared;
+  if (isLiveId(given.value.scenario) && SEARCHES.includes(name)) return err(NOT_SEARCHABLE);
   // The compiler cannot tell that the schema and the factory have the same name.
   const job = FACTORIES[name](
     { ...prepared.value, given: given.value },

@@ -7,7 +7,7 @@ import { writeLink } from '../spec/link.ts';
 import { PROTOCOL_ID, unpackCode } from '../spec/protocol-code.ts';
 import { run } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
-import type { RunSpec, Steps } from '../spec/spec.ts';
+import { pickEnd, type RunSpec, type Steps } from '../spec/spec.ts';
 import { describeSteps, openGuidedTrace } from '../run/describe-steps.ts';
 import { findSteps, withSteps } from '../run/steps.ts';
 import { findSafeVariants } from '../explore/shrink/safe-variants.ts';
@@ -85,7 +85,7 @@ function callProtocol(
   const { variant, seed, parameters, interventions } = spec;
   const lines = steps
     ? specLines(scenario, spec, steps)
-    : [toSource({ variant, seed, parameters, interventions })];
+    : [toSource({ variant, seed, parameters, interventions, ...pickEnd(spec) })];
   const source = unpackCode(scenario.lesson.code ?? '');
   const toLoader = (path: string): string => {
     const url = toSource(path.replace(/[%#?]/g, encodeURIComponent));
@@ -122,6 +122,7 @@ function specLines(scenario: Scenario, spec: RunSpec, intervention: Steps): stri
     ...(spec.scenario !== PROTOCOL_ID && { scenario: spec.scenario }),
     variant,
     seed,
+    ...pickEnd(spec),
   };
   const { steps, ...stepOptions } = intervention;
   const descriptions = describeSteps(

@@ -251,5 +251,6 @@ function applyCollisions(world: World, slot: TimerSlot): void {
 function findArmed(world: World, name: TimerName): TimerSlot | undefined {
   const part = world.byName.get(name.node)?.parts.find((one) => one.name === name.part);
   const slot = part?.timers.get(name.timer)?.get(name.key);
-  return slot && slot.entry && slot.times - 1 === name.n ? slot : undefined;
+  const isNamed = slot && (slot.times - 1 === name.n || world.spec.fuzzySteps);
+  return isNamed && slot.entry ? slot : undefined;
 }

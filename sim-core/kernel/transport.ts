@@ -127,7 +127,7 @@ const DUPLICATE: DeliveryOutcome = { type: 'duplicate', why: '' };
 export function editFlight(world: World, edit: FlightEdit): boolean {
   const [from, to] = [world.byName.get(edit.from), world.byName.get(edit.to)];
   const link = from && to ? findLink(world, from, to) : undefined;
-  const flight = link && findFlight(link, edit);
+  const flight = link && (findFlight(link, edit) ?? findSimilarFlight(world, link, edit));
   if (!link || !flight) return false;
   refreshLink(world, link);
   if (edit.do === 'hold') return holdFlight(world, flight);
@@ -348,6 +348,14 @@ function listCompetingFlights(link: LinkState, flight: Flight): Flight[] {
   const { ordered } = link.behaviour;
   if (!ordered) return listInFlight(link).filter(({ entry }) => entry !== null);
   return link === flight.link || link.first?.entry === null ? [] : listInFlight(link);
+}
+
+function findSimilarFlight(world: World, link: LinkState, edit: FlightEdit): Flight | undefined {
+  if (!world.spec.fuzzySteps) return undefined;
+  const { heldByUser } = world.transport;
+  return listInFlight(link).find((flight) => {
+    return flight.type === edit.type && heldByUser.has(flight) === (edit.do === 'release');
+  });
 }
 
 function findFlight(link: LinkState, { type, n, copy }: MessageName): Flight | undefined {

@@ -69,7 +69,7 @@ export interface WorldSpec {
   readonly choices: Choices;
   /** Picks the next entry. Defaults to the earliest. */
   readonly order?: Scheduler | undefined;
-  /** True if a step whose name matches nothing takes the earliest entry of the same kind. */
+  /** True if a step or a timed edit that matches nothing takes an entry of the same kind. */
   readonly fuzzySteps?: boolean | undefined;
   readonly stepper: Stepper;
   /** If null, no events are built. The run is otherwise the same. */

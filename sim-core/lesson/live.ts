@@ -2,7 +2,7 @@
 import type { NodeId } from '../base/names.ts';
 import { ms, type Micros } from '../base/time.ts';
 import type { ParsedLink } from '../spec/link.ts';
-import type { Command } from '../spec/spec.ts';
+import type { Command, PartialSpec, Step } from '../spec/spec.ts';
 import type { NodeMoment } from '../trace/moment.ts';
 
 /** The live clusters' family id. */
@@ -10,6 +10,18 @@ export const LIVE_ID = 'live';
 
 export function isLiveId(id: string): boolean {
   return id.startsWith(`${LIVE_ID}/`);
+}
+
+/** True for a run that a user has improvised, and for a counterexample from such a run. */
+export function isLiveSpec({ scenario, open, interventions }: PartialSpec): boolean {
+  const hasCommands = interventions.some((one) => {
+    return one.do === 'command' || (one.do === 'steps' && one.steps.some(isCommandStep));
+  });
+  return isLiveId(scenario) || open === true || hasCommands;
+}
+
+export function isCommandStep(step: Step): boolean {
+  return 'fault' in step && step.fault.type === 'command';
 }
 
 /** The variant without bugs. Each other variant is a set of bugs. */

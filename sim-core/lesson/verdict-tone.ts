@@ -22,6 +22,7 @@ interface TonedClaim {
   readonly claim: string;
   readonly tone: Tone;
   readonly isLiteral?: boolean;
+  readonly code?: Verdict['code'];
 }
 
 /** Tones from most to least severe. */
@@ -36,8 +37,12 @@ const ORDER: readonly Tone[] = [
   'untested',
 ];
 
-/** In a user's protocol, observations and `no-errors` rank just below a claim that holds. */
-export function getRank({ tone, claim, isLiteral }: TonedClaim): number {
+/**
+ * In a user's protocol, observations and `no-errors` rank just below a claim that holds. A
+ * pending claim ranks just above.
+ */
+export function getRank({ tone, claim, isLiteral, code }: TonedClaim): number {
+  if (code === 'pending') return ORDER.indexOf('holds') - 0.5;
   const isQuiet = isLiteral && (tone === 'observed' || (tone === 'holds' && claim === NO_ERRORS));
   return isQuiet ? ORDER.indexOf('holds') + (tone === 'holds' ? 0.3 : 0.6) : ORDER.indexOf(tone);
 }

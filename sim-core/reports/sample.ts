@@ -99,7 +99,9 @@ export type DecisiveRace = Infer<typeof decisiveRaceSchema>;
 
 export const raceReportSchema = z.object({
   ...workProgressSchema.shape,
-  /** Total number of races in the run. */
+  /** For a long live run, the times between which races were sought. */
+  window: z.optional(z.object({ from: whole, until: whole })),
+  /** Total number of races in the run, or in its window. */
   races: whole,
   /**
    * Pairs that would race if they did not share an ordered link. They are not counted in `races`.

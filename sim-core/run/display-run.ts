@@ -145,10 +145,10 @@ export function buildGuide({ family, lesson }: Scenario): Guide {
 /** Returns the lesson's question, unless the run has edits or a text parameter. */
 function findQuestion(
   scenarios: readonly Scenario[],
-  { scenario: id, interventions, parameters }: PartialSpec,
+  { scenario: id, interventions, parameters, ends }: PartialSpec,
 ) {
   const isTyped = Object.values(parameters).some((value) => typeof value === 'string');
-  if (interventions.length > 0 || isTyped) return undefined;
+  if (interventions.length > 0 || ends !== undefined || isTyped) return undefined;
   return scenarios.find(({ lesson }) => lesson.id === id)?.question;
 }
 

@@ -13,7 +13,7 @@ import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nea
 import { prepareRun, type PreparedRun } from './prepare.ts';
 import { run, runCluster, type RunResult } from './run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
-import type { RunSpec } from '../spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../spec/spec.ts';
 import { findSteps } from './steps.ts';
 
 export interface CorrectionReport {
@@ -195,7 +195,7 @@ function* findOffer(
   const verdict = isSameVariant
     ? 'This run does not show the lesson’s bug.'
     : `This variant avoids the lesson’s bug, which is in “${variant.title}”.`;
-  const wanted = { ...spec, variant: variant.id, interventions: [] };
+  const wanted = { ...withoutEdits(spec), variant: variant.id };
   const attempts = [wanted];
   if (Object.keys(spec.parameters).length > 0) attempts.push({ ...wanted, parameters: {} });
   for (const attempt of attempts) {

@@ -43,7 +43,7 @@ export interface RunOptions {
   readonly order?: Scheduler;
   /**
    * In a step-by-step run, a step that matches nothing exactly is matched to the earliest pending
-   * message or timer of its kind.
+   * message or timer of its kind. So is an intervention at a fixed time.
    */
   readonly fuzzySteps?: boolean;
   /** An additional recorder. */
@@ -162,7 +162,8 @@ export function runCluster(built: Cluster, spec: RunSpec, options: RunOptions = 
   // A link with code keeps its verdicts, which have the code `still-busy` in this case.
   if (result.ended !== 'planned' || spec.code !== undefined || options.rng) return result;
   if (spec.open) return result;
-  const again = { skipFingerprint: true, ...(options.stepper && { stepper: options.stepper }) };
+  const { stepper, fuzzySteps = false } = options;
+  const again = { skipFingerprint: true, fuzzySteps, ...(stepper && { stepper }) };
   const judge = (other: Cluster, edited: RunSpec) => simulate(other, edited, again).verdicts;
   return { ...result, verdicts: excuseEarlyEnd(result, cluster, judge) };
 }

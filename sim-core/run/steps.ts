@@ -1,12 +1,13 @@
 /** Specs for step-by-step runs, which follow a list of steps instead of the clock. */
 import type { Intervention, Step, Steps } from '../kernel/interventions.ts';
 import { isModelId } from '../lesson/model-id.ts';
-import type { RunSpec } from '../spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../spec/spec.ts';
 
 /**
  * Returns the spec with these steps in place of its interventions. Crashes in the middle of a step
  * are kept, because no step can express them. Node starts without decisions are dropped. A lesson's
- * minimal model has no parameters, so they are cleared for it. A standalone model keeps its size.
+ * minimal model has no parameters, so they are cleared for it, like the spec's end. A standalone
+ * model keeps its size.
  */
 export function withSteps(
   spec: RunSpec,
@@ -15,7 +16,7 @@ export function withSteps(
 ): RunSpec {
   const stepsWithoutStarts = steps.filter((step) => !isPlainStart(step));
   return {
-    ...spec,
+    ...(options.smallest ? withoutEdits(spec) : spec),
     parameters: options.smallest && !isModelId(spec.scenario) ? {} : spec.parameters,
     interventions: [
       { ...options, do: 'steps', steps: stepsWithoutStarts },

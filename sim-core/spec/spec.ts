@@ -35,6 +35,11 @@ export function pickEnd({ ends, open }: Pick<RunSpec, 'ends' | 'open'>) {
   return { ...(ends !== undefined && { ends }), ...(open && { open }) };
 }
 
+/** Returns the lesson's own run: without interventions, and with the end that the lesson sets. */
+export function withoutEdits({ ends: _, open: __, ...spec }: RunSpec): RunSpec {
+  return { ...spec, interventions: [] };
+}
+
 /** Syntax of a parameter name, in lessons and links. */
 export const PARAMETER = /^[a-z][a-z0-9-]{0,31}$/;
 

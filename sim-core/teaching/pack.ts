@@ -5,7 +5,7 @@
  * The reader is in `read-pack.ts`, which the page loads only when a pack is opened.
  */
 import { writeLink } from '../spec/link.ts';
-import type { PartialSpec } from '../spec/schema.ts';
+import { pickEnd, type PartialSpec } from '../spec/spec.ts';
 
 export const PACK_FORMAT = 'lightcone-pack';
 export const PACK_VERSION = 1;
@@ -116,12 +116,14 @@ export function writeStepLink(step: LessonStep): string {
   const { lesson: scenario, variant, seed, parameters = {}, interventions = [] } = step;
   const { fingerprint, engine } = step;
   const isPlain = variant === undefined && seed === undefined && fingerprint === undefined;
-  const asks = !(isPlain && Object.keys(parameters).length === 0) && interventions.length === 0;
+  const isEdited = interventions.length > 0 || step.ends !== undefined || step.open;
+  const asks = !(isPlain && Object.keys(parameters).length === 0) && !isEdited;
   return writeLink({
     spec: {
       scenario,
       parameters,
       interventions,
+      ...pickEnd(step),
       ...(variant === undefined ? {} : { variant }),
       ...(seed === undefined ? {} : { seed }),
     },

@@ -143,7 +143,7 @@ function parseStep(one: Json, notices: Notices): Result<Step | null> {
   return 'question' in one ? parseQuestion(one, notices) : ok(null);
 }
 
-const RUN_FIELDS = ['variant', 'seed', 'parameters', 'interventions'];
+const RUN_FIELDS = ['variant', 'seed', 'parameters', 'interventions', 'ends', 'open'];
 
 function parseLessonStep(fields: Fields, notices: Notices): Result<LessonStep> {
   const read = parseFields(LESSON, fields, notices, RUN_FIELDS);

@@ -19,6 +19,7 @@ export interface FigureSource {
   readonly beats: readonly LocatedBeat[];
   /** Most severe first. */
   readonly verdicts: readonly DisplayVerdict[];
+  readonly isLive?: boolean;
 }
 
 const figures = new WeakMap<Trace, () => Figure | null>();
@@ -78,7 +79,11 @@ export function setFigure(trace: Trace, plan: () => Figure | null): void {
 
 /** Returns the events that a figure must show besides its steps: the witness and the edits. */
 export function listEvidence(run: FigureSource): readonly number[] {
-  return [...findWitness(run), ...findEdits(run)];
+  const evidence = [...findWitness(run), ...findEdits(run)];
+  if (!run.isLive) return evidence;
+  // The story of a live run leaves out its early actions, and so does its figure.
+  const told = run.beats.map(({ event }) => event).filter((event) => event >= 0);
+  return evidence.filter((event) => Math.min(...told) <= event && event <= Math.max(...told));
 }
 
 /** Maximum number of witness events, and of edits, that a figure must show. The last are kept. */

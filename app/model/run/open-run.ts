@@ -15,6 +15,7 @@ import {
 import type { Recording as Recorded } from '../../../sim-core/formats/exchange/recording/recording.ts';
 import type { Measurement } from '../../../sim-core/checkers/measure.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
+import { isLiveSpec } from '../../../sim-core/lesson/live.ts';
 import type { LocatedBeat, RunPayload } from '../../../sim-core/run/display-run.ts';
 import type { LinkKind, RunSpec } from '../../../sim-core/spec/spec.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
@@ -96,7 +97,7 @@ export function openRun(payload: RunPayload): OpenRun {
   const momentAt = openMoments(trace, spans);
   const verdicts = annotateVerdicts(payload.verdicts, lesson, variant, payload.trace.guide);
   const conflict = classifyConflict(lesson.claims, payload.verdicts);
-  attachFigure({ trace, spans, beats, verdicts }, lesson.picture ?? null);
+  attachFigure({ trace, spans, beats, verdicts, isLive: isLiveSpec(spec) }, lesson.picture ?? null);
   return {
     title: `${lesson.title}: ${variant.title}`,
     claims: lesson.claims,

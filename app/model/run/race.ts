@@ -4,6 +4,7 @@
 import type { ClaimInfo, Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
 import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
+import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
@@ -17,9 +18,9 @@ interface CheckedRun {
   readonly beats: readonly LocatedBeat[];
 }
 
-/** False for a user's protocol and for a model, which have no written story. */
+/** False for a user's protocol, a model and a live cluster, which have no written story. */
 export function hasStory({ id }: Lesson): boolean {
-  return id !== PROTOCOL_ID && !isModelId(id);
+  return id !== PROTOCOL_ID && !isModelId(id) && !isLiveId(id);
 }
 
 /**

@@ -15,7 +15,7 @@ import { formatOutcome, type DisplayVerdict } from './tone.ts';
 
 type ClaimNames = Pick<DisplayVerdict, 'claim' | 'kind' | 'happened' | 'words'>;
 type VerdictText = ClaimNames &
-  Pick<DisplayVerdict, 'outcome' | 'premises' | 'sentence' | 'didNotHappen' | 'title'>;
+  Pick<DisplayVerdict, 'outcome' | 'premises' | 'sentence' | 'didNotHappen' | 'title' | 'code'>;
 
 /** Returns the verdict as a headline. */
 export function describeVerdict(verdict: VerdictText): string {
@@ -31,6 +31,8 @@ export function formatMarkLabel(verdict: VerdictText): string {
   const { claim, kind, outcome, premises, sentence, happened, title } = verdict;
   if (title) return title;
   const name = formatClaimName(verdict);
+  if (verdict.code === 'pending')
+    return `Pending: ${kind === 'never' && verdict.didNotHappen ? uncapitalise(verdict.didNotHappen) : name}`;
   if (outcome === 'unknown') return `${name}?`;
   if (outcome === 'holds') {
     if (premises === 0) return `not exercised in this run: ${name}`;

@@ -60,7 +60,8 @@ export function sortBySeverity(verdicts: readonly DisplayVerdict[]): readonly Di
  * True if the verdict gets a mark on the axis. Violated, unknown and observed verdicts always do.
  * Conflict outcomes and `always` claims do if they have a witness.
  */
-export function isMarked({ tone, kind, witness }: DisplayVerdict): boolean {
+export function isMarked({ tone, kind, witness, code }: DisplayVerdict): boolean {
+  if (code === 'pending') return false;
   if (tone === 'violated' || tone === 'unknown' || tone === 'observed') return true;
   return witness.length > 0 && (tone === 'noticed' || tone === 'refused' || kind === 'always');
 }
@@ -70,7 +71,9 @@ export function formatOutcome({
   tone,
   kind,
   isLiteral,
-}: Pick<DisplayVerdict, 'tone' | 'kind' | 'isLiteral'>): string {
+  code,
+}: Pick<DisplayVerdict, 'tone' | 'kind' | 'isLiteral' | 'code'>): string {
+  if (code === 'pending') return code;
   const words = OUTCOMES[tone];
   return typeof words === 'string'
     ? words

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { ComponentProps, FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
+import { isLiveSpec } from '../../../sim-core/lesson/live.ts';
 import { formatIntervention } from '../editing/offers/format-intervention.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { compareWith, stopComparing, type ComparedSpec } from '../../session/comparison.ts';
@@ -72,6 +73,9 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
   );
 }
 
+/** Of a live run's actions, only the latest are offered. */
+const MAX_ACTIONS = 12;
+
 /** Offers the same run without all of its edits, or without one of them. */
 function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
   const { interventions, variant } = spec;
@@ -88,7 +92,7 @@ function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
   return (
     <Group title="The same run, without">
       {interventions.length > 1 && renderChoice(`All ${interventions.length} changes`, [], 'all')}
-      {interventions.map((one, index) => {
+      {interventions.slice(isLiveSpec(spec) ? -MAX_ACTIONS : 0).map((one, index) => {
         const words = formatIntervention(one, links);
         const remaining = interventions.filter((other) => other !== one);
         return renderChoice(`“${words}”`, remaining, `${index} ${words}`);

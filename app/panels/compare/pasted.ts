@@ -4,7 +4,7 @@ import { canonical } from '../../../sim-core/base/json.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
 import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
-import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { pickEnd, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { diffSpecs, type ComparedSpec } from '../../session/comparison.ts';
 import { current } from '../../session/current.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
@@ -28,6 +28,9 @@ export function parseComparedLink(text: string, spec: RunSpec): Result<ComparedS
   }
   if (canonical(link.spec.parameters) !== canonical(spec.parameters)) {
     return err('That run has different parameters. Set the same parameters here, then compare.');
+  }
+  if (canonical(pickEnd(link.spec)) !== canonical(pickEnd(spec))) {
+    return err('That run ends differently. Only runs with the same end can be compared.');
   }
   return ok(diffSpecs(spec, link.spec));
 }

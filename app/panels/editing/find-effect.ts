@@ -18,7 +18,8 @@ import type { Intervention } from '../../session/undo/history.ts';
  */
 export function findEffectEvent(trace: Trace, intervention: Intervention): number | null {
   const matcher = createMatcher(intervention);
-  for (let index = 0; index < trace.length; index++) {
+  const first = 'at' in intervention ? trace.lastBefore(intervention.at - 1) + 1 : 0;
+  for (let index = first; index < trace.length; index++) {
     if (matcher.kinds.includes(trace.kind(index)) && matcher.is(trace.event(index))) return index;
   }
   return null;

@@ -3,7 +3,7 @@
  *
  *     steps → overview → concept → the fix and its steps → the course's questions → next lesson
  */
-import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { describeNextStop } from '../story/next-stop.ts';
 import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
@@ -69,7 +69,7 @@ export function findNextMove(run: OpenRun, state: SlideState): Move {
   if (slide !== null) return { label: 'Continue', go: () => presenting.setState({ slide }) };
   const { variant, seed = run.spec.seed } = findUnseenFix(run, state) ?? {};
   if (variant) {
-    const fixed = { ...run.spec, variant: variant.id, seed, interventions: [] };
+    const fixed = { ...withoutEdits(run.spec), variant: variant.id, seed };
     return {
       label: 'See the fix',
       go: () => void openSlide(fixed, { slide: FIX, fixes: run.spec }),

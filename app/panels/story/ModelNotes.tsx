@@ -1,6 +1,7 @@
 /** End of a model's story: its description, a link to the model checker, and its source. */
 import { describeSetting } from '../../../sim-core/lesson/lesson.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
+import { withoutEdits } from '../../../sim-core/spec/spec.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { hasRaceOccurred } from '../../model/run/race.ts';
 import { toExploreHash } from '../../session/routes.ts';
@@ -11,7 +12,7 @@ import styles from './story.module.css';
 export function ModelNotes({ run }: { readonly run: OpenRun }) {
   const { lesson, variant, spec } = run;
   const canSeedsFail = Object.values(variant.expect).some((one) => 'share' in one);
-  const link = toExploreHash(writeLink({ spec: { ...spec, interventions: [] }, view: {} }));
+  const link = toExploreHash(writeLink({ spec: withoutEdits(spec), view: {} }));
   return (
     <>
       {canSeedsFail && !hasRaceOccurred(run) && (

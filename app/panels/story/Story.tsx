@@ -58,6 +58,7 @@ export function Story({ run }: { readonly run: OpenRun }) {
   return (
     <div className={styles['story']}>
       <h2>{run.lesson.title}</h2>
+      {run.diagnoses && <Diagnoses run={run} />}
       <Beats run={run} />
       <Outcome run={run} />
       <ExploreLinks run={run} />

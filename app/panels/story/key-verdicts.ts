@@ -7,7 +7,7 @@ import { isMarked, type DisplayVerdict } from '../../model/text/tone.ts';
  *
  * Next to a violation, the holding claim is an `always` claim if possible. Otherwise it is the
  * lesson's first claim that holds. Omits unexercised claims and verdicts that a more specific
- * verdict subsumes. Adds a claim for which the run ended too soon.
+ * verdict subsumes. Adds a claim for which the run ended too soon, or that is pending.
  *
  * For a user's protocol, returns all of its own claims.
  */
@@ -21,7 +21,7 @@ export function selectKeyVerdicts(verdicts: readonly DisplayVerdict[]): readonly
   const holding = verdicts.filter(({ tone, premises }) => tone === 'holds' && premises > 0);
   const invariant = failures.length > 0 && holding.find(({ kind }) => kind === 'always');
   const held = invariant || holding[0];
-  const early = verdicts.find(({ code }) => code === 'ended-early');
+  const early = verdicts.find(({ code }) => code === 'ended-early' || code === 'pending');
   return [...new Set([...failures, early, held])].filter((verdict) => verdict !== undefined);
 }
 

@@ -4,7 +4,7 @@
  */
 import { canonical } from '../../../sim-core/base/json.ts';
 import type { OutcomeTable } from '../../../sim-core/lesson/lesson.ts';
-import type { RunSpec, Settings } from '../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec, type Settings } from '../../../sim-core/spec/spec.ts';
 import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
 import { runSeeds } from '../../session/worker-pool.ts';
 import { current } from '../../session/current.ts';
@@ -75,7 +75,7 @@ export function countAll(run: OpenRun, table: OutcomeTable): void {
   const others = canonical(getOtherParameters(run.spec, table.parameter));
   counts.setState({ ...EMPTY, scenario: run.spec.scenario, others, cells, isRunning: true });
   const jobs = cells.map(({ variant, parameters }) => {
-    return { spec: { ...run.spec, variant, parameters, interventions: [] }, seeds: SEEDS };
+    return { spec: { ...withoutEdits(run.spec), variant, parameters }, seeds: SEEDS };
   });
   stopPool = runSeeds('sample', jobs, {
     onResult(tally, place) {

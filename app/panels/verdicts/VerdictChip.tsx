@@ -3,6 +3,7 @@
  * Clicking it shows the witness.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
+import { count } from '../../../sim-core/base/format.ts';
 import { isBugHidden } from '../../../sim-core/lesson/bug.ts';
 import { describeSolution, splitVerdict, describeVerdict } from '../../model/text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
@@ -25,7 +26,7 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
   const words = getChipText(run);
   const solved = describeSolution(run);
   const alarms = run.verdicts.filter(
-    ({ tone }) => tone === 'violated' || tone === 'unknown',
+    ({ tone, code }) => tone === 'violated' || (tone === 'unknown' && code !== 'pending'),
   ).length;
   return (
     <button
@@ -62,6 +63,10 @@ export function getChipText(run: OpenRecording): string {
 function summariseVerdicts({ verdicts, conflict }: OpenRecording): string {
   const worst = verdicts[0];
   if (worst?.title) return worst.title;
+  if (worst?.code === 'pending') {
+    const pending = verdicts.filter(({ code }) => code === 'pending');
+    return `no violation, ${count(pending.length, 'claim')} pending`;
+  }
   if (worst?.tone === 'absent') return 'nothing went wrong';
   if (worst?.tone === 'untested') return 'no claim was exercised';
   if (!worst || worst.tone === 'holds') {

@@ -3,7 +3,7 @@ import { HIDDEN_BUGS } from '../../../scenarios/hidden-bugs.ts';
 import { formatNumber } from '../../../sim-core/base/format.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import type { JobRequest } from '../../../sim-core/jobs/schemas.ts';
-import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { prefersReducedMotion } from '../../ui/page/motion.ts';
 import { arriveByLink } from '../../session/arrive.ts';
 import { vary } from '../../session/change-run.ts';
@@ -35,7 +35,7 @@ export function requestBug(spec: RunSpec): PendingRequest<FoundBug> {
 /** @internal */
 export function createBugRequest(spec: RunSpec): JobRequest<'bug'> {
   const variant = findHiddenBug(spec)?.shownBy ?? spec.variant;
-  return { job: 'bug', spec: { ...spec, variant, interventions: [] }, ...LIMITS };
+  return { job: 'bug', spec: { ...withoutEdits(spec), variant }, ...LIMITS };
 }
 
 /** Opens the run in the lab, on its figure. */

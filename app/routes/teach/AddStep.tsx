@@ -7,6 +7,8 @@ import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
+import { isLiveId } from '../../../sim-core/lesson/live.ts';
+import { pickEnd } from '../../../sim-core/spec/spec.ts';
 import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
 import type { LessonStep, Step } from '../../../sim-core/teaching/pack.ts';
 import { search } from '../gallery/search.ts';
@@ -170,6 +172,9 @@ function parseStep(text: string): Result<LessonStep> {
   if (parsed.ok && parsed.value.spec.code !== undefined) {
     return { ok: false, error: 'A course cannot contain code. Share this link separately.' };
   }
+  if (parsed.ok && isLiveId(parsed.value.spec.scenario)) {
+    return { ok: false, error: 'A course cannot contain a live run. Share this link separately.' };
+  }
   const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
   if (!resolved.ok) return resolved;
   const { spec, fingerprint, format } = resolved.value.link;
@@ -180,6 +185,7 @@ function parseStep(text: string): Result<LessonStep> {
     seed,
     ...(Object.keys(parameters).length > 0 ? { parameters } : {}),
     ...(interventions.length > 0 ? { interventions } : {}),
+    ...pickEnd(spec),
     ...(fingerprint === undefined ? {} : { fingerprint }),
     ...(format === undefined ? {} : { engine: format }),
   });

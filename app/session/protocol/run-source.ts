@@ -6,7 +6,7 @@ import { resolveSpec } from '../../../sim-core/lesson/resolve.ts';
 import type { RunPayload } from '../../../sim-core/run/display-run.ts';
 import { MAX_SOURCE_BYTES, packCode, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import type { PartialSpec } from '../../../sim-core/spec/schema.ts';
-import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { pickEnd, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { trackPending } from '../../ui/page/loads.ts';
 import { openRun } from '../../model/run/open-run.ts';
 import { arriveAfterChange, arriveByLink } from '../arrive.ts';
@@ -93,7 +93,14 @@ function carryOver(before: PartialSpec | undefined, lesson: Lesson): RunSpec {
   const variant = variants.find(({ id }) => id === before?.variant) ?? variants[0];
   const seed = before?.seed ?? lesson.seed;
   const interventions = before?.interventions ?? [];
-  const spec = { scenario, code, variant: variant?.id ?? '', seed, interventions };
+  const spec = {
+    scenario,
+    code,
+    variant: variant?.id ?? '',
+    seed,
+    interventions,
+    ...pickEnd(before ?? {}),
+  };
   const parameters = Object.entries(before?.parameters ?? {}).flatMap(([name, value]) => {
     const resolved = resolveSpec({ ...spec, parameters: { [name]: value } }, lesson);
     return resolved.ok ? Object.entries(resolved.value.parameters) : [];

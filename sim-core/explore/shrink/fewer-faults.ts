@@ -13,7 +13,8 @@ import { isPerturbed } from '../../run/steps.ts';
 import type { Intervention, Fault } from '../../spec/spec.ts';
 import { extractSteps } from '../../run/extract-steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { FAULT_EVENTS, getDescriptor, isFaultEvent } from '../../trace/faults/descriptors.ts';
+import { FAULT_EVENTS, isFaultEvent } from '../../trace/faults/descriptors.ts';
+import { listStanding } from '../../trace/faults/standing.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { getTrace, type Failure, type TracedStep, type Trials } from './trials.ts';
 
@@ -144,18 +145,14 @@ function toMessageFault({
 
 /** Returns a key for each fault that is still in effect at the end of the run. */
 function findUnrepaired(trace: Trace): ReadonlySet<string> {
-  const unrepaired = new Map<string, Fault>();
+  const faults: { readonly fault: Fault; readonly key: string }[] = [];
   for (let index = 0; index < trace.length; index++) {
     const kind = trace.kind(index);
     if (!isFaultEvent(kind)) continue;
     const event = trace.event(index);
-    const fault = FAULT_EVENTS[kind].toFault(event);
-    for (const [key, earlier] of unrepaired) {
-      if (getDescriptor(earlier).isEndedBy?.(earlier, fault)) unrepaired.delete(key);
-    }
     // A node is equally down however it crashed.
     const key = `${kind} ${event.node} ${kind === 'crash' ? '' : event.text}`;
-    if (getDescriptor(fault).isEndedBy) unrepaired.set(key, fault);
+    faults.push({ fault: FAULT_EVENTS[kind].toFault(event), key });
   }
-  return new Set(unrepaired.keys());
+  return new Set(listStanding(faults).map(({ key }) => key));
 }

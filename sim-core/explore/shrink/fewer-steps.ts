@@ -11,6 +11,7 @@
  * steps are matched by kind, as in DEMi (Scott et al., NSDI 2016).
  */
 import { getActionKind } from '../../kernel/follow-steps.ts';
+import { isCommandStep } from '../../lesson/live.ts';
 import { isStart } from '../../run/steps.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { countNodeSwitches, getStepNode } from './readability.ts';
@@ -154,6 +155,7 @@ function findAdjacentPositions(
 }
 
 function getStepKind(step: Step): string {
+  if (isCommandStep(step)) return 'command';
   return 'fault' in step ? 'fault' : getActionKind(step.take);
 }
 

@@ -1,6 +1,7 @@
 /** Readability ranking of failing runs. */
 import { getItem } from '../../base/checked.ts';
 import type { Step } from '../../kernel/interventions.ts';
+import { isCommandStep } from '../../lesson/live.ts';
 import { findSteps, isPerturbed } from '../../run/steps.ts';
 import type { Failure, TracedStep } from './trials.ts';
 
@@ -18,7 +19,7 @@ export function isMoreReadable(one: Failure, other: Failure): boolean {
 }
 
 function computeCosts({ spec, pieces }: Failure): number[] {
-  const faults = pieces.filter(({ step }) => isPerturbed(step)).length;
+  const faults = pieces.filter(({ step }) => isPerturbed(step) && !isCommandStep(step)).length;
   return [findSteps(spec)?.goesOn ? 1 : 0, pieces.length, faults, countNodeSwitches(pieces)];
 }
 

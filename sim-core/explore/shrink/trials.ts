@@ -10,6 +10,7 @@ import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import type { TakenStep } from '../../kernel/world.ts';
 import { runCluster, type RunOptions, type RunResult } from '../../run/run.ts';
+import { isCommandStep } from '../../lesson/live.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import type { Fault, RunSpec } from '../../spec/spec.ts';
 import { findSteps, withSteps } from '../../run/steps.ts';
@@ -54,10 +55,12 @@ export class Trials {
   /** True if the claim declares that a violation is irreversible. */
   private readonly isSettled: boolean;
 
+  /** @param isLoose true if the timed interventions are matched by kind (`fewer-actions.ts`) */
   constructor(
     cluster: Cluster,
     claim: Claim,
     private readonly safeVariants: readonly SafeVariant[],
+    private readonly isLoose = false,
   ) {
     const { memory } = claim;
     this.needsTime = memory === NEEDS_TIME;
@@ -73,7 +76,8 @@ export class Trials {
 
   /** Returns null if the claim is not violated. */
   run(spec: RunSpec, options: RunOptions = {}, cluster = this.whole): RunResult | null {
-    const result = runCluster(cluster, spec, { skipFingerprint: true, ...options });
+    const usual = { skipFingerprint: true, fuzzySteps: this.isLoose };
+    const result = runCluster(cluster, spec, { ...usual, ...options });
     this.spent += result.events + RUN_SETUP_COST;
     return result.verdicts[0]?.outcome === 'violated' ? result : null;
   }
@@ -96,7 +100,9 @@ export class Trials {
 
   /** True if the steps contain only delays, and violate the claim in every safe variant too. */
   isMerelyLate(failure: Failure): boolean {
-    const isFaultFree = failure.pieces.every(({ step }) => !('fault' in step || 'fate' in step));
+    const isFaultFree = failure.pieces.every(({ step }) => {
+      return isCommandStep(step) || !('fault' in step || 'fate' in step);
+    });
     return (
       isFaultFree && this.safeVariants.length > 0 && this.findPassingVariants(failure).length === 0
     );

@@ -3,9 +3,11 @@
  * violation needs it, so a harmless edit outside the fault model cannot excuse a bug.
  */
 import { formatList } from '../../base/format.ts';
+import type { Micros } from '../../base/time.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { OURS, type Assumption } from '../../lesson/fault-model.ts';
+import { isLiveId, isLiveSpec } from '../../lesson/live.ts';
 import { findTolerance, RUN_IS_BOUNDED, type Tolerance } from '../../lesson/tolerance.ts';
 import { restart } from '../../network/faults.ts';
 import type { Intervention } from '../../spec/spec.ts';
@@ -33,6 +35,8 @@ type Edits = readonly Intervention[];
 type Replayer = (edits: Edits) => {
   readonly violations: readonly Verdict[];
   readonly faults: readonly UserFault[];
+  /** The time of each event. */
+  readonly times: readonly Micros[];
 };
 
 /** Each trial is a run. Beyond this number, the remaining edits are blamed untested. */
@@ -40,6 +44,8 @@ const MAX_TRIALS = 12;
 const MAX_ACTIONS = 3;
 /** The trials of a run that never ends are cut off here. */
 const ENDLESS_EVENTS = 100_000;
+/** The events of all trials for one claim of a live run. */
+const LIVE_EVENTS = 100_000;
 
 /** Returns nothing if the variant has no fault model, or if all of its guarantees hold. */
 export function diagnose(prepared: PreparedRun, result: RunResult): Diagnosis[] {
@@ -49,7 +55,9 @@ export function diagnose(prepared: PreparedRun, result: RunResult): Diagnosis[] 
   const replay = createReplayer(prepared, result);
   const bySentence = new Map<string, Diagnosis>();
   for (const verdict of listViolations(result).filter(({ claim }) => guaranteed.includes(claim))) {
-    const [breach, ...others] = findCauses(tolerance, verdict, listEffectiveEdits(result), replay);
+    const [breach, ...others] = isLiveSpec(prepared.spec)
+      ? findLiveCauses(tolerance, verdict, result, replay)
+      : findCauses(tolerance, verdict, listEffectiveEdits(result), replay);
     const finding = breach ? describeBreach(breach, others) : describeNoBreach(prepared);
     if (finding === null) continue;
     const earlier = bySentence.get(finding.sentence);
@@ -65,11 +73,12 @@ function findCauses(
   verdict: Verdict,
   all: Edits,
   replay: Replayer,
+  maxTrials = MAX_TRIALS,
 ): Breach[] {
   const { claim } = verdict;
   const listBreaches = (edits: Edits) => findBreaches(tolerance, claim, replay(edits).faults);
   const blamed = listBreaches(all).flatMap(({ faults }) => faults.map(({ edit }) => edit));
-  const suspects = [...new Set(blamed)].filter((edit) => edit.do !== 'steps').slice(0, MAX_TRIALS);
+  const suspects = [...new Set(blamed)].filter((edit) => edit.do !== 'steps').slice(0, maxTrials);
   const reductions = [
     ...suspects.map((suspect) => (edits: Edits) => edits.filter((edit) => edit !== suspect)),
     (edits: Edits) => edits.map(keepDisk),
@@ -91,6 +100,27 @@ function findCauses(
   return breaches.toSorted((a, b) => rank(b) - rank(a));
 }
 
+/**
+ * A live run may have hundreds of actions, and each trial repeats all of it. Only the actions before
+ * the violation are suspects, and the latest are named first.
+ */
+function findLiveCauses(
+  tolerance: Tolerance,
+  verdict: Verdict,
+  run: RunResult,
+  replay: Replayer,
+): Breach[] {
+  const all = listEffectiveEdits(run);
+  const until = replay(all).times[verdict.witness.at(-1) ?? -1] ?? Infinity;
+  const isLater = (edit: Intervention): boolean => 'at' in edit && edit.at > until;
+  const isFinal = run.spec.open === true;
+  const earlier = isFinal ? all.filter((edit) => !isLater(edit)) : all;
+  const maxTrials = Math.min(MAX_TRIALS, Math.floor(LIVE_EVENTS / run.events));
+  return findCauses(tolerance, verdict, earlier, replay, maxTrials).map((breach) => {
+    return { ...breach, faults: breach.faults.toReversed() };
+  });
+}
+
 /** Replaces a restart with an empty disk by an ordinary restart. */
 function keepDisk(edit: Intervention): Intervention {
   const isRestart = 'fault' in edit && edit.fault.type === 'restart';
@@ -110,7 +140,8 @@ function createReplayer({ cluster, spec }: PreparedRun, { ended }: RunResult): R
     const recorder = recordFaults();
     const edited = { ...spec, interventions };
     const result = runCluster({ ...cluster, bounds }, edited, { ...options, recorder });
-    return { violations: listViolations(result), faults: listUserFaults(result, recorder) };
+    const { times } = recorder;
+    return { violations: listViolations(result), faults: listUserFaults(result, recorder), times };
   };
   return (edits) => {
     const key = JSON.stringify(edits);
@@ -142,7 +173,8 @@ function describeNoBreach({ scenario, spec }: PreparedRun): Finding | null {
   const changed = scenario.lesson.parameters
     .filter(({ name, usual }) => (spec.parameters[name] ?? usual) !== usual)
     .map(({ title }) => `“${title}”`);
-  if (changed.length > 0) {
+  // A live cluster has its guarantees at every size.
+  if (changed.length > 0 && !isLiveId(spec.scenario)) {
     const lead = 'The lesson states its guarantees for the default parameters.';
     return { cause: 'parameters', sentence: `${lead} You changed ${formatList(changed)}.` };
   }

@@ -56,13 +56,17 @@ export interface FaultLog {
   readonly faults: TimedFault[];
 }
 
-export function recordFaults(): FaultLog & Recorder {
+/** Also keeps the time of each event. */
+export function recordFaults(): FaultLog & Recorder & { readonly times: readonly Micros[] } {
+  const times: Micros[] = [];
   const log: FaultLog = { nodes: [], traitors: [], links: new Map(), faults: [] };
   return {
     ...log,
+    times,
     ignoresPayloadText: true,
     event(event) {
       const { kind, at, node, peer } = event;
+      times.push(at);
       if (kind === 'start' && !log.nodes.includes(node)) log.nodes.push(node);
       if (kind === 'send') log.links.set(`${node}>${peer}`, { from: node, to: peer });
       if (readDrawing(event)?.shape === 'traitor') log.traitors.push(node);

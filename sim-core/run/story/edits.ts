@@ -21,11 +21,12 @@ export interface LocatedEdit {
 /**
  * Returns the first event at which each edit took effect, in the order of those events.
  * @param edits the interventions that applied
+ * @param unedited null for a live run
  */
 export function locateEdits(
   trace: Trace,
   edits: readonly Intervention[],
-  unedited: Trace,
+  unedited: Trace | null,
 ): LocatedEdit[] {
   if (trace.length === 0) return [];
   const taken = new Set<number>();
@@ -37,6 +38,7 @@ export function locateEdits(
   };
   // A fault of the scenario's own script is in both runs.
   const isNew = (event: TraceEvent): boolean => {
+    if (unedited === null) return true;
     let other = unedited.lastBefore(event.at);
     for (; other >= 0 && unedited.at(other) === event.at; other--) {
       if (isSameEvent(event, unedited.event(other))) return false;
@@ -91,7 +93,13 @@ function listTests(trace: Trace, edit: Intervention, isNew: Test): Test[] {
         (event) => isArrivalOf(edit, event),
       ];
     case 'deliver':
+    case 'dropAt':
       return [(event) => isArrivalOf(edit, event)];
+    case 'hold':
+    case 'release':
+      return [(event) => event.kind === 'delay' && event.why === 'you' && isMessage(edit, event)];
+    case 'command':
+      return [(event) => isFault(toCommandFault(edit), event)];
     case 'loseReplies':
       return [
         ({ kind, why, at, node }) =>
@@ -164,7 +172,7 @@ function isNode(wanted: string, node: string): boolean {
 function isRandomFault(event: TraceEvent): boolean {
   const { kind, why } = event;
   if (isInTransit(kind)) return why === 'loss' || why === 'retransmission' || why === '';
-  return kind !== 'weather' && event.cause < 0 && readFault(event) !== null;
+  return kind !== 'weather' && kind !== 'command' && event.cause < 0 && readFault(event) !== null;
 }
 
 export function findSend(trace: Trace, event: number): number {

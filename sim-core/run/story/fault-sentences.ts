@@ -121,7 +121,11 @@ function describeAction(fault: Fault): readonly [action: string, details?: strin
     case 'slowSync':
       return [`change ${fault.node}’s disk`, `: a sync now takes ${formatRange(fault.range)}`];
     case 'command':
-      return [`run “${formatCommand(fault)}” on ${fault.node}`, '', `run ${fault.name}`];
+      return [
+        `run “${formatCommand(fault)}” on ${fault.node}`,
+        '',
+        `run “${formatCommand(fault)}”`,
+      ];
     case 'liveness':
       return [`repair ${formatList(fault.core)}`, ', and make all other faults permanent'];
   }

@@ -42,12 +42,13 @@ export function isMinor({ kind, type }: Pick<DisplayEvent, 'kind' | 'type'>): bo
   return kind === 'fact' ? MINOR_FACTS.includes(type) : MINOR_KINDS.includes(kind);
 }
 
-export function listMilestones(trace: Trace): Milestone[] {
+/** @param from the first event to look at; repeats are counted from there */
+export function listMilestones(trace: Trace, from = 0): Milestone[] {
   const operations = nameOperations(trace);
   const counts = new Map<string, number>();
   const roles = new Map<string, string>();
   const milestones: Milestone[] = [];
-  for (let index = 0; index < trace.length; index++) {
+  for (let index = from; index < trace.length; index++) {
     const operation = trace.kind(index) === 'end' ? operations.get(index) : undefined;
     if (operation) {
       const { actor, call, place, nth } = operation;

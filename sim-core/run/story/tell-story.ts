@@ -2,6 +2,7 @@
  * The story of a run, told from its trace. `docs/stories.md` has the rules. An edited run is
  * compared with the unedited run, which costs one more simulation.
  */
+import { isLiveId, isLiveSpec } from '../../lesson/live.ts';
 import { isModelId } from '../../lesson/model-id.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import { findSteps } from '../steps.ts';
@@ -10,6 +11,7 @@ import { disarmMarkup, joinLines, type LocatedBeat } from './beat.ts';
 import { tellSteps } from './counterexample.ts';
 import { StoryDraft } from './draft.ts';
 import { tellEditedRun } from './tell-edited-run.ts';
+import { tellLiveRun } from './tell-live-run.ts';
 import { fillOutline, findWorst, isAuthored, tellVerdict, tellWitness } from './telling.ts';
 import type { StorySource, Telling } from './telling.ts';
 import { rankVerdicts } from './verdicts.ts';
@@ -24,11 +26,12 @@ export function tellStory(source: StorySource): LocatedBeat[] {
   const draft = new StoryDraft(run.trace);
   const telling = { ...source, trace: run.trace, verdicts, isLesson, story, draft };
   const beats = (steps ? tellSteps(run.trace, steps, verdicts) : tellRun(telling)).map(toOneLine);
-  return isLesson ? beats.map(disarm) : beats;
+  return isLesson && !isLiveId(spec.scenario) ? beats.map(disarm) : beats;
 }
 
 function tellRun(telling: Telling): LocatedBeat[] {
-  if (telling.edits.length > 0) tellEditedRun(telling);
+  if (isLiveSpec(telling.spec)) tellLiveRun(telling);
+  else if (telling.edits.length > 0) tellEditedRun(telling);
   else tellUneditedRun(telling);
   return telling.draft.finish();
 }

@@ -4,14 +4,14 @@
  */
 import { useEffect, useReducer } from 'react';
 import type { NodeMachine, ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
-import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { useReportError } from '../../../ui/failures/Section.tsx';
 import { requestMachines, requestSteps, type PendingRequest } from '../../../session/client.ts';
 
 /** Returns the state machines of every node, or null while loading. */
 export function useMachines(spec: RunSpec): readonly NodeMachine[] | null {
   // A machine's structure does not depend on the seed or on edits.
-  return useQuery(machines, { ...spec, seed: 1, interventions: [] });
+  return useQuery(machines, { ...withoutEdits(spec), seed: 1 });
 }
 
 /** Returns the transitions that these steps took, or null while loading. */

@@ -6,6 +6,7 @@ import { formatNumber } from '../../../../sim-core/base/format.ts';
 import { formatTime } from '../../../../sim-core/base/time.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { MAX_STATES } from '../../../../sim-core/jobs/schemas.ts';
+import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
 import type { MinimizeReport as Report } from '../../../../sim-core/reports/search.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
@@ -45,7 +46,15 @@ export function Shortest({ run, verdict }: ExploreTarget) {
       : 'This run does not violate the claim, so there is no counterexample to shrink';
   return (
     <Finding name={NAME} title={title}>
-      <NoFailure run={run} verdict={verdict} />
+      {isLiveSpec(run.spec) ? (
+        <p>
+          {verdict.code === 'pending'
+            ? 'Finish the live run to decide this claim.'
+            : 'Other actions may violate it.'}
+        </p>
+      ) : (
+        <NoFailure run={run} verdict={verdict} />
+      )}
     </Finding>
   );
 }

@@ -1,6 +1,7 @@
 /** Search for a violating seed, shown when the current run does not violate the claim. */
 import { useMemo } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
+import { withoutEdits } from '../../../../sim-core/spec/spec.ts';
 import { toExploreHash } from '../../../session/routes.ts';
 import { labLink, type ExploreTarget } from '../target.ts';
 import { Progress } from '../Finding.tsx';
@@ -20,7 +21,7 @@ export function NoFailure({ run, verdict }: ExploreTarget) {
   });
   const search = useMemo(() => {
     if (!failing) return null;
-    const spec = { ...run.spec, variant: failing.id, interventions: [] };
+    const spec = { ...withoutEdits(run.spec), variant: failing.id };
     return { job: 'failure', spec, claim, seeds: SEEDS } as const;
   }, [run, failing, claim]);
   const { found, is, trouble, stop } = useSearch<'failure'>(search);

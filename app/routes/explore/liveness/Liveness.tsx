@@ -5,6 +5,7 @@ import { describeFinding, FAIRNESS } from '../../../../sim-core/reports/liveness
 import type { LivenessFinding, LivenessReport } from '../../../../sim-core/reports/liveness.ts';
 import { describeBudgets } from '../../../../sim-core/lesson/budgets.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
+import { withoutEdits } from '../../../../sim-core/spec/spec.ts';
 import { ToneIcon } from '../../../panels/verdicts/VerdictChip.tsx';
 import { formatClaimId } from '../../../model/text/claim-text.ts';
 import type { Tone } from '../../../model/text/tone.ts';
@@ -113,7 +114,7 @@ function useLivenessSearch(run: ExploreTarget['run'], variant: string, isAsked: 
   // Each press of the button gives a new request object, which restarts the search.
   const [press, setPress] = useState({});
   const request = useMemo(() => {
-    const spec = { ...run.spec, variant, interventions: [] };
+    const spec = { ...withoutEdits(run.spec), variant };
     return {
       ...press,
       job: 'liveness',

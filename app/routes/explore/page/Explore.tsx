@@ -3,6 +3,7 @@
  */
 import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
+import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { ThemeSwitch } from '../../../ui/controls/ThemeSwitch.tsx';
 import { Section } from '../../../ui/failures/Section.tsx';
@@ -59,6 +60,7 @@ function getRunNumber(run: OpenRun): number {
 function Findings(target: ExploreTarget) {
   // Shrinking a lasso or reordering its steps would only break its loop.
   const isLasso = findSteps(target.run.spec)?.loop !== undefined;
+  if (isLiveSpec(target.run.spec)) return <LiveFindings {...target} />;
   return (
     <div className={styles['findings']}>
       {!isLasso && (
@@ -81,6 +83,20 @@ function Findings(target: ExploreTarget) {
       </Section>
       <Section name="The models">
         <ModelSearches {...target} />
+      </Section>
+    </div>
+  );
+}
+
+/** Other seeds and the model checker would not repeat a live run's actions as they were meant. */
+function LiveFindings(target: ExploreTarget) {
+  return (
+    <div className={styles['findings']}>
+      <Section name="The shortest run">
+        <Shortest {...target} />
+      </Section>
+      <Section name="Other orders">
+        <Orders {...target} />
       </Section>
     </div>
   );
@@ -128,7 +144,7 @@ function Heading({ run, verdict }: ExploreTarget) {
   useEffect(() => title.current?.focus(), []);
   const [words, rest] = splitVerdict(describeVerdict(verdict), verdict);
   const name = spec.code === undefined ? lesson.id : 'Your protocol';
-  const editLabel = findSteps(spec) ? 'fixed steps' : 'edited';
+  const editLabel = findSteps(spec) ? 'fixed steps' : isLiveSpec(spec) ? 'live' : 'edited';
   const changes = spec.interventions.length > 0 ? ` · ${editLabel}` : '';
   return (
     <div className={styles['head']}>

@@ -4,6 +4,7 @@
  */
 import { useMemo, useRef, useState } from 'react';
 import type { Jump, ProbabilityCurve, RaceReport } from '../../../../sim-core/reports/sample.ts';
+import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { PHONE, useMedia } from '../../../ui/page/use-media.ts';
@@ -72,7 +73,9 @@ export function Orders({ run, verdict }: ExploreTarget) {
       </div>
       <div className={styles['lists']}>
         <Pairs run={run} verdict={verdict} races={races} deciding={deciding} onShow={onShow} />
-        <Jumps run={run} verdict={verdict} chances={chances} onShow={onShow} />
+        {!isLiveSpec(run.spec) && (
+          <Jumps run={run} verdict={verdict} chances={chances} onShow={onShow} />
+        )}
       </div>
     </Finding>
   );
@@ -94,7 +97,7 @@ function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: E
   // different runs with another seed.
   const name = `${fingerprint} ${JSON.stringify(spec)}`;
   const { values, errors, update } = useLinkFields('races', FIELDS);
-  const isRandom = findSteps(spec) === null;
+  const isRandom = findSteps(spec) === null && !isLiveSpec(spec);
   const eventBudget = Math.min(FIRST_EVENTS, FIRST_RUNS * trace.length);
   const races = useReport<RaceReport>({
     name: `races ${name}`,

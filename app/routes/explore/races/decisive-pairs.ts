@@ -1,5 +1,6 @@
 /** Decisive pairs of one claim, with their letters and sentences. */
 import { count, formatNumber } from '../../../../sim-core/base/format.ts';
+import { formatTime } from '../../../../sim-core/base/time.ts';
 import { isExercised, type Verdict } from '../../../../sim-core/checkers/claim.ts';
 import type { DecisiveRace, RaceReport } from '../../../../sim-core/reports/sample.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
@@ -66,9 +67,11 @@ export function findDecisivePairs(
 /** "108 pairs of messages could have been reordered. Of these, 4 change the verdict." */
 export function formatRacesTitle(races: RaceReport | null, deciding: number): string {
   if (!races) return 'Which messages could have been reordered?';
-  if (races.races === 0) return 'No two messages could have been reordered.';
+  const { window } = races;
+  const when = window ? ` between ${formatTime(window.from)} and ${formatTime(window.until)}` : '';
+  if (races.races === 0) return `No two messages could have been reordered${when}.`;
   const pairs = races.races === 1 ? '1 pair' : `${formatNumber(races.races)} pairs`;
-  const summary = `${pairs} of messages could have been reordered.`;
+  const summary = `${pairs} of messages could have been reordered${when}.`;
   const change = `${deciding === 1 ? 'changes' : 'change'} the verdict`;
   const found = deciding === 0 ? 'none changes the verdict' : `${formatNumber(deciding)} ${change}`;
   if (races.races === 1 && races.tried === 1)

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import type { SeedSamples } from '../../../../sim-core/reports/sample.ts';
-import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { CoverageIcon } from '../../../panels/verdicts/CoverageIcon.tsx';
 import { stripMarkup } from '../../../model/text/strip-markup.ts';
@@ -26,7 +26,7 @@ const TIMED_RUN_EVENTS = 1000;
 
 export function Seeds({ run, verdict }: ExploreTarget) {
   const bySteps = findSteps(run.spec) !== null;
-  const spec = bySteps ? { ...run.spec, interventions: [] } : run.spec;
+  const spec = bySteps ? withoutEdits(run.spec) : run.spec;
   const { claim, isObservation = false } = verdict;
   const seeded = useEndings(spec, claim, bySteps ? TIMED_RUN_EVENTS : run.trace.length);
   const { endings, of, trouble } = seeded;

@@ -2,6 +2,7 @@
 import { useMemo, useRef } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import type { CoverageReport } from '../../../../sim-core/reports/search.ts';
+import { withoutEdits } from '../../../../sim-core/spec/spec.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import type { ExploreTarget } from '../target.ts';
@@ -84,7 +85,7 @@ function useCoverage(run: ExploreTarget['run']) {
 }
 
 function toRequest({ spec }: ExploreTarget['run'], seeds: number): SearchRequest<'coverage'> {
-  return { job: 'coverage', spec: { ...spec, interventions: [] }, seeds };
+  return { job: 'coverage', spec: withoutEdits(spec), seeds };
 }
 
 function CoverageDetails({ report }: { readonly report: CoverageReport }) {

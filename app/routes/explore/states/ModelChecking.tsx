@@ -5,7 +5,7 @@
 import { useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
-import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { isSameData } from '../../../ui/page/merge.ts';
 import { current } from '../../../session/current.ts';
 import type { ExploreTarget } from '../target.ts';
@@ -38,7 +38,7 @@ export function ModelChecking({ run, verdict, models, trouble }: ModelCheckingPr
   // Another variant has other limits, so the other fields are dropped.
   const setVariant = (chosen: string): void =>
     replaceFields('check', { variant: chosen === run.spec.variant ? null : chosen });
-  const spec = useMemo(() => ({ ...run.spec, variant, interventions: [] }), [run, variant]);
+  const spec = useMemo(() => ({ ...withoutEdits(run.spec), variant }), [run, variant]);
   const configuration = models.find((one) => one.variant === variant);
   return (
     <Finding

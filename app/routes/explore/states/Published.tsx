@@ -2,7 +2,7 @@
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import { writeExploreFields } from '../../../../sim-core/spec/link.ts';
-import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { toExploreHash } from '../../../session/routes.ts';
 import { labLink } from '../target.ts';
 import styles from './states.module.css';
@@ -19,7 +19,7 @@ export function Published({ configuration, spec }: PublishedProps) {
   const { states, by, variant, size } = published;
   const parameters = size === null ? {} : { size };
   const link =
-    toExploreHash(labLink({ ...spec, variant, parameters, interventions: [] })) +
+    toExploreHash(labLink({ ...withoutEdits(spec), variant, parameters })) +
     writeExploreFields({ ...(hasSymmetry && { 'check.symmetry': 'off' }), 'check.run': 'states' });
   const forSize = size === (spec.parameters['size'] ?? null) ? '' : ' for the default size';
   const forVariant = variant === configuration.variant ? '' : ' of the correct variant';

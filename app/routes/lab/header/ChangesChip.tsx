@@ -1,6 +1,7 @@
 /** Header chip that shows that the run was edited, with a button to undo the edits. */
 import { useStore } from 'zustand';
 import { count as counted } from '../../../../sim-core/base/format.ts';
+import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { current } from '../../../session/current.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
@@ -16,7 +17,10 @@ export function ChangesChip({ run }: { readonly run: OpenRun }) {
   const narrow = useMedia(NARROW);
   if (length === 0) return null;
   const steps = findSteps(run.spec)?.steps;
-  const changes = `${counted(length, 'change')} ${canUndo ? 'by you' : 'in the link'}`;
+  const isLive = isLiveSpec(run.spec);
+  const changes = isLive
+    ? counted(length, 'action')
+    : `${counted(length, 'change')} ${canUndo ? 'by you' : 'in the link'}`;
   const summary = steps ? `follows ${counted(steps.length, 'step')}` : changes;
   // Edits that came with the link are not in the undo history, so the button clears them.
   return (

@@ -3,6 +3,9 @@ import { useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { isBuggy } from '../../../../sim-core/lesson/bug.ts';
 import type { Lesson, Variant } from '../../../../sim-core/lesson/lesson.ts';
+import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
+import { findSteps } from '../../../../sim-core/run/steps.ts';
+import { writeLink } from '../../../../sim-core/spec/link.ts';
 import { Breadcrumb } from '../../../ui/controls/Breadcrumb.tsx';
 import { themeTitle } from '../../../session/themes.ts';
 import { current } from '../../../session/current.ts';
@@ -17,13 +20,18 @@ import { NARROW, PHONE, useMedia } from '../../../ui/page/use-media.ts';
 import { VariantSwitch } from './VariantSwitch.tsx';
 import { ShowBugButton } from '../../../panels/verdicts/ShowBugButton.tsx';
 import { getChipText, VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
+import controls from '../../../ui/style/controls.module.css';
 import styles from './header.module.css';
 
 export function Header({ run }: { readonly run: OpenRun }) {
   const { lesson, spec } = run;
   const replayed = useStore(current, (state) => state.replay?.same === true);
   const isChallenge = useStore(current, (state) => state.challenge !== null);
-  const chipsWidth = (spec.interventions.length > 0 ? CHANGES : 0) + (replayed ? REPLAYED : 0);
+  const isLive = isLiveSpec(spec) && findSteps(spec) === null;
+  const chipsWidth =
+    (spec.interventions.length > 0 ? CHANGES : 0) +
+    (replayed ? REPLAYED : 0) +
+    (isLive ? GO_LIVE : 0);
   // A long verdict takes two lines beside the chips.
   const halved = VERDICT_PADDING + CHARACTER * (getChipText(run).length / 2 + LONG_WORD);
   const besideChips = chipsWidth > 0 ? chipsWidth + Math.max(SHORT_VERDICT, halved) : 0;
@@ -61,7 +69,8 @@ export function Header({ run }: { readonly run: OpenRun }) {
         <ChangesChip run={run} />
         <Replayed />
         <VerdictChip run={run} />
-        {!isChallenge && run.spec.interventions.length === 0 && <ShowBugButton run={run} />}
+        {!isChallenge && !isLive && spec.interventions.length === 0 && <ShowBugButton run={run} />}
+        {isLive && <GoLive run={run} />}
       </div>
       <AfterDiagram>
         <Help />
@@ -120,6 +129,16 @@ const SHORT_VERDICT = 170;
 const LONG_VERDICT = 340;
 const CHANGES = 180;
 const REPLAYED = 110;
+const GO_LIVE = 70;
+
+function GoLive({ run: { spec } }: { readonly run: OpenRun }) {
+  const href = writeLink({ spec, view: { screen: 'live' } });
+  return (
+    <a className={controls['button']} href={href} title="Continue this run on the live screen">
+      Go live
+    </a>
+  );
+}
 
 /** Shows a note if the run's fingerprint matches the one in the link. */
 function Replayed() {
