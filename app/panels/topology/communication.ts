@@ -10,7 +10,7 @@ import { memoize } from '../../ui/page/memoize.ts';
 import { getTimerLength } from '../../model/shapes/timers.ts';
 
 export interface Communication {
-  /** The pairs that decide the layout. In a live run they are all that could ever talk. */
+  /** The pairs that decide the layout. They are the links, except in a live run. */
   readonly pairs: readonly LanePair[];
   /** Every pair of lanes that exchanged a message, the lower lane first. */
   readonly links: readonly LanePair[];
@@ -44,25 +44,34 @@ export function getCommunication(trace: Trace, spans: Spans): Communication {
 /** What the windows of each live run have shown so far. */
 const memories = new WeakMap<Trace['nodes'], LiveMemory>();
 
-interface LiveMemory extends Pick<Communication, 'pairs' | 'callers'> {
+interface LiveMemory {
   readonly links: Map<string, LanePair>;
   readonly longest: Map<string, number>;
+  /** The pairs by the names of the groups whose members have talked to each other. */
+  readonly meshes: Map<string, LanePair[]>;
 }
 
-/** The nodes, links and timer rings of a live run must not change as its window moves. */
+/**
+ * The nodes, links and timer rings of a live run must not change as its window moves. Once two
+ * members of a group have talked, the layout assumes that all of them do.
+ */
 function addEarlierWindows(own: Communication, { nodes }: Trace, window: RunWindow): Communication {
-  const { links, ...memory } = memoize(memories, nodes, (): LiveMemory => {
-    const isClient = (lane: number): boolean => nodes[lane]?.group === 'clients';
-    const pairs = nodes
-      .flatMap((_, high) => nodes.slice(0, high).map((__, low) => [low, high] as const))
-      .filter((lanes) => !lanes.every(isClient))
-      .map((lanes) => ({ lanes, messages: 0 }));
-    return { pairs, callers: new Set(window.callers), links: new Map(), longest: new Map() };
+  const { links, longest, meshes } = memoize(memories, nodes, (): LiveMemory => {
+    return { links: new Map(), longest: new Map(), meshes: new Map() };
   });
   for (const link of own.links) links.set(link.lanes.join(), link);
   for (const [name, length] of own.longest)
-    memory.longest.set(name, Math.max(length, memory.longest.get(name) ?? 0));
-  return { ...own, ...memory, links: [...links.values()] };
+    longest.set(name, Math.max(length, longest.get(name) ?? 0));
+  const getSharedGroup = ({ lanes: [a, b] }: LanePair) =>
+    nodes[a]?.group === nodes[b]?.group ? (nodes[a]?.group ?? []) : [];
+  const groups = [...new Set([...links.values()].flatMap(getSharedGroup))];
+  const pairs = memoize(meshes, groups.join(), () =>
+    nodes
+      .flatMap((_, high) => nodes.slice(0, high).map((__, low) => [low, high] as const))
+      .map((lanes) => ({ lanes, messages: 0 }))
+      .filter((pair) => groups.some((group) => group === getSharedGroup(pair))),
+  );
+  return { ...own, pairs, longest, links: [...links.values()], callers: new Set(window.callers) };
 }
 
 function computeCommunication(trace: Trace, spans: Spans): Communication {

@@ -3,7 +3,7 @@
  * user gave them. A response becomes the store's view, and moves the playhead.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
-import { err, type Result } from '../../../sim-core/base/result.ts';
+import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { applyView } from '../../../sim-core/run/live/view.ts';
 import type { LiveRequest, LiveView } from '../../../sim-core/run/live/view.ts';
 import { WINDOW_SECONDS } from '../../model/axis/window.ts';
@@ -95,15 +95,17 @@ export async function moveTo(request: LiveRequest): Promise<Result<LiveView>> {
 
 /** Shows a run that does not continue the present one. */
 export async function replaceRun(request: LiveRequest): Promise<Result<LiveView>> {
-  // The length of a window depends on the pace, which only the setup has.
+  const known = live.getState().setup?.pace;
   const first = await fetchView({ ...request, needsSetup: true });
   if (!first.ok) return first;
   const { setup, notApplied = [] } = first.value;
   assert(setup !== undefined, 'a view has the setup that was requested');
-  const next = { ...request, spec: applyView(request.spec, first.value) };
-  const second = await fetchView({ ...next, span: setup.pace * WINDOW_SECONDS });
+  // The length of a window depends on the pace, which only the setup has.
+  const span = setup.pace * WINDOW_SECONDS;
+  const next = { ...request, spec: applyView(request.spec, first.value), span };
+  const second = setup.pace === known ? first : await fetchView(next);
   if (!second.ok) return second;
   const view = { ...second.value, setup, notApplied };
   showView(next, view);
-  return { ...second, value: view };
+  return ok(view);
 }

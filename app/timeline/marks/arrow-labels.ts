@@ -79,7 +79,8 @@ function improveLabels(
   arrows: readonly ArrowMark[],
   front: readonly ArrowMark[],
 ): readonly ArrowMark[] {
-  if (front.length > MAX_IMPROVED) return arrows;
+  // A moving diagram is laid out for every frame, and its labels should not keep changing.
+  if (front.length > MAX_IMPROVED || drawing.plot.isLive) return arrows;
   const { placer, fontSize, traceIndex } = drawing;
   const improved = arrows.map((arrow) => ({ ...arrow }));
   const sizes = [...new Set([fontSize, Math.ceil((fontSize + FONT_SIZE) / 2), FONT_SIZE])];
@@ -97,8 +98,9 @@ function improveLabels(
   return improved;
 }
 
-function needsLabel({ traceIndex: { trace } }: Drawing, arrow: ArrowMark): boolean {
+function needsLabel({ traceIndex: { trace }, plot }: Drawing, arrow: ArrowMark): boolean {
   if (arrow.copy || arrow.fades !== null || arrow.isBackground) return false;
+  if (plot.isLive && arrow.idle) return false;
   // The log entries or spans at the arrow's ends have the text.
   if (['log', 'spans'].includes(getContent(trace.data))) return false;
   const { transport = [], polls } = trace.data.guide ?? {};
