@@ -1,5 +1,6 @@
 /** Lesson themes and systems. The themes are the gallery's topics. */
 import { SYSTEMS, THEMES } from '../../scenarios/cards.ts';
+import { capitalise } from '../../sim-core/base/format.ts';
 import type { LessonCard, Theme, ThemeInfo } from '../../sim-core/lesson/lesson.ts';
 
 export interface ThemeGroup extends ThemeInfo {
@@ -15,7 +16,7 @@ export function groupByTheme(lessons: readonly LessonCard[]): readonly ThemeGrou
 }
 
 export function themeTitle(theme: Theme): string {
-  return THEMES.find((known) => known.theme === theme)?.title ?? theme;
+  return THEMES.find((known) => known.theme === theme)?.title ?? capitalise(theme);
 }
 
 /** Returns the name of the system that a lesson models. */

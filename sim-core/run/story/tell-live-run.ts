@@ -6,6 +6,7 @@
 import { count, formatList } from '../../base/format.ts';
 import { formatTime } from '../../base/time.ts';
 import type { Intervention } from '../../kernel/interventions.ts';
+import { describeRules } from '../../network/describe-rule.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import { listStanding } from '../../trace/faults/standing.ts';
 import type { Trace } from '../../trace/trace.ts';
@@ -14,7 +15,7 @@ import { locateEdits, tellEdit, type LocatedEdit } from './edits.ts';
 import { describeEvent } from './event-sentences.ts';
 import { isMinor, listMilestones, type Milestone } from './milestones.ts';
 import { fillOutline, tellVerdict, type Telling } from './telling.ts';
-import { isNotable } from './verdicts.ts';
+import { isNotable, stateVerdict } from './verdicts.ts';
 
 const MAX_STEPS = 16;
 const WITNESS_STEPS = 3;
@@ -25,7 +26,7 @@ const MIN_ACTIONS = 3;
 export function tellLiveRun(telling: Telling): void {
   const { trace, draft, verdicts } = telling;
   const worst = verdicts.find((one) => isNotable(one) && one.code !== 'pending');
-  const isViolated = worst?.outcome === 'violated' && worst.kind !== 'eventually';
+  const isViolated = worst?.tone === 'violated' && worst.kind !== 'eventually';
   const end = (isViolated ? worst.witness.at(-1) : undefined) ?? trace.length - 1;
   const actions = locateEdits(trace, telling.edits, null);
   const earlier = actions.filter(({ event }) => event <= end);
@@ -35,9 +36,10 @@ export function tellLiveRun(telling: Telling): void {
     .slice(0, -1)
     .filter((event) => event >= start)
     .slice(-WITNESS_STEPS);
-  // A conflict that was resolved long ago would stretch the figure over the whole run.
-  if (worst && (isViolated || (worst.witness.at(-1) ?? start) >= start))
-    tellVerdict(telling, worst);
+  if (worst && (worst.witness.at(-1) ?? start) >= start) tellVerdict(telling, worst);
+  // A step at an old witness would stretch the figure over the whole run.
+  else if (worst?.tone === 'violated')
+    draft.close({ text: stateVerdict(trace, worst), claim: worst.claim });
 
   const outcomes = listOutcomes(trace, earlier, end).filter((event) => event >= start);
   const others = [...new Set([...outcomes, ...evidence])].map((event) => ({ event }));
@@ -113,7 +115,8 @@ function describeOmitted(earlier: readonly Intervention[], later: number): strin
     if (fault.type === 'crash') return `${fault.node} is down`;
     if (fault.type === 'pause') return `${fault.node} is paused`;
     if (fault.type === 'partition') return 'the network is partitioned';
-    return fault.type === 'weather' && fault.rules.length > 0 ? 'the network has changed' : [];
+    if (fault.type !== 'weather' || fault.rules.length === 0) return [];
+    return `the network has other conditions (${describeRules(fault.rules)})`;
   });
   return [
     ...(omitted.length > 0 ? [`The story leaves out ${formatList(omitted)}.`] : []),
