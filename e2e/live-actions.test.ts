@@ -6,9 +6,7 @@ import type { Point } from './lab-actions.ts';
 import { open, waitForIdle } from './page-actions.ts';
 
 const node = (page: Page, name: string) =>
-  page
-    .getByRole('list', { name: 'Nodes' })
-    .getByRole('button', { name: new RegExp(`^${name}:`) });
+  page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: new RegExp(`^${name}:`) });
 const message = (page: Page) =>
   page.getByRole('list', { name: 'In flight' }).getByRole('button', { name: /^A sent/ });
 const item = (page: Page, name: string | RegExp) => page.getByRole('menuitem', { name });

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { live } from '../../session/live/live.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import { act, chooseItem, locate, openMenu, type BuildMenu } from './acting.ts';
 import { buildMessagesMenu, buildOfferMenu, buildPartitionMenu } from './menus.ts';
 import { listOwnCommands, toCommandItem } from './menus.ts';
@@ -12,7 +13,8 @@ import styles from './actions.module.css';
 
 export function ActionBar() {
   return (
-    <section className={styles['bar']} aria-label="Actions">
+    // A clicked button does not take the focus, so that Space plays instead of repeating it.
+    <section className={styles['bar']} aria-label="Actions" onMouseDown={leaveFocus}>
       <Commands />
       <Faults />
     </section>
@@ -41,16 +43,18 @@ function Commands() {
           aria-label={`Commands of ${name}`}
         >
           <b>{name}</b>
-          {items.map((item, index) => (
-            // The label changes after a click, and the button keeps the focus.
-            <Button
-              key={index}
-              title={item.title}
-              onClick={(click) => chooseItem(item, locate(click))}
-            >
-              {item.label}
-            </Button>
-          ))}
+          <div>
+            {items.map((item, index) => (
+              // The label changes after a click, and the button keeps the focus.
+              <Button
+                key={index}
+                title={item.title}
+                onClick={(click) => chooseItem(item, locate(click))}
+              >
+                {item.label}
+              </Button>
+            ))}
+          </div>
         </div>
       ))}
     </div>

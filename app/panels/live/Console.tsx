@@ -67,7 +67,7 @@ function Prompt() {
             aria-activedescendant={open && at >= 0 ? `${id}-${at}` : undefined}
             aria-invalid={hint !== ''}
             aria-describedby={`${id}-about`}
-            placeholder={`Type a command, such as ${example}`}
+            placeholder={`For example: ${example}`}
             autoComplete="off"
             autoCapitalize="off"
             autoCorrect="off"

@@ -3,7 +3,6 @@ import { Portal } from 'radix-ui';
 import { useEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { holdLive } from '../../session/live/controls.ts';
-import { HasActions } from '../../timeline/actions.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { LiveHandlersContext, type LiveHandlers } from '../topology/live-handlers.ts';
 import { act, acting, closeMenu, openTarget } from './acting.ts';
@@ -21,7 +20,7 @@ export function LiveTargets({ children }: { readonly children: ReactNode }) {
   useEffect(() => closeMenu, []);
   return (
     <LiveHandlersContext value={HANDLERS}>
-      <HasActions value>{children}</HasActions>
+      {children}
       <Portal.Root>
         {menu && <LiveMenu key={menu.id} menu={menu} />}
         <Hint />

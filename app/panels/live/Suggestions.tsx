@@ -66,9 +66,11 @@ function Steps({ suggestion: { title, steps } }: { readonly suggestion: Suggesti
         {next ? `Step ${done + 1} of ${steps.length}:` : 'Done'}
         {next && <code>{next.lines.join('; ') || 'wait'}</code>}
       </Button>
-      <Button look="icon" aria-label="Leave these steps" onClick={endSuggestion}>
-        <CloseIcon />
-      </Button>
+      {next && (
+        <Button look="icon" aria-label="Leave these steps" onClick={endSuggestion}>
+          <CloseIcon />
+        </Button>
+      )}
     </>
   );
 }

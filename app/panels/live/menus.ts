@@ -47,7 +47,7 @@ export function buildNodeMenu(name: string, { status, trace, earlier }: MenuCont
   const node = status.nodes.find((one) => one.name === name);
   if (!node) return { name, sections: [] };
   const timers = (node.is === 'up' ? node.timers : []).map(({ key, ...timer }): Item => ({
-    label: `Time out: ${formatTimer({ ...timer, key }, trace.data.guide?.words)}`,
+    label: nameTimeout(formatTimer({ ...timer, key }, trace.data.guide?.words)),
     action: { type: 'timeout', node: name, timer: timer.timer, key },
   }));
   const faults: Item[] = [
@@ -73,6 +73,10 @@ const FAULTS = {
   ],
   down: [['Restart', 'restart']],
 } as const satisfies Record<LiveNode['is'], unknown>;
+
+function nameTimeout(timer: string): string {
+  return timer === 'timeout' ? 'Time out' : `Time out: ${timer}`;
+}
 
 function isFirstWithLabel({ label }: Item, index: number, items: readonly Item[]): boolean {
   return items.findIndex((item) => item.label === label) === index;

@@ -1,9 +1,10 @@
 /** The console's output: the latest commands with their results, the faults, and clients' notes. */
-import type { Micros } from '../../../sim-core/base/time.ts';
+import { formatTime, type Micros } from '../../../sim-core/base/time.ts';
 import { describeIntervention, capitalise } from '../../../sim-core/lesson/describe-fault.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
 import type { Command, RunSpec } from '../../../sim-core/spec/spec.ts';
 import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
+import { shortHash } from '../../../sim-core/trace/display-message.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -107,7 +108,8 @@ function attachOperations(given: readonly Given[], operations: readonly Operatio
 function describeResult({ ended, outcome, node }: Operation, trace: Trace): Outcome {
   if (ended < 0) return { result: 'waiting…', tone: 'waiting' };
   const event = trace.event(ended);
-  return { result: describeEvent(event).replace(`${node}’s ${event.type} `, ''), tone: outcome };
+  const result = describeEvent(event).replace(`${node}’s ${event.type} `, '');
+  return { result: result.replace(/\S+-[0-9a-f]{16,}/g, shortHash), tone: outcome };
 }
 
 /** A command without an operation waits while its node stays paused or busy, unless it has acted. */
@@ -139,7 +141,7 @@ function listFaults({ interventions }: RunSpec, { ends, data }: Trace): OutputLi
   return interventions.slice(-MAX_LINES).flatMap((one) => {
     if (!('at' in one) || one.do === 'command' || one.at > ends) return [];
     const text = capitalise(describeIntervention(one, data.guide?.words));
-    return [{ ...PLAIN, at: one.at, text }];
+    return [{ ...PLAIN, at: one.at, text: text.replace(` at ${formatTime(one.at)}`, '') }];
   });
 }
 

@@ -6,6 +6,7 @@ import { useEffect, useRef, useState, type MouseEvent, type PointerEvent } from 
 import { distance, turnsRight, type Point } from '../../model/canvas/geometry.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
+import { numberSides } from './cuts.ts';
 import { hitTest, toLocal } from './hit.ts';
 import type { LiveHandlers } from './live-handlers.ts';
 import type { Ground, Traffic } from './scene.ts';
@@ -45,6 +46,7 @@ export function LiveSurface(props: LiveSurfaceProps) {
   const [near = [], far = []] = line ? listSides(props, line) : [];
   return (
     <div className={styles['surface']} aria-hidden {...gestures}>
+      <Sides {...props} />
       {line && (
         <>
           <svg>
@@ -59,6 +61,22 @@ export function LiveSurface(props: LiveSurfaceProps) {
       )}
     </div>
   );
+}
+
+/** One line cannot always separate the sides of a partition, so each node names its side. */
+function Sides({ run: { trace, spans }, ground: { layout } }: LiveSurfaceProps) {
+  const standing = spans.partitions.filter(({ healed }) => healed < 0).map(({ wall }) => wall);
+  if (standing.length === 0) return null;
+  const names = trace.nodes.map(({ name }) => name);
+  return numberSides(standing, names).map((side, lane) => {
+    const { x = 0, y = 0 } = layout.at[lane] ?? {};
+    const style = { left: x, top: Math.max(0, y - layout.size.radius - 17) };
+    return (
+      <span key={lane} data-even={side % 2 === 0 || undefined} style={style}>
+        side {side}
+      </span>
+    );
+  });
 }
 
 function useGestures(props: LiveSurfaceProps, setLine: (line: Line | null) => void) {

@@ -4,6 +4,7 @@ import { handlePointer } from '../editing/apply-edit.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
+import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import { useMagnified } from '../../ui/page/magnified.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import { getCommunication } from './communication.ts';
@@ -142,6 +143,13 @@ interface Drag {
   moved: boolean;
 }
 
+/** A live node cannot be selected. A click leaves the focus alone, so that Space still pauses. */
+const LIVE_ATTRIBUTES = {
+  'aria-pressed': undefined,
+  'aria-haspopup': 'menu',
+  onMouseDown: leaveFocus,
+} as const;
+
 /** Returns a node's handlers for drag, click, long press and keys. */
 function useNodeHandlers({ run, lane, layout }: NodeProps) {
   const drag = useRef<Drag | null>(null);
@@ -158,7 +166,7 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
   });
   return {
     ...tools,
-    ...(live && { 'aria-pressed': undefined, 'aria-haspopup': 'menu' as const }),
+    ...(live && LIVE_ATTRIBUTES),
     onPointerDown: (event: React.PointerEvent<HTMLElement>) => {
       dragged.current = false;
       if (event.button !== 0) return;

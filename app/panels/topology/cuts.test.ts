@@ -6,6 +6,7 @@ import {
   computeCuts,
   isBlocked,
   getCutFraction,
+  numberSides,
   type Cut,
   type CutContext,
 } from './cuts.ts';
@@ -112,3 +113,17 @@ function pairOf(a: number, b: number): LanePair {
 function json(partition: Partition): Json {
   return partition as unknown as Json;
 }
+
+it('numbers the sides that several partitions leave', () => {
+  const partitions = [
+    {
+      type: 'groups',
+      groups: [
+        ['A', 'C'],
+        ['B', 'D', 'E'],
+      ],
+    },
+    { type: 'isolate', node: 'D' },
+  ];
+  expect(numberSides(partitions, ['A', 'B', 'C', 'D', 'E'])).toEqual([1, 2, 1, 3, 2]);
+});

@@ -207,3 +207,12 @@ function dot(point: Point | undefined, { x, y }: Point): number {
 export function asPartition(partition: Json): Partition {
   return partition as unknown as Partition;
 }
+
+/** Numbers each node's side from 1. Nodes are on one side if they reach the same nodes. */
+export function numberSides(partitions: readonly Json[], names: readonly NodeId[]): number[] {
+  const reaches = names.map((_, from) =>
+    names.map((__, to) => partitions.some((one) => isBlocked(one, names, from, to))).join(),
+  );
+  const sides = [...new Set(reaches)];
+  return reaches.map((reach) => sides.indexOf(reach) + 1);
+}
