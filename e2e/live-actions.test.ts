@@ -97,11 +97,15 @@ test('a suggestion switches its bug on, and its steps give their lines', async (
   await open(page, '#/live/rpc');
   await button(page, 'Deposit twice with one call').click();
   await expect(page).toHaveURL(/variant=no-keys/);
-  await button(page, /^Step 1 of 1/).click();
-  await expect(results(page)).toContainText('A> deposit 10');
+  await button(page, /^Step 1 of 2/).click();
+  await expect(button(page, /^Step 2 of 2/)).toBeVisible();
+  // The run pauses by itself while the reply is in flight.
+  await expect(button(page, 'Play')).toBeVisible();
+  await button(page, /^Step 2 of 2/).click();
+  await expect(results(page)).toContainText(/A> deposit 10.*Drop reply 1 from S to A/);
   await button(page, 'Pause').click();
   await button(page, 'Undo').click();
-  await expect(button(page, /^Step 1 of 1/)).toBeVisible();
+  await expect(button(page, /^Step 2 of 2/)).toBeVisible();
 });
 
 test.describe('on a phone', () => {
