@@ -25,15 +25,15 @@ describe.each([0, ms(700)])('a suggestion with pauses of %i µs', (delay) => {
   test('reads a stale value', () => {
     const { results, notes, finish } = play(1);
     expect(results.at(-1)).toEqual({ value: '0' });
-    expect(notes.at(-1)).toBe('A is notified: limit is 5');
+    expect(notes.at(-1)).toBe('A notified that cpu is 5');
     expect(finish()).toEqual([]);
   });
 
   test('watches again after a restart', () => {
     const { notes, finish } = play(2);
     expect(notes.filter((note) => note.includes('notified'))).toEqual([
-      'A is notified: limit is 0',
-      'A is notified: limit is 2',
+      'A notified that cpu is 0',
+      'A notified that cpu is 2',
     ]);
     expect(finish()).toEqual([]);
   });
@@ -46,7 +46,7 @@ test.each(['chain; launch', 'launch; chain', 'B chain; A launch'])('“%s” is 
 test('a chained watch misses nothing if the job waits for it', () => {
   const steps = ['A chain; B launch', ms(30), 'pause B', ms(200), 'resume B', ms(300)];
   const { notes, finish } = playScript(scenario, steps);
-  expect(notes).toContain('A is notified: job.B1.state is reserved');
+  expect(notes).toContain('A notified that job.B1.state is reserved');
   expect(finish()).toEqual([]);
 });
 
@@ -68,8 +68,8 @@ test('any word is a key, and a restarted client works', () => {
 test.each([
   ['put . 1', 'A key needs a name'],
   ['put eventlog.a 1', 'Only launch writes to eventlog.'],
-  ['unwatch limit', 'A does not watch limit.'],
-  ['crash rank1; A get limit', 'A reaches the store only through rank1, which is down.'],
+  ['unwatch cpu', 'A does not watch cpu.'],
+  ['crash rank1; A get cpu', 'A reaches the store only through rank1, which is down.'],
 ])('“%s” gets a hint', (line, hint) => {
   expect(startLive(scenario).act(line).error).toContain(hint);
 });
@@ -81,7 +81,7 @@ test.each([
     ['put a 1', ms(70), 'crash rank0; restart rank0', ms(99), 'get a'],
   ],
   ['lost-setroot', 'latest-known', ['watch a; B put a 1', ms(28), 'drop rank0 rank1']],
-  ['two-caches', 'read-your-writes', ['chain', ms(50), 'put limit 1', ms(90), 'watch limit']],
+  ['two-caches', 'read-your-writes', ['chain', ms(50), 'put cpu 1', ms(90), 'watch cpu']],
 ])('the bug %s violates %s, and the correct variant does not', (bug, claim, steps) => {
   expect(playScript(scenario, steps, [bug]).finish()).toEqual([claim]);
   expect(playScript(scenario, steps).finish()).toEqual([]);

@@ -14,7 +14,6 @@ import { normalizeKey, splitKey } from '../../sim-core/protocols/kvs/treeobj.ts'
 import type { Guide } from '../../sim-core/trace/guide.ts';
 import type { NodeMoment } from '../../sim-core/trace/moment.ts';
 import { FAMILY } from '../kvs/family.ts';
-import { VERSION_HELD } from '../kvs/instance.ts';
 import { LABELS } from '../kvs/labels.ts';
 import { prose, within } from '../vocabulary.ts';
 import type { LiveSystem } from './system.ts';
@@ -57,9 +56,12 @@ const COMMITTED = ['{outcome=ok}{key}={value}', '{outcome=ok}{value}'];
 
 const GUIDE: Guide = {
   ...FAMILY.guide,
-  words: { ...FAMILY.guide?.words, fields: { ...FAMILY.guide?.words?.fields, rootseq: 'version' } },
+  words: {
+    ...FAMILY.guide?.words,
+    fields: { ...FAMILY.guide?.words?.fields, rootseq: 'version', matchtag: '' },
+  },
   labels: {
-    ...LABELS,
+    messages: { ...LABELS.messages, 'kvs-watch.cancel': ['cancel watch', 'cancel'] },
     operations: {
       put: COMMITTED,
       launch: COMMITTED,
@@ -115,12 +117,12 @@ const SUGGESTIONS: LiveSystem['suggestions'] = [
     title: 'Read a stale value',
     steps: [
       {
-        lines: ['partition rank1 A', 'B put limit 5'],
+        lines: ['partition rank1 A', 'B put cpu 5'],
         watch: 'B’s commit succeeds, but the announcement cannot reach rank1.',
         takes: ms(70),
       },
       {
-        lines: ['A get limit', 'A watch limit'],
+        lines: ['A get cpu', 'A watch cpu'],
         watch: 'rank1 answers from its cache, so A reads the old value.',
         takes: ms(50),
       },
@@ -134,9 +136,9 @@ const SUGGESTIONS: LiveSystem['suggestions'] = [
   {
     title: 'Restart a watcher’s broker',
     steps: [
-      { lines: ['A watch limit'], watch: 'A’s watch reports the current value.', takes: ms(70) },
+      { lines: ['A watch cpu'], watch: 'A’s watch reports the current value.', takes: ms(70) },
       {
-        lines: ['crash rank1', 'B put limit 1', 'B put limit 2'],
+        lines: ['crash rank1', 'B put cpu 1', 'B put cpu 2'],
         watch: 'A loses its connection, and B commits two values meanwhile.',
         takes: ms(130),
       },
@@ -157,7 +159,6 @@ export const kvs: LiveSystem = {
   source: { document: 'Flux RFC 9', where: 'Anti-Patterns, “Watch chaining”, L38–44' },
   family: FAMILY,
   guide: GUIDE,
-  picture: { holds: [VERSION_HELD] },
   faultModel: FAULT_MODEL,
   seed: 1,
   size: { of: 'brokers', least: 2, usual: 3, most: 7 },
@@ -210,7 +211,7 @@ function refuse({ node, name, args: [key] }: Command, nodes: readonly NodeMoment
   const client = nodes.find((one) => one.name === node);
   if (!client) return null;
   if (key !== undefined && splitKey(key).length === 0)
-    return 'A key needs a name, such as “limit” or “a.b”.';
+    return 'A key needs a name, such as “cpu” or “a.b”.';
   if (name === 'put' && splitKey(key ?? '')[0] === EVENTLOG)
     return `Only launch writes to ${EVENTLOG}. Choose another key.`;
   if (name === 'unwatch') {

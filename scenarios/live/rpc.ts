@@ -51,8 +51,6 @@ const GUIDE: Guide = {
   ...FAMILY.guide,
   words: {
     ...WORDS,
-    of: ['connection', 'result'],
-    fields: { ...WORDS?.fields, number: 'request', result: 'balance' },
     reads: {
       call: 'body.procedure',
       amount: 'body.amount',

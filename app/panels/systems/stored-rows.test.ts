@@ -31,6 +31,11 @@ it('formats times, even if the display names are limited to certain messages', (
   });
 });
 
+it('sorts the names of a record by their numbers', () => {
+  const rows = rowsAfter([{ 'call 10': 0, 'call 9': 0, balance: 0 }]);
+  expect(rows.map(({ name }) => name)).toEqual(['balance', 'call 9', 'call 10']);
+});
+
 function rowsAfter(queues: readonly Json[], fields = {}, words = {}) {
   const written = { ms: 1, kind: 'step', node: 'server', part: 'lock', type: 'x' } as const;
   const steps = queues.map((queue): EventSpec => {

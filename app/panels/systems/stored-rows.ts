@@ -41,5 +41,11 @@ export function computeStoredRows(
 function listItems(held: Json | undefined): readonly (readonly [string, Json])[] {
   if (held === undefined || held === null) return [];
   if (Array.isArray(held)) return held.map((one, place) => [String(place + 1), one as Json]);
-  return typeof held === 'object' ? Object.entries(held) : [['', held]];
+  if (typeof held !== 'object') return [['', held]];
+  return Object.entries(held).sort(([a], [b]) => (padNumbers(a) < padNumbers(b) ? -1 : 1));
+}
+
+/** Puts "call 9" before "call 10". */
+function padNumbers(name: string): string {
+  return name.replace(/\d+/g, (digits) => digits.padStart(9, '0'));
 }

@@ -7,7 +7,7 @@ import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { startLive, unwrap } from './play.ts';
 
 /** A console line, or a time to wait. */
-export type ScriptStep = string | number;
+type ScriptStep = string | number;
 
 export function playScript(
   scenario: Scenario,

@@ -59,7 +59,7 @@ export type Invocation = Rpc & {
   readonly key: string;
   /** Arguments to record in the history. Default: none. */
   readonly args?: Payload;
-  /** Path of the response field that is the result (`val.data`). Default: the whole payload. */
+  /** Path of the result in the response (`val.data`), or '' for none. Default: the payload. */
   readonly returns?: string;
 };
 

@@ -186,15 +186,18 @@ function listen(): PartCall {
   return recvFrom('req');
 }
 
-function operation({ self, number, current = {} }: Client): Begin {
+function operation({ self, number, current }: Client): Begin {
   const request = requestId({ client: self, number });
+  if (!current) return { operation: 'call', key: 'server', args: { number }, request };
+  // A user's call shows its id, because a bare number would look like an amount.
   const { procedure = 'call', ...args } = current;
-  return { operation: procedure, key: 'server', args: { number, ...args }, request };
+  return { operation: procedure, key: 'server', args: { ...args, number: request }, request };
 }
 
 /** Ends the call with the reply's result and number. The number may differ from the request's. */
-function succeed(_client: Client, received: Received): End {
-  const { number, result } = getReply(received);
+function succeed({ current }: Client, received: Received): End {
+  const reply = getReply(received);
+  const [number, { result }] = [current ? requestId(reply) : reply.number, reply];
   if (result === null) return { outcome: 'info', error: 'the server does not know' };
   return { outcome: 'ok', value: { number, result } };
 }

@@ -66,7 +66,15 @@ function ValueCell({ run, row }: { readonly run: OpenRecording; readonly row: Kv
   }
   return (
     <EventLink run={run} event={written} title="Go to the write">
-      <Changed is={isNew}>{value.map((piece) => piece.trim()).join(' · ')}</Changed>
+      <Changed is={isNew}>{formatPieces(value)}</Changed>
     </EventLink>
   );
+}
+
+/** A long log shows only its end, so that it leaves room for the other keys. */
+const MAX_PIECES = 6;
+
+function formatPieces(pieces: readonly string[]): string {
+  const earlier = pieces.length > MAX_PIECES ? [`${pieces.length - MAX_PIECES} earlier`] : [];
+  return [...earlier, ...pieces.slice(-MAX_PIECES).map((piece) => piece.trim())].join(' · ');
 }

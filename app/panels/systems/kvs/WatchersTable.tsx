@@ -31,7 +31,8 @@ export function WatchersTable({ run, watchers }: WatchersTableProps) {
                 <EventLink run={run} event={watcher.opened} title="Go to the start of the watch">
                   {watcher.name}
                 </EventLink>{' '}
-                <code>{watcher.key}</code> <small>{watcher.flags.join(' ')}</small>
+                <code>{watcher.key}</code>{' '}
+                <small className={styles['flags']}>{watcher.flags.join(' ')}</small>
               </th>
               <td>
                 <Strip run={run} versions={watcher.marks.map(toVersionMark)} />

@@ -45,10 +45,10 @@ export function note(text: string): Effect {
 export function addWatch(client: Watches, wanted: Pick<Watch, 'key' | 'role'>): HandlerResult {
   const { key, role } = wanted;
   if (client.watches.some((one) => one.key === key && one.role === role))
-    return { changes: null, effects: [note(`already watches ${key}`)] };
+    return { changes: null, effects: [note(`already watching ${key}`)] };
   const futures = client.futures + 1;
   const watch = { ...wanted, future: `watch ${futures}`, last: null };
-  const text = role === 'state' ? `chains a watch of ${key}` : `watches ${key}`;
+  const text = role === 'state' ? `chained a watch of ${key}` : `watching ${key}`;
   return {
     changes: { futures, watches: [...client.watches, watch] },
     effects: [note(text), ...reportValue(watch, null), sendWatch(watch)],
@@ -59,7 +59,7 @@ export function addWatch(client: Watches, wanted: Pick<Watch, 'key' | 'role'>): 
 export function cancelWatches({ watches }: Watches, key: string): HandlerResult {
   const isChain = watches.some((one) => one.key === key && one.role === 'jobs');
   const ended = watches.filter((one) => one.key === key || (isChain && one.role === 'state'));
-  const text = ended.length === 0 ? `has no watch of ${key}` : `cancels its watch of ${key}`;
+  const text = ended.length === 0 ? `not watching ${key}` : `cancelled its watch of ${key}`;
   return {
     changes: { watches: watches.filter((one) => !ended.includes(one)) },
     effects: [note(text), ...ended.flatMap((one) => [...reportEnd(one), sendCancel(one.future)])],
@@ -88,7 +88,10 @@ export function receiveNotification(client: Watches, response: WatchResponse): H
   const last = kvs.getText(response);
   const watches = client.watches.map((one) => (one === watch ? { ...one, last } : one));
   const verb = watch.role === 'log' ? 'has the line' : 'is';
-  const notified = [note(`is notified: ${watch.key} ${verb} ${last}`), ...reportValue(watch, last)];
+  const notified = [
+    note(`notified that ${watch.key} ${verb} ${last}`),
+    ...reportValue(watch, last),
+  ];
   // The first response names a job that is older than the chain.
   if (watch.role === 'jobs' && watch.last !== null && watch.last !== last) {
     const key = normalizeKey(toStateKey(last));

@@ -33,7 +33,7 @@ type QueuedRequest = {
 
 type Input = CommandInput | HandleResult | watching.WatchResponse | { type: typeof COMMS_ERROR };
 
-const KEY = { name: 'key', example: 'limit' };
+const KEY = { name: 'key', example: 'cpu' };
 
 export const CONSOLE_CONTENTS = { [KEY.example]: '0', [LATEST_JOB]: 'none' };
 
@@ -123,7 +123,7 @@ function sendFirst({ syncs }: Client, [request]: readonly QueuedRequest[]): Effe
   const rpc =
     operation === 'get'
       ? { ...kvs.lookupRpc(key), returns: 'val.data' }
-      : kvs.commitRpc(listOps(request), syncs ? ['SYNC'] : []);
+      : { ...kvs.commitRpc(listOps(request), syncs ? ['SYNC'] : []), returns: '' };
   const args = { key, ...(value !== undefined && { value }) };
   return [{ type: 'call', params: invoke({ ...rpc, operation, key, args }) }];
 }
@@ -140,13 +140,13 @@ function finishRequest(client: Client, { outcome }: Pick<HandleResult, 'outcome'
   const [finished, ...others] = client.queue;
   const failed = outcome === 'ok' ? undefined : finished?.job;
   const queue = others.filter(({ job }) => job === undefined || job !== failed);
-  const notes = queue.length < others.length ? [note(`abandons job ${failed}`)] : [];
+  const notes = queue.length < others.length ? [note(`abandoned job ${failed}`)] : [];
   return { changes: { queue }, effects: [...notes, ...sendFirst(client, queue)] };
 }
 
 /** The request in progress has ended with an unknown outcome. The user may repeat it. */
 function recover(client: Client): HandlerResult {
   const { changes, effects } = finishRequest(client, { outcome: 'info' });
-  const lost = note('lost the connection to its broker, and reconnects');
+  const lost = note('lost the connection to its broker; reconnecting');
   return { changes, effects: [lost, { type: 'call', params: reconnect() }, ...effects] };
 }
