@@ -12,7 +12,7 @@ import { listTabs } from './tabs.ts';
 import { readArrangement } from '../model/run/arrangement.ts';
 import { getTimeScale } from '../model/axis/time-scale.ts';
 import { clamp, getViewEnd, type TimeView } from '../model/axis/view.ts';
-import type { OpenRecording } from '../model/run/open-run.ts';
+import { hasSpec, type OpenRecording } from '../model/run/open-run.ts';
 import { findBeatsView } from '../model/run/beats-view.ts';
 import { findStoryView, getOpeningAxis, isStoryView } from '../model/run/story-view.ts';
 import { AXES, type Axis } from '../model/axis/axis.ts';
@@ -42,12 +42,16 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
   const claim = resolveClaim(run, view.claim, notices);
   // A link that names an event or a verdict but no time opens at that event or verdict.
   const target = view.at === undefined ? (selected ?? lastWitnessEvent(run, claim)) : stepped;
+  const near = findLiveView(run, view, target === null ? view.time : trace.at(target));
   const axis =
     view.axis === undefined
-      ? getImpliedAxis(run, view)
+      ? (near?.axis ?? getImpliedAxis(run, view))
       : oneOf(LINK_AXES, view.axis, 'names the unknown axis');
   const findView = view.axis === undefined || axis === 'story' ? findStoryView : findBeatsView;
-  const range = getTimeRange(view, trace, axis) ?? (hasNoTarget(view) ? findView(run, axis) : null);
+  const range =
+    near?.view ??
+    getTimeRange(view, trace, axis) ??
+    (hasNoTarget(view) ? findView(run, axis) : null);
   const moment: Partial<Player> | null =
     view.time === undefined ? (target === null ? null : atEvent(target)) : atTime(view.time);
   const player: Player = {
@@ -160,6 +164,29 @@ function getTimeRange(range: LinkRange, trace: Trace, axis: Axis): TimeView | nu
   // The figure of a comparison may outlast this run.
   if (against && axis === 'story' && from < trace.ends) return { from, until };
   return clamp({ from, until }, getTimeScale(trace, axis));
+}
+
+/** The events that a view shows before and after its target. */
+const NEAR_EVENTS = { before: 250, after: 80 } as const;
+
+/**
+ * A live run is too long to show whole. Unless the link has an axis or a window, it opens on the
+ * figure, or else around a target that is outside the figure.
+ */
+function findLiveView(run: OpenRecording, view: LinkView, at: Micros | undefined) {
+  if (!hasSpec(run) || !run.isLive || view.axis !== undefined || view.from !== undefined)
+    return null;
+  const [{ trace }, axis] = [run, getOpeningAxis(run)];
+  const figure = findStoryView(run, axis);
+  if (!figure || at === undefined || (figure.from <= at && at <= figure.until))
+    return { axis, view: figure };
+  const event = trace.lastBefore(at);
+  const from = trace.at(Math.max(0, event - NEAR_EVENTS.before));
+  const last = trace.at(Math.min(trace.length - 1, event + NEAR_EVENTS.after));
+  return {
+    axis: START.axis,
+    view: getTimeRange({ from, until: Math.max(at, last) }, trace, START.axis),
+  };
 }
 
 /** A link that says where to look and names no axis was made on true time, and opens on it. */

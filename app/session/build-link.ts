@@ -38,7 +38,7 @@ export function buildLink(run: OpenRun, state: Player, embed = false): Link {
       ...(all ? { all } : {}),
       ...(claim === null ? {} : { claim }),
       ...(speed === 1 ? {} : { speed }),
-      ...(axis === START.axis ? {} : { axis }),
+      ...(axis === START.axis && !run.isLive ? {} : { axis }),
       ...(lanes === null || isDefaultArrangement(lanes, trace)
         ? {}
         : { lanes: writeArrangement(lanes) }),

@@ -60,7 +60,8 @@ export function sharedTimeScale(
 function mergePlans(pair: Omit<RunPair, 'looked'>): StoryPlan | null {
   const figures = [pair.upper, pair.lower].flatMap(({ trace }) => getFigure(trace) ?? []);
   if (figures.length === 0) return null;
-  const parting = getPartingTime(pair, 'story');
+  // Two live runs may part long before their stories begin.
+  const parting = pair.upper.isLive ? null : getPartingTime(pair, 'story');
   const times = [
     ...figures.flatMap(({ window }) => [window.from, window.until]),
     ...(parting === null ? [] : [parting]),

@@ -62,6 +62,8 @@ export interface OpenRun extends OpenRecording, Pick<RunPayload, 'tolerates' | '
   /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
   readonly notApplied: readonly string[];
+  /** True for a live run, whose figure shows only a part of it. */
+  readonly isLive?: boolean;
   /** The model of the operations, if a claim declares one. */
   readonly historyModel?: HistoryModel;
   /** For a user's protocol, the source line of each event. */
@@ -97,12 +99,14 @@ export function openRun(payload: RunPayload): OpenRun {
   const momentAt = openMoments(trace, spans);
   const verdicts = annotateVerdicts(payload.verdicts, lesson, variant, payload.trace.guide);
   const conflict = classifyConflict(lesson.claims, payload.verdicts);
-  attachFigure({ trace, spans, beats, verdicts, isLive: isLiveSpec(spec) }, lesson.picture ?? null);
+  const isLive = isLiveSpec(spec);
+  attachFigure({ trace, spans, beats, verdicts, isLive }, lesson.picture ?? null);
   return {
     title: `${lesson.title}: ${variant.title}`,
     claims: lesson.claims,
     protocols: payload.protocols,
     recorded: null,
+    ...(isLive && { isLive }),
     spec,
     lesson,
     variant,
