@@ -8,6 +8,7 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
 import { countLogs } from '../../model/trace-index/logs/log-parts.ts';
 import { logStepAt } from '../../model/trace-index/logs/log-table.ts';
+import { locate } from '../../panels/live/acting.ts';
 import { JobRingPanel } from '../../panels/systems/ring/JobRingPanel.tsx';
 import Stores from '../../panels/systems/Stores.tsx';
 import { LiveHandlersContext } from '../../panels/topology/live-handlers.ts';
@@ -33,13 +34,21 @@ export function LiveTopology() {
 /** Shows the logs, the keys or the ring. A system without stored state has no such panel. */
 export function StoredState() {
   const run = useStore(live, (state) => state.run);
+  const handlers = use(LiveHandlersContext);
   if (!run) return null;
   const table = findStoredData(run.trace);
   if (!table) return countLogs(run.trace) > 0 && <Logs run={run} />;
   return (
     <section className={styles['stored']} data-shape={table.shape} aria-label="Stored state">
       {table.shape === 'ring' ? (
-        <JobRingPanel run={run} event={run.trace.length - 1} table={table} />
+        <JobRingPanel
+          run={run}
+          event={run.trace.length - 1}
+          table={table}
+          onNode={(lane, click) =>
+            handlers?.open(run, { on: 'lane', lane, at: run.trace.ends }, locate(click))
+          }
+        />
       ) : (
         <Stores run={run} />
       )}

@@ -2,7 +2,7 @@
  * Job ring panel. Draws members, member lists and jobs on a clock face, next to a table of members.
  * Colour is used only where two member lists assign different owners.
  */
-import { useMemo, type CSSProperties } from 'react';
+import { useMemo, type CSSProperties, type MouseEvent } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
@@ -29,6 +29,8 @@ export interface JobRingPanelProps {
   readonly table: RingParts;
   /** True for a small picture beside a lesson's figure, without the table and the controls. */
   readonly isBrief?: boolean;
+  /** On the live screen, opens a node's actions. No click then moves the playhead. */
+  readonly onNode?: ((lane: number, click: MouseEvent) => void) | undefined;
 }
 
 export function JobRingPanel({
@@ -36,6 +38,7 @@ export function JobRingPanel({
   event,
   table,
   isBrief,
+  onNode,
 }: JobRingPanelProps) {
   const until = findInputRange(trace, event).last;
   const ring = useMemo(
@@ -43,7 +46,7 @@ export function JobRingPanel({
     [trace, momentAt, until, table],
   );
   if (ring === null) return <p className={styles['brief']}>No Master or member is running.</p>;
-  const context: RingContext = { trace, until, ring, table };
+  const context: RingContext = { trace, until, ring, table, onNode };
   const dial = layOutDial(ring);
   if (isBrief) {
     return (
@@ -68,7 +71,7 @@ export function JobRingPanel({
 }
 
 /** The playhead position and the ring's state there. */
-interface RingContext {
+interface RingContext extends Pick<JobRingPanelProps, 'onNode'> {
   readonly trace: Trace;
   readonly until: number;
   readonly ring: JobRing;
@@ -88,7 +91,7 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
           style={placeAt({ x, y })}
           data-state={getJobState(job)}
           aria-label={describeJob(job)}
-          disabled={job.event < 0 && job.runs === ''}
+          disabled={at.onNode !== undefined || (job.event < 0 && job.runs === '')}
           {...jumpTo(at.trace, () => findJobEvent(at, job.number))}
         >
           {job.number}
@@ -105,7 +108,7 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
           data-dot={!dial.isNamed || undefined}
           title={dial.isNamed ? undefined : member.name}
           aria-label={describeMember(member, ring)}
-          {...jumpTo(at.trace, () => findMemberEvent(at, member))}
+          {...handleNodeClick(at, member.lane, () => findMemberEvent(at, member))}
         >
           {dial.isNamed && member.name}
         </button>
@@ -152,7 +155,7 @@ function Master({ at }: { readonly at: RingContext }) {
     <button
       type="button"
       className={styles['master']}
-      {...jumpTo(trace, () => findLastChange(trace, place, 'phase', until))}
+      {...handleNodeClick(at, master.lane, () => findLastChange(trace, place, 'phase', until))}
     >
       <b>{master.name}</b>
       <span>{formatMaster(master)}</span>
@@ -230,6 +233,10 @@ const STATE_LABELS: Readonly<Record<JobState, string>> = {
   waits: 'pending',
   twice: 'run twice',
 };
+
+function handleNodeClick({ trace, onNode }: RingContext, lane: number, find: () => number | null) {
+  return onNode ? { onClick: (click: MouseEvent) => onNode(lane, click) } : jumpTo(trace, find);
+}
 
 /** Uses percentages, because the diagram scales to the available space. */
 function placeAt({ x, y }: CirclePoint): CSSProperties {
