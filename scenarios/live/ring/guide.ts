@@ -8,7 +8,8 @@ const { ClientRequest = [], ClientReply = [] } = LABELS.messages ?? {};
 
 export const GUIDE: Guide = {
   ...FAMILY.guide,
-  polls: ['poll'],
+  transport: ['ALIVE', 'lease'],
+  polls: ['poll', 'check'],
   labels: {
     messages: {
       ...LABELS.messages,
@@ -30,7 +31,19 @@ export const GUIDE: Guide = {
   },
   words: {
     ...words,
-    states: { ...words.states, requesting: '', polling: '', suspended: 'lease expired' },
+    states: {
+      ...words.states,
+      // These belong to the clients and to each node's library for the record.
+      requesting: '',
+      polling: '',
+      waiting: '',
+      normal: 'in charge',
+      working: 'working',
+      resuming: 'phase 3',
+      stopped: 'has stopped',
+      synchronised: 'has caught up',
+      suspended: 'lease expired',
+    },
     timers: { ...words.timers, work: 'job' },
   },
   claims: {

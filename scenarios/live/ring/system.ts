@@ -91,8 +91,10 @@ export const ring: LiveSystem = {
       work: Object.fromEntries(all.map((name) => [name, JOB])),
       repairs: chooseRepairs(bugs),
     });
+    const clients = CLIENTS.map((name) => ringConsole(name, all));
     return {
-      nodes: [...CLIENTS.map((name) => ringConsole(name, all)), ...nodes],
+      // Record is last, but belongs next to the clients.
+      nodes: [...clients, ...nodes.slice(-1), ...nodes.slice(0, -1)],
       network: datagrams([], LATENCY),
       claims: [
         executedTwice(),
