@@ -83,7 +83,7 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
   return (
     <div className={`${beside['picture']} ${styles['dial']}`}>
       <Bands dial={dial} />
-      {dial.jobs.map(({ job, behind = 0, x, y }) => (
+      {dial.jobs.map(({ job, x, y }) => (
         <button
           key={job.number}
           type="button"
@@ -95,7 +95,6 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
           {...jumpTo(at.trace, () => findJobEvent(at, job.number))}
         >
           {job.number}
-          {behind > 0 && <small>+{behind}</small>}
         </button>
       ))}
       {dial.members.map(({ member, x, y }) => (
@@ -118,7 +117,7 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
   );
 }
 
-function Bands({ dial: { sectors, bars, barWidth } }: { readonly dial: Dial }) {
+function Bands({ dial: { sectors, queues, bars, barWidth } }: { readonly dial: Dial }) {
   return (
     <svg viewBox={`0 0 ${DIAL.width} ${DIAL.height}`} aria-hidden>
       {sectors.map(({ owner, list, isDisputed, path, label }) => (
@@ -130,6 +129,11 @@ function Bands({ dial: { sectors, bars, barWidth } }: { readonly dial: Dial }) {
             </text>
           )}
         </g>
+      ))}
+      {queues.map(({ length, x, y }) => (
+        <text key={`${x} ${y}`} className={styles['queue']} x={x} y={y}>
+          +{length}
+        </text>
       ))}
       {bars.flatMap(({ parts }) =>
         parts.map(({ state, path }) => (
@@ -183,7 +187,7 @@ function Members({ at }: { readonly at: RingContext }) {
         {ring.members.map((member) => (
           <tr key={member.name} data-standing={member.status}>
             <th scope="row">{member.name}</th>
-            <td data-old={isBehind(member) || undefined}>{formatList(member)}</td>
+            <td data-old={isBehind(member) || undefined}>{formatList(member, ring)}</td>
             <td>
               {formatStatus(member, ring)}
               <small>{formatSilence(member, ring)}</small>
@@ -198,8 +202,10 @@ function Members({ at }: { readonly at: RingContext }) {
 /** Longer lists are only counted. */
 const MAX_NAMES = 8;
 
-function formatList({ members }: MemberView): string {
-  return members.length > MAX_NAMES ? `${members.length} members` : members.join(' ') || 'no list';
+/** A live ring has little room, and each of its names is one letter. */
+function formatList({ members }: MemberView, { live }: JobRing): string {
+  if (members.length > MAX_NAMES) return `${members.length} members`;
+  return members.join(live ? '' : ' ') || 'no list';
 }
 
 interface LegendProps {

@@ -16,16 +16,12 @@ export interface Dial {
   /** True if there is room for the members' names. */
   readonly isNamed: boolean;
   /** Empty if there are too many jobs. */
-  readonly jobs: readonly PlacedJob[];
+  readonly jobs: readonly (CirclePoint & { readonly job: Job })[];
+  /** In a live ring, the number of further jobs that wait at an hour. */
+  readonly queues: readonly (CirclePoint & { readonly length: number })[];
   readonly bars: readonly Bar[];
   /** Width of a bar. */
   readonly barWidth: number;
-}
-
-interface PlacedJob extends CirclePoint {
-  readonly job: Job;
-  /** Number of further jobs that wait at this hour, in a live ring. */
-  readonly behind?: number;
 }
 
 /** Adjacent hours that have the same owner in one list. */
@@ -55,7 +51,7 @@ export function getJobState({ done, runs }: Job): JobState {
   return done.length > 0 ? 'done' : 'waits';
 }
 
-const RADII = { members: 143, band: 120, jobs: 84, liveJobs: 74, least: 46 } as const;
+const RADII = { members: 143, band: 120, jobs: 84, liveJobs: 76, queues: 49, least: 46 } as const;
 /** Circumference of the circle of members. */
 const CIRCUMFERENCE = 2 * Math.PI * RADII.members;
 export const BAND = 16;
@@ -71,7 +67,7 @@ const SHORT = 3;
 export function layOutDial(ring: JobRing): Dial {
   const { hours, lists, members, live } = ring;
   const toAngle = (hour: number) => (hour / hours) * 2 * Math.PI;
-  const jobs = live ? pickCurrentJobs(ring) : ring.jobs.map((job) => ({ job }));
+  const jobs = live ? pickCurrentJobs(ring) : ring.jobs.map((job) => ({ job, behind: 0 }));
   const rows = assignRows(jobs.map(({ job }) => job));
   const outermost = live ? RADII.liveJobs : RADII.jobs;
   const isRoomy = hours <= MAX_HOURS && rows.every((row) => row < ROWS);
@@ -82,11 +78,16 @@ export function layOutDial(ring: JobRing): Dial {
       return { member, ...onCircle(circleAt(RADII.members), toAngle(member.hour)) };
     }),
     jobs: isRoomy
-      ? jobs.map((one, place) => {
+      ? jobs.map(({ job }, place) => {
           const circle = circleAt(outermost - (rows[place] ?? 0) * ROW);
-          return { ...one, ...onCircle(circle, toAngle(one.job.hour)) };
+          return { job, ...onCircle(circle, toAngle(job.hour)) };
         })
       : [],
+    queues: jobs
+      .filter(({ behind }) => behind > 0)
+      .map(({ job, behind }) => {
+        return { length: behind, ...onCircle(circleAt(RADII.queues), toAngle(job.hour)) };
+      }),
     bars: isRoomy ? [] : computeBars(ring),
     barWidth: Math.min(BAND, (Math.PI * RADII.jobs) / Math.min(hours, MAX_BARS)),
   };
@@ -96,7 +97,7 @@ export function layOutDial(ring: JobRing): Dial {
  * A live ring has any number of jobs, so each hour shows one: the running job, or else the next to
  * run, or else the latest.
  */
-function pickCurrentJobs({ hours, jobs }: JobRing): Omit<PlacedJob, keyof CirclePoint>[] {
+function pickCurrentJobs({ hours, jobs }: JobRing): { job: Job; behind: number }[] {
   return Array.from({ length: hours }, (_, place) => place + 1).flatMap((hour) => {
     const here = jobs.filter((job) => job.hour === hour);
     const waiting = here.filter((job) => getJobState(job) === 'waits');
