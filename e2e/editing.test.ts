@@ -196,7 +196,7 @@ test('the actions work in a frame of the stepper', async ({ page }) => {
 });
 
 freshTest(
-  'a network change made at the end of a run applies to the whole run',
+  'a network change made at the end of a quiet run applies to the whole run',
   async ({ page }) => {
     await open(page, RACE);
     await laneName(page, 'A').click();

@@ -12,7 +12,7 @@ import { listTabs } from './tabs.ts';
 import { readArrangement } from '../model/run/arrangement.ts';
 import { getTimeScale } from '../model/axis/time-scale.ts';
 import { clamp, getViewEnd, type TimeView } from '../model/axis/view.ts';
-import { hasSpec, type OpenRecording } from '../model/run/open-run.ts';
+import { hasSpec, type OpenRecording, type OpenRun } from '../model/run/open-run.ts';
 import { findBeatsView } from '../model/run/beats-view.ts';
 import { findStoryView, getOpeningAxis, isStoryView } from '../model/run/story-view.ts';
 import { AXES, type Axis } from '../model/axis/axis.ts';
@@ -75,8 +75,10 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
     ...comparisonView(view.against, trace, axis),
   };
   // The frames of a comparison are known only when its other run has loaded.
-  if (view.against && view.step !== undefined && !view.present) {
-    return { player: { ...player, step: view.step, playing: false }, notices };
+  const isUnaimed = (view.at ?? view.time ?? view.from ?? view.slide) === undefined;
+  const pairedStep = view.step ?? (view.present && isUnaimed ? 1 : undefined);
+  if (view.against && pairedStep !== undefined) {
+    return { player: { ...player, step: pairedStep, playing: false }, notices };
   }
   return { player: atLinkedSlide(run, player, view, notices), notices };
 
@@ -266,6 +268,30 @@ export function arriveAfterIntervention(
   const time = seesAll ? getViewEnd(view, trace) : Math.min(Math.floor(before.at), trace.ends);
   const at = stepped === null ? time : trace.at(stepped);
   return { ...before, stepped, selected, causes: [], at, view, playing: false, claim, order: 0 };
+}
+
+/**
+ * Plays on after an edit that made the run go on, or with reduced motion jumps to the result.
+ * Returns null for any other edit.
+ */
+export function showSequel(
+  run: OpenRun,
+  before: Player,
+  { trace: former }: OpenRecording,
+  reducedMotion: boolean,
+): Partial<Player> | null {
+  const { trace, spec } = run;
+  const from = Math.min(Math.floor(before.at), former.ends);
+  const wasOver = former.lastBefore(from) === former.length - 1;
+  // An edit at an event takes effect a microsecond later.
+  if (trace.ends <= former.ends + 1 || (spec.ends === undefined && !wasOver)) return null;
+  const figure = findStoryView(run, before.axis);
+  const isTold = getStorySteps(run).some(({ event }) => trace.at(event) > former.ends + 1);
+  const view = isTold || !figure ? figure : { from: figure.from, until: trace.ends };
+  const until = getViewEnd(view, trace);
+  const shown = { view, step: null, stepped: null, selected: null, claim: null };
+  if (reducedMotion || until <= from) return { ...shown, at: until };
+  return { ...shown, at: from, playing: true, pauseAt: until < trace.ends ? until : null };
 }
 
 /** A null view is the whole run. */

@@ -2,14 +2,15 @@
  * Changes to the open run: another variant, seed or parameter, and edits with undo and redo.
  *
  * An edit is an intervention in the run spec. The run is recomputed, and the previous run stays
- * visible behind it until dismissed.
+ * visible behind it until dismissed. An edit at or near the end makes the run go on.
  */
 import { err, type Result } from '../../sim-core/base/result.ts';
+import { isExtended, withoutExtension } from '../../sim-core/lesson/edited-end.ts';
 import { resolveSpec } from '../../sim-core/lesson/resolve.ts';
 import { withoutEdits, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { prefersReducedMotion } from '../ui/page/motion.ts';
 import { hasSpec, openRun, type OpenRun } from '../model/run/open-run.ts';
-import { arriveAfterChange, arriveAfterIntervention, startOver } from './arrive.ts';
+import { arriveAfterChange, arriveAfterIntervention, showSequel, startOver } from './arrive.ts';
 import { nextComparedSpec } from './comparison.ts';
 import { current, type RunRequest } from './current.ts';
 import {
@@ -18,8 +19,10 @@ import {
   undoEdit,
   type HistoryStep,
   type Interventions,
+  type RunEdits,
 } from './undo/history.ts';
 import { player } from './player.ts';
+import { presenting, presentView } from './presenting.ts';
 import { notifyNavigated, request, showNewRun } from './visit.ts';
 
 /** The fields that can differ between two runs of one lesson. */
@@ -39,7 +42,9 @@ export async function vary(
   const changed = change(latest.spec);
   // The end that a user has set belongs to the edits.
   const spec = { ...(changed.interventions ? withoutEdits(latest.spec) : latest.spec), ...changed };
-  await request({ spec, history }, (shown) => {
+  // A released link's late edits stay as they are, until the user makes an edit.
+  const mayGoOn = isExtended(spec) || (history.before.length > 0 && spec.ends === undefined);
+  await request({ spec: withoutExtension(spec), history, mayGoOn }, (shown) => {
     const run = openRun(shown);
     current.setState(({ comparedSpec }) => ({
       comparedSpec: comparedSpec && nextComparedSpec(run.spec, comparedSpec, left.spec),
@@ -86,21 +91,23 @@ export async function intervene(change: (before: Interventions) => Interventions
   const before = latest.spec.interventions;
   const interventions = change(before);
   if (interventions === before) return;
-  const history = pushEdit(latest.history, before);
+  const history = pushEdit(latest.history, getEdits(latest));
   // Removing an edit needs no overlay, because the user has seen both runs.
   const isBack = interventions.length < before.length;
-  await rerun(latest, { interventions, history }, isBack);
+  const own = getEdits(latest);
+  const edits = { ...own, interventions, mayGoOn: !isBack || own.mayGoOn === true };
+  await rerun(latest, { edits, history }, isBack);
 }
 
 export async function undo(): Promise<void> {
   const latest = getLatestRequest();
-  const step = latest && undoEdit(latest.history, latest.spec.interventions);
+  const step = latest && undoEdit(latest.history, getEdits(latest));
   if (step) await rerun(latest, step, true);
 }
 
 export async function redoLast(): Promise<void> {
   const latest = getLatestRequest();
-  const step = latest && redoEdit(latest.history, latest.spec.interventions);
+  const step = latest && redoEdit(latest.history, getEdits(latest));
   if (step) await rerun(latest, step, false);
 }
 
@@ -124,17 +131,33 @@ function getLatestRequest(): LatestRequest | null {
   return { spec: shownRun.spec, history, left: shownRun };
 }
 
+/** An extended run's end is left out, because the worker finds it again. */
+function getEdits({ spec, mayGoOn = false }: RunRequest): RunEdits {
+  const { interventions, ends } = withoutExtension(spec);
+  return {
+    interventions,
+    ...(ends !== undefined && { ends }),
+    mayGoOn: mayGoOn || isExtended(spec),
+  };
+}
+
 /** @param isBack true if the edit restores an earlier run, which needs no overlay */
 async function rerun(
   latest: LatestRequest,
-  { interventions, history }: HistoryStep,
+  { edits: { mayGoOn = false, ...edits }, history }: HistoryStep,
   isBack: boolean,
 ): Promise<void> {
   const { left } = latest;
-  await request({ spec: { ...latest.spec, interventions }, history }, (shown) => {
+  const { ends: _ends, ...others } = latest.spec;
+  await request({ spec: { ...others, ...edits }, history, mayGoOn }, (shown) => {
     const run = openRun(shown);
-    showNewRun(run, arriveAfterIntervention(run, player.getState(), left));
+    const before = player.getState();
+    const arrived = arriveAfterIntervention(run, before, left);
+    const sequel = isBack ? null : showSequel(run, before, left, prefersReducedMotion());
+    showNewRun(run, { ...arrived, ...sequel });
     current.setState({ history, previousRun: isBack ? null : left, before: left });
+    // The edited run has a new story.
+    if (presenting.getState().on) presentView();
     notifyNavigated();
   });
 }

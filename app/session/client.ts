@@ -21,9 +21,22 @@ export interface PendingRequest<T> {
   stop(): void;
 }
 
-/** @param withQuestion true to include the lesson's question */
-export function requestRun(spec: RunSpec, withQuestion = false): PendingRequest<RunPayload> {
-  return sendRequest<RunPayload>((id) => ({ type: 'run', id, spec, asks: withQuestion }));
+/**
+ * @param withQuestion true to include the lesson's question
+ * @param mayGoOn true to give the run a later end if an edit needs one
+ */
+export function requestRun(
+  spec: RunSpec,
+  withQuestion = false,
+  mayGoOn = false,
+): PendingRequest<RunPayload> {
+  return sendRequest<RunPayload>((id) => ({
+    type: 'run',
+    id,
+    spec,
+    asks: withQuestion,
+    ...(mayGoOn && { mayGoOn }),
+  }));
 }
 
 export function requestLiveView(request: LiveRequest): PendingRequest<LiveView> {

@@ -3,6 +3,7 @@
  * seed or edit applies to both.
  */
 import { count } from '../../sim-core/base/format.ts';
+import { isExtended, withoutExtension } from '../../sim-core/lesson/edited-end.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { ComparedRun } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
@@ -19,7 +20,6 @@ import { getRunPair, listDifferences, nextDifference } from './pair.ts';
 import type { HalfName, RunDifference, RunPair } from './pair.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
 import { getPairedFrames } from './paired-frames.ts';
-import { presenting } from './presenting.ts';
 import { showPairedFrame } from './story-steps.ts';
 import { openRun, type OpenRecording, type OpenRun, hasSpec } from '../model/run/open-run.ts';
 
@@ -81,7 +81,7 @@ export async function loadComparedRun(): Promise<void> {
   const { run, comparedSpec, against } = current.getState();
   if (against) current.setState({ against: null });
   if (!run || !comparedSpec || !hasSpec(run)) return;
-  const request = requestRun(resolveComparedSpec(run.spec, comparedSpec));
+  const request = requestComparedRun(run.spec, comparedSpec);
   pendingRequest = request;
   try {
     const response = await request.answer;
@@ -97,6 +97,17 @@ export async function loadComparedRun(): Promise<void> {
   } catch (error) {
     reportRunFailure(error);
   }
+}
+
+/**
+ * The same run without the edits lasts as long as an extended run. Another variant, another seed or
+ * other edits get the end that they need.
+ */
+function requestComparedRun(spec: RunSpec, compared: ComparedSpec): PendingRequest<RunPayload> {
+  const other = resolveComparedSpec(spec, compared);
+  const isUnedited = other.variant === spec.variant && other.interventions.length === 0;
+  if (isUnedited || !isExtended(spec)) return requestRun(other);
+  return requestRun(resolveComparedSpec(withoutExtension(spec), compared), false, true);
 }
 
 /**
@@ -160,7 +171,7 @@ function showComparedRun(against: OpenRun): void {
   const { run } = current.getState();
   const state = player.getState();
   const pair = getRunPair({ run, against }, state);
-  if (pair && state.step !== null && !presenting.getState().on) showLinkedFrame(pair, state.step);
+  if (pair && state.step !== null) showLinkedFrame(pair, state.step);
   else if (run && pair && state.axis === 'story' && isFigure(run)) {
     player.setState(changeFigure(findSharedView(pair, 'story'), getMergedRun(pair), run.trace));
   }

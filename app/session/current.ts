@@ -29,6 +29,8 @@ interface ExitLink {
 export interface RunRequest {
   readonly spec: RunSpec;
   readonly history: EditHistory;
+  /** True if the run gets a later end where an edit needs one. */
+  readonly mayGoOn?: boolean;
 }
 
 /**
@@ -78,7 +80,7 @@ export interface SessionState {
   readonly against: OpenRun | null;
   /** The fields in which the compared run differs from this one. Null when not comparing. */
   readonly comparedSpec: ComparedSpec | null;
-  /** True in an embed, which shows only the timeline, playback controls and a link. */
+  /** True in an embed, which shows only the view, playback controls and a link. */
   readonly embed: boolean;
   /** The lesson's question and its stage. Null in the lab. */
   readonly asking: QuestionState | null;

@@ -1,8 +1,9 @@
 /** Presentation mode: large text and no panels. The mode persists across lessons. */
 import type { LinkView } from '../../sim-core/spec/link.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { createStore } from '../ui/page/state.ts';
 import { current } from './current.ts';
+import { player } from './player.ts';
 
 export interface SlideState {
   /** The id of the text slide on the screen, or null during the steps and the overview. */
@@ -17,6 +18,9 @@ export interface Presenting extends SlideState {
 
 export const AT_STEPS: SlideState = { slide: null, fixes: null };
 
+/** The user's own view of a run, from which the next move goes to the first step. */
+export const OPENING: SlideState = { slide: 'start', fixes: null };
+
 export const presenting = createStore<Presenting>(() => ({ on: false, ...AT_STEPS }));
 
 current.subscribe((now, before) => {
@@ -26,6 +30,17 @@ current.subscribe((now, before) => {
 export function present(on: boolean, state = AT_STEPS): void {
   presenting.setState({ on, ...state });
 }
+
+/** Presents the view on the screen, at its moment and with its window. */
+export function presentView(): void {
+  present(true, player.getState().step === null ? OPENING : AT_STEPS);
+}
+
+// An open step ends the opening view.
+player.subscribe(({ step }) => {
+  if (step !== null && presenting.getState().slide === OPENING.slide)
+    presenting.setState({ slide: null });
+});
 
 type SlideFields = Pick<LinkView, 'slide' | 'fixes'>;
 
@@ -46,5 +61,5 @@ export function writeSlide({ slide, fixes }: SlideState, shown: RunSpec): SlideF
 
 /** The presentation checks the result against the slides that it has. */
 export function readSlide({ slide, fixes }: SlideFields, shown: RunSpec): SlideState {
-  return { slide: slide ?? null, fixes: fixes ? { ...shown, interventions: [], ...fixes } : null };
+  return { slide: slide ?? null, fixes: fixes ? { ...withoutEdits(shown), ...fixes } : null };
 }

@@ -7,7 +7,6 @@ import type { OpenRecording } from '../model/run/open-run.ts';
 import { findStoryView } from '../model/run/story-view.ts';
 import { findFrameOfStep, getPairedFrames } from './paired-frames.ts';
 import { getRunPair, type RunPair } from './pair.ts';
-import { presenting } from './presenting.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
 import { current } from './current.ts';
 import { goTo, player, type Player, type PlayerChange } from './player.ts';
@@ -55,10 +54,10 @@ export function showPairedFrame(pair: RunPair, step: number | null): PlayerChang
   };
 }
 
-/** Returns the comparison that the screen shows this run in. Present shows one run. */
+/** Returns the comparison that the screen shows this run in. */
 function getSteppedPair(run: OpenRecording): RunPair | null {
   const session = current.getState();
-  if (session.run !== run || session.asking || presenting.getState().on) return null;
+  if (session.run !== run || session.asking) return null;
   return getRunPair(session, player.getState());
 }
 

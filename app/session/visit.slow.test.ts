@@ -57,7 +57,10 @@ it('builds edits and undo on the pending run, and skips no-op edits', () => {
   void undo();
   const requested = requests.map(({ spec }) => spec.interventions);
   expect(requested).toEqual([[drop], [drop, other], [drop]]);
-  expect(current.getState().pending?.history).toEqual({ before: [[]], after: [[drop, other]] });
+  expect(current.getState().pending?.history).toEqual({
+    before: [{ interventions: [] }],
+    after: [[drop, other]],
+  });
 });
 
 it('sets a text parameter on the latest request, and rejects invalid values', () => {

@@ -324,7 +324,7 @@ export async function request(
   const { spec } = latest;
   const pending = context.isIntroduction
     ? requestIntroduction(spec.scenario)
-    : requestRun(spec, context.asks);
+    : requestRun(spec, context.asks, latest.mayGoOn);
   requested = pending;
   try {
     receive(await pending.answer, arrive, context);

@@ -20,6 +20,16 @@ export function sampleRun(change: Partial<RunSpec> = {}): OpenRun {
   return openRun(shownSample({ ...SAMPLE, ...change }));
 }
 
+/** Returns a run after new edits, which may make it go on. */
+export function sampleEditedRun(
+  { spec }: OpenRun,
+  interventions: RunSpec['interventions'],
+): OpenRun {
+  const shown = buildRunPayload(SCENARIOS, { ...spec, interventions }, false, true);
+  if (!shown.ok) throw new Error(shown.error);
+  return openRun(shown.value);
+}
+
 /** Returns the run as the worker sends it, optionally with its question. */
 export function shownSample(spec: RunSpec, asks = false): RunPayload {
   const shown = buildRunPayload(SCENARIOS, spec, asks);

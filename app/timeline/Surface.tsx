@@ -22,6 +22,7 @@ import { paintPlayhead, layOutPlayhead } from './marks/playhead.ts';
 import type { Scene } from './scene.ts';
 import { ScrollHint } from './ScrollHint.tsx';
 import { isWhole, type TimeView } from '../model/axis/view.ts';
+import { toClientPoint } from '../ui/page/magnified.ts';
 import styles from './timeline.module.css';
 import type { TimelineProps, ToolTarget } from './props.ts';
 
@@ -123,11 +124,6 @@ function select(props: SurfaceProps, point: Point, target: ToolTarget | null): T
   return nearby !== null && event !== null ? { on: 'event', event } : target;
 }
 
-function toClient(surface: HTMLElement | null, { x, y }: Point): Point {
-  const { left = 0, top = 0 } = surface?.getBoundingClientRect() ?? {};
-  return { x: left + x, y: top + y };
-}
-
 function getReach(): number | undefined {
   return matchMedia('(pointer: coarse)').matches ? FINGER_REACH : undefined;
 }
@@ -156,11 +152,11 @@ function useGestures(
   const hasActions = use(HasActions);
   const openMenu = useEffectEvent((point: Point) => {
     const target = findMenuTarget(scene, point, props.playhead, getReach());
-    if (target) props.onTools(target, toClient(element.current, point));
+    if (target) props.onTools(target, toClientPoint(element.current, point));
   });
   const tap = useEffectEvent((point: Point) => {
     const target = select(props, point, findActionTarget(scene, point, hasActions));
-    const place: MenuPlace = { ...toClient(element.current, point), opener: 'point' };
+    const place: MenuPlace = { ...toClientPoint(element.current, point), opener: 'point' };
     if (target) props.onTools(target, place);
     return target !== null;
   });

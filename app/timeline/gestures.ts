@@ -10,6 +10,7 @@ import { pointer, select, type Selection } from 'd3-selection';
 import { zoom, zoomIdentity, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
 import { createFullScale, type TimeView } from '../model/axis/view.ts';
 import { distance, type Point } from '../model/canvas/geometry.ts';
+import { unmagnify } from '../ui/page/magnified.ts';
 import { capturePointer } from '../ui/page/capture-pointer.ts';
 import { hitTest, type Hit } from './hit.ts';
 import type { Scene } from './scene.ts';
@@ -260,7 +261,7 @@ function wheelZoomDelta(event: WheelEvent): number {
 
 function pointerPosition(event: MouseEvent): Point {
   const [x, y] = pointer(event);
-  return { x, y };
+  return { x: unmagnify(x), y: unmagnify(y) };
 }
 
 declare global {

@@ -2,6 +2,7 @@
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Arrangement } from '../model/run/arrangement.ts';
 import { moveLaneBefore } from './arranging.ts';
+import { unmagnify } from '../ui/page/magnified.ts';
 import { capturePointer } from '../ui/page/capture-pointer.ts';
 import type { Row } from './plot/row-layout.ts';
 
@@ -45,7 +46,7 @@ export function useLaneDrag(
       setLine(null);
     };
     const move = ({ clientY }: { readonly clientY: number }): void => {
-      const by = clientY - down.clientY;
+      const by = unmagnify(clientY - down.clientY);
       if (!moved.current && Math.abs(by) <= CLICK_TOLERANCE) return;
       moved.current = true;
       drop = findDrop(rows, row, row.y + by);

@@ -35,6 +35,8 @@ export type WorkerRequest =
       readonly spec: RunSpec;
       /** True to also return the lesson's question and its answer for this run. */
       readonly asks?: boolean;
+      /** True to give the run a later end if an edit needs one. */
+      readonly mayGoOn?: boolean;
     }
   /** The run of “How it works” for a lesson's system. */
   | { readonly type: 'introduction'; readonly id: number; readonly scenario: string }

@@ -8,6 +8,7 @@ export function buildRunPayload(
   scenarios: readonly Scenario[],
   spec: RunSpec,
   asks = false,
+  mayGoOn = false,
 ): Result<RunPayload> {
-  return runForDisplay(scenarios, spec, { asks, isFrozen: import.meta.env.DEV });
+  return runForDisplay(scenarios, spec, { asks, mayGoOn, isFrozen: import.meta.env.DEV });
 }

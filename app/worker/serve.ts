@@ -110,7 +110,7 @@ export async function createWork(
       return withScenario(request.scenario, ({ lesson }) => ({ type: 'lesson', id, lesson }));
     case 'run':
       return singleChunk(() =>
-        toRunResponse(id, buildRunPayload(scenarios, request.spec, request.asks)),
+        toRunResponse(id, buildRunPayload(scenarios, request.spec, request.asks, request.mayGoOn)),
       );
     case 'live': {
       const { serveLive } = await import('./serve-live.ts');

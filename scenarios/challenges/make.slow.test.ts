@@ -129,6 +129,13 @@ describe.each(MAKE.map((one) => [one.card.id, one] as const))('%s', (id, challen
     expect(gradeEdits(challenge, solution)).toMatchObject({ solved: true, points: 5, hint: null });
   });
 
+  it('is graded alike however long the run lasts', () => {
+    for (const ends of [1, ms(20_000)]) {
+      const grade = (edits: SingleEdit) => gradeEdits(challenge, edits, undefined, { ends }).solved;
+      expect([grade([]), grade(solution)]).toEqual([false, true]);
+    }
+  });
+
   it('has a distinct hint for each known attempt', () => {
     const hints = known.map((change) => gradeEdits(challenge, change).hint);
     expect(hints).toEqual(challenge.known.map(({ hint }) => hint));
@@ -158,11 +165,12 @@ function gradeEdits(
   challenge: EditChallenge,
   interventions: SingleEdit,
   grader = challenges.find(({ card }) => card.id === challenge.card.id)!,
+  end: { readonly ends?: number } = {},
 ): AttemptResult {
   const { card } = challenge;
   const start = parseLink(card.play.start);
   if (!start.ok) throw new Error(start.error);
-  const link = writeLink({ spec: { ...start.value.spec, interventions }, view: {} });
+  const link = writeLink({ spec: { ...start.value.spec, interventions, ...end }, view: {} });
   const result = grader.grade({ challenge: card.id, link });
   if (!result.ok) throw new Error(result.error);
   return result.value;

@@ -9,7 +9,8 @@ import { freezeStepper, freezeRecorder } from '../kernel/frozen.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import type { LinkKind } from '../network/rules.ts';
-import { needsIntervention, watchGoal } from './goal.ts';
+import { extendRun } from './extend-run.ts';
+import { isSolved, watchGoal } from './goal.ts';
 import type { Beat, Lesson } from '../lesson/lesson.ts';
 import { listTolerances, type Tolerances } from '../lesson/tolerance.ts';
 import { diagnose, type Diagnosis } from './assumptions/diagnose.ts';
@@ -70,18 +71,27 @@ export interface RunPayload {
 
 export type { LocatedBeat };
 
+interface DisplayOptions {
+  readonly asks: boolean;
+  readonly isFrozen: boolean;
+  /** True to give the run a later end if an edit needs one. The payload's spec has that end. */
+  readonly mayGoOn?: boolean;
+}
+
 /** Validates the spec like one from a link, because a script on the page can request anything. */
 export function runForDisplay(
   scenarios: readonly Scenario[],
   requested: RunSpec,
-  { asks, isFrozen }: { readonly asks: boolean; readonly isFrozen: boolean },
+  { asks, isFrozen, mayGoOn = false }: DisplayOptions,
 ): Result<RunPayload> {
   const parsed = parseSpec(requested);
   if (!parsed.ok) return parsed;
   const question = asks ? findQuestion(scenarios, parsed.value) : undefined;
   const prepared = prepareRun(scenarios, withQuestionParameters(question, parsed.value));
   if (!prepared.ok) return prepared;
-  const { scenario, spec, cluster, skipped } = prepared.value;
+  const { scenario, cluster, skipped } = prepared.value;
+  const spec = mayGoOn ? extendRun(cluster, prepared.value.spec) : prepared.value.spec;
+  const shown = { ...prepared.value, spec };
   const watch = watchStory(getStory(scenario, spec.variant));
   const goal = findSteps(spec) ? null : watchGoal(scenario.lesson, spec);
   const reader = question && recordRunHistory();
@@ -103,7 +113,7 @@ export function runForDisplay(
   const { verdicts, measured } = result;
   const parameters = getParameters(scenario, spec);
   const played = reader?.played({ variant: spec.variant, parameters, verdicts, measured });
-  const diagnoses = diagnose(prepared.value, result);
+  const diagnoses = diagnose(shown, result);
   return ok({
     lesson: scenario.lesson,
     spec,
@@ -117,14 +127,12 @@ export function runForDisplay(
       spec,
       edits: spec.interventions.filter((edit) => !result.notApplied.includes(edit)),
       run: { trace: openTrace(trace), verdicts, watch },
-      runUnedited: () => runUnedited(prepared.value),
+      runUnedited: () => runUnedited(shown),
     }),
     ...(scenario.findSourceLines && { lines: scenario.findSourceLines(spec) }),
     protocols: scenario.family?.protocols ?? [],
     links: cluster.network.links,
-    solved:
-      goal?.isReached(result.verdicts) === true &&
-      needsIntervention(scenario.lesson, cluster, spec),
+    solved: goal !== null && isSolved(shown, goal, verdicts),
     notApplied: result.notApplied.map(describeNotApplied),
     ...(spec.scenario !== PROTOCOL_ID && { tolerates: listTolerances(scenario) }),
     ...(diagnoses.length > 0 && { diagnoses }),

@@ -4,6 +4,8 @@
  */
 import type { Verdict } from '../checkers/claim.ts';
 import type { Goal, Lesson } from '../lesson/lesson.ts';
+import { withoutExtension } from '../lesson/edited-end.ts';
+import type { PreparedRun } from './prepare.ts';
 import { runCluster } from './run.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
@@ -21,16 +23,31 @@ export function watchGoal(lesson: Lesson, spec: RunSpec): GoalWatcher | null {
   return goal && isAttempted(goal, lesson, spec) ? createGoalWatcher(goal) : null;
 }
 
+/**
+ * An extended run is judged at the lesson's own end, so that more time neither solves the challenge
+ * nor spoils a solution.
+ * @param watcher has seen the run that has these verdicts
+ */
+export function isSolved(
+  { scenario: { lesson }, cluster, spec }: PreparedRun,
+  watcher: GoalWatcher,
+  verdicts: readonly Verdict[],
+): boolean {
+  const own = withoutExtension(spec);
+  const { goal } = lesson;
+  const isReached =
+    own === spec ? watcher.isReached(verdicts) : goal && reaches(goal, cluster, own);
+  return isReached === true && needsIntervention(lesson, cluster, own);
+}
+
 /** True unless the challenge asks for an edit and the unedited run already solves it. */
 export function needsIntervention({ goal }: Lesson, cluster: Cluster, spec: RunSpec): boolean {
-  if (goal?.by !== 'hand') return true;
+  return goal?.by !== 'hand' || !reaches(goal, cluster, { ...spec, interventions: [] });
+}
+
+function reaches(goal: Goal, cluster: Cluster, spec: RunSpec): boolean {
   const { see, isReached } = createGoalWatcher(goal);
-  const { verdicts } = runCluster(
-    cluster,
-    { ...spec, interventions: [] },
-    { recorder: { event: see } },
-  );
-  return !isReached(verdicts);
+  return isReached(runCluster(cluster, spec, { recorder: { event: see } }).verdicts);
 }
 
 function isAttempted({ by, variant }: Goal, { parameters }: Lesson, spec: RunSpec): boolean {

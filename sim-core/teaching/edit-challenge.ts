@@ -3,10 +3,12 @@
  * by running them, so a new solution counts as much as the known one.
  */
 import { ok, err, type Result } from '../base/result.ts';
+import { formatTime } from '../base/time.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Beat } from '../lesson/lesson.ts';
 import { writeLink } from '../spec/link.ts';
 import { parseLink } from '../spec/schema.ts';
+import { pickEnd } from '../spec/spec.ts';
 import { prepareRun, type PreparedRun } from '../run/prepare.ts';
 import { getExceededBound, runCluster } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
@@ -70,7 +72,7 @@ function gradeEdits(
   if (mismatch !== null) return err(`${card.title}: ${mismatch}`);
   const actions = toPlayerActions(prepared.value.spec.interventions, card.play.tools);
   if (!actions.ok) return actions;
-  const { isReached, sentence } = checkGoal(challenge, prepared.value);
+  const { isReached, sentence } = checkInTime(challenge, prepared.value, start.value);
   if (isReached) return ok(gradeSolved(card, actions.value.length, { sentence, idea }));
   const tried = known.find(({ like }) => actions.value.some(like));
   return ok(gradeUnsolved(sentence, tried?.hint ?? hint));
@@ -90,6 +92,21 @@ function findSetupMismatch({ spec }: PreparedRun, { spec: start }: PreparedRun):
   const names = Object.keys({ ...spec.parameters, ...start.parameters });
   const other = names.find((name) => spec.parameters[name] !== start.parameters[name]);
   return other === undefined ? null : `your run has a different value for “${other}”.`;
+}
+
+/** A late edit makes a run go on. More time must neither solve a challenge nor spoil a solution. */
+function checkInTime(challenge: EditChallenge, attempt: PreparedRun, start: PreparedRun) {
+  const { ends, open: _open, ...own } = attempt.spec;
+  const result = checkGoal(challenge, { ...attempt, spec: { ...own, ...pickEnd(start.spec) } });
+  const planned = start.spec.ends ?? start.cluster.ends;
+  if (result.isReached || ends === undefined || planned === undefined || ends <= planned)
+    return result;
+  const late = `The challenge counts only the first ${formatTime(planned)} of the run.`;
+  const isLate = checkGoal(challenge, attempt).isReached;
+  return {
+    ...result,
+    sentence: isLate ? `It happens too late. ${late}` : `${result.sentence} ${late}`,
+  };
 }
 
 function checkGoal({ goal, happened, otherwise }: EditChallenge, { cluster, spec }: PreparedRun) {

@@ -10,6 +10,7 @@ import {
 } from '../../session/paired-frames.ts';
 import { player } from '../../session/player.ts';
 import { stepInStory } from '../../session/story-steps.ts';
+import type { StepperProps } from '../stepper/Stepper.tsx';
 import { StepperBar } from '../stepper/StepperBar.tsx';
 import { StepNumber } from '../story/StepNumber.tsx';
 import { StepText } from '../story/StepText.tsx';
@@ -18,18 +19,24 @@ import { describeDivergence } from './describe-divergence.ts';
 import { usePair } from './use-pair.ts';
 import styles from './compare.module.css';
 
-export function PairStepper({ run }: { readonly run: OpenRun }) {
+export interface PairStepperProps extends StepperProps {
+  readonly run: OpenRun;
+}
+
+export function PairStepper({ run, after, onBefore, ...bar }: PairStepperProps) {
   const pair = usePair(run);
   const step = useStore(player, (state) => state.step);
   const summary = useMemo(() => pair && describeDivergence(pair), [pair]);
   const frames = pair ? getPairedFrames(pair) : [];
   const frame = step === null ? undefined : frames[step - 1];
   const canGoBack = frames.length > 0 && frame !== frames[0];
+  const next = { label: frame ? 'Next' : 'Step through', go: () => stepInStory(1) };
   return (
     <StepperBar
+      {...bar}
       position={frame ? `${step} / ${frames.length}` : 'Overview'}
-      onBack={canGoBack ? () => stepInStory(-1) : null}
-      next={{ label: frame ? 'Next' : 'Step through', go: () => stepInStory(1) }}
+      onBack={canGoBack ? () => stepInStory(-1) : (onBefore ?? null)}
+      next={frame ? next : (after ?? next)}
     >
       <div className={styles['sentences']} data-form={chooseForm(pair, frame, summary)}>
         {pair && frame ? (

@@ -1,6 +1,7 @@
 /** Menu of the edits that are possible on a message, a node or the network. Loaded on first use. */
 import { DropdownMenu } from 'radix-ui';
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useMagnifiedStyle } from '../../ui/page/magnified.ts';
 import { PHONE, useMedia } from '../../ui/page/use-media.ts';
 import { defaultArrangement, isDefaultArrangement } from '../../model/run/arrangement.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
@@ -131,6 +132,7 @@ interface SubmenuItemProps {
 /** A submenu opens beside the menu, or replaces the menu on a phone. */
 function SubmenuItem({ submenu, onOpen }: SubmenuItemProps) {
   const phone = useMedia(PHONE);
+  const style = useMagnifiedStyle();
   if (phone) return <NavigationItem name={submenu.name} onNavigate={() => onOpen(submenu)} on />;
   return (
     <DropdownMenu.Sub>
@@ -138,7 +140,11 @@ function SubmenuItem({ submenu, onOpen }: SubmenuItemProps) {
         {submenu.name} <span aria-hidden="true">›</span>
       </DropdownMenu.SubTrigger>
       <DropdownMenu.Portal>
-        <DropdownMenu.SubContent className={styles['menu'] ?? ''} collisionPadding={8}>
+        <DropdownMenu.SubContent
+          className={styles['menu'] ?? ''}
+          style={style}
+          collisionPadding={8}
+        >
           {submenu.items}
         </DropdownMenu.SubContent>
       </DropdownMenu.Portal>
@@ -153,16 +159,11 @@ interface SectionsProps {
   readonly showKeys?: boolean;
 }
 
-function Sections({ offer: { name, note, sections }, titled, showKeys }: SectionsProps) {
+function Sections({ offer: { name, sections }, titled, showKeys }: SectionsProps) {
   const nonEmpty = sections.filter((edits) => edits.length > 0);
   return (
     <>
-      {titled && (
-        <DropdownMenu.Label className={styles['name'] ?? ''}>
-          {name}
-          {note && <div>{note}</div>}
-        </DropdownMenu.Label>
-      )}
+      {titled && <DropdownMenu.Label className={styles['name'] ?? ''}>{name}</DropdownMenu.Label>}
       {nonEmpty.map((edits, index) => (
         <DropdownMenu.Group key={edits[0]?.title}>
           {index > 0 && <DropdownMenu.Separator className={styles['line'] ?? ''} />}

@@ -1,7 +1,8 @@
 /** A menu that opens at a point of the screen, and returns the focus when it closes. */
-import { DropdownMenu } from 'radix-ui';
+import { DropdownMenu, Portal } from 'radix-ui';
 import { useEffect, useEffectEvent, type ReactNode } from 'react';
 import type { MenuPlace } from '../../timeline/actions.ts';
+import { useMagnifiedStyle } from '../../ui/page/magnified.ts';
 import { useRestoreFocus } from '../../ui/page/restore-focus.ts';
 import { PHONE, useMedia } from '../../ui/page/use-media.ts';
 import styles from './edit-menu.module.css';
@@ -15,16 +16,21 @@ export interface PointMenuProps {
 
 export function PointMenu({ at, name, onClose, children }: PointMenuProps) {
   const phone = useMedia(PHONE);
+  const style = useMagnifiedStyle();
   useRestoreFocus('[data-diagram]');
   useYieldToDiagram(at.opener !== undefined, onClose);
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
-      <DropdownMenu.Trigger asChild>
-        <span aria-hidden="true" className={styles['anchor']} style={{ left: at.x, top: at.y }} />
-      </DropdownMenu.Trigger>
+      {/* The anchor has the window's coordinates, so it must not be magnified. */}
+      <Portal.Root>
+        <DropdownMenu.Trigger asChild>
+          <span aria-hidden="true" className={styles['anchor']} style={{ left: at.x, top: at.y }} />
+        </DropdownMenu.Trigger>
+      </Portal.Root>
       <DropdownMenu.Portal>
         <DropdownMenu.Content
           className={styles['menu'] ?? ''}
+          style={style}
           aria-label={name}
           // When placed beside the pointer, the menu can shift vertically until it is fully
           // visible.

@@ -40,9 +40,10 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const [theme, setTheme] = useState<keyof typeof THEME_LABELS>('auto');
   const [start, setStart] = useState<keyof typeof START_LABELS>('here');
   const paired = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
-  // The Fill size is previewed as Medium. An inset needs the height of two diagrams.
+  const isTopology = useStore(player, ({ show }) => show === 'topology');
+  // The Fill size is previewed as Medium. An inset and the topology need the height of two diagrams.
   const { width, height, both, question } = SIZES[size === 'fill' ? 'medium' : size];
-  const runHeight = paired || getInset(run) !== null ? both : height;
+  const runHeight = paired || isTopology || getInset(run) !== null ? both : height;
   const dimensions = { width, height: start === 'asking' ? question : runHeight };
   const src = toFullUrl(buildEmbedHash(run, theme, start));
   const step = useStore(player, (state) => state.step);

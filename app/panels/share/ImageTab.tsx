@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import { type OpenRecording, getFileNameParts } from '../../model/run/open-run.ts';
+import { getViewEnd } from '../../model/axis/view.ts';
 import { listSteps } from '../../model/figure/steps.ts';
 import { getWindow } from '../../model/axis/window.ts';
 import { isSameView } from '../../model/run/story-view.ts';
@@ -72,11 +73,11 @@ export function ImageTab({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** Exports the figure, unless the user has moved to a step, another view or an event. */
+/** Exports the figure, unless the user has moved to a step, a window, a moment or an event. */
 function chooseOptions(run: OpenRecording): ImageOptions & Required<TopologyOptions> {
-  const { view, selected, playing, step } = player.getState();
-  const isAtFigure =
-    step === null && selected === null && (playing || isSameView(view, findFigureView(run)));
+  const { at, view, selected, playing, step } = player.getState();
+  const isWhole = isSameView(view, findFigureView(run)) && at >= getViewEnd(view, run.trace) - 1;
+  const isAtFigure = step === null && selected === null && (playing || isWhole);
   const of = isAtFigure ? 'figure' : 'screen';
   return { of, title: true, steps: true, legend: true, timeline: getWindow(run.trace) !== null };
 }

@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
 import { buildHash } from '../../session/build-link.ts';
 import { current } from '../../session/current.ts';
-import { START } from '../../session/player.ts';
-import { AT_STEPS, present, presenting, readSlide } from '../../session/presenting.ts';
+import { player, START } from '../../session/player.ts';
+import { AT_STEPS, present, presenting, presentView, readSlide } from '../../session/presenting.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
-import { checkSlide } from './slides.ts';
+import { checkSlide, goForward } from './slides.ts';
 
 const run = sampleRun();
 
@@ -30,4 +30,18 @@ it.each([
   checkSlide(run);
   expect(presenting.getState()).toMatchObject(AT_STEPS);
   expect(current.getState().notices).toEqual([expect.stringContaining(notice)]);
+});
+
+it('opens on the user’s view, and goes from there to the first step', () => {
+  current.setState({ run, place: 'lab', notices: [] });
+  const shown = { ...START, show: 'topology', at: 1234, view: { from: 0, until: 5000 } } as const;
+  player.setState(shown);
+  presentView();
+  checkSlide(run);
+  expect(player.getState()).toEqual(shown);
+  const { view } = parseLink(buildHash(run, shown)).value!;
+  expect(view).toMatchObject({ show: 'topology', time: 1234, until: 5000, slide: 'start' });
+  goForward(run);
+  expect(player.getState()).toMatchObject({ show: 'topology', step: 1 });
+  expect(presenting.getState()).toMatchObject(AT_STEPS);
 });

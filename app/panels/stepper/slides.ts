@@ -1,7 +1,8 @@
 /**
  * Slide order of a presented run, which one clicker button can follow to the end of a course:
  *
- *     steps → overview → concept → the fix and its steps → the course's questions → next lesson
+ *     the user's view → steps → overview → concept → the fix and its steps
+ *       → the course's questions → next lesson
  */
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { describeNextStop } from '../story/next-stop.ts';
@@ -9,11 +10,18 @@ import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
+import { stopComparing } from '../../session/comparison.ts';
 import { course, listStopsAfter } from '../../session/course.ts';
 import { addNotices, current } from '../../session/current.ts';
 import { findLessonPosition, linkToCourseStep } from '../../session/next-lesson.ts';
 import { player, START, type Player } from '../../session/player.ts';
-import { AT_STEPS, present, presenting, type SlideState } from '../../session/presenting.ts';
+import {
+  AT_STEPS,
+  OPENING,
+  present,
+  presenting,
+  type SlideState,
+} from '../../session/presenting.ts';
 import { parsePageRoute } from '../../session/routes.ts';
 import { beginStory, stepInStory } from '../../session/story-steps.ts';
 import { findStoryView, getOpeningAxis } from '../../model/run/story-view.ts';
@@ -43,6 +51,7 @@ export function getTextSlide(run: OpenRun, state: SlideState): TextSlide | null 
 export function checkSlide(run: OpenRun): void {
   if (current.getState().run !== run) return;
   const { slide, fixes } = presenting.getState();
+  const isText = slide !== null && slide !== OPENING.slide;
   const isKnown = (kind: string, id: string, options: readonly { id: string }[]): boolean => {
     const ids = options.map((option) => option.id);
     if (ids.includes(id)) return true;
@@ -52,7 +61,7 @@ export function checkSlide(run: OpenRun): void {
   };
   if (fixes && !isKnown('variant', fixes.variant, run.lesson.variants))
     presenting.setState(AT_STEPS);
-  else if (slide !== null && !isKnown('slide', slide, listTextSlides(run, { slide, fixes })))
+  else if (isText && !isKnown('slide', slide, listTextSlides(run, { slide, fixes })))
     presenting.setState({ slide: null });
 }
 
@@ -65,6 +74,8 @@ export interface Move {
 /** Returns the move from the overview or from a text slide. There always is one. */
 export function findNextMove(run: OpenRun, state: SlideState): Move {
   if (state.slide === FIX) return { label: 'Next', go: beginSteps };
+  if (state.slide === OPENING.slide && getStorySteps(run).length > 0)
+    return { label: 'Step through', go: beginSteps };
   const slide = findClosingSlide(run, state, 1);
   if (slide !== null) return { label: 'Continue', go: () => presenting.setState({ slide }) };
   const { variant, seed = run.spec.seed } = findUnseenFix(run, state) ?? {};
@@ -92,6 +103,7 @@ export function goBack(run: OpenRun): void {
   if (current.getState().pending) return;
   const state = presenting.getState();
   const { slide, fixes } = state;
+  if (slide === OPENING.slide) return;
   if (slide === FIX && fixes) void openSlide(fixes, AT_STEPS);
   else if (slide !== null) presenting.setState({ slide: findClosingSlide(run, state, -1) });
   else if (fixes && (player.getState().step === 1 || getStorySteps(run).length === 0))
@@ -163,13 +175,14 @@ function beginSteps(): void {
 /** Opens another run of the lesson, with its whole figure drawn. */
 async function openSlide(spec: RunSpec, state: SlideState): Promise<void> {
   let opened: OpenRecording | null = null;
+  if (current.getState().comparedSpec) stopComparing();
   await vary(
     () => spec,
-    (run): Player => {
+    (run, { show }): Player => {
       opened = run;
       const axis = getOpeningAxis(run);
       const view = findStoryView(run, axis);
-      return { ...START, axis, view, at: getViewEnd(view, run.trace) };
+      return { ...START, show, axis, view, at: getViewEnd(view, run.trace) };
     },
   );
   if (current.getState().run === opened) presenting.setState(state);

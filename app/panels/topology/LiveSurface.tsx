@@ -7,10 +7,11 @@ import { distance, turnsRight, type Point } from '../../model/canvas/geometry.ts
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
 import { numberSides } from './cuts.ts';
-import { hitTest, toLocal } from './hit.ts';
+import { hitTest } from './hit.ts';
 import type { LiveHandlers } from './live-handlers.ts';
 import type { Ground, Traffic } from './scene.ts';
 import { getPoint } from './use-long-press.ts';
+import { toLocalPoint } from '../../ui/page/magnified.ts';
 import styles from './live-surface.module.css';
 
 export interface LiveSurfaceProps {
@@ -153,5 +154,5 @@ function listSides({ run, ground }: LiveSurfaceProps, [from, to]: Line): string[
 }
 
 function locate({ clientX, clientY, currentTarget }: MouseEvent<HTMLElement>): Point {
-  return toLocal(currentTarget, { x: clientX, y: clientY });
+  return toLocalPoint(currentTarget, { x: clientX, y: clientY });
 }

@@ -3,9 +3,9 @@ import { memo, use, useMemo, useRef, type CSSProperties, type KeyboardEvent } fr
 import { handlePointer } from '../editing/apply-edit.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
+import { unmagnify } from '../../ui/page/magnified.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
 import { leaveFocus } from '../../ui/page/leave-focus.ts';
-import { useMagnified } from '../../ui/page/magnified.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import { getCommunication } from './communication.ts';
 import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
@@ -17,6 +17,7 @@ import {
   listNodeCaptions,
   describeTimer,
   type NodeCaption,
+  getNodeBadge,
 } from './node-text.ts';
 import { moveNode, getArrangementKey } from './arrangement.ts';
 import { getQueueMarks } from './queues.ts';
@@ -73,9 +74,6 @@ function describeTimers(timers: readonly TimerMark[], lane: number, { trace }: S
 /** Maximum width of a node together with its tooltip. */
 const TOOLTIP_WIDTH = 310;
 
-/** Maximum length of a name that fits inside the node. */
-const SHORT = 2;
-
 interface NodeProps {
   readonly run: OpenRecording;
   readonly lane: number;
@@ -94,7 +92,7 @@ const Node = memo(function Node(props: NodeProps) {
   const { x, y } = layout.at[lane] ?? { x: 0, y: 0 };
   const sentence = describeNode(name, words, [describeInbox(waiting), queued, timers]);
   const isSmall = layout.size.name === 'small';
-  const inside = isSmall ? '' : (words.term ?? (name.length <= SHORT ? name : ''));
+  const inside = isSmall ? '' : getNodeBadge(name, words);
   const style = { '--radius': `${layout.size.radius}px`, left: x, top: y } as CSSProperties;
   return (
     <li style={style} data-standing={words.condition} data-role={words.role ?? undefined}>
@@ -155,7 +153,6 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
   const drag = useRef<Drag | null>(null);
   const dragged = useRef(false);
   const live = use(LiveHandlersContext);
-  const zoom = useMagnified();
   const at = layout.at[lane] ?? { x: 0, y: 0 };
   const name = run.trace.nodes[lane]?.name ?? '';
   const move = (to: Point) => moveNode(getArrangementKey(run), name, to, layout.room);
@@ -178,11 +175,11 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
     onPointerMove: ({ clientX, clientY }: React.PointerEvent<HTMLElement>) => {
       const held = drag.current;
       if (!held) return;
-      const by = { x: clientX - held.pointer.x, y: clientY - held.pointer.y };
+      const by = { x: unmagnify(clientX - held.pointer.x), y: unmagnify(clientY - held.pointer.y) };
       held.moved ||= Math.hypot(by.x, by.y) > DRAG_THRESHOLD;
       if (!held.moved) return;
       dragged.current = true;
-      move({ x: held.node.x + by.x / zoom, y: held.node.y + by.y / zoom });
+      move({ x: held.node.x + by.x, y: held.node.y + by.y });
     },
     onPointerUp: () => (drag.current = null),
     onClick: (event: React.MouseEvent<HTMLElement>) => {

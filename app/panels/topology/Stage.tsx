@@ -14,7 +14,7 @@ import { Layer } from '../../model/canvas/Layer.tsx';
 import { onPalette, palette } from '../../model/canvas/palette.ts';
 import { findSpanByEvent } from '../../model/trace-index/trace-index.ts';
 import { inspectNothing, handleClick } from './edits.ts';
-import { hitTest, toLocal } from './hit.ts';
+import { hitTest } from './hit.ts';
 import { placeLabels } from './labels.ts';
 import type { Layout } from './layout.ts';
 import { LiveHandlersContext } from './live-handlers.ts';
@@ -24,6 +24,7 @@ import { Nodes } from './Nodes.tsx';
 import { paintGround, paintTraffic } from './paint.ts';
 import { computeGround, computeTraffic, type Stage as World } from './scene.ts';
 import { useLongPress } from './use-long-press.ts';
+import { toLocalPoint } from '../../ui/page/magnified.ts';
 import styles from './topology.module.css';
 
 export interface StageProps {
@@ -58,7 +59,7 @@ export function Stage({ run, world, layout }: StageProps) {
   const handlers = use(LiveHandlersContext);
   const hit = pointer && hitTest(ground, traffic, pointer);
   const tools = useLongPress((point) => {
-    const event = hitTest(ground, traffic, toLocal(container.current, point));
+    const event = hitTest(ground, traffic, toLocalPoint(container.current, point));
     if (event !== null) handlePointer(run, { on: 'event', event }, point);
   });
   return (
@@ -67,11 +68,11 @@ export function Stage({ run, world, layout }: StageProps) {
       className={styles.stage}
       data-over={hit === null ? undefined : 'event'}
       {...tools}
-      onPointerMove={(event) => setPointer(toLocal(container.current, getPoint(event)))}
+      onPointerMove={(event) => setPointer(toLocalPoint(container.current, getPoint(event)))}
       onPointerLeave={() => setPointer(null)}
       onClick={(event) => {
         const point = getPoint(event);
-        const found = hitTest(ground, traffic, toLocal(container.current, point));
+        const found = hitTest(ground, traffic, toLocalPoint(container.current, point));
         if (found === null) inspectNothing();
         else handleClick(run, found, { on: 'event', event: found }, point);
       }}

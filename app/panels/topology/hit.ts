@@ -26,11 +26,3 @@ export function hitTest(
   );
   return found ?? partition?.event ?? null;
 }
-
-/** Converts a point of the viewport to an element's own pixels, which Present magnifies. */
-export function toLocal(element: HTMLElement | null, { x, y }: Point): Point {
-  if (!element) return { x, y };
-  const { left, top, width } = element.getBoundingClientRect();
-  const zoom = width / element.offsetWidth;
-  return { x: (x - left) / zoom, y: (y - top) / zoom };
-}

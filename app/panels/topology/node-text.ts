@@ -76,6 +76,14 @@ export function listNodeCaptions(trace: Trace, moment: Moment): NodeCaption[] {
   });
 }
 
+/** Maximum length of a name that fits inside the node. */
+const SHORT = 2;
+
+/** Returns the text inside a node: its term, or else its name if that fits. */
+export function getNodeBadge(name: string, { term }: NodeCaption): string {
+  return String(term ?? (name.length <= SHORT ? name : ''));
+}
+
 /** Formats a pending call: "put car=roadster". */
 function formatCall({ name, args }: Operation): string {
   return getMessageLabels(name, args)[0] ?? name;

@@ -1,8 +1,6 @@
-/** Embedded view of a run: the diagram, playback controls and a link to the full page. */
+/** Embedded view of a run: the view with its actions, playback controls and a link to the full page. */
 import { useEffect, useState, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
-import { Diagrams } from '../../panels/compare/Diagrams.tsx';
-import { Section } from '../../ui/failures/Section.tsx';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import { splitVerdict, describeVerdict } from '../../model/text/claim-text.ts';
@@ -13,8 +11,10 @@ import { Banners } from '../../panels/notices/Banners.tsx';
 import { StepList } from '../../panels/story/StepList.tsx';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { useMedia } from '../../ui/page/use-media.ts';
-import { startKeys } from './keys/keys.ts';
-import { Diagram } from '../../panels/diagram/Diagram.tsx';
+import { KEYS, startKeys } from './keys/keys.ts';
+import { EditMenus } from './DiagramOverlay.tsx';
+import { UndoChip } from './header/ChangesChip.tsx';
+import { MainView } from './MainView.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { Transport } from './Transport.tsx';
@@ -35,8 +35,11 @@ export function Embed({ run }: { readonly run: OpenRecording }) {
 /** A frame with room for the steps beside the diagram or below it. */
 const FITS_STEPS = matchMedia('(width >= 900px) and (height >= 400px), (height >= 720px)');
 
+/** The command palette is about the lab's panels. */
+const EMBED_KEYS = KEYS.filter(({ keys }) => !keys.includes('ctrl+k'));
+
 function EmbeddedRun({ run }: { readonly run: OpenRecording }) {
-  useEffect(startKeys, []);
+  useEffect(() => startKeys(EMBED_KEYS), []);
   const fitsSteps = useMedia(FITS_STEPS);
   const [choice, setChoice] = useState<boolean | null>(null);
   const showsSteps = choice ?? fitsSteps;
@@ -48,9 +51,7 @@ function EmbeddedRun({ run }: { readonly run: OpenRecording }) {
           {run.title}
           <Verdict run={run} />
         </h1>
-        <Section name="The diagram" about={run}>
-          {hasSpec(run) ? <Diagrams run={run} /> : <Diagram run={run} />}
-        </Section>
+        <MainView run={run} />
         {showsSteps && <StepList run={run} />}
       </main>
       <footer className={styles['foot']}>
@@ -65,8 +66,10 @@ function EmbeddedRun({ run }: { readonly run: OpenRecording }) {
             Steps
           </button>
         )}
+        {hasSpec(run) && <UndoChip run={run} />}
         {hasSpec(run) && <OpenInLightcone run={run} />}
       </footer>
+      <EditMenus run={run} />
       <Announcer run={run} />
     </div>
   );

@@ -1,22 +1,19 @@
 /** Lab page for one run: story, diagram, inspector, playback controls and tables. */
 import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { Diagrams } from '../../panels/compare/Diagrams.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
-import { DiagramOverlay } from './DiagramOverlay.tsx';
+import { MainView } from './MainView.tsx';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import { hasSpec, type OpenRecording, type OpenRun } from '../../model/run/open-run.ts';
 import { Announcer } from '../../panels/notices/Announcer.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
-import { Drawable } from './Drawable.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { presenting } from '../../session/presenting.ts';
 import { getInset } from '../../timeline/insets/inset.ts';
 import { Magnified } from './Magnified.tsx';
 import { Footer } from './Footer.tsx';
 import { Header } from './header/Header.tsx';
-import { Diagram } from '../../panels/diagram/Diagram.tsx';
 import { startKeys } from './keys/keys.ts';
 import { PANELS, panels, useIsPanelOpen, type Panels } from './keys/panels.ts';
 import { DiagramToolbar } from './DiagramToolbar.tsx';
@@ -31,6 +28,8 @@ import styles from './lab.module.css';
 export function Lab({ run }: { readonly run: OpenRecording }) {
   const asking = useStore(current, (state) => state.asking);
   const large = useStore(presenting, ({ on }) => on);
+  const isTopology = useStore(player, ({ show }) => !asking && show === 'topology');
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   // Back must reach an edited run even if the connection is lost by then.
   useEffect(() => void drawOnNextFrame(preloadLinkParser), []);
   if (!hasSpec(run)) return <FullLab run={run} />;
@@ -43,14 +42,13 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
     />
   );
   if (!large) return question ?? <FullLab run={run} />;
-  return (
-    <Magnified hasInset={getInset(run) !== null}>{question ?? <Presented run={run} />}</Magnified>
-  );
+  const isTall = !isTopology && (isComparing || getInset(run) !== null);
+  return <Magnified hasInset={isTall}>{question ?? <Presented run={run} />}</Magnified>;
 }
 
 function FullLab({ run }: { readonly run: OpenRecording }) {
   const narrow = useMedia(NARROW);
-  useEffect(startKeys, []);
+  useEffect(() => startKeys(), []);
   const story = hasSpec(run) && (
     <Section name="The story" about={run}>
       <Story run={run} />
@@ -86,9 +84,7 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
               end={!narrow && inspectorButton}
             />
           </Section>
-          <DiagramOverlay run={run}>
-            <MainView run={run} />
-          </DiagramOverlay>
+          <MainView run={run} />
         </div>
         <Side side="inspector">{inspector}</Side>
       </main>
@@ -198,27 +194,6 @@ const EditorPanel = lazyComponent(
 const Inspector = lazyComponent(
   async () => (await import('../../panels/inspector/Inspector.tsx')).Inspector,
 );
-const Topology = lazyComponent(
-  async () => (await import('../../panels/topology/Topology.tsx')).default,
-);
-
-function MainView({ run }: { readonly run: OpenRecording }) {
-  const show = useStore(player, (state) => state.show);
-  if (show === 'timeline') {
-    return (
-      <Drawable>
-        <Section name="The diagram" about={run}>
-          {hasSpec(run) ? <Diagrams run={run} /> : <Diagram run={run} />}
-        </Section>
-      </Drawable>
-    );
-  }
-  return (
-    <Section name="The topology" about={run}>
-      <Topology run={run} />
-    </Section>
-  );
-}
 
 /** Progress bar that appears when a run takes longer than a moment. */
 function Busy() {

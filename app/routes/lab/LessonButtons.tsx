@@ -1,8 +1,7 @@
 /** Buttons in the toolbar: Explore and presentation mode. */
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
-import { present } from '../../session/presenting.ts';
-import { beginStory } from '../../session/story-steps.ts';
+import { presentView } from '../../session/presenting.ts';
 import { ScreenIcon } from '../../ui/controls/icons.tsx';
 import { CRAMPED, PHONE, useMedia } from '../../ui/page/use-media.ts';
 import { ExploreButton } from '../../panels/verdicts/ExploreButton.tsx';
@@ -15,15 +14,7 @@ export function LessonButtons({ run }: { readonly run: OpenRecording }) {
   return (
     <>
       {!cramped && <ExploreButton />}
-      <Button
-        look="icon"
-        aria-label="Present"
-        title="Present on a projector"
-        onClick={() => {
-          present(true);
-          beginStory();
-        }}
-      >
+      <Button look="icon" aria-label="Present" title="Present on a projector" onClick={presentView}>
         <ScreenIcon />
       </Button>
     </>

@@ -8,7 +8,7 @@ import styles from './presented.module.css';
 
 /** Screen height divided by the height of the smallest text. */
 const LINES = 45;
-/** The same for a figure with an inset, which needs the height of two. */
+/** The same for a figure with an inset and for a comparison, which need the height of two. */
 const LINES_WITH_INSET = 60;
 /** The page's smallest font size, in pixels. */
 const MIN_FONT_SIZE = 11;

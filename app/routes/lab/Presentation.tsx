@@ -1,4 +1,4 @@
-/** Presentation mode: the diagram, with the current story step below it. */
+/** Presentation mode: the view on the screen and its actions, with the current story step below it. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
@@ -8,7 +8,15 @@ import { Banners } from '../../panels/notices/Banners.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { Stepper } from '../../panels/stepper/Stepper.tsx';
 import { StepperBar } from '../../panels/stepper/StepperBar.tsx';
-import { Diagram } from '../../panels/diagram/Diagram.tsx';
+import { closeMenu, editorStore } from '../../panels/editing/editor-state.ts';
+import { Announcer } from '../../panels/notices/Announcer.tsx';
+import { current } from '../../session/current.ts';
+import { player } from '../../session/player.ts';
+import { EditMenus } from './DiagramOverlay.tsx';
+import { UndoChip } from './header/ChangesChip.tsx';
+import { EDIT_KEYS, startKeys } from './keys/keys.ts';
+import { MainView } from './MainView.tsx';
+import { Transport } from './Transport.tsx';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { togglePlay } from '../../session/navigate.ts';
 import { present, presenting } from '../../session/presenting.ts';
@@ -28,25 +36,37 @@ const Majorities = lazyComponent(
   null,
 );
 
+const PairStepper = lazyComponent(
+  async () => (await import('../../panels/compare/PairStepper.tsx')).PairStepper,
+  null,
+);
+
 export function Presentation({ run }: { readonly run: OpenRun }) {
   useEffect(() => listenForSlideKeys(run), [run]);
+  useEffect(() => startKeys(EDIT_KEYS), []);
+  const isTopology = useStore(player, ({ show }) => show === 'topology');
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   return (
     <div className={styles['presented']}>
       <Banners />
-      <h1>{run.lesson.question}</h1>
+      <header>
+        <h1>{run.lesson.question}</h1>
+        <UndoChip run={run} />
+      </header>
       <main>
-        <Section name="The diagram" about={run}>
-          <Diagram run={run} />
-        </Section>
-        {hasChangingMembers(run.trace) && (
+        <MainView run={run} />
+        {!isTopology && !isComparing && hasChangingMembers(run.trace) && (
           <Section name="The majorities" about={run}>
             <Majorities run={run} />
           </Section>
         )}
       </main>
       <footer>
+        {isTopology && <Transport run={run} isBrief />}
         <SlideStepper run={run} />
       </footer>
+      <EditMenus run={run} />
+      <Announcer run={run} />
     </div>
   );
 }
@@ -54,13 +74,15 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
 function SlideStepper({ run }: { readonly run: OpenRun }) {
   const state = useStore(presenting);
   useEffect(() => checkSlide(run), [run, state]);
+  const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   const slide = getTextSlide(run, state);
   const next = { label: findNextMove(run, state).label, go: () => goForward(run) };
   const onBack = (): void => goBack(run);
   const end = <Button onClick={() => present(false)}>End</Button>;
   if (!slide) {
     const onBefore = state.fixes ? onBack : undefined;
-    return <Stepper run={run} after={next} onBefore={onBefore} isPrimary end={end} />;
+    const RunStepper = isComparing ? PairStepper : Stepper;
+    return <RunStepper run={run} after={next} onBefore={onBefore} isPrimary end={end} />;
   }
   const text = slide.isPlain ? slide.text : <Prose text={slide.text} />;
   return (
@@ -82,17 +104,26 @@ const KEYS: Readonly<Record<string, (run: OpenRun) => void>> = {
   escape: () => present(false),
 };
 
-/** Handles the standard slide and clicker keys until the returned function is called. */
+/** The keys of a remote, which close an open menu. The menu needs the others. */
+const CLICKER_KEYS = ['n', 'pagedown', 'pageup'];
+
+/**
+ * Handles the standard slide and clicker keys until the returned function is called. They come
+ * before the focused control's, because a node that was just clicked would take the arrow keys.
+ */
 function listenForSlideKeys(run: OpenRun): () => void {
   const listening = new AbortController();
   const onKeyDown = (event: KeyboardEvent): void => {
     const name = keyName(event);
     const activatesButton = name === ' ' && event.target instanceof HTMLButtonElement;
-    const act = activatesButton ? undefined : KEYS[name];
-    if (!act) return;
+    const isInMenu = document.querySelector('[role="menu"], [role="dialog"]') !== null;
+    const act = KEYS[name];
+    if (!act || activatesButton || (isInMenu && !CLICKER_KEYS.includes(name))) return;
     event.preventDefault();
+    event.stopPropagation();
+    editorStore.setState(closeMenu);
     act(run);
   };
-  addEventListener('keydown', onKeyDown, { signal: listening.signal });
+  addEventListener('keydown', onKeyDown, { capture: true, signal: listening.signal });
   return () => listening.abort();
 }

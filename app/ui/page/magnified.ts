@@ -21,3 +21,30 @@ export function useMagnified(): number {
     () => factor,
   );
 }
+
+/** Returns the style that magnifies a menu, which opens outside the magnified content. */
+export function useMagnifiedStyle() {
+  const zoom = useMagnified();
+  return { zoom, '--zoom': zoom } as const;
+}
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Converts a distance on the screen to the CSS pixels of magnified content. */
+export function unmagnify(distance: number): number {
+  return distance / factor;
+}
+
+/** Converts a point of the window, such as the pointer's, to an element's own coordinates. */
+export function toLocalPoint(element: Element | null, { x, y }: Point): Point {
+  const { left = 0, top = 0 } = element?.getBoundingClientRect() ?? {};
+  return { x: unmagnify(x - left), y: unmagnify(y - top) };
+}
+
+export function toClientPoint(element: Element | null, { x, y }: Point): Point {
+  const { left = 0, top = 0 } = element?.getBoundingClientRect() ?? {};
+  return { x: left + x * factor, y: top + y * factor };
+}

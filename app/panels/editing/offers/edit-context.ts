@@ -7,7 +7,6 @@ import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { findMessageSpan, messageAt } from './message.ts';
-import { findEarlierMoment } from './shown-state.ts';
 import type { ToolTarget } from '../../../timeline/props.ts';
 
 /** Target of an edit: an event, a lane, the gap between two lanes, or the whole network. */
@@ -21,8 +20,6 @@ export interface EditContext {
   readonly run: OpenRun;
   /** Time at which the edit applies. Events that the user has already seen do not change. */
   readonly at: Micros;
-  /** Names that time if it is earlier than the target's, which is at the end of the run. */
-  readonly movedTo: string | null;
   /** The playhead if it is known, and otherwise `at`. */
   readonly now: Micros;
   /** State of the system at time `at`. */
@@ -42,23 +39,28 @@ export interface TargetMessage {
 export function resolveTarget(run: OpenRun, target: EditTarget): EditContext {
   const { trace } = run;
   const when = target.on === 'event' ? trace.at(target.event) : target.at;
-  const earlier = target.on === 'lane' ? findEarlierMoment(run, target.lane, when) : null;
-  const after = momentAfter(trace, earlier?.at ?? when);
-  // A network edit after the last event would have no effect, so it applies to the whole run.
-  const isWholeRun = target.on === 'network' && trace.lastBefore(after) === trace.length - 1;
+  const after = momentAfter(trace, when);
+  // A network edit would have no effect once the run has gone quiet, so it applies to the whole run.
+  const isWholeRun = target.on === 'network' && isQuiet(run, after);
   const at = isWholeRun ? 0 : after;
   const event = target.on === 'event' ? target.event : -1;
   const name = messageAt(trace, event);
   return {
     run,
     at,
-    movedTo: earlier?.words ?? null,
     now: 'now' in target ? momentAfter(trace, target.now) : at,
     moment: run.momentAt(Math.max(0, trace.lastBefore(isWholeRun ? 1 : at))),
     event,
     message: name && { name, span: findMessageSpan(run, event) },
     lanes: getTargetLanes(run, target),
   };
+}
+
+/** True if nothing would happen after this time, however long the run went on. */
+function isQuiet({ trace, momentAt }: OpenRun, at: Micros): boolean {
+  if (trace.lastBefore(at) < trace.length - 1) return false;
+  const { timers, inFlight, partitions } = momentAt(Math.max(0, trace.length - 1));
+  return timers.length + inFlight.length + partitions.length === 0;
 }
 
 /**

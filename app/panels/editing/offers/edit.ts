@@ -20,8 +20,6 @@ export interface Edit {
 export interface EditGroup {
   readonly about: 'message' | 'node' | 'link' | 'network';
   readonly name: string;
-  /** Explains the time in the name, if the user did not choose it. */
-  readonly note?: string | null;
   /** Most common edits first. */
   readonly sections: readonly (readonly Edit[])[];
 }

@@ -38,7 +38,7 @@ export function getMenuEdits(
   const heal = flattenEdits(all).filter(({ id }) => id === 'heal');
   const below = about === 'node' ? getEditsBelow(run, target, order) : NO_EDITS;
   const local = all.filter((group) => group.about !== 'network');
-  // A node's edits may be at an earlier moment than the target's, but the network's are not.
+  // Once the run has gone quiet, the network's edits apply from the start, unlike a node's.
   const timed = target.on === 'lane' ? getEditGroups(run, { on: 'network', at: target.at }) : all;
   const global = timed.filter((group) => group.about === 'network');
   return {

@@ -22,10 +22,7 @@ export function nodeGroups(context: EditContext, lane: number): readonly EditGro
     return { about: 'node', name, sections };
   };
   return [
-    {
-      ...group(`${node}, at ${formatTime(context.at)}`, processEdits, timerAndStepEdits),
-      note: context.movedTo,
-    },
+    group(`${node}, at ${formatTime(context.at)}`, processEdits, timerAndStepEdits),
     group(`${node}’s messages`, connectivityEdits(target)),
     group(
       `${node}’s clock and disk`,

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import type { Fault, Intervention, Rule } from '../../../../sim-core/spec/spec.ts';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
 import { prepareRun } from '../../../../sim-core/run/prepare.ts';
-import { SAMPLE, sampleRun } from '../../../testing/sample-run.ts';
+import { SAMPLE, sampleEditedRun, sampleRun } from '../../../testing/sample-run.ts';
 import { withIntervention } from './interventions.ts';
 import { findEdit, flattenEdits, getLocalEditGroups, getEditGroups } from './offers.ts';
 import { resolveTarget, type EditTarget } from './edit-context.ts';
@@ -149,7 +149,7 @@ it('delivers a message now if it is in flight, else as soon as it is sent', () =
   expect(deliver(ends).short).toMatch(/^Deliver as soon as it is sent/);
 });
 
-it('applies a network edit at the end of a run to the whole run', () => {
+it('applies a network edit to the whole run once the run has gone quiet', () => {
   const atEnd = { on: 'network', at: store.trace.ends } as const;
   const [network] = getEditGroups(store, atEnd);
   expect(network!.name).toBe('The whole network, from the start');
@@ -171,11 +171,14 @@ it.each([
   for (const at of [0, Math.floor(run.trace.ends / 3), run.trace.ends]) {
     const offers = getEditGroups(run, { on: 'network', at });
     const intents = flattenEdits(offers.filter(({ name }) => name.startsWith('Targeted faults')));
-    expect(intents.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
+    // No message arrives after the end, so none can be named to arrive last.
+    const wanted = ids.filter((id) => id !== 'last' || at < run.trace.ends);
+    expect(intents.map(({ id }) => id)).toEqual(expect.arrayContaining(wanted));
     for (const { id, title, interventions } of intents) {
       if (id === 'collide') continue;
-      const { fingerprint } = sampleRun({ ...run.spec, interventions });
-      expect(fingerprint, `${title}, at ${at}`).not.toBe(run.fingerprint);
+      const { fingerprint, spec } = sampleEditedRun(run, interventions);
+      const unedited = sampleRun({ ...spec, interventions: [] });
+      expect(fingerprint, `${title}, at ${at}`).not.toBe(unedited.fingerprint);
     }
   }
 });
@@ -246,16 +249,15 @@ function uniqueSorted(names: readonly string[]): readonly string[] {
   return [...new Set(names)].sort();
 }
 
-it('acts on a node in the state in which it ends, if the run has no future', () => {
+it('acts on a node at the end of a run, which then goes on', () => {
   const run = sampleRun({ scenario: 'raft/leader-in-the-minority', variant: 'keeps-on', seed: 1 });
-  const lane = run.trace.nodes.findIndex(({ name }) => name === 'S3');
-  const target = { on: 'lane', lane, at: run.trace.ends } as const;
-  expect(getLocalEditGroups(run, target)[0]?.note).toBe('just after it became leader in term 2');
+  const { ends } = run.trace;
+  const target = { on: 'lane', lane: findLane(run, 'S3'), at: ends } as const;
   const { interventions } = findEdit(run, target, 'crash')!;
-  const edited = sampleRun({ ...run.spec, interventions });
-  expect(edited.beats.map(({ text }) => text)).toContain('You crash S3, the leader in term 2.');
-  expect(resolveTarget(run, { ...target, at: 400_001 })).toMatchObject({
-    at: 400_001,
-    movedTo: null,
-  });
+  expect(interventions).toMatchObject([{ at: ends + 1 }]);
+  const edited = sampleEditedRun(run, interventions);
+  const texts = edited.beats.map(({ text }) => text);
+  expect(texts).toContain('You crash S3, the leader in term 2.');
+  expect(texts.join()).toMatch(/leader in term 3/);
+  expect(resolveTarget(run, { on: 'network', at: ends }).at).toBe(ends + 1);
 });

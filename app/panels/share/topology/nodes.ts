@@ -4,7 +4,7 @@ import type { Brush, Pen } from '../../../model/canvas/brush.ts';
 import { boxAround, type Point } from '../../../model/canvas/geometry.ts';
 import { termColors, type Palette } from '../../../model/canvas/palette.ts';
 import type { Layout } from '../../topology/layout.ts';
-import { listNodeCaptions, type NodeCaption } from '../../topology/node-text.ts';
+import { getNodeBadge, listNodeCaptions, type NodeCaption } from '../../topology/node-text.ts';
 import type { Stage } from '../../topology/scene.ts';
 import { shorten } from '../image.ts';
 
@@ -41,9 +41,14 @@ function paintBody(brush: Brush, node: NodeLook, palette: Palette): void {
   const [box, corner] = [boxAround(at, side, side), side * (isSquare ? 0.22 : 0.5)];
   fillBox(brush, box, tint, corner);
   strokeBox(brush, box, chooseOutline(caption, edge, palette), corner);
-  if (term === null || size.name === 'small') return;
-  const label = { ...at, align: 'center', text: String(term), size: size.radius * 0.72 } as const;
-  drawLabel(brush, label, { face: 'words', color: edge });
+  const text = getInsideText(node);
+  if (text === '') return;
+  const label = { ...at, align: 'center', text, size: size.radius * 0.72 } as const;
+  drawLabel(brush, label, { face: 'words', color: term === null ? palette.ink : edge });
+}
+
+function getInsideText({ name, caption, size }: NodeLook): string {
+  return size.name === 'small' ? '' : getNodeBadge(name, caption);
 }
 
 /** Roles and conditions do not rely on colour. */
@@ -62,7 +67,8 @@ const CAPTIONS = {
   small: { lines: 1, length: 6 },
 } as const;
 
-function paintCaption(brush: Brush, { name, at, caption, size }: NodeLook, palette: Palette): void {
+function paintCaption(brush: Brush, node: NodeLook, palette: Palette): void {
+  const { name, at, caption, size } = node;
   const { lines, length } = CAPTIONS[size.name];
   const isSmall = size.name === 'small';
   const top = isSmall ? at.y : at.y + size.radius + 20;
@@ -72,7 +78,8 @@ function paintCaption(brush: Brush, { name, at, caption, size }: NodeLook, palet
     { text: caption.state, face: 'words', size: 11.5, color: stateColor },
     { text: caption.holds, face: 'code', size: 10.5, color: palette.soft },
   ] as const;
-  rows.slice(0, lines).forEach(({ text, face, size, color }, row) => {
+  const first = getInsideText(node) === name ? 1 : 0;
+  rows.slice(first, lines).forEach(({ text, face, size, color }, row) => {
     if (text === '') return;
     const spot = { x: at.x, y: top + 15 * row, align: 'center', size } as const;
     drawLabel(

@@ -11,6 +11,20 @@ import { NARROW, useMedia } from '../../../ui/page/use-media.ts';
 import { openPanel } from '../keys/panels.ts';
 import styles from './changes-chip.module.css';
 
+/** The chip of a screen without panels. It appears after the user's first edit. */
+export function UndoChip({ run }: { readonly run: OpenRun }) {
+  const canUndo = useStore(current, (state) => state.history.before.length > 0);
+  if (!canUndo) return null;
+  return (
+    <span className={styles['changes']}>
+      <span className={styles['count']}>{counted(run.spec.interventions.length, 'change')} · </span>
+      <Button look="link" title="Undo (Ctrl Z)" onClick={() => void undo()}>
+        Undo
+      </Button>
+    </span>
+  );
+}
+
 export function ChangesChip({ run }: { readonly run: OpenRun }) {
   const { length } = run.spec.interventions;
   const canUndo = useStore(current, (state) => state.history.before.length > 0);

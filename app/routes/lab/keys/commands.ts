@@ -4,7 +4,7 @@ import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { KEYS, READ_ONLY_KEYS, type Key } from './keys.ts';
 import { showTable } from './panels.ts';
 import { showVerdict, step } from '../../../session/navigate.ts';
-import { present } from '../../../session/presenting.ts';
+import { presentView } from '../../../session/presenting.ts';
 import {
   player,
   setAxis,
@@ -126,7 +126,7 @@ function navigationGroup(run: OpenRecording): CommandGroup {
           axis === 'physical' && hasLogicalTime(trace.data) ? 'Axis: steps' : AXIS_LABELS[axis],
         act: () => player.setState(setAxis(axis)),
       })),
-      { title: 'Present on a projector', act: () => present(true) },
+      { title: 'Present on a projector', act: presentView },
       { title: 'Playground: write your own protocol', act: () => location.assign('#/playground') },
       ...listTabs(trace).map((tab) => ({
         title: `Table: ${tabTitle(tab, trace)}`,

@@ -166,10 +166,17 @@ export const READ_ONLY_KEYS: readonly Key[] = KEYS.filter(
   ({ needsSpec }) => needsSpec === undefined,
 );
 
+/** The shortcuts that edit a run. */
+export const EDIT_KEYS: readonly Key[] = KEYS.filter(({ keys }) => {
+  return keys.some((key) =>
+    ['delete', 'x', 'p', 'enter', 'contextmenu', 'h', 'ctrl+z'].includes(key),
+  );
+});
+
 /** Handles the shortcuts until the returned function is called. */
-export function startKeys(): () => void {
+export function startKeys(shortcuts = KEYS): () => void {
   const { signal, abort } = stoppable();
-  addEventListener('keydown', onKeyDown, { signal });
+  addEventListener('keydown', (event) => onKeyDown(event, shortcuts), { signal });
   addEventListener('contextmenu', openRowMenu, { signal });
   return abort;
 }
@@ -190,12 +197,12 @@ function openRowMenu(event: MouseEvent): void {
 
 const EVENT_ROW = '[role="grid"][aria-label="Events"] [role="row"][aria-selected]';
 
-function onKeyDown(event: KeyboardEvent): void {
+function onKeyDown(event: KeyboardEvent, shortcuts: readonly Key[]): void {
   if (event.defaultPrevented) return;
   if (document.querySelector('[role="dialog"], [role="menu"]') || isUsedByFocus(event)) return;
   if (editorStore.getState().commands) return bufferKey(event);
   const name = keyName(event);
-  const shortcut = KEYS.find(({ keys }) => keys.includes(name));
+  const shortcut = shortcuts.find(({ keys }) => keys.includes(name));
   if (!shortcut) return;
   event.preventDefault();
   if ('act' in shortcut) shortcut.act();

@@ -57,7 +57,7 @@ function readFields(data: unknown, type: string, request: WorkerRequest): object
     case 'lesson':
       return parse(z.object({ lesson: createLessonSchema(request.code) }), data);
     case 'run':
-      return { run: readExactRun(parse(z.object({ run: z.unknown() }), data).run, request.spec) };
+      return { run: readExactRun(parse(z.object({ run: z.unknown() }), data).run, request) };
     case 'live':
       return { live: readLiveView(parse(z.object({ live: z.unknown() }), data).live, request) };
     case 'machines':

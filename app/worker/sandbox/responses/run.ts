@@ -163,9 +163,14 @@ export function readRun(value: unknown, requested: Partial<RunSpec>): RunPayload
   return run;
 }
 
-/** Like `readRun`, but the run must have exactly the requested spec. */
-export function readExactRun(value: unknown, requested: RunSpec): RunPayload {
-  const run = readRun(value, requested);
+/** Like `readRun`, but the run must have exactly the requested spec, or a later end on request. */
+export function readExactRun(
+  value: unknown,
+  { spec: asked, mayGoOn }: { readonly spec: RunSpec; readonly mayGoOn?: boolean },
+): RunPayload {
+  const run = readRun(value, asked);
+  const { ends = 0 } = run.spec;
+  const requested = mayGoOn && ends > (asked.ends ?? 0) ? { ...asked, ends } : asked;
   // The engine omits parameters that have their default value.
   const defaults = Object.fromEntries(run.lesson.parameters.map((one) => [one.name, one.usual]));
   const write = (spec: RunSpec): string =>
