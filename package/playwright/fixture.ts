@@ -1,6 +1,6 @@
 /**
- * `lightcone/playwright`: Playwright's `test` and `expect`, with fixtures that open runs. They serve
- * the page from this package, so a project needs no server and no `baseURL`.
+ * `lightcone/playwright`: Playwright's `test` and `expect`, with fixtures that open runs. They
+ * serve the page from this package, so a project needs no server and no `baseURL`.
  *
  *     import { expect, test } from 'lightcone/playwright';
  *
@@ -67,6 +67,7 @@ export const test: TestType<
   scenario: ({ page }, provide, info) =>
     withServer(async (address) => {
       const control = createScenario(async (link, fingerprint) => {
+        if (info.timeout > 0) info.setTimeout(info.timeout + SHOW_TIME);
         await showLink(page, address + link, needsConsent(link));
         await checkFingerprint(page, fingerprint);
         await goToEnd(page, link);
@@ -82,6 +83,9 @@ export const test: TestType<
       }
     }),
 });
+
+/** Each call that shows a run extends the test's time limit by this many milliseconds. */
+const SHOW_TIME = 15_000;
 
 /** Matches a link that names a moment, a selection, a window or a presentation. */
 const NAMES_POSITION = /[?&](?:at|time|selected|claim|from|present)(?:[=&]|$)/;

@@ -15,18 +15,18 @@ import type { OpenOptions, ScenarioInput } from './scenario-types.ts';
 import { TestRun } from './test-run.ts';
 
 const SPEC_OPTIONS = ['variant', 'seed', 'parameters', 'interventions', 'ends', 'open'];
-const OPTIONS = ['until', 'show', 'trust', ...SPEC_OPTIONS];
+const OPTIONS = ['until', 'allowUnmatched', 'show', 'trust', ...SPEC_OPTIONS];
 const PROTOCOL_PATH = /^[^#?]*\.[cm]?[jt]s$/i;
 
 export async function openRun(what: ScenarioInput, options: OpenOptions): Promise<TestRun> {
-  const { until, show: _, ...runOptions } = checkFields('open', options, OPTIONS);
+  const { until, allowUnmatched, show: _, ...runOptions } = checkFields('open', options, OPTIONS);
   const input = await toRunInput(what);
   const isTrusted = isProtocolInput(input) || options.trust === true;
   return withRequest(input, runOptions, (request, scenarios) => {
     const prepared = unwrap(prepareRun(scenarios, request.spec));
     const [skipped] = prepared.skipped;
     if (skipped) throw new InputError(skipped.sentence);
-    const run = new TestRun(prepared, chooseView(request, isTrusted));
+    const run = new TestRun(prepared, chooseView(request, isTrusted), allowUnmatched === true);
     const isNew = prepared.spec.ends === undefined && request.fingerprint === undefined;
     const goesLive = isNew && opensLive(request);
     // The test's own actions may yet cause the message or the event that an intervention names.

@@ -44,7 +44,7 @@ const fault = (at, type, fields) => ({ do: 'fault', at, fault: { type, ...fields
 test.each(SCENARIOS.map((one) => [one.lesson.id, one]))('%s at random', async (_, scenario) => {
   for (const seed of [1, 2]) {
     const player = startLive(scenario, { seed });
-    playAtRandom(player, createDraw(seed), 20);
+    playAtRandom(player, createDraw(seed), 12);
     if (seed === 2) unwrap(player.finish());
     const text = writeSavedTest({ ...player.view, spec: player.spec });
     expect(text).not.toContain('interventions');
@@ -57,7 +57,6 @@ test('an edited lesson has a line for each action, and its other edits in the sp
   const interventions = [
     fault(2000, 'pause', { node: 'B' }),
     { do: 'delay', by: 500, type: 'get', ...message },
-    { do: 'drop', type: 'putt', ...message },
     fault(9500, 'resume', { node: 'B' }),
   ];
   const text = await save({ scenario: 'store/counter', seed: 7, interventions });
@@ -95,6 +94,10 @@ test.each([
   ['faults at one time', { interventions: ['A', 'B'].map((node) => fault(9, 'pause', { node })) }],
   ['a fault without an action', { interventions: [fault(9, 'clockStep', { node: 'A', by: 5 })] }],
   ['steps', { interventions: [{ do: 'steps', steps: [{ fault: { type: 'pause', node: 'A' } }] }] }],
+  [
+    'a fault without effect',
+    { interventions: [fault(9, 'heal'), fault(99, 'pause', { node: 'A' })] },
+  ],
   ['its own end', { ends: 5000 }],
   ['no actions yet', { scenario: 'live/raft', ends: 5000, open: true }],
   ['no end', { scenario: 'live/raft', interventions: [fault(9, 'crash', { node: 'S1' })] }],

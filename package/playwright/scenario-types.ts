@@ -16,6 +16,8 @@ export type ScenarioInput = string | RunSpec | ProtocolSource | { readonly href:
 export interface OpenOptions extends RunOptions {
   /** Pauses the run at this time, so that the test can act before its end. */
   readonly until?: Time | undefined;
+  /** Accepts interventions that match nothing. */
+  readonly allowUnmatched?: boolean | undefined;
   /** False leaves the test's `page` alone, which makes a long test much faster. */
   readonly show?: boolean | undefined;
 }
@@ -107,8 +109,8 @@ export interface Scenario {
   /** Advances until the condition is true, and rejects if the time runs out first. */
   advanceUntil(condition: () => boolean, options?: WaitOptions): Promise<void>;
   /**
-   * Ends the run, so that its claims are decided. By default, a lesson or a protocol runs to its own
-   * end. A live cluster, or a run that is past its own end, gets time to settle.
+   * Ends the run, so that its claims are decided. By default, a lesson or a protocol runs to its
+   * own end. A live cluster, or a run that is past its own end, gets time to settle.
    */
   finish(after?: Duration): Promise<void>;
   /** The present, in microseconds. */

@@ -38,6 +38,7 @@ export class TestRun {
   constructor(
     private readonly prepared: PreparedRun,
     private readonly view: LinkView,
+    private readonly allowsUnmatched: boolean,
   ) {
     this.resting = prepared.spec;
     this.areAllApplied = prepared.spec.interventions.length === 0;
@@ -80,6 +81,7 @@ export class TestRun {
 
   /** Throws if an intervention has matched nothing so far. */
   checkApplied(): void {
+    if (this.allowsUnmatched) return;
     const unmatched = this.areAllApplied ? [] : this.record().notApplied;
     this.areAllApplied = unmatched.length === 0;
     if (this.areAllApplied) return;

@@ -24,7 +24,14 @@ export function LiveShare() {
     { title: 'Embed', content: <EmbedTab spec={spec} title={run.title} /> },
     {
       title: 'Save as a test',
-      content: <SaveLiveTest spec={spec} verdicts={view.verdicts} fingerprint={view.fingerprint} />,
+      content: (
+        <SaveLiveTest
+          spec={spec}
+          verdicts={view.verdicts}
+          fingerprint={view.fingerprint}
+          notApplied={view.notApplied}
+        />
+      ),
     },
   ];
   return <ShareMethods methods={methods} />;

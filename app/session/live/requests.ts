@@ -83,7 +83,15 @@ export function showView(request: LiveRequest, view: LiveView, at: number = view
   const latest = isOver ? view.at : Math.max(view.at, (view.nextAt ?? Infinity) - 1);
   // A selection is an index into the previous window.
   player.setState({ at: Math.min(at, latest), stepped: null, selected: null });
-  live.setState({ spec, setup, view, run, ...(isOver && { isPlaying: false }) });
+  // Only a run's first view lists its actions that had no effect.
+  const notApplied = view.notApplied ?? state.view?.notApplied ?? [];
+  live.setState({
+    spec,
+    setup,
+    view: { ...view, notApplied },
+    run,
+    ...(isOver && { isPlaying: false }),
+  });
 }
 
 /** Requests a view and shows it. */

@@ -19,26 +19,22 @@ export interface SavedRun {
   readonly spec: RunSpec;
   readonly verdicts: readonly Verdict[];
   readonly fingerprint: string;
-  /** The sentences about interventions that matched nothing. The test omits those interventions. */
-  readonly notApplied?: readonly string[];
+  /** The sentences about interventions that matched nothing. */
+  readonly notApplied?: readonly string[] | undefined;
 }
 
-/** The page computes the run again after each call. A longer test would exceed its time limit. */
+/** The page computes the run again after each call. That would make a longer test slow. */
 const MAX_SHOWN_CALLS = 12;
 const WIDTH = 96;
 
 /** Returns a file that is valid JavaScript and TypeScript. */
 export function writeSavedTest(run: SavedRun): string {
-  const { spec, verdicts, fingerprint, notApplied = [] } = run;
-  const interventions = spec.interventions.filter((one) => {
-    const isTooLate = 'at' in one && one.at > (spec.ends ?? Infinity);
-    return one.do === 'steps' || !(isTooLate || notApplied.includes(describeNotApplied(one)));
-  });
+  const { spec, verdicts, fingerprint } = run;
   const violated = verdicts.find((one) => one.outcome === 'violated' && isDecided(one, verdicts));
   const subject = spec.code === undefined ? spec.scenario : 'my protocol';
   const result = violated ? `violates ${violated.claim}` : 'violates no claim';
   const body = [
-    ...writeCalls({ ...spec, interventions }, fingerprint),
+    ...writeCalls(run),
     '',
     ...verdicts.map((verdict) => writeAssertion(verdict, verdicts)),
     '// Remove this line to accept other runs with the same verdicts.',
@@ -66,16 +62,29 @@ function writeSource({ code }: RunSpec): string[] {
   ];
 }
 
-function writeCalls(spec: RunSpec, fingerprint: string): string[] {
+function writeCalls({ spec, fingerprint, notApplied = [] }: SavedRun): string[] {
   const { ends, open, interventions } = spec;
+  // These stay in the spec, because a fault that is never reached can still affect a run.
+  const unmatched = interventions.filter((one) => {
+    const isTooLate = 'at' in one && one.at > (ends ?? Infinity);
+    const hasMissedSteps = one.do === 'steps' && notApplied.length > 0;
+    return isTooLate || hasMissedSteps || notApplied.includes(describeNotApplied(one));
+  });
+  const allowance = unmatched.length > 0 ? { allowUnmatched: true } : {};
   // Only a link with a fingerprint tells this run from a new live run.
-  if (ends === undefined && isLiveId(spec.scenario))
-    return [writeCall('open', toSource(writeRunLink({ spec, fingerprint })))];
-  const { given, actions } = splitActions(interventions);
+  if (ends === undefined && isLiveId(spec.scenario)) {
+    const args = [
+      writeRunLink({ spec, fingerprint }),
+      ...(unmatched.length > 0 ? [allowance] : []),
+    ];
+    return [writeCall('open', ...args.map(toSource))];
+  }
+  const { given, actions } = splitActions(interventions, unmatched);
   const [first] = actions;
   if (!first && open && ends !== undefined && !interventions.some((one) => one.do === 'steps'))
-    return writeOpen(spec, given, { until: formatDuration(ends) });
-  if (!first || (open && ends === undefined)) return writeOpen(spec, interventions, {}, spec);
+    return writeOpen(spec, given, { until: formatDuration(ends), ...allowance });
+  if (!first || (open && ends === undefined))
+    return writeOpen(spec, interventions, allowance, spec);
   const calls: string[] = [];
   let now = first.at - 1;
   const wait = (until: Micros): void => {
@@ -90,7 +99,11 @@ function writeCalls(spec: RunSpec, fingerprint: string): string[] {
   else if (open) wait(ends);
   else calls.push(writeCall('finish', toSource(formatDuration(ends - now))));
   const isLong = calls.length > MAX_SHOWN_CALLS;
-  const options = { until: formatDuration(first.at - 1), ...(isLong && { show: false }) };
+  const options = {
+    until: formatDuration(first.at - 1),
+    ...allowance,
+    ...(isLong && { show: false }),
+  };
   return [...writeOpen(spec, given, options), ...calls];
 }
 

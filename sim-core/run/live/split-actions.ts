@@ -15,13 +15,18 @@ export interface SplitInterventions {
  * An action joins the end of the list, and takes a microsecond of its own. A timed intervention
  * therefore becomes an action only if it is later than all those before it in the list, and if all
  * those after it become actions too.
+ * @param unmatched interventions without an effect, whose actions would be refused
  */
-export function splitActions(interventions: readonly Intervention[]): SplitInterventions {
+export function splitActions(
+  interventions: readonly Intervention[],
+  unmatched: readonly Intervention[],
+): SplitInterventions {
   const timed = interventions.filter((one): one is TimedAction => 'at' in one);
   let actions: SplitInterventions['actions'][number][] = [];
   let latest = 0;
   for (const [index, one] of timed.entries()) {
-    const action = one.at > latest ? toAction(one, timed.slice(0, index)) : null;
+    const isPossible = one.at > latest && !unmatched.includes(one);
+    const action = isPossible ? toAction(one, timed.slice(0, index)) : null;
     if (action) actions.push({ at: one.at, action });
     else actions = [];
     latest = Math.max(latest, one.at);
