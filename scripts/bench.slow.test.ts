@@ -40,6 +40,9 @@ const EXPECTED: Record<string, object> = {
     'timeline.2k.story.p95WorkMilliseconds': MEASURED,
     'app.with100More.linkToPictureMilliseconds': MEASURED,
     'states.election.firstInAWorker.pageByNode': MEASURED,
+    'live.start.actionMilliseconds': MEASURED,
+    'live.afterAnHour.frameCpuP95Milliseconds': MEASURED,
+    'live.afterAnHour.workerMegabytes': MEASURED,
   },
   imports: {
     'imports.4000.events': 13_200,

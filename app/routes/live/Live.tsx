@@ -62,6 +62,26 @@ function Main({ about }: { readonly about: unknown }) {
           <LiveTopology />
         </Section>
       </div>
+      <Actions about={about} />
+      <div className={styles['history']}>
+        <div className={styles['alerts']}>
+          <Banners />
+          <Alerts />
+        </div>
+        <Section name="The stored state" about={about}>
+          <StoredState />
+        </Section>
+        <Section name="The timeline" about={about}>
+          <LiveTimeline />
+        </Section>
+      </div>
+    </main>
+  );
+}
+
+function Actions({ about }: { readonly about: unknown }) {
+  return (
+    <div className={styles['controls']}>
       <div className={styles['actions']}>
         <Section name="The actions" about={about}>
           <ActionBar />
@@ -77,18 +97,6 @@ function Main({ about }: { readonly about: unknown }) {
           <Suggestions />
         </Section>
       </div>
-      <div className={styles['history']}>
-        <div className={styles['alerts']}>
-          <Banners />
-          <Alerts />
-        </div>
-        <Section name="The stored state" about={about}>
-          <StoredState />
-        </Section>
-        <Section name="The timeline" about={about}>
-          <LiveTimeline />
-        </Section>
-      </div>
-    </main>
+    </div>
   );
 }

@@ -100,7 +100,7 @@ function improveLabels(
 
 function needsLabel({ traceIndex: { trace }, plot }: Drawing, arrow: ArrowMark): boolean {
   if (arrow.copy || arrow.fades !== null || arrow.isBackground) return false;
-  if (plot.isLive && arrow.idle) return false;
+  if (plot.isLive && (arrow.idle || (arrow.quiet && arrow.shape === 'reply'))) return false;
   // The log entries or spans at the arrow's ends have the text.
   if (['log', 'spans'].includes(getContent(trace.data))) return false;
   const { transport = [], polls } = trace.data.guide ?? {};
@@ -227,6 +227,8 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
   placer.block(boxAround(spot, 12, 12));
   const event = end === 'lost' ? until : (spans.messages[arrow.message]?.delays[0] ?? -1);
   const why = event < 0 ? '' : trace.why(event);
+  // On a live run these losses go on and on, and the gap or the partition explains them.
+  if (plot.isLive && end === 'lost' && ['down', 'partition'].includes(why)) return null;
   const delayed = delays.length > 0 ? getDelayLabel(why) : 'duplicated by you';
   const text = end === 'lost' ? getLossLabel(why) : delayed;
   const broadcast = `${trace.cause(arrow.sent)} ${text}`;

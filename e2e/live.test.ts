@@ -1,0 +1,129 @@
+/**
+ * The live screen. It opens paused under reduced motion. Tests move it with Step, and with Finish,
+ * which lets the cluster settle in one click; the next action opens the run again.
+ */
+import { expect, type Page } from '@playwright/test';
+import { writeLink } from '../sim-core/spec/link.ts';
+import { MAX_INTERVENTIONS } from '../sim-core/spec/pack-interventions.ts';
+import { findAxeViolations } from './axe.ts';
+import { freshTest, test } from './fixtures.ts';
+import { runCli } from './node.ts';
+import { getFingerprint, open, verdict, waitForIdle } from './page-actions.ts';
+
+async function press(page: Page, ...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) {
+    await page.getByRole('button', { name, exact: true }).click();
+    await waitForIdle(page);
+  }
+}
+
+async function choose(page: Page, button: string | RegExp, item: string | RegExp): Promise<void> {
+  await page.getByRole('button', { name: button, exact: true }).click();
+  await page.getByRole('menuitem', { name: item, exact: true }).click();
+  await waitForIdle(page);
+}
+
+async function give(page: Page, client: string, command: RegExp): Promise<void> {
+  const group = page.getByRole('group', { name: `Commands of ${client}` });
+  await group.getByRole('button', { name: command }).click();
+  await waitForIdle(page);
+}
+
+function findResult(page: Page, command: string) {
+  return page.getByRole('region', { name: 'Console' }).locator('p', { hasText: command });
+}
+
+const getState = (page: Page) => page.evaluate(() => window.lightcone.state());
+
+test('a lecture in Present replays in the terminal', { tag: '@smoke' }, async ({ page }) => {
+  await open(page, '#/live/raft');
+  await press(page, 'Present');
+  await give(page, 'A', /^write/);
+  await press(page, 'Finish');
+  await choose(page, /^S\d: leader/, 'Crash');
+  await give(page, 'A', /^write/);
+  await press(page, 'Finish');
+  await expect(findResult(page, 'write 2')).toContainText(/returned|ok/);
+  await choose(page, /^S\d: down/, 'Restart');
+  await choose(page, 'Partition', /^The leader in the minority/);
+  await give(page, 'A', /^write/);
+  await give(page, 'B', /^write/);
+  await press(page, 'Finish');
+  await expect(page.getByRole('button', { name: /^S\d: leader/ })).toHaveCount(2);
+  await expect(findResult(page, 'write 3')).not.toContainText(/returned|ok/);
+  await expect(findResult(page, 'write 4')).toContainText(/returned|ok/);
+  await press(page, 'Heal', 'Finish', 'Step back');
+  await expect(page.getByRole('button', { name: /^S\d: leader/ })).toHaveCount(1);
+  await expect(verdict(page, 'holds')).toBeVisible();
+  expect(page.url()).toContain('&present');
+  const fingerprint = await getFingerprint(page);
+  expect(await runCli('replay', page.url())).toMatchObject({ fingerprint });
+});
+
+freshTest('a reload keeps the run and its Undo, and so does Back from the lab', async ({ page }) => {
+  await open(page, '#/live/raft');
+  const start = await getFingerprint(page);
+  await give(page, 'A', /^write/);
+  await press(page, 'Step');
+  const { fingerprint, at } = await getState(page);
+  await page.reload();
+  await waitForIdle(page);
+  expect(await getState(page)).toMatchObject({ fingerprint, at, notices: [] });
+  await press(page, 'Inspect');
+  expect(await getState(page)).toMatchObject({ place: 'lab', fingerprint });
+  await page.goBack();
+  await press(page, 'Undo');
+  expect(await getFingerprint(page)).toBe(start);
+});
+
+test('a bug switch repeats the actions, and a violation is announced', async ({ page }) => {
+  await open(page, '#/live/raft');
+  await choose(page, 'Partition', /^The leader in the minority/);
+  await give(page, 'B', /^write/);
+  await press(page, 'Finish');
+  await give(page, 'A', /^read/);
+  await press(page, 'Heal', 'Undo', 'Finish', 'Settings');
+  await page.getByRole('switch', { name: 'local reads' }).click();
+  const alert = page.getByRole('alert').filter({ hasText: 'Why?' });
+  await expect(alert).toBeVisible();
+  expect(await findAxeViolations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await press(page, 'Why?');
+  expect(page.url()).toMatch(/variant=local-reads.*run\.screen=lab.*claim=/);
+});
+
+test('a hidden tab pauses, and so does leaving', async ({ page }) => {
+  await open(page, '#/live/raft');
+  await page.getByRole('button', { name: 'Play' }).click();
+  await expect(page.locator('body')).not.toHaveAttribute('data-idle');
+  await page.evaluate(() => {
+    Object.defineProperty(document, 'hidden', { value: true, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+    Reflect.deleteProperty(document, 'hidden');
+  });
+  await waitForIdle(page);
+  const { playing, at } = await getState(page);
+  expect(playing).toBe(false);
+  expect(page.url()).toContain(`run.until=${at}&`);
+  await page.getByRole('button', { name: 'Play' }).click();
+  await page.getByRole('link', { name: 'Lightcone: all lessons' }).click();
+  await waitForIdle(page);
+  expect(await getState(page)).toMatchObject({ place: 'gallery', playing: false });
+});
+
+test('an embed has the actions, and offers the run file at a limit', async ({ page }) => {
+  const fault = { type: 'weather', rules: [] } as const;
+  const interventions = Array.from({ length: MAX_INTERVENTIONS - 1 }, (_, n) => {
+    return { do: 'fault', at: n + 1, fault } as const;
+  });
+  const spec = { scenario: 'live/raft', parameters: {}, interventions };
+  await open(page, writeLink({ spec, view: { embed: true } }));
+  await give(page, 'A', /^write/);
+  const full = page.getByRole('link', { name: 'Open in Lightcone' });
+  await expect(full).toHaveAttribute('href', page.url().replace('&embed', ''));
+  await give(page, 'A', /^write/);
+  await expect(page.getByRole('main').getByRole('alert')).toContainText('limit of 500 actions');
+  const download = page.waitForEvent('download');
+  await press(page, 'Download the run file');
+  expect((await download).suggestedFilename()).toBe('lightcone-run.json');
+});
