@@ -60,21 +60,24 @@ test('a lecture in Present replays in the terminal', { tag: '@smoke' }, async ({
   expect(await runCli('replay', page.url())).toMatchObject({ fingerprint });
 });
 
-freshTest('a reload keeps the run and its Undo, and so does Back from the lab', async ({ page }) => {
-  await open(page, '#/live/raft');
-  const start = await getFingerprint(page);
-  await give(page, 'A', /^write/);
-  await press(page, 'Step');
-  const { fingerprint, at } = await getState(page);
-  await page.reload();
-  await waitForIdle(page);
-  expect(await getState(page)).toMatchObject({ fingerprint, at, notices: [] });
-  await press(page, 'Inspect');
-  expect(await getState(page)).toMatchObject({ place: 'lab', fingerprint });
-  await page.goBack();
-  await press(page, 'Undo');
-  expect(await getFingerprint(page)).toBe(start);
-});
+freshTest(
+  'a reload keeps the run and its Undo, and so does Back from the lab',
+  async ({ page }) => {
+    await open(page, '#/live/raft');
+    const start = await getFingerprint(page);
+    await give(page, 'A', /^write/);
+    await press(page, 'Step');
+    const { fingerprint, at } = await getState(page);
+    await page.reload();
+    await waitForIdle(page);
+    expect(await getState(page)).toMatchObject({ fingerprint, at, notices: [] });
+    await press(page, 'Inspect');
+    expect(await getState(page)).toMatchObject({ place: 'lab', fingerprint });
+    await page.goBack();
+    await press(page, 'Undo');
+    expect(await getFingerprint(page)).toBe(start);
+  },
+);
 
 test('a bug switch repeats the actions, and a violation is announced', async ({ page }) => {
   await open(page, '#/live/raft');
