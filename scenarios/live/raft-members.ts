@@ -15,7 +15,10 @@ type RunningServer = Server & { readonly isLeader: boolean };
 export function readRaft(nodes: readonly NodeMoment[]): LiveReading {
   const { running, leader, members, spares } = readCluster(nodes);
   const followers = running.filter(({ self, isLeader }) => !isLeader && members.includes(self));
-  const follower = followers.find(({ leaderId }) => leaderId === leader?.self) ?? followers[0];
+  const led = followers.filter(({ leaderId }) => leaderId === leader?.self);
+  // The leader's neighbour keeps a partition of these two in one part of the picture.
+  const follower =
+    led.find(({ self }) => self > (leader?.self ?? '')) ?? led.at(-1) ?? followers[0];
   const crashed = nodes.find(({ down }) => down);
   const node = findOperator(nodes);
   const offer = (name: string, label: string) => (on: NodeId) => {

@@ -86,7 +86,7 @@ const SUGGESTIONS: readonly Suggestion[] = [
       FIRST_WRITE,
       {
         lines: ['partition leader follower A', 'A write 2', 'B write 3'],
-        watch: 'The old leader cannot commit A’s write. The majority elects a leader for B’s.',
+        watch: 'The old leader cannot commit A’s write. Wait until a new leader commits B’s.',
         takes: ms(600),
       },
       {
@@ -117,10 +117,6 @@ const SUGGESTIONS: readonly Suggestion[] = [
 
 const GUIDE: Guide = {
   ...FAMILY.guide,
-  words: {
-    ...FAMILY.guide?.words,
-    states: { ...FAMILY.guide?.words?.states, ready: '', idle: '', waiting: '' },
-  },
   labels: {
     ...LABELS,
     operations: {

@@ -20,7 +20,7 @@ import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import type { LiveSystem, SystemBug } from './system.ts';
 
 /** The clients, with the values that their buttons write. */
-const CARS = { A: 'roadster', B: 'sedan', C: 'coupe', D: 'van', E: 'pickup' };
+const COLOURS = { A: 'red', B: 'blue', C: 'green', D: 'black', E: 'white' };
 
 const TIMEOUT = ms(140);
 /** The time for which a write stays in the write cache. */
@@ -111,7 +111,7 @@ const SUGGESTIONS: readonly Suggestion[] = [
 
 const GUIDE: Guide = {
   ...FAMILY.guide,
-  words: { ...FAMILY.guide?.words, states: { ...FAMILY.guide?.words?.states, ready: '' } },
+  words: { ...FAMILY.guide?.words, states: { ...FAMILY.guide?.words?.states, waiting: 'waiting' } },
   claims: {
     ...FAMILY.guide?.claims,
     [AT_MOST_ONCE]: 'no call is executed twice',
@@ -140,9 +140,9 @@ export const store: LiveSystem = {
     const [isTransient, isCached] = [bugs.includes('no-disk'), bugs.includes('write-cache')];
     const disk = isTransient ? 'transient' : isCached ? 'write cache' : 'sync';
     const handle = library('server', TIMEOUT, bugs.includes('blind-retry'));
-    const clients = Object.entries(CARS)
+    const clients = Object.entries(COLOURS)
       .slice(0, size)
-      .map(([name, car]) => defineNode(name, 'clients', [createProgram(car), handle]));
+      .map(([name, colour]) => defineNode(name, 'clients', [createProgram(colour), handle]));
     return {
       nodes: clients.toSpliced(1, 0, storeServer('server', {}, { disk })),
       network: {
@@ -155,10 +155,10 @@ export const store: LiveSystem = {
   },
 };
 
-function createProgram(car: string): Part {
+function createProgram(colour: string): Part {
   const key = { name: 'key', example: 'car' };
-  const value = { name: 'value', example: car };
-  const expected = { name: 'expected', example: car === CARS.A ? CARS.B : CARS.A };
+  const value = { name: 'value', example: colour };
+  const expected = { name: 'expected', example: colour === COLOURS.A ? COLOURS.B : COLOURS.A };
   return consoleProgram({
     put: {
       about: 'Creates an entry, unless it exists',

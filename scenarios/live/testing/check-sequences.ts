@@ -5,7 +5,7 @@
 import { assert } from '../../../sim-core/base/assert.ts';
 import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
-import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { findTolerance } from '../../../sim-core/lesson/tolerance.ts';
 import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
 import { diagnose } from '../../../sim-core/run/assumptions/diagnose.ts';
@@ -57,7 +57,16 @@ export function checkSequences(scenario: Scenario, count: number, first = 1): Se
     explained: {},
     failures: [],
   };
-  for (let seed = first; seed < first + count; seed++) checkSequence(scenario, seed, report);
+  // A sequence runs three times, and state machines are expensive to create.
+  const clusters = new Map<unknown, Cluster>();
+  const build: Scenario['build'] = (variant, parameters, texts) => {
+    const { size } = parameters;
+    const cluster = clusters.get(size) ?? scenario.build(variant, parameters, texts);
+    clusters.set(size, cluster);
+    return cluster;
+  };
+  const cached = { ...scenario, build };
+  for (let seed = first; seed < first + count; seed++) checkSequence(cached, seed, report);
   return report;
 }
 

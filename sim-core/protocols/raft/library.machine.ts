@@ -18,7 +18,6 @@ import {
   call,
   defineMachine,
   end,
-  note,
   persist,
   send,
   update,
@@ -54,9 +53,8 @@ export type Library = {
   readonly server: NodeId;
   /** Number of attempts for the command in flight. */
   readonly asked: number;
-  /** If interactive: the last server that it chose without a hint, and the command's timeouts. */
+  /** If interactive: the last server that it chose without a hint. */
   readonly guessed?: NodeId;
-  readonly timeouts?: number;
   readonly underway: QueuedCommand | null;
   readonly waiting: readonly QueuedCommand[];
 };
@@ -99,16 +97,6 @@ export function libraryMachine({ servers, attempts, part, key, isInteractive }: 
   const guessServer = (current: Library) => guess(servers, current);
   const retry = { target: 'waiting', reenter: true } as const;
   const search = [update(guessServer), ...submit];
-  const onTimeout = isInteractive
-    ? [
-        {
-          ...retry,
-          guard: when(isLate),
-          actions: [note(stillTrying), update(countTimeout), ...search],
-        },
-        { ...retry, actions: [update(countTimeout), ...search] },
-      ]
-    : [{ ...retry, actions: [update(tryNextServer), ...submit] }];
   const onRefusal = [
     ...finish(isRejected, gaveUp, rejected),
     { ...retry, guard: when(knowsNoLeader), actions: search },
@@ -121,7 +109,10 @@ export function libraryMachine({ servers, attempts, part, key, isInteractive }: 
       idle: { on: { command: { target: 'waiting', actions: [update(queue), ...begin] } } },
       waiting: {
         after: {
-          patience: [...finish(isOutOfAttempts, gaveUp, unknown), ...onTimeout],
+          patience: [
+            ...finish(isOutOfAttempts, gaveUp, unknown),
+            { ...retry, actions: isInteractive ? search : [update(tryNextServer), ...submit] },
+          ],
         },
         on: {
           command: { actions: update(queue) },
@@ -146,10 +137,9 @@ function hasMore({ waiting }: Library): boolean {
   return waiting.length > 0;
 }
 
-function startNextCommand({ sequenceNum, waiting, timeouts }: Library): Partial<Library> {
+function startNextCommand({ sequenceNum, waiting }: Library): Partial<Library> {
   const [inFlight = null, ...others] = waiting;
-  const counts = { asked: 0, ...(timeouts ? { timeouts: 0 } : {}) };
-  return { sequenceNum: sequenceNum + 1, underway: inFlight, waiting: others, ...counts };
+  return { sequenceNum: sequenceNum + 1, underway: inFlight, waiting: others, asked: 0 };
 }
 
 function clearCommand(): Partial<Library> {
@@ -195,19 +185,6 @@ function guess(
   const order = [...servers.slice(start), ...servers.slice(0, start)];
   const chosen = order.find((one) => one !== server) ?? server;
   return { server: chosen, guessed: chosen };
-}
-
-function countTimeout({ timeouts = 0 }: Library): Partial<Library> {
-  return { timeouts: timeouts + 1 };
-}
-
-/** True at a command's second timeout. */
-function isLate({ timeouts }: Library): boolean {
-  return timeouts === 1;
-}
-
-function stillTrying(): string {
-  return 'no answer yet, still trying';
 }
 
 function followHint({ server }: Library, { leaderHint }: ClientReply): Partial<Library> {
