@@ -41,7 +41,7 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const [start, setStart] = useState<keyof typeof START_LABELS>('here');
   const paired = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   const isTopology = useStore(player, ({ show }) => show === 'topology');
-  // The Fill size is previewed as Medium. An inset and the topology need the height of two diagrams.
+  // Fill is previewed as Medium. An inset and the topology need the height of two diagrams.
   const { width, height, both, question } = SIZES[size === 'fill' ? 'medium' : size];
   const runHeight = paired || isTopology || getInset(run) !== null ? both : height;
   const dimensions = { width, height: start === 'asking' ? question : runHeight };

@@ -1,4 +1,4 @@
-/** Embedded view of a run: the view with its actions, playback controls and a link to the full page. */
+/** Embedded run: its view and actions, playback controls and a link to the full page. */
 import { useEffect, useState, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';

@@ -1,4 +1,4 @@
-/** Presentation mode: the view on the screen and its actions, with the current story step below it. */
+/** Presentation mode: the chosen view and its actions, with the current story step below it. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';

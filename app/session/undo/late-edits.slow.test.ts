@@ -74,7 +74,7 @@ it('keeps the run of a link with a late edit, also after an undo', async () => {
   expect(getShown().spec).toEqual(linked.spec);
 });
 
-it('carries the later end to another seed and a compared run, but not without the edits', async () => {
+it('keeps the later end for another seed and a comparison, but not without the edits', async () => {
   open(sampleEditedRun(raft, [late]));
   await vary(() => ({ seed: 4 }));
   expect(getShown().notApplied).toEqual([]);

@@ -40,7 +40,7 @@ export function resolveTarget(run: OpenRun, target: EditTarget): EditContext {
   const { trace } = run;
   const when = target.on === 'event' ? trace.at(target.event) : target.at;
   const after = momentAfter(trace, when);
-  // A network edit would have no effect once the run has gone quiet, so it applies to the whole run.
+  // A network edit would have no effect once the run is quiet, so it applies to the whole run.
   const isWholeRun = target.on === 'network' && isQuiet(run, after);
   const at = isWholeRun ? 0 : after;
   const event = target.on === 'event' ? target.event : -1;

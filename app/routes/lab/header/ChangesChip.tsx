@@ -14,10 +14,11 @@ import styles from './changes-chip.module.css';
 /** The chip of a screen without panels. It appears after the user's first edit. */
 export function UndoChip({ run }: { readonly run: OpenRun }) {
   const canUndo = useStore(current, (state) => state.history.before.length > 0);
+  const { length } = run.spec.interventions;
   if (!canUndo) return null;
   return (
     <span className={styles['changes']}>
-      <span className={styles['count']}>{counted(run.spec.interventions.length, 'change')} · </span>
+      <span className={styles['count']}>{`${counted(length, 'change')} · `}</span>
       <Button look="link" title="Undo (Ctrl Z)" onClick={() => void undo()}>
         Undo
       </Button>
