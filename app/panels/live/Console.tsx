@@ -5,6 +5,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { CompletionList } from '../../ui/controls/CompletionList.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { memoize } from '../../ui/page/memoize.ts';
+import { useSize } from '../../ui/page/use-size.ts';
 import { CONSOLE_ID } from './acting.ts';
 import { listOutput, type OutputLine } from './output.ts';
 import { useConsole } from './use-console.ts';
@@ -30,9 +31,10 @@ function selectOutput({ spec, view, run }: LiveState): readonly OutputLine[] {
 function Output() {
   const lines = useLiveData(selectOutput);
   const log = useRef<HTMLDivElement>(null);
+  const size = useSize(log);
   useLayoutEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
-  }, [lines]);
+  }, [lines, size]);
   const seen = new Map<number, number>();
   return (
     <div ref={log} className={styles['output']} role="log" aria-label="Results" tabIndex={0}>

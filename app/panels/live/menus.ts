@@ -9,7 +9,7 @@ import { formatCommand, formatWord } from '../../../sim-core/trace/faults/phrase
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { summariseMessage } from '../../model/text/sentences.ts';
 import { formatTimer } from '../editing/offers/timers.ts';
-import { listSplits } from './splits.ts';
+import { formatSides, listSplits } from './splits.ts';
 
 export interface MenuContext {
   readonly status: LiveStatus;
@@ -170,7 +170,7 @@ export function buildHealMenu({ status }: MenuContext): Menu {
 export function buildPartitionMenu({ status }: MenuContext): Menu {
   const items = listSplits(status).map(({ label, groups }): Item => ({
     label,
-    detail: groups.map((group) => group.join(' ')).join(' | '),
+    detail: formatSides(groups),
     action: { type: 'partition', groups },
   }));
   const note = status.isPartitioned

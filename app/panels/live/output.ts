@@ -2,14 +2,16 @@
 import { formatTime, type Micros } from '../../../sim-core/base/time.ts';
 import { describeIntervention, capitalise } from '../../../sim-core/lesson/describe-fault.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
-import type { Command, RunSpec } from '../../../sim-core/spec/spec.ts';
+import type { Command, RunSpec, TimedAction } from '../../../sim-core/spec/spec.ts';
 import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
 import { shortHash } from '../../../sim-core/trace/display-message.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
+import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { describeEvent } from '../../model/text/sentences.ts';
+import { formatSides } from './splits.ts';
 
 export interface OutputLine {
   readonly at: number;
@@ -140,9 +142,14 @@ const SIGNS_OF_WORK: readonly EventKind[] = ['send', 'open', 'close', 'note'];
 function listFaults({ interventions }: RunSpec, { ends, data }: Trace): OutputLine[] {
   return interventions.slice(-MAX_LINES).flatMap((one) => {
     if (!('at' in one) || one.do === 'command' || one.at > ends) return [];
-    const text = capitalise(describeIntervention(one, data.guide?.words));
-    return [{ ...PLAIN, at: one.at, text: text.replace(` at ${formatTime(one.at)}`, '') }];
+    return [{ ...PLAIN, at: one.at, text: describeAction(one, data.guide?.words) }];
   });
+}
+
+function describeAction(one: TimedAction, words: DisplayNames | undefined): string {
+  const wall = one.do === 'fault' && one.fault.type === 'partition' ? one.fault.wall : null;
+  if (wall?.type === 'groups') return `Partition ${formatSides(wall.groups)}`;
+  return capitalise(describeIntervention(one, words)).replace(` at ${formatTime(one.at)}`, '');
 }
 
 /** Says that commands given during one pause start together. Each action takes a microsecond. */

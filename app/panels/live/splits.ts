@@ -1,5 +1,6 @@
 /** Ready partitions. They place the clients too, because a client would retry on the other side. */
 import type { LiveNode, LiveStatus } from '../../../sim-core/run/live/view.ts';
+import { formatWord } from '../../../sim-core/trace/faults/phrases.ts';
 
 export interface Split {
   readonly label: string;
@@ -39,6 +40,11 @@ export function listSplits(status: LiveStatus): Split[] {
     ...toSplit('One client apart', first, []),
     ...toSplit(clients.length > 1 ? 'The clients apart' : 'The client apart', clients, []),
   ];
+}
+
+/** "S1 S2 A | S3 S4 S5 B" */
+export function formatSides(groups: Split['groups']): string {
+  return groups.map((group) => group.map(formatWord).join(' ')).join(' | ');
 }
 
 /** Prefers a group whose nodes take no commands. */
