@@ -1,4 +1,4 @@
-/** Makes the nodes, messages and partitions inside it act on the live run. Shows menus and hints. */
+/** Provider that lets the topology and the timeline act on the live run. Shows menus and hints. */
 import { Portal } from 'radix-ui';
 import { useEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';

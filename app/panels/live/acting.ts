@@ -30,13 +30,12 @@ export const acting = createStore<ActingState>(() => ({ menu: null, hint: null, 
 
 export const CONSOLE_ID = 'live-console';
 
-let opened = 0;
-
 /** The clock stands still while a menu is open. */
 export function openMenu(build: BuildMenu, at: ClientPoint): void {
   const release = holdLive();
+  const id = (acting.getState().menu?.id ?? 0) + 1;
   closeMenu();
-  acting.setState({ menu: { id: ++opened, build, at, release }, hint: null });
+  acting.setState({ menu: { id, build, at, release }, hint: null });
 }
 
 export function closeMenu(): void {

@@ -1,4 +1,4 @@
-/** The suggestion that the user follows. Its progress is read from the run, so Undo takes it back. */
+/** The suggestion that the user follows. Its progress is read from the run, so Undo works. */
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { toBugVariant } from '../../../sim-core/lesson/live.ts';
 import type { SuggestedStep, Suggestion } from '../../../sim-core/lesson/live.ts';

@@ -114,7 +114,7 @@ function describeResult({ ended, outcome, node }: Operation, trace: Trace): Outc
   return { result: result.replace(/\S+-[0-9a-f]{16,}/g, shortHash), tone: outcome };
 }
 
-/** A command without an operation waits while its node stays paused or busy, unless it has acted. */
+/** A command without an operation waits while its node is paused or busy, unless it has acted. */
 function describeWait(command: Given, { trace, spans }: Run): Outcome | null {
   const { node, event, at, lostAt } = command;
   const lane = trace.lane(event);

@@ -1,6 +1,6 @@
 /**
- * Windows on a growing trace. A window is a small, complete trace of the recent past, so the cost of
- * showing a live run does not depend on its length.
+ * Windows on a growing trace. A window is a small, complete trace of the recent past, so the cost
+ * of showing a live run does not depend on its length.
  *
  * A window starts at an anchor. The anchor lists the earlier events that still matter, such as the
  * send of a held message, and the value of every state field. Each anchor is computed from the
