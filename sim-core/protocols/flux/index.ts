@@ -16,7 +16,7 @@ export { respondToRequest, invoke, listen, serve, start } from './api.ts';
 export { publish, respond, rpc, subscribe } from './api.ts';
 export type { Invocation } from './api.ts';
 export { trackFailures, type FailureTracker } from './failures.ts';
-export type { HandleResult } from './handle.ts';
+export { COMMS_ERROR, type HandleResult } from './handle.ts';
 export { ERRNO, errorName, getSender } from './messages.ts';
 export type { ModuleRequest, Msg, PublishedEvent, Response, Rpc } from './messages.ts';
 export { calls } from './programs/calls.ts';

@@ -6,8 +6,7 @@ import type { CommandInput, CommandSpecs } from '../../../kernel/command-spec.ts
 import type { Effect } from '../../../kernel/effects.ts';
 import { defineMachine, handle, type HandlerResult } from '../../../kernel/machine.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
-import { COMMS_ERROR } from '../../flux/handle.ts';
-import { invoke, reconnect, type HandleResult } from '../../flux/index.ts';
+import { COMMS_ERROR, invoke, reconnect, type HandleResult } from '../../flux/index.ts';
 import * as kvs from '../calls.ts';
 import type { Op } from '../transaction.ts';
 import { normalizeKey } from '../treeobj.ts';
