@@ -168,11 +168,12 @@ export function runCluster(built: Cluster, spec: RunSpec, options: RunOptions = 
   return { ...result, verdicts: excuseEarlyEnd(result, cluster, judge) };
 }
 
-/** A timed run reaches the spec's end even if it is idle. */
+/** A run reaches the spec's end even if it is idle, unless it stops after a list of steps. */
 function applyEnd(cluster: Cluster, spec: RunSpec): Cluster {
   const { ends } = spec;
   if (ends === undefined) return cluster;
-  return findSteps(spec) ? { ...cluster, ends } : { ...cluster, ends, lasts: ends };
+  const steps = findSteps(spec);
+  return steps && !steps.goesOn ? { ...cluster, ends } : { ...cluster, ends, lasts: ends };
 }
 
 /** Every run's world and bounds have the same fields, so that the kernel sees one object shape. */

@@ -73,21 +73,22 @@ function findStart(actions: readonly LocatedEdit[]): number {
 
 /**
  * Lists the results of operations, the new leaders and the marks. An action without any of these
- * gets the last fact before the next action. Only the first few outcomes of an action count, so
+ * gets the first fact that follows it. Only the first few outcomes of an action count, so
  * that a long idle end does not push the actions out of the story.
  */
 function listOutcomes(trace: Trace, actions: readonly LocatedEdit[], end: number): number[] {
   const milestones = listMilestones(trace, actions.at(-MAX_STEPS)?.event).filter(({ event }) => {
     return event.index <= end && !isLeftOpen(event) && !isMinor(event);
   });
-  return actions.slice(-MAX_STEPS).flatMap(({ event: from, edit }, index, all) => {
+  return actions.slice(-MAX_STEPS).flatMap(({ event: from }, index, all) => {
     const until = all[index + 1]?.event ?? Infinity;
     const own = milestones.filter(({ event }) => from < event.index && event.index < until);
     const results = own.filter(({ kind }) => kind === 'result');
     const major = own.filter(isMajor).slice(0, 2);
-    const facts = edit.do === 'command' && results.length === 0 ? own.filter(isFact) : [];
     const chosen = [...results.slice(0, MAX_STEPS / 4), ...major];
-    return (chosen.length > 0 ? chosen : facts.slice(0, 1)).map(({ event }) => event.index);
+    return (chosen.length > 0 ? chosen : own.filter(isFact).slice(0, 1)).map(
+      ({ event }) => event.index,
+    );
   });
 }
 
