@@ -140,11 +140,9 @@ function formatText(
   const rows = verdicts.map((verdict) =>
     formatVerdictRow(verdict, ink, isObservation(lesson, spec.variant, verdict.claim)),
   );
+  const open = spec.open ? ', still going on' : '';
   const facts = [
-    [
-      ink.soft('run'),
-      `${events} events, ${formatTime(ends)} of simulated time${spec.open ? ', still going on' : ''}`,
-    ],
+    [ink.soft('run'), `${events} events, ${formatTime(ends)} of simulated time${open}`],
     ...describeSettings(lesson, spec).map(([name, words]) => [ink.soft(`--${name}`), words]),
     ...measured.map((one) => [ink.soft(one.title.toLowerCase()), formatMeasurement(one)]),
     [ink.soft('fingerprint'), fingerprint],

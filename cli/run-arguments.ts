@@ -17,7 +17,7 @@ export function findRunArgument(name: string): Result<RunFile> | null {
   return isLink ? read : null;
 }
 
-/** Returns the error for `check` or `explore`, if an argument names a live cluster or a live run. */
+/** Returns the error for `check` or `explore`, if an argument names a live cluster or run. */
 export async function findLiveRefusal(args: readonly string[]): Promise<string | null> {
   for (const [index, arg] of args.entries()) {
     if (args[index - 1] === '--out') continue;

@@ -1,4 +1,4 @@
-/** A link of each live cluster keeps its run. `testdata/live-links.txt` has the links and results. */
+/** A link of each live cluster keeps its run. `testdata/live-links.txt` has the results. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

@@ -42,7 +42,7 @@ const TRIAL = { skipPayloadText: true, outcomesOnly: true } as const;
 
 export class ActionShrinker {
   private best: Plan;
-  /** True once the violation is known to be final, so that the trials need not finish their work. */
+  /** True once the violation is known to be final, so that no trial needs to settle. */
   private isOpen: boolean;
   private readonly unrepaired: readonly TimedAction[];
 

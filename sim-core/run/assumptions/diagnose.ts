@@ -101,8 +101,8 @@ function findCauses(
 }
 
 /**
- * A live run may have hundreds of actions, and each trial repeats all of it. Only the actions before
- * the violation are suspects, and the latest are named first.
+ * A live run may have hundreds of actions, and each trial repeats all of it. Only the actions
+ * before the violation are suspects, and the latest are named first.
  */
 function findLiveCauses(
   tolerance: Tolerance,
