@@ -43,15 +43,9 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
   // A link that names an event or a verdict but no time opens at that event or verdict.
   const target = view.at === undefined ? (selected ?? lastWitnessEvent(run, claim)) : stepped;
   const near = findLiveView(run, view, target === null ? view.time : trace.at(target));
-  const axis =
-    view.axis === undefined
-      ? (near?.axis ?? getImpliedAxis(run, view))
-      : oneOf(LINK_AXES, view.axis, 'names the unknown axis');
-  const findView = view.axis === undefined || axis === 'story' ? findStoryView : findBeatsView;
-  const range =
-    near?.view ??
-    getTimeRange(view, trace, axis) ??
-    (hasNoTarget(view) ? findView(run, axis) : null);
+  const named = oneOf(LINK_AXES, view.axis, 'names the unknown axis');
+  const axis = view.axis === undefined ? (near?.axis ?? getImpliedAxis(run, view)) : named;
+  const range = near?.view ?? getTimeRange(view, trace, axis) ?? findOpeningView(run, view, axis);
   const moment: Partial<Player> | null =
     view.time === undefined ? (target === null ? null : atEvent(target)) : atTime(view.time);
   const player: Player = {
@@ -166,6 +160,12 @@ function getTimeRange(range: LinkRange, trace: Trace, axis: Axis): TimeView | nu
   // The figure of a comparison may outlast this run.
   if (against && axis === 'story' && from < trace.ends) return { from, until };
   return clamp({ from, until }, getTimeScale(trace, axis));
+}
+
+/** Returns the story's time range, unless the link says where to look. */
+function findOpeningView(run: OpenRecording, view: LinkView, axis: Axis): TimeView | null {
+  const findView = view.axis === undefined || axis === 'story' ? findStoryView : findBeatsView;
+  return hasNoTarget(view) ? findView(run, axis) : null;
 }
 
 /** The events that a view shows before and after its target. */

@@ -2,13 +2,14 @@
 import { expect, test } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
 import { runJob } from '../../sim-core/jobs/execute.ts';
+import { crash, restart } from '../../sim-core/network/faults.ts';
 import { runForDisplay } from '../../sim-core/run/display-run.ts';
 import type { LivePlayer } from '../../sim-core/run/live/player.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { withSteps } from '../../sim-core/run/steps.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
-import { withoutEdits, type RunSpec } from '../../sim-core/spec/spec.ts';
+import { withoutEdits, type Intervention, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { raft } from './raft.ts';
 import { toScenario } from './system.ts';
 import { startLive, unwrap } from './testing/play.ts';
@@ -69,6 +70,21 @@ test('races are sought only just before the violation', () => {
   const { window, races } = unwrap(runJob({ job: 'races', spec: lost, most: 0 }, [scenario]));
   expect(window?.from).toBeGreaterThan(ms(2000));
   expect(races).toBeLessThan(1000);
+});
+
+test('a diagnosis blames only actions before the violation', () => {
+  const player = startLive(scenario);
+  play(player, 'A write 1');
+  const wipe = (node: string, at: number): Intervention[] => [
+    { do: 'fault', at, fault: crash(node) },
+    { do: 'fault', at: at + 1, fault: restart(node, 'empty') },
+  ];
+  const { ends } = player.view;
+  const wipes = ['S1', 'S2', 'S3', 'S4', 'S5'].flatMap((node) => wipe(node, ends + 1));
+  const interventions = [...player.spec.interventions, ...wipes, ...wipe('S6', ends + ms(900))];
+  const spec = { ...player.spec, interventions, ends: ends + ms(1000) };
+  const { diagnoses } = unwrap(runForDisplay([scenario], spec, { asks: false, isFrozen: false }));
+  expect(diagnoses?.[0]?.sentence).toMatch(/You restarted S5 with an empty disk/);
 });
 
 test('a search refuses a live cluster', () => {

@@ -35,6 +35,10 @@ it.each<[string, Partial<DisplayEvent>]>([
     'A calls put (alias car, content roadster)',
     { kind: 'begin', type: 'put', data: { key: 'car', args: put.data } },
   ],
+  [
+    'put from A to server is released by you',
+    { kind: 'delay', ...put, why: 'you', data: { by: 0 } },
+  ],
   ['A’s put succeeded', { kind: 'end', type: 'put', why: 'ok', data: {} }],
   ['A’s get returned sedan', { kind: 'end', type: 'get', why: 'ok', data: { value: 'sedan' } }],
   [

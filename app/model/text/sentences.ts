@@ -93,7 +93,10 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
       : `${event.node} received ${describeMessage(event)} from ${event.peer}`,
   lose: (event) => `${describeRoute(event)} was lost: ${describeReason(event.why)}`,
   duplicate: (event) => `${describeRoute(event)} was duplicated${byYou(event.why)}`,
-  delay: (event) => `${describeRoute(event)} is delayed: ${describeReason(event.why)}`,
+  delay: (event) =>
+    event.why === 'you' && getFields(event.data)['by'] === 0
+      ? `${describeRoute(event)} is released by you`
+      : `${describeRoute(event)} is delayed: ${describeReason(event.why)}`,
   timerSet: (event) =>
     `${event.node} set its “${nameTimer(event)}” timer${describeLength(event.data)}`,
   timerFired: (event) => `${event.node}’s “${nameTimer(event)}” timer fired`,

@@ -57,7 +57,10 @@ export function diagnose(prepared: PreparedRun, result: RunResult): Diagnosis[] 
   for (const verdict of listViolations(result).filter(({ claim }) => guaranteed.includes(claim))) {
     const [breach, ...others] = isLiveSpec(prepared.spec)
       ? findLiveCauses(tolerance, verdict, result, replay)
-      : findCauses(tolerance, verdict, listEffectiveEdits(result), replay);
+      : findCauses(tolerance, verdict, listEffectiveEdits(result), {
+          replay,
+          maxTrials: MAX_TRIALS,
+        });
     const finding = breach ? describeBreach(breach, others) : describeNoBreach(prepared);
     if (finding === null) continue;
     const earlier = bySentence.get(finding.sentence);
@@ -72,8 +75,7 @@ function findCauses(
   tolerance: Tolerance,
   verdict: Verdict,
   all: Edits,
-  replay: Replayer,
-  maxTrials = MAX_TRIALS,
+  { replay, maxTrials }: { readonly replay: Replayer; readonly maxTrials: number },
 ): Breach[] {
   const { claim } = verdict;
   const listBreaches = (edits: Edits) => findBreaches(tolerance, claim, replay(edits).faults);
@@ -116,7 +118,7 @@ function findLiveCauses(
   const isFinal = run.spec.open === true;
   const earlier = isFinal ? all.filter((edit) => !isLater(edit)) : all;
   const maxTrials = Math.min(MAX_TRIALS, Math.floor(LIVE_EVENTS / run.events));
-  return findCauses(tolerance, verdict, earlier, replay, maxTrials).map((breach) => {
+  return findCauses(tolerance, verdict, earlier, { replay, maxTrials }).map((breach) => {
     return { ...breach, faults: breach.faults.toReversed() };
   });
 }

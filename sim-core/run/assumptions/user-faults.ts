@@ -261,14 +261,8 @@ function classifyFault({ at, fault }: TimedFault, log: FaultLog): Classified[] {
       const { wall } = fault;
       const isCut = ({ from, to }: Link) => wall.type === 'drawn' || separates(wall, from, to);
       const action = wall.type === 'isolate' ? `isolated ${wall.node}` : 'partitioned the network';
-      return [
-        {
-          kinds: ['partition'],
-          links: selectLinks(log, isCut),
-          lasts,
-          action: `${action} ${span}`,
-        },
-      ];
+      const links = selectLinks(log, isCut);
+      return [{ kinds: ['partition'], links, lasts, action: `${action} ${span}` }];
     }
     case 'clog': {
       const links = selectLinks(log, (link) => matchesLink(fault, link));
