@@ -1,4 +1,4 @@
-/** Fault model of the live ring: the assumptions of the repaired ring, for any number of members. */
+/** Fault model of the live ring: the assumptions of the repaired ring, for any size. */
 import { OURS, type Assumption, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import { MASTERS, MEMBERS } from './nodes.ts';
 

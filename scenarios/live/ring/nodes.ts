@@ -47,7 +47,7 @@ export function refuse({ node, name, args }: Command, nodes: readonly NodeMoment
   return isBadCount ? `A batch should have from 1 to ${MAX_UNFINISHED} jobs.` : null;
 }
 
-/** Returns the current list, and the list that is wanted once the clients' commands have arrived. */
+/** Returns the current list, and the wanted list after the clients' queued commands. */
 function readLists(nodes: readonly NodeMoment[]): Pick<RingRecord, 'wanted' | 'of'> {
   const record = getFields(
     readPart(nodes, 'Record', 'record')['state'] ?? null,

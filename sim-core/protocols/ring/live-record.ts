@@ -8,7 +8,7 @@ import type { StateMachine } from '../raft/index.ts';
 import { hasResult, listJobs, ringRecord } from './record.ts';
 import type { RecordCommand, RecordOptions, RingRecord } from './record.ts';
 
-export type ListChange = { readonly op: 'add' | 'remove'; readonly member: NodeId };
+type ListChange = { readonly op: 'add' | 'remove'; readonly member: NodeId };
 
 export type ClientCommand =
   | ListChange
