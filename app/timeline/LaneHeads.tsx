@@ -98,7 +98,7 @@ function MoreLanes({ scene: { plot }, onReveal }: LaneHeadsProps) {
   const { rows, area } = plot;
   const below = rows.filter(({ y }) => y > area.bottom);
   const next = below.findLast(({ y }) => y < 2 * area.bottom - 80) ?? below[0];
-  if (!next) return null;
+  if (!next || plot.isLive) return null;
   return (
     <button
       type="button"

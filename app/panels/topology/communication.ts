@@ -71,8 +71,16 @@ function addEarlierWindows(own: Communication, { nodes }: Trace, window: RunWind
       .map((lanes) => ({ lanes, messages: 0 }))
       .filter((pair) => groups.some((group) => group === getSharedGroup(pair))),
   );
-  return { ...own, pairs, longest, links: [...links.values()], callers: new Set(window.callers) };
+  const shown = [...links.values()].filter((link, _, all) => {
+    const caller = link.lanes.find((lane) => window.callers.includes(lane));
+    const isSearching = all.filter(({ lanes }) => lanes.includes(caller ?? -1)).length > MAX_KEPT;
+    return !isSearching || own.links.includes(link);
+  });
+  return { ...own, pairs, longest, links: shown, callers: new Set(window.callers) };
 }
+
+/** A client that has tried more servers than this keeps only the links of the window. */
+const MAX_KEPT = 2;
 
 function computeCommunication(trace: Trace, spans: Spans): Communication {
   const lost = spans.messages.filter(({ fate }) => fate === 'lost');

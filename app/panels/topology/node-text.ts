@@ -67,10 +67,13 @@ export function getNodeCaption(
 
 /** Returns the caption of each node. A spare of a live run has no state worth showing. */
 export function listNodeCaptions(trace: Trace, moment: Moment): NodeCaption[] {
-  const spares = getWindow(trace)?.spares ?? [];
+  const { spares = [], callers = [] } = getWindow(trace) ?? {};
   return trace.nodes.map((_, lane) => {
     const names = trace.data.guide?.words?.states;
     const caption = getNodeCaption(moment, lane, names, hasNodeStates(trace));
+    // A live client's console stays ready while its call is under way.
+    const isCalling = callers.includes(lane) && moment.operations.some((one) => one.lane === lane);
+    if (isCalling && caption.state === 'idle') return { ...caption, state: 'waiting' };
     const isSpare = spares.includes(lane) && caption.condition === 'up';
     return isSpare ? { ...caption, state: 'not a member', condition: 'spare' } : caption;
   });

@@ -296,7 +296,8 @@ function createTimerMark(
 ): TimerMark[] {
   const { set, lane, name } = timer;
   const length = getDuration(trace, timer);
-  const pace = getWindow(trace)?.pace;
+  const { pace, spares } = getWindow(trace) ?? {};
+  if (spares?.includes(lane)) return [];
   const most = pace ? ENDLESS_LIVE * pace : ENDLESS * trace.ends;
   if (length === null || length > most || layout.size.name === 'small') return [];
   const left = Math.max(0, trace.at(set) + length - at);

@@ -54,7 +54,7 @@ function LinkTab({ link }: { readonly link: string }) {
   );
 }
 
-const SIZES = { medium: { width: 720, height: 540 }, large: { width: 960, height: 600 } } as const;
+const SIZES = { medium: { width: 720, height: 520 }, large: { width: 960, height: 640 } } as const;
 const SIZE_LABELS = { medium: 'Medium', large: 'Large', fill: 'Fill' } as const;
 const START_LABELS = { here: 'This run', fresh: 'A new run' } as const;
 

@@ -80,11 +80,12 @@ function Row({ verdict, isOpen }: { readonly verdict: DisplayVerdict; readonly i
   const [outcome, name] = isPending(verdict)
     ? ['pending', formatClaimName(verdict)]
     : labelVerdict(verdict);
+  const soFar = `${outcome === 'happened' ? 'holds' : outcome} so far`;
   return (
     <li data-tone={tone}>
       <ToneIcon tone={tone} />
       <p>
-        {name}: <b>{isOpen && tone === 'holds' ? `${outcome} so far` : outcome}</b>
+        {name}: <b>{isOpen && tone === 'holds' ? soFar : outcome}</b>
         {isAlarm(verdict) && (
           <small>
             <SafeText text={sentence} />

@@ -20,6 +20,8 @@ export const PACKINGS = {
   thin: { pitch: LANE.fair, barScale: 0.4 },
   /** Any closer, and a step's disc would touch the next lane's. */
   closest: { pitch: 20, barScale: 0.3 },
+  /** A live run's lanes have no steps, and its bars hold their labels. */
+  live: { pitch: 22, barScale: 0.72 },
 } as const satisfies Record<string, Packing>;
 
 /** From the roomiest to the closest. */
@@ -29,11 +31,11 @@ const CANDIDATES: readonly Packing[] = [
   ...range(28, 19, -1).map((pitch) => ({ pitch, barScale: 0.3 })),
 ];
 
-/** On a live run the calls matter most, so the lanes come close before the bars lose their labels. */
+/** In a live run the lanes come close before the bars lose their labels. */
 const LIVE_CANDIDATES: readonly Packing[] = [
   ...range(100, 72, -7).map((percent) => ({ pitch: LANE.fair, barScale: percent / 100 })),
-  ...range(36, 14, -1).map((pitch) => ({ pitch, barScale: 0.72 })),
-  ...range(70, 9, -10).map((percent) => ({ pitch: 15, barScale: percent / 100 })),
+  ...range(36, 12, -1).map((pitch) => ({ pitch, barScale: 0.72 })),
+  ...range(70, 9, -10).map((percent) => ({ pitch: 13, barScale: percent / 100 })),
 ];
 
 /** Room between a bar and the lane above it, and beside an outer lane, at a scale of 1. */

@@ -143,7 +143,7 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
   const footer = options.pairing
     ? layOutPairedFooter(height, options.pairing, measurePairedPlot(traceIndex, arrangement))
     : isLive
-      ? LIVE_FOOTER
+      ? layOutLiveFooter(height, measurePackedRows(assignment.specs, PACKINGS.live))
       : layOutFooter(options, isRecording ? Infinity : wanted);
   const side = whole ? 16 : 0;
   const area = {
@@ -303,11 +303,11 @@ interface Footer {
   readonly isPacked?: boolean;
 }
 
-const LIVE_FOOTER: Footer = {
-  verdicts: VERDICT_ROW,
-  height: VERDICT_ROW + TICK_LABELS,
-  isPacked: true,
-};
+/** The verdicts lose their row before the lanes get too close. Their marks stay on the axis. */
+function layOutLiveFooter(height: number, lanes: number): Footer {
+  const verdicts = height - TICK_LABELS - VERDICT_ROW >= lanes ? VERDICT_ROW : 0;
+  return { verdicts, height: verdicts + TICK_LABELS, isPacked: true };
+}
 
 function layOutPairedFooter(
   height: number,
