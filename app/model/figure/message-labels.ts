@@ -4,6 +4,7 @@ import { displayValues } from '../../../sim-core/trace/display-message.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
+import { getWindow } from '../axis/window.ts';
 import { fillTemplates } from '../text/label-templates.ts';
 import { getLiteralLabels, getMessageLabels, isErrorReply } from '../text/labels.ts';
 
@@ -17,6 +18,7 @@ const cache = new WeakMap<Trace, Map<number, MessageLabels>>();
 
 /** @param sent a `send` or `call` event */
 export function getLabelsOfMessage(trace: Trace, sent: number): MessageLabels {
+  if (getWindow(trace)) return getLiveLabels(trace, sent);
   const byEvent = memoize(cache, trace, () => new Map<number, MessageLabels>());
   return memoize(byEvent, sent, () => {
     const labels = computeLabels(trace, sent);
@@ -29,6 +31,18 @@ export function getLabelsOfMessage(trace: Trace, sent: number): MessageLabels {
     const isPartial = listBroadcast(trace, sent).length > receivers.length;
     return { ...labels, texts: isPartial ? [`to ${to}`] : named };
   });
+}
+
+const liveCache = new WeakMap<Trace['nodes'], Map<string, MessageLabels>>();
+const MAX_LIVE_LABELS = 2000;
+
+/** A message has another index in each window of a live run, but its content has one number. */
+function getLiveLabels(trace: Trace, sent: number): MessageLabels {
+  const known = memoize(liveCache, trace.nodes, () => new Map<string, MessageLabels>());
+  if (known.size > MAX_LIVE_LABELS) known.clear();
+  const { place, peer, type, detail } = trace.data;
+  const key = `${place[sent]} ${peer[sent]} ${type[sent]} ${detail[sent]}`;
+  return memoize(known, key, () => computeLabels(trace, sent));
 }
 
 function computeLabels(trace: Trace, sent: number): MessageLabels {

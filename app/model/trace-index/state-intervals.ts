@@ -37,10 +37,16 @@ const RESTING = new Set([
   'follower',
 ]);
 
-/** Returns the intervals of all non-resting states, in time order on each lane. */
-export function computeStateIntervals(data: TraceData): StateInterval[] {
+/**
+ * Returns the intervals of all non-resting states, in time order on each lane.
+ * @param carried each lane's role at the start of a window
+ */
+export function computeStateIntervals(
+  data: TraceData,
+  carried: ReadonlyMap<number, ElectionRole> | null = null,
+): StateInterval[] {
   const stances = findRoles(data);
-  const changes = listMachineChanges(data, stances ? TERM_FIELDS : undefined);
+  const changes = listMachineChanges(data, stances || carried ? TERM_FIELDS : undefined);
   const names = data.guide?.words?.states ?? {};
   // A state with a display name never counts as resting. For example, `stopped` matters in the
   // `ring` family.
@@ -49,7 +55,7 @@ export function computeStateIntervals(data: TraceData): StateInterval[] {
   for (let from = 0, next = 0; from < changes.length; from = next) {
     const { lane, step } = changes[from]!;
     while (changes[next]?.lane === lane && changes[next]?.step === step) next++;
-    const stance = stances?.get(step) ?? null;
+    const stance = (step === 0 ? carried?.get(lane) : undefined) ?? stances?.get(step) ?? null;
     lanes[lane]?.change({ at: data.at[step] ?? 0, changes: changes.slice(from, next), stance });
   }
   const stateRanges = lanes.flatMap((lane) => lane.close(data.ends));

@@ -8,9 +8,11 @@
  *   changes.
  * - A part is a candidate from the step that reports `stands` until its state changes.
  */
+import { getFields } from '../../../sim-core/base/fields.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { getPartFields } from '../shapes/shape.ts';
 
 /** Names that papers use for the number of a leadership period. */
@@ -53,6 +55,26 @@ export function findRoles(data: TraceData): ReadonlyMap<number, ElectionRole> | 
     if (stance) steps.set(data.cause[event] ?? -1, stance);
   }
   return [...steps.values()].some((stance) => stance !== 'follows') ? steps : null;
+}
+
+/**
+ * Returns the roles at the start of a window on a live run, by lane. The window keeps a leader's
+ * fact without its step. Null if the run has had no election.
+ */
+export function findCarriedRoles(trace: Trace): ReadonlyMap<number, ElectionRole> | null {
+  if (!trace.data.types.some((type) => ROLE_BY_FACT.has(type))) return null;
+  const roles = new Map<number, ElectionRole>();
+  trace.nodes.forEach((_, lane) => {
+    const parts = trace.stateAt(lane, 0)?.parts ?? [];
+    if (parts.some(({ value }) => value === 'candidate')) roles.set(lane, 'stands');
+  });
+  for (let event = 0; event < trace.length; event++) {
+    if (trace.cause(event) >= 0 || trace.type(event) !== 'leads') continue;
+    const lane = trace.lane(event);
+    const term = findTerm(trace.stateAt(lane, 0)?.parts ?? []);
+    if (term === (getFields(trace.event(event).data)['term'] ?? term)) roles.set(lane, 'leads');
+  }
+  return roles;
 }
 
 const ROLE_BY_FACT: ReadonlyMap<string, ElectionRole> = new Map([

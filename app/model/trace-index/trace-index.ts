@@ -15,6 +15,8 @@ import { memoize } from '../../ui/page/memoize.ts';
 import { findIdle, type IdleFlags } from './idle.ts';
 import { indexIntervals, filterIntervals, type Intervals } from '../axis/intervals.ts';
 import { findFaultSpans, findOutages, type FaultSpan, type Outage } from './outages.ts';
+import { getWindow } from '../axis/window.ts';
+import { findCarriedRoles } from './terms.ts';
 import { findStrand, getStrands } from './strands.ts';
 import { computeStateIntervals, type StateInterval } from './state-intervals.ts';
 
@@ -100,7 +102,10 @@ export function findSpanByEvent(trace: Trace, spans: Spans, event: number): Mess
 }
 
 function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
-  const stateRanges = computeStateIntervals(trace.data);
+  const stateRanges = computeStateIntervals(
+    trace.data,
+    getWindow(trace) && findCarriedRoles(trace),
+  );
   const end = (event: number): number => (event < 0 ? trace.ends : trace.at(event));
   const found = buildTracks(trace);
   const getTrack = ({ begun }: Operation): number =>

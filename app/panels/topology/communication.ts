@@ -76,7 +76,9 @@ function addEarlierWindows(own: Communication, { nodes }: Trace, window: RunWind
     const isSearching = all.filter(({ lanes }) => lanes.includes(caller ?? -1)).length > MAX_KEPT;
     return !isSearching || own.links.includes(link);
   });
-  return { ...own, pairs, longest, links: shown, callers: new Set(window.callers) };
+  // The first timer gets the solid ring, wherever the first window began.
+  const sorted = new Map([...longest].sort(([, a], [, b]) => b - a));
+  return { ...own, pairs, longest: sorted, links: shown, callers: new Set(window.callers) };
 }
 
 /** A client that has tried more servers than this keeps only the links of the window. */

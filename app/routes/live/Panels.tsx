@@ -1,5 +1,5 @@
 /** The lab's panels, connected to the window of the live run. */
-import { memo, use, useMemo, useRef, useState } from 'react';
+import { memo, use, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { followPresent, getWindow } from '../../model/axis/window.ts';
 import { plainArrangement } from '../../model/run/arrangement.ts';
@@ -72,14 +72,44 @@ function Logs({ run }: { readonly run: OpenRecording }) {
   return <StillLogTable run={shown.run} event={at} />;
 }
 
+/** While the run plays, the timeline moves at most once in this many milliseconds. */
+const TIMELINE_INTERVAL = 28;
+
+interface Moment {
+  readonly run: OpenRecording | null;
+  readonly at: number;
+}
+
+let moment: Moment = { run: null, at: 0 };
+
+/** The timeline moves slowly and costs the most, so it skips every other frame of the topology. */
+function onTimelineMoves(changed: () => void): () => void {
+  let last = 0;
+  const update = (): void => {
+    const [{ run }, { at, playing }] = [live.getState(), player.getState()];
+    // A new view sets the playhead and then the run, and both must count.
+    const age = performance.now() - last;
+    if (playing && moment.run && at !== moment.at && age < TIMELINE_INTERVAL) return;
+    if (run === moment.run && at === moment.at) return;
+    [moment, last] = [{ run, at }, performance.now()];
+    changed();
+  };
+  const stops = [live.subscribe(update), player.subscribe(update)];
+  update();
+  return () => {
+    for (const stop of stops) stop();
+    moment = { run: null, at: 0 };
+  };
+}
+
 export function LiveTimeline() {
-  const run = useStore(live, (state) => state.run);
+  const { run, at } = useSyncExternalStore(onTimelineMoves, () => moment);
   const frame = useRef<HTMLElement>(null);
   const width = useSize(frame)?.width ?? 0;
   return (
     <section ref={frame} className={styles['timeline']} aria-label="Timeline">
       <HasActions value="messages">
-        {run && width > 0 && <MovingTimeline run={run} width={width} />}
+        {run && width > 0 && <MovingTimeline run={run} at={at} width={width} />}
       </HasActions>
     </section>
   );
@@ -88,8 +118,13 @@ export function LiveTimeline() {
 const NONE: readonly never[] = [];
 const ignore = (): void => undefined;
 
-function MovingTimeline({ run, width }: { readonly run: OpenRecording; readonly width: number }) {
-  const at = useStore(player, (state) => state.at);
+interface MovingProps {
+  readonly run: OpenRecording;
+  readonly at: number;
+  readonly width: number;
+}
+
+function MovingTimeline({ run, at, width }: MovingProps) {
   const handlers = use(LiveHandlersContext);
   const window = getWindow(run.trace);
   const shown = useMemo(() => extendWindow(run, at), [run, at]);

@@ -73,12 +73,16 @@ export async function measureMemory(page: Page): Promise<Figures> {
   return { pageMegabytes: toMegabytes(own), workerMegabytes: toMegabytes(worker) };
 }
 
+let lastId = 0;
+
 function askWorker(session: CDPSession, sessionId: string, method: string): Promise<unknown> {
   return new Promise((done, fail) => {
-    session.once('Target.receivedMessageFromTarget', ({ message }) => {
-      done((JSON.parse(message) as { readonly result: unknown }).result);
+    const id = ++lastId;
+    session.on('Target.receivedMessageFromTarget', ({ message }) => {
+      const reply = JSON.parse(message) as { readonly id?: number; readonly result: unknown };
+      if (reply.id === id) done(reply.result);
     });
-    const message = JSON.stringify({ id: 1, method });
+    const message = JSON.stringify({ id, method });
     session.send('Target.sendMessageToTarget', { sessionId, message }).catch(fail);
   });
 }

@@ -137,6 +137,7 @@ function listKeptEvents(trace: Trace): number[] {
     ...starts,
     ...recent,
     ...listWatchEvents(trace),
+    ...listLeaderFacts(trace),
     ...messages
       .filter(({ sent }) => sends.has(sent))
       .flatMap(({ from, until, delays }) => [from, until, ...delays.slice(-2)]),
@@ -164,4 +165,16 @@ function listWatchEvents(trace: Trace): number[] {
       for (const name of instances.keys()) if (name.startsWith(`${node}/`)) instances.delete(name);
   }
   return [...[...instances.values()].flat(), ...changes.slice(-MAX_CHANGES)];
+}
+
+/** Lists the `leads` fact of each node that has not resigned, stood again or crashed since. */
+function listLeaderFacts(trace: Trace): number[] {
+  const facts = new Map<number, number>();
+  for (let event = 0; event < trace.length; event++) {
+    const kind = trace.kind(event);
+    const name = kind === 'fact' ? trace.type(event) : kind;
+    if (name === 'leads') facts.set(trace.lane(event), event);
+    if (['resigns', 'stands', 'crash'].includes(name)) facts.delete(trace.lane(event));
+  }
+  return [...facts.values()];
 }
