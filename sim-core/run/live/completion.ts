@@ -12,7 +12,7 @@ export interface Completions {
   readonly usage: string;
 }
 
-export interface Completion {
+interface Completion {
   /** What the list shows, and its explanation. */
   readonly text: string;
   readonly words: string;

@@ -74,7 +74,7 @@ export function listTokens(line: string): Token[] {
 }
 
 /** Splits a line into statements, and those into words. */
-export function splitStatements(line: string): Result<string[][]> {
+function splitStatements(line: string): Result<string[][]> {
   const statements: string[][] = [[]];
   for (const { word, kind } of listTokens(line)) {
     if (kind === 'unclosed') return err('A closing quote is missing.');
