@@ -31,6 +31,7 @@ vi.mock('./client.ts', () => ({
     stop: () => undefined,
   }),
 }));
+vi.mock('../ui/page/motion.ts', () => ({ prefersReducedMotion: () => true }));
 
 const run = sampleRun({ seed: MAX_SEED });
 const drop = dropAt(run.trace, run.spans.messages[0]!.sent);
@@ -58,8 +59,8 @@ it('builds edits and undo on the pending run, and skips no-op edits', () => {
   const requested = requests.map(({ spec }) => spec.interventions);
   expect(requested).toEqual([[drop], [drop, other], [drop]]);
   expect(current.getState().pending?.history).toEqual({
-    before: [{ interventions: [] }],
-    after: [[drop, other]],
+    before: [{ interventions: [], mayGoOn: false }],
+    after: [{ interventions: [drop, other], mayGoOn: true }],
   });
 });
 
@@ -151,7 +152,7 @@ it('closes a context menu when its run is replaced', async () => {
 });
 
 it('can undo an edit after switching to another variant', async () => {
-  const mine = { before: [[]], after: [] };
+  const mine = { before: [{ interventions: [] }], after: [] };
   const changed = { ...run, spec: { ...run.spec, interventions: [drop] } };
   current.setState({ run: changed, history: mine });
   void vary(() => ({ variant: 'both-put' }));
