@@ -128,7 +128,7 @@ it('keeps each run’s edit history across swaps', async () => {
   const done = compareWith({ variant: 'both-update' });
   requests[0]!.settle(ok(shownSample(requests[0]!.spec)));
   await done;
-  const history = { before: [[]], after: [] };
+  const history = { before: [{ interventions: [] }], after: [] };
   current.setState({ history });
   swapRuns(null);
   expect(current.getState().history).toEqual(NO_HISTORY);
