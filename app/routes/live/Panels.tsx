@@ -80,30 +80,32 @@ interface Moment {
   readonly at: number;
 }
 
-let moment: Moment = { run: null, at: 0 };
+function readMoment(): Moment {
+  return { run: live.getState().run, at: player.getState().at };
+}
 
 /** The timeline moves slowly and costs the most, so it skips every other frame of the topology. */
-function onTimelineMoves(changed: () => void): () => void {
-  let last = 0;
-  const update = (): void => {
-    const [{ run }, { at, playing }] = [live.getState(), player.getState()];
-    // A new view sets the playhead and then the run, and both must count.
-    const age = performance.now() - last;
-    if (playing && moment.run && at !== moment.at && age < TIMELINE_INTERVAL) return;
-    if (run === moment.run && at === moment.at) return;
-    [moment, last] = [{ run, at }, performance.now()];
-    changed();
+function createTimelineStore() {
+  let [moment, last] = [readMoment(), 0];
+  const subscribe = (changed: () => void) => {
+    const update = (): void => {
+      const { run, at } = readMoment();
+      // A new view sets the playhead and then the run, and both must count.
+      const isSoon = at !== moment.at && performance.now() - last < TIMELINE_INTERVAL;
+      if ((isSoon && player.getState().playing) || (run === moment.run && at === moment.at)) return;
+      [moment, last] = [{ run, at }, performance.now()];
+      changed();
+    };
+    const stops = [live.subscribe(update), player.subscribe(update)];
+    update();
+    return () => stops.forEach((stop) => stop());
   };
-  const stops = [live.subscribe(update), player.subscribe(update)];
-  update();
-  return () => {
-    for (const stop of stops) stop();
-    moment = { run: null, at: 0 };
-  };
+  return { subscribe, read: () => moment };
 }
 
 export function LiveTimeline() {
-  const { run, at } = useSyncExternalStore(onTimelineMoves, () => moment);
+  const [{ subscribe, read }] = useState(createTimelineStore);
+  const { run, at } = useSyncExternalStore(subscribe, read);
   const frame = useRef<HTMLElement>(null);
   const width = useSize(frame)?.width ?? 0;
   return (

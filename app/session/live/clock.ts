@@ -11,15 +11,14 @@ import { player } from '../player.ts';
 import { getLiveSnapshot, live, type LiveState } from './live.ts';
 import { enqueue, fetchView, hasTasks, showView, toRequest } from './requests.ts';
 
-/** The most that the clock gets ahead of the screen, in real milliseconds. A slow worker slows it. */
+/** The most real milliseconds that one frame makes up for. A slow worker slows the clock. */
 const MAX_LEAD = 100;
 /** Real milliseconds between writes of the URL while the run plays. */
 const ADDRESS_INTERVAL = 1000;
 
-let stop: (() => void) | null = null;
-
 /** Runs the clock whenever the store says so. */
 export function startClock(): void {
+  let stop: (() => void) | null = null;
   live.subscribe((state) => {
     if (isRunning(state) === (stop !== null)) return;
     stop?.();

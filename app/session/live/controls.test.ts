@@ -6,6 +6,7 @@ import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import type { LiveRequest } from '../../../sim-core/run/live/view.ts';
 import { MAX_INTERVENTIONS } from '../../../sim-core/spec/pack-interventions.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import type { Advance } from '../../ui/page/frames.ts';
 import { resetState } from '../../ui/page/state.ts';
 import { current } from '../current.ts';
@@ -13,6 +14,7 @@ import { player } from '../player.ts';
 import { startClock } from './clock.ts';
 import { finishLive, holdLive, pauseLive, perform, playLive, redoLive } from './controls.ts';
 import { replayLive, restartLive, seekLive, stepBackLive, stepLive, undoLive } from './controls.ts';
+import { skipLive } from './controls.ts';
 import { buildLiveHash, live } from './live.ts';
 import { enqueue, replaceRun } from './requests.ts';
 
@@ -119,6 +121,16 @@ it('drops later actions when the user acts in the past, until Undo', async () =>
   expect(player.getState().at).toBe(raft.starts);
   await redoLive();
   expect(listActions()).toEqual(['command']);
+});
+
+it('keeps the terms and the leader in a window that has no election', async () => {
+  await skipLive(raft.starts + 40 * raft.pace);
+  const { run, view } = live.getState();
+  const states = run ? getTraceIndex(run.trace, run.spans).states : [];
+  const leaders = states.filter(({ stance, strand }) => stance === 'leads' && strand === null);
+  expect(leaders.map(({ lane }) => run?.trace.nodes[lane]?.name)).toEqual([
+    view?.status.aliases['leader'],
+  ]);
 });
 
 it('undoes the last action of a run from a link', async () => {

@@ -9,6 +9,7 @@ import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { isShown } from '../../model/axis/steps.ts';
+import { onReset } from '../../ui/page/state.ts';
 import { replaceAddress } from '../address.ts';
 import { toFullUrl } from '../build-link.ts';
 import { addNotices, current } from '../current.ts';
@@ -65,6 +66,7 @@ export function holdLive(): () => void {
 }
 
 let wanted: Micros | null = null;
+onReset(() => (wanted = null));
 
 /** Pauses, and shows a time of the run so far. Of the calls during a drag, the latest counts. */
 export async function seekLive(at: Micros): Promise<void> {
