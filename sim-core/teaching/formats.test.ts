@@ -117,6 +117,13 @@ describe('a pack', () => {
     expect(writeStepLink({ lesson: 'store/counter' })).toBe('#/store/counter');
     expect(writeStepLink(PACK.steps[1] as LessonStep)).not.toContain('ask');
   });
+
+  it('keeps the end of a run', () => {
+    const step = { lesson: 'store/counter', ends: 5000, open: true } as const;
+    const read = readPack(writePack({ ...PACK, steps: [step], solutions: {} }, 'without'));
+    expect(JSON.stringify(read)).toContain('"ends":5000,"open":true');
+    expect(writeStepLink(step)).toBe('#/store/counter?run.until=5000&run.open');
+  });
 });
 
 it('a file converts to a link with its whole content', () => {

@@ -3,6 +3,7 @@
  */
 import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
+import { count } from '../../../../sim-core/base/format.ts';
 import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { ThemeSwitch } from '../../../ui/controls/ThemeSwitch.tsx';
@@ -144,7 +145,8 @@ function Heading({ run, verdict }: ExploreTarget) {
   useEffect(() => title.current?.focus(), []);
   const [words, rest] = splitVerdict(describeVerdict(verdict), verdict);
   const name = spec.code === undefined ? lesson.id : 'Your protocol';
-  const editLabel = findSteps(spec) ? 'fixed steps' : isLiveSpec(spec) ? 'live' : 'edited';
+  const actions = count(spec.interventions.length, 'action');
+  const editLabel = findSteps(spec) ? 'fixed steps' : isLiveSpec(spec) ? actions : 'edited';
   const changes = spec.interventions.length > 0 ? ` · ${editLabel}` : '';
   return (
     <div className={styles['head']}>
