@@ -3,8 +3,10 @@
  * which lets the cluster settle in one click; the next action opens the run again.
  */
 import { expect, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
 import { writeLink } from '../sim-core/spec/link.ts';
 import { MAX_INTERVENTIONS } from '../sim-core/spec/pack-interventions.ts';
+import { packCode, PROTOCOL_ID } from '../sim-core/spec/protocol-code.ts';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
 import { runCli } from './node.ts';
@@ -129,4 +131,13 @@ test('an embed has the actions, and offers the run file at a limit', async ({ pa
   const download = page.waitForEvent('download');
   await press(page, 'Download the run file');
   expect((await download).suggestedFilename()).toBe('lightcone-run.json');
+});
+
+test('a link to a protocol goes live after the consent', async ({ page }) => {
+  const code = packCode(readFileSync('examples/chain.ts', 'utf8'));
+  await open(page, `#/${PROTOCOL_ID}?code=${code}&run.screen=live`);
+  await press(page, 'Run this code');
+  await give(page, 'B', /^write/);
+  expect(await getState(page)).toMatchObject({ place: 'live', problem: null });
+  expect(page.url()).toMatch(/&x=.*run\.screen=live/);
 });

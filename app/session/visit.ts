@@ -80,9 +80,9 @@ export async function follow(hash: string): Promise<void> {
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
   const parsed = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
   if (!parsed) return;
-  const open = (lessons: readonly LessonCard[]) =>
+  const open = (lessons: readonly LessonCard[], signal = visit) =>
     place === 'lab' && parsed.ok && opensLive(parsed.value)
-      ? followLiveLink(link, parsed.value, lessons, visit)
+      ? followLiveLink(link, parsed.value, lessons, signal)
       : followLink(link, parsed, place, lessons);
   const id = parsed.ok ? parsed.value.spec.scenario : '';
   const hasOwnCards = isModelId(id) || isLiveId(id);

@@ -217,11 +217,12 @@ function record(before: LiveSnapshot): void {
   setHistory({ undo: [...live.getState().undo, before], redo: [] });
 }
 
-/** The notices and a limit's refusal were about the run before the change. */
+/** The notices were about the run before the change, and a problem would freeze the URL. */
 function setHistory(history: UndoHistory): void {
   live.setState({ ...history, refusal: null });
-  const { notices, replay } = current.getState();
-  if (notices.length > 0 || replay) current.setState({ notices: [], replay: null });
+  const { notices, replay, problem } = current.getState();
+  if (notices.length > 0 || replay || problem)
+    current.setState({ notices: [], replay: null, problem: null });
 }
 
 function removeLastAction(spec: RunSpec): LiveSnapshot | undefined {

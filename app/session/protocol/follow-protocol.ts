@@ -83,7 +83,7 @@ async function loadAndOpen(
   const abandoned = new Promise((resolve) => visit.addEventListener('abort', resolve));
   current.setState(dismissProblem);
   // A request that is cancelled never settles.
-  await Promise.race([link.open([lesson.value]), abandoned]);
+  await Promise.race([link.open([lesson.value], visit), abandoned]);
   if (visit.aborted) return null;
   const { problem, place } = current.getState();
   const shown = place === 'live' ? live.getState().spec : getProtocolRun()?.spec;
