@@ -58,6 +58,13 @@ test('a cancelled watch gets no notification, even if it is cancelled during a r
   expect(parts.filter((name) => name.startsWith('watcher'))).toEqual([]);
 });
 
+test('a commit that a paused client sends on a broken connection needs no response', () => {
+  const steps = ['get cpu', ms(50), 'pause A; A put a 1; crash rank1; resume A; restart rank1'];
+  const { results, finish } = playScript(scenario, steps);
+  expect(results.at(-1)).toEqual({ error: 'ECONNRESET' });
+  expect(finish()).toEqual([]);
+});
+
 test('any word is a key, and a restarted client works', () => {
   const line = 'put __proto__ 1; put é..x. 2; get __proto__; get é.x';
   const { results, finish } = playScript(scenario, ['get a; crash A; restart A', line, ms(300)]);

@@ -3,8 +3,7 @@ import { ms } from '../../sim-core/base/time.ts';
 import { TCP_NEVER_DUPLICATES, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
 import type { Command } from '../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../sim-core/protocols/flux/index.ts';
-import { WAIT_VERSION_NEVER_EARLY } from '../../sim-core/protocols/kvs/claim-words.ts';
-import { contract } from '../../sim-core/protocols/kvs/claims.ts';
+import { consoleContract } from '../../sim-core/protocols/kvs/claims.ts';
 import { chainMissesStates, watchesCatchUp } from '../../sim-core/protocols/kvs/console-claims.ts';
 import { kvsModules } from '../../sim-core/protocols/kvs/index.ts';
 import { EVENTLOG } from '../../sim-core/protocols/kvs/programs/console-watches.ts';
@@ -185,14 +184,13 @@ export const kvs: LiveSystem = {
       noticesBreaks: !bugs.includes('lost-setroot'),
       modules: (rank) => kvsModules(rank, options),
     });
-    const used = contract().filter(({ name }) => name !== WAIT_VERSION_NEVER_EARLY.name);
     return {
       nodes: [createClient('A', 1), createClient('B', size - 1), ...brokers],
       network: {
         links: 'ordered',
         rules: [{ type: 'latency', latency: { shape: 'uniform', ...within(9, 13) } }],
       },
-      claims: [chainMissesStates(), ...used, watchesCatchUp()],
+      claims: [chainMissesStates(), ...consoleContract(), watchesCatchUp()],
     };
   },
   read: (nodes) => ({

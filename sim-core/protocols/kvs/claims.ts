@@ -4,6 +4,7 @@
  * version.
  */
 import type { NodeId } from '../../base/names.ts';
+import { getFields } from '../../base/fields.ts';
 import { count } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
@@ -136,6 +137,27 @@ function appendStreamIsAPrefix(): Claim {
         return violated(sentence, [last.event, event.index]);
       },
     };
+  });
+}
+
+/**
+ * Returns the contract for a user's commands. A paused client may send a commit before it learns
+ * that its connection has broken, so the break counts again when the client reports it.
+ */
+export function consoleContract(): Claim[] {
+  const used = contract().filter(({ name }) => name !== WAIT_VERSION_NEVER_EARLY.name);
+  return used.map((claim) => {
+    if (claim.name !== EACH_COMMIT_ANSWERED_ONCE.name) return claim;
+    const monitor = () => {
+      const inner = claim.monitor();
+      const see = (event: TraceEvent) => {
+        inner.see(event);
+        const isReset = event.kind === 'end' && getFields(event.data)['error'] === 'ECONNRESET';
+        if (isReset) inner.see({ ...event, kind: 'linkDown' });
+      };
+      return { see, verdict: inner.verdict.bind(inner) };
+    };
+    return { ...EACH_COMMIT_ANSWERED_ONCE, isFinal: true, monitor };
   });
 }
 
