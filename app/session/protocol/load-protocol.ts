@@ -36,11 +36,17 @@ registerSandbox(
 );
 
 current.subscribe((now, before) => {
-  if (!showsProtocol(before) || showsProtocol(now)) return;
+  if (showsProtocol(before) && !showsProtocol(now)) closeProtocol();
+});
+live.subscribe((_, before) => {
+  if (before.spec?.code !== undefined && !showsProtocol(current.getState())) closeProtocol();
+});
+
+function closeProtocol(): void {
   protocolStore.setState(NO_PROTOCOL);
   closeIdleSandboxes();
   closeSpareFrame();
-});
+}
 
 function showsProtocol(state: SessionState): boolean {
   if (state.place === 'live') return live.getState().spec?.code !== undefined;
