@@ -12,6 +12,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
+import { SCENARIOS as LIVE } from '../scenarios/live/scenarios.ts';
 import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { replayLink } from './commands/replay.ts';
 
@@ -64,7 +65,11 @@ test('every documented link replays', () => {
   );
   expect(links.length).toBeGreaterThan(5);
   for (const link of links) {
-    const { errors, exit } = replayLink([link, '--json'], [...SCENARIOS, ...MODELS], terminal);
+    const { errors, exit } = replayLink(
+      [link, '--json'],
+      [...SCENARIOS, ...MODELS, ...LIVE],
+      terminal,
+    );
     const unexpected = errors.filter((line) => !line.includes('TCP would not'));
     expect({ link, unexpected, exit }).toEqual({ link, unexpected: [], exit: 0 });
   }

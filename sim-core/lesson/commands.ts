@@ -6,7 +6,7 @@ import { quoted } from '../base/quoted.ts';
 import type { ArgumentSpec, CommandSpec, CommandSpecs } from '../kernel/command-spec.ts';
 import type { Command } from '../network/faults.ts';
 
-export type { ArgumentSpec, CommandSpec };
+export type { ArgumentSpec };
 
 export interface NodeCommand extends CommandSpec {
   readonly node: NodeId;

@@ -31,8 +31,10 @@ export function formatMarkLabel(verdict: VerdictText): string {
   const { claim, kind, outcome, premises, sentence, happened, title } = verdict;
   if (title) return title;
   const name = formatClaimName(verdict);
-  if (verdict.code === 'pending')
-    return `Pending: ${kind === 'never' && verdict.didNotHappen ? uncapitalise(verdict.didNotHappen) : name}`;
+  if (verdict.code === 'pending') {
+    const absence = kind === 'never' ? verdict.didNotHappen : undefined;
+    return `Pending: ${absence ? uncapitalise(absence) : name}`;
+  }
   if (outcome === 'unknown') return `${name}?`;
   if (outcome === 'holds') {
     if (premises === 0) return `not exercised in this run: ${name}`;

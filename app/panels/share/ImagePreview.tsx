@@ -2,8 +2,8 @@
 import { useCallback, useRef } from 'react';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { usePainting } from '../../model/canvas/use-painting.ts';
-import type { RunImage } from './image.ts';
-import { drawOn } from './render.ts';
+import type { RunImage } from './image/image.ts';
+import { drawOn } from './image/render.ts';
 import styles from './share.module.css';
 
 export interface ImagePreviewProps {

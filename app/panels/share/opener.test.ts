@@ -20,7 +20,7 @@ test('a file with only a lesson shows its run, and asks only on request', async 
 test.each([
   ['pack', 'a pack may have at most 200000'],
   ['answers', 'an answers file may have at most 500000'],
-  ['run', 'a run may have at most 100000'],
+  ['run', 'a run may have at most 400000'],
 ])('a 2 MB file of kind %s is rejected as too large', async (kind, limit) => {
   const head = { format: `lightcone-${kind}`, version: 1 };
   for (const fields of [

@@ -10,19 +10,13 @@ import { currentEvent, player } from '../../session/player.ts';
 import { findStoredData } from '../../session/tabs.ts';
 import { JobRingPanel } from '../systems/ring/JobRingPanel.tsx';
 import type { OpenRecording } from '../../model/run/open-run.ts';
-import { Button } from '../../ui/controls/Button.tsx';
 import { Segments } from '../../ui/controls/Segments.tsx';
-import { useMaxHeight, useSize, type Size } from '../../ui/page/use-size.ts';
-import { chooseShape, type Layout, type LayoutShape } from './layout.ts';
+import { useMaxHeight, useSize } from '../../ui/page/use-size.ts';
+import { chooseShape, type LayoutShape } from './layout.ts';
 import { Legend } from './Legend.tsx';
 import { LogTable } from './LogTable.tsx';
-import {
-  getArrangementKey,
-  getArrangement,
-  arrangements,
-  setShape,
-  arrangeNodes,
-} from './arrangement.ts';
+import { getArrangementKey, getArrangement, arrangements, setShape } from './arrangement.ts';
+import { ResetPositions, useLayout } from './positions.tsx';
 import { createStage } from './scene.ts';
 import { Stage } from './Stage.tsx';
 import { getCommunication } from './communication.ts';
@@ -72,33 +66,6 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** The nodes and messages alone, for a screen that has its own place for the logs or the ring. */
-export function BareTopology({ run }: { readonly run: OpenRecording }) {
-  const room = useRef<HTMLDivElement>(null);
-  const layout = useLayout(run, useSize(room));
-  const event = useStore(player, (state) => currentEvent(state, run.trace));
-  const world = useMemo(() => layout && createStage(run, layout, event), [run, layout, event]);
-  return (
-    <section className={styles.bare} aria-label="Topology">
-      <div ref={room} className={styles.room}>
-        {layout && world && <Stage run={run} world={world} layout={layout} />}
-      </div>
-      <div className={styles.foot}>
-        {world && <Legend world={world} />}
-        <ResetPositions run={run} />
-      </div>
-    </section>
-  );
-}
-
-function useLayout(run: OpenRecording, size: Size | null): Layout | null {
-  const arrangement = useStore(arrangements, (all) => getArrangement(all, getArrangementKey(run)));
-  return useMemo(() => {
-    const hasRoom = size !== null && size.width > 0 && size.height > 0;
-    return hasRoom ? arrangeNodes(run, arrangement, size) : null;
-  }, [run, arrangement, size]);
-}
-
 const SHAPE_LABELS: Readonly<Record<LayoutShape, string>> = { ring: 'Ring', columns: 'Columns' };
 
 function ShapeChoice({ run }: { readonly run: OpenRecording }) {
@@ -118,11 +85,4 @@ function ShapeChoice({ run }: { readonly run: OpenRecording }) {
       <ResetPositions run={run} />
     </div>
   );
-}
-
-function ResetPositions({ run }: { readonly run: OpenRecording }) {
-  const key = getArrangementKey(run);
-  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
-  if (Object.keys(moved).length === 0) return null;
-  return <Button onClick={() => setShape(key, shape)}>Reset positions</Button>;
 }

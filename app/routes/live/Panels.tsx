@@ -13,7 +13,7 @@ import { JobRingPanel } from '../../panels/systems/ring/JobRingPanel.tsx';
 import Stores from '../../panels/systems/Stores.tsx';
 import { LiveHandlersContext } from '../../panels/topology/live-handlers.ts';
 import { LogTable } from '../../panels/topology/LogTable.tsx';
-import { BareTopology } from '../../panels/topology/Topology.tsx';
+import { BareTopology } from '../../panels/topology/BareTopology.tsx';
 import { live } from '../../session/live/live.ts';
 import { extendWindow } from '../../session/live/open-view.ts';
 import { player } from '../../session/player.ts';

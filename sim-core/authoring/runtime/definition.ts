@@ -116,7 +116,7 @@ export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly
   });
 }
 
-/** True if a handler, a machine's wildcard, a script or a command may take a message of this type. */
+/** True if a handler, a machine's wildcard, a script or a command may take such a message. */
 export function canReceive({ messages, hooks, commands }: RoleDefinition, type: string): boolean {
   if (messages.has(type) || hooks.has('script') || commands.size > 0) return true;
   return matchesType([...messages.keys()], type);

@@ -12,7 +12,7 @@
  * matched by kind.
  */
 import type { Micros } from '../../base/time.ts';
-import { isFlightEdit, messageKey } from '../../network/interventions.ts';
+import { isFlightEdit, messageKey } from '../../spec/spec.ts';
 import type { Intervention, RunSpec, TimedAction } from '../../spec/spec.ts';
 import { listStanding } from '../../trace/faults/standing.ts';
 import type { Trials } from './trials.ts';

@@ -48,7 +48,7 @@ export interface LiveView {
   readonly notApplied?: readonly string[];
 }
 
-export interface LiveVerdict extends Verdict {
+interface LiveVerdict extends Verdict {
   /** The time of the last event of the witness, or null if there is none. */
   readonly at: Micros | null;
 }

@@ -6,13 +6,13 @@ import {
   HALVES,
   type RunPair,
   type HalfName,
-} from '../../session/pair.ts';
-import { findSharedView, sharedTimeScale } from '../../session/shared-time-scale.ts';
-import type { Player } from '../../session/player.ts';
-import type { OpenRun, OpenRecording } from '../../model/run/open-run.ts';
-import { mergeLegends } from '../../timeline/legend.ts';
-import { divideWidth, sharesAxis } from '../compare/arrange-pair.ts';
-import { nameRun } from '../compare/compare-text.ts';
+} from '../../../session/pair.ts';
+import { findSharedView, sharedTimeScale } from '../../../session/shared-time-scale.ts';
+import type { Player } from '../../../session/player.ts';
+import type { OpenRun, OpenRecording } from '../../../model/run/open-run.ts';
+import { mergeLegends } from '../../../timeline/legend.ts';
+import { divideWidth, sharesAxis } from '../../compare/arrange-pair.ts';
+import { nameRun } from '../../compare/compare-text.ts';
 import { createImage, layOutLegend, layOutRun, stackParts, WIDTH } from './image.ts';
 import type { RunImage, ImageOptions } from './image.ts';
 

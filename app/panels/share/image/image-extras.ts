@@ -1,14 +1,14 @@
 /** The parts of an exported image around the diagram: the logs beside it and the inset below it. */
-import type { Brush } from '../../model/canvas/brush.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
-import type { OpenRecording } from '../../model/run/open-run.ts';
-import type { Player } from '../../session/player.ts';
-import { getInsetHeight, type getInset } from '../../timeline/insets/inset.ts';
-import { layOutInset } from '../../timeline/insets/layout.ts';
-import { layOutLaneLogs } from '../../timeline/logs/lane-logs.ts';
-import { paintLaneLogs } from '../../timeline/logs/paint-lane-logs.ts';
-import { logsWidth } from '../../timeline/logs/width.ts';
-import type { Scene } from '../../timeline/scene.ts';
+import type { Brush } from '../../../model/canvas/brush.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
+import type { Player } from '../../../session/player.ts';
+import { getInsetHeight, type getInset } from '../../../timeline/insets/inset.ts';
+import { layOutInset } from '../../../timeline/insets/layout.ts';
+import { layOutLaneLogs } from '../../../timeline/logs/lane-logs.ts';
+import { paintLaneLogs } from '../../../timeline/logs/paint-lane-logs.ts';
+import { logsWidth } from '../../../timeline/logs/width.ts';
+import type { Scene } from '../../../timeline/scene.ts';
 import { withOffset } from './offset.ts';
 
 export interface ImageExtras {

@@ -6,7 +6,7 @@ import { termColors, type Palette } from '../../../model/canvas/palette.ts';
 import type { Layout } from '../../topology/layout.ts';
 import { getNodeBadge, listNodeCaptions, type NodeCaption } from '../../topology/node-text.ts';
 import type { Stage } from '../../topology/scene.ts';
-import { shorten } from '../image.ts';
+import { shorten } from './image.ts';
 
 export function paintNodes(brush: Brush, stage: Stage, palette: Palette): void {
   const { trace, talk, layout, moment } = stage;

@@ -1,10 +1,10 @@
 /** The numbered steps below an exported diagram, with the discs that the diagram uses. */
-import { drawLabel } from '../../model/canvas/brush.ts';
-import type { Label } from '../../model/canvas/geometry.ts';
-import { textWidth } from '../../model/canvas/label-placer.ts';
-import type { Step } from '../../model/figure/steps.ts';
-import { stripMarkup } from '../../model/text/strip-markup.ts';
-import { STEP_RADIUS, steps as discs, type StepMark } from '../../timeline/marks/steps.ts';
+import { drawLabel } from '../../../model/canvas/brush.ts';
+import type { Label } from '../../../model/canvas/geometry.ts';
+import { textWidth } from '../../../model/canvas/label-placer.ts';
+import type { Step } from '../../../model/figure/steps.ts';
+import { stripMarkup } from '../../../model/text/strip-markup.ts';
+import { STEP_RADIUS, steps as discs, type StepMark } from '../../../timeline/marks/steps.ts';
 import type { ImageExtras } from './image-extras.ts';
 
 const TEXT = { size: 15, line: 21, indent: 2 * STEP_RADIUS + 10 } as const;

@@ -1,14 +1,14 @@
 /** The open step as an exported image draws it: one frame, or one for each of two compared runs. */
-import type { TimeScale } from '../../model/axis/axis.ts';
-import { getTimeScale } from '../../model/axis/time-scale.ts';
-import { findFrame } from '../../model/figure/frames/frames.ts';
-import { openFrame, type OpenFrame } from '../../model/figure/frames/open-frame.ts';
-import type { Step } from '../../model/figure/steps.ts';
-import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
-import { getRunPair, HALVES } from '../../session/pair.ts';
-import { getPairedFrames } from '../../session/paired-frames.ts';
-import type { Player } from '../../session/player.ts';
-import { openPairedFrame } from '../compare/open-paired-frame.ts';
+import type { TimeScale } from '../../../model/axis/axis.ts';
+import { getTimeScale } from '../../../model/axis/time-scale.ts';
+import { findFrame } from '../../../model/figure/frames/frames.ts';
+import { openFrame, type OpenFrame } from '../../../model/figure/frames/open-frame.ts';
+import type { Step } from '../../../model/figure/steps.ts';
+import type { OpenRecording, OpenRun } from '../../../model/run/open-run.ts';
+import { getRunPair, HALVES } from '../../../session/pair.ts';
+import { getPairedFrames } from '../../../session/paired-frames.ts';
+import type { Player } from '../../../session/player.ts';
+import { openPairedFrame } from '../../compare/open-paired-frame.ts';
 
 export interface ImageFrame {
   readonly frame: OpenFrame;

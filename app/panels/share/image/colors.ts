@@ -1,8 +1,8 @@
 /**
  * Export palette. Reads a theme's colours from the style sheets, even if the theme is not active.
  */
-import type { ColourTheme } from '../../ui/controls/theme.ts';
-import { palette, toCssProperty, type Palette } from '../../model/canvas/palette.ts';
+import type { ColourTheme } from '../../../ui/controls/theme.ts';
+import { palette, toCssProperty, type Palette } from '../../../model/canvas/palette.ts';
 
 export function readPalette(theme: ColourTheme): Palette {
   const tokens = new Map<string, string>();

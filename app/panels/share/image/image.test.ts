@@ -1,15 +1,15 @@
 /** Exported images, with and without title and legend. */
 import { expect, it } from 'vitest';
-import { listSteps } from '../../model/figure/steps.ts';
-import { stripMarkup } from '../../model/text/strip-markup.ts';
+import { listSteps } from '../../../model/figure/steps.ts';
+import { stripMarkup } from '../../../model/text/strip-markup.ts';
 import { layOutStepList } from './image-steps.ts';
-import { getRowAssignment } from '../../timeline/plot/rows.ts';
-import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import { START, type Player } from '../../session/player.ts';
-import { showStep } from '../../session/story-steps.ts';
-import { describeVerdict } from '../../model/text/claim-text.ts';
-import { sampleRun } from '../../testing/sample-run.ts';
-import { palette } from '../../model/canvas/palette.ts';
+import { getRowAssignment } from '../../../timeline/plot/rows.ts';
+import { getTraceIndex } from '../../../model/trace-index/trace-index.ts';
+import { START, type Player } from '../../../session/player.ts';
+import { showStep } from '../../../session/story-steps.ts';
+import { describeVerdict } from '../../../model/text/claim-text.ts';
+import { sampleRun } from '../../../testing/sample-run.ts';
+import { palette } from '../../../model/canvas/palette.ts';
 import { createComparisonImage } from './comparison-image.ts';
 import { openImageFrames } from './image-frames.ts';
 import { createImage } from './image.ts';

@@ -1,6 +1,6 @@
 /** Renders an image as SVG, as PNG or on a canvas. */
-import type { Palette } from '../../model/canvas/palette.ts';
-import { trackWork } from '../../ui/page/loads.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { trackWork } from '../../../ui/page/loads.ts';
 import type { RunImage } from './image.ts';
 import { svgBrush } from './svg-brush.ts';
 

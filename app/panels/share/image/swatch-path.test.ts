@@ -1,8 +1,8 @@
 /** Swatch paths as polylines. */
 import { expect, it } from 'vitest';
-import { listEntries } from '../../timeline/legend.ts';
-import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
-import { boxPath } from '../../timeline/plot/legend-entry.ts';
+import { listEntries } from '../../../timeline/legend.ts';
+import { installRecordingMarks } from '../../../timeline/marks/recording-marks.ts';
+import { boxPath } from '../../../timeline/plot/legend-entry.ts';
 import { parseSwatchPath } from './swatch-path.ts';
 
 it('reads absolute, relative and repeated commands', () => {

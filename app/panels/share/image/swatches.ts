@@ -1,9 +1,9 @@
 /** Legend of an exported image: a small drawing of each mark, with its label. */
-import { drawLabel, fillPath, strokePath, type Brush } from '../../model/canvas/brush.ts';
-import type { LegendItem } from '../../timeline/legend.ts';
-import { toneColor, type Palette } from '../../model/canvas/palette.ts';
-import { textWidth } from '../../model/canvas/label-placer.ts';
-import type { SwatchPath } from '../../timeline/plot/legend-entry.ts';
+import { drawLabel, fillPath, strokePath, type Brush } from '../../../model/canvas/brush.ts';
+import type { LegendItem } from '../../../timeline/legend.ts';
+import { toneColor, type Palette } from '../../../model/canvas/palette.ts';
+import { textWidth } from '../../../model/canvas/label-placer.ts';
+import type { SwatchPath } from '../../../timeline/plot/legend-entry.ts';
 import { parseSwatchPath } from './swatch-path.ts';
 
 export type ImageLegendItem = Pick<LegendItem, 'swatch' | 'label' | 'tone'>;

@@ -2,8 +2,8 @@
  * Swatch paths as polylines. The page gives a legend entry's path to SVG, but a brush has no such
  * input. This reads the commands that swatches use: M, L, H, V, Z and circular arcs.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
-import type { Point, Polyline } from '../../model/canvas/geometry.ts';
+import { assert } from '../../../../sim-core/base/assert.ts';
+import type { Point, Polyline } from '../../../model/canvas/geometry.ts';
 
 const ARGUMENTS: Readonly<Record<string, number>> = { m: 2, l: 2, h: 1, v: 1, a: 7, z: 0 };
 const MIN_ARC_SEGMENTS = 10;

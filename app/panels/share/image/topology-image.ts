@@ -2,7 +2,7 @@
  * Exported image of the topology at the playhead, with the logs or the ring beside it. It uses the
  * panel's layout, scene and painter. The panel's HTML parts have painters in this folder.
  */
-import { withOffset } from '../offset.ts';
+import { withOffset } from './offset.ts';
 import { followPresent, getWindow } from '../../../model/axis/window.ts';
 import { line } from '../../../model/canvas/geometry.ts';
 import { strokePath } from '../../../model/canvas/brush.ts';
@@ -19,13 +19,13 @@ import {
 import { placeLabels } from '../../topology/labels.ts';
 import { paintGround, paintTraffic } from '../../topology/paint.ts';
 import { computeGround, computeTraffic, createStage } from '../../topology/scene.ts';
-import type { ImageExtras } from '../image-extras.ts';
-import { layOutLegend, layOutNotes, layOutRun, layOutTitle, stackParts, WIDTH } from '../image.ts';
-import type { ImageOptions, RunImage } from '../image.ts';
-import { listLegendItems } from './legend.ts';
-import { layOutLogs } from './logs.ts';
-import { paintNodes } from './nodes.ts';
-import { layOutRing } from './ring.ts';
+import type { ImageExtras } from './image-extras.ts';
+import { layOutLegend, layOutNotes, layOutRun, layOutTitle, stackParts, WIDTH } from './image.ts';
+import type { ImageOptions, RunImage } from './image.ts';
+import { listLegendItems } from './topology-legend.ts';
+import { layOutLogs } from './topology-logs.ts';
+import { paintNodes } from './topology-nodes.ts';
+import { layOutRing } from './topology-ring.ts';
 
 export interface TopologyOptions extends Pick<ImageOptions, 'title' | 'steps' | 'legend'> {
   /** True to draw the timeline's window below the topology. */

@@ -9,9 +9,9 @@ import { LINE, measure, wrap, write, writeLines } from '../../../timeline/insets
 import { BAND, DIAL, getJobState, layOutDial, type Dial } from '../../systems/ring/dial.ts';
 import { computeJobRing, type JobRing } from '../../systems/ring/job-ring.ts';
 import { describeMember, formatMaster, summarizeRing } from '../../systems/ring/ring-text.ts';
-import type { ImageExtras } from '../image-extras.ts';
-import { withOffset } from '../offset.ts';
-import { parseSwatchPath } from '../swatch-path.ts';
+import type { ImageExtras } from './image-extras.ts';
+import { withOffset } from './offset.ts';
+import { parseSwatchPath } from './swatch-path.ts';
 
 const EDGE = 16;
 /** The dial alone shows further members. */

@@ -3,39 +3,39 @@
  * legend. It uses the page's layout and painter, and can be drawn with any brush.
  */
 import { sum } from 'd3-array';
-import { getDiagramSettings as lessonPicture } from '../../model/run/diagram-settings.ts';
-import type { Player } from '../../session/player.ts';
-import { computeHighlights } from '../../model/run/highlights.ts';
-import { describeVerdict } from '../../model/text/claim-text.ts';
-import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
-import { drawLabel, fillBox, strokePath, type Brush } from '../../model/canvas/brush.ts';
-import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
-import { computeLayout } from '../../timeline/layout.ts';
-import { buildLegend } from '../../timeline/legend.ts';
-import { hasOwnStoryScale } from '../../model/axis/story.ts';
-import { getTimeScale } from '../../model/axis/time-scale.ts';
-import { paint } from '../../timeline/paint.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
-import { paintPlayhead, layOutPlayhead } from '../../timeline/marks/playhead.ts';
-import type { Scene } from '../../timeline/scene.ts';
-import { computeMinHeight, type PlotPairing } from '../../timeline/plot/plot.ts';
-import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import { fit, type TimeView } from '../../model/axis/view.ts';
-import { getInset } from '../../timeline/insets/inset.ts';
-import { logsWidth } from '../../timeline/logs/width.ts';
+import { getDiagramSettings as lessonPicture } from '../../../model/run/diagram-settings.ts';
+import type { Player } from '../../../session/player.ts';
+import { computeHighlights } from '../../../model/run/highlights.ts';
+import { describeVerdict } from '../../../model/text/claim-text.ts';
+import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
+import { drawLabel, fillBox, strokePath, type Brush } from '../../../model/canvas/brush.ts';
+import { DEFAULT_DISPLAY } from '../../../timeline/plot/drawing.ts';
+import { computeLayout } from '../../../timeline/layout.ts';
+import { buildLegend } from '../../../timeline/legend.ts';
+import { hasOwnStoryScale } from '../../../model/axis/story.ts';
+import { getTimeScale } from '../../../model/axis/time-scale.ts';
+import { paint } from '../../../timeline/paint.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { paintPlayhead, layOutPlayhead } from '../../../timeline/marks/playhead.ts';
+import type { Scene } from '../../../timeline/scene.ts';
+import { computeMinHeight, type PlotPairing } from '../../../timeline/plot/plot.ts';
+import { getTraceIndex } from '../../../model/trace-index/trace-index.ts';
+import { fit, type TimeView } from '../../../model/axis/view.ts';
+import { getInset } from '../../../timeline/insets/inset.ts';
+import { logsWidth } from '../../../timeline/logs/width.ts';
 import { layOutExtras, type ImageExtras } from './image-extras.ts';
 import type { ImageFrame } from './image-frames.ts';
 import { layOutStepList, type Conclusion } from './image-steps.ts';
-import { line } from '../../model/canvas/geometry.ts';
-import { findConclusion, listSteps, type Step } from '../../model/figure/steps.ts';
-import { findStoryView } from '../../model/run/story-view.ts';
-import { PARTING_LABEL } from '../../model/run/parting.ts';
-import { computeGutter, fitLaneNames } from '../../timeline/plot/gutter.ts';
-import { getRowTitle } from '../../timeline/plot/lane-names.ts';
-import { getLaneSubtitle } from '../../timeline/plot/lane-subtitle.ts';
+import { line } from '../../../model/canvas/geometry.ts';
+import { findConclusion, listSteps, type Step } from '../../../model/figure/steps.ts';
+import { findStoryView } from '../../../model/run/story-view.ts';
+import { PARTING_LABEL } from '../../../model/run/parting.ts';
+import { computeGutter, fitLaneNames } from '../../../timeline/plot/gutter.ts';
+import { getRowTitle } from '../../../timeline/plot/lane-names.ts';
+import { getLaneSubtitle } from '../../../timeline/plot/lane-subtitle.ts';
 import { withOffset } from './offset.ts';
 import { legendHeight, paintLegend, placeLegend, type ImageLegendItem } from './swatches.ts';
-import type { TimeScale } from '../../model/axis/axis.ts';
+import type { TimeScale } from '../../../model/axis/axis.ts';
 
 export interface ImageOptions {
   /** The run's figure, the whole run, or the screen: an open step, or else the visible range. */

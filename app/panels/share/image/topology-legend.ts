@@ -2,7 +2,7 @@
 import { boxPath, discPath, type SwatchPath } from '../../../timeline/plot/legend-entry.ts';
 import { computeLegend, type LegendMark } from '../../topology/legend-items.ts';
 import type { Stage } from '../../topology/scene.ts';
-import type { ImageLegendItem } from '../swatches.ts';
+import type { ImageLegendItem } from './swatches.ts';
 
 const TILE = boxPath(8, 1, [9, 12]);
 const ARC = 'M13 1a6 6 0 1 1 -6 6';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { START } from '../../../session/player.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { colorNames } from '../../../timeline/testing/color-names.ts';
-import { renderSvg } from '../render.ts';
+import { renderSvg } from './render.ts';
 import { createTopologyImage } from './topology-image.ts';
 
 const OPTIONS = { title: true, steps: false, legend: true };

@@ -7,8 +7,8 @@ import { hasLogs } from '../../../model/trace-index/logs/log-parts.ts';
 import { logTableAt, type LogRow } from '../../../model/trace-index/logs/log-table.ts';
 import { snapshotName } from '../../../model/trace-index/logs/snapshots.ts';
 import { measure, wrap, write, writeLines } from '../../../timeline/insets/text.ts';
-import type { ImageExtras } from '../image-extras.ts';
-import { shorten } from '../image.ts';
+import type { ImageExtras } from './image-extras.ts';
+import { shorten } from './image.ts';
 
 const EDGE = 16;
 const HEAD = { width: 146, height: 52 } as const;

@@ -8,8 +8,8 @@ import {
   strokeBox,
   strokePath,
   drawLabel,
-} from '../../model/canvas/brush.ts';
-import type { Brush } from '../../model/canvas/brush.ts';
+} from '../../../model/canvas/brush.ts';
+import type { Brush } from '../../../model/canvas/brush.ts';
 import { svgBrush } from './svg-brush.ts';
 
 it('draws every kind of stroke', async () => {
