@@ -37,6 +37,11 @@ function findResult(page: Page, command: string) {
 
 const getState = (page: Page) => page.evaluate(() => window.lightcone.state());
 
+/** Waits until the playhead has passed a time. */
+async function waitForTime(page: Page, after: number | null): Promise<void> {
+  await expect.poll(async () => (await getState(page)).at).toBeGreaterThan(after ?? 0);
+}
+
 test('a lecture in Present replays in the terminal', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/live/raft');
   await press(page, 'Present');
@@ -93,13 +98,57 @@ test('a bug switch repeats the actions, and a violation is announced', async ({ 
   await expect(alert).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
+  await page.getByRole('slider', { name: 'Rewind' }).press('Home');
+  await expect(alert).toContainText('Later in this run');
+  await expect(page.getByRole('button', { name: /^Verdict: Later/ })).toBeVisible();
+  await press(page, 'Inspect');
+  expect(await getState(page)).toMatchObject({ place: 'lab', at: 0 });
+  await page.goBack();
   await press(page, 'Why?');
   expect(page.url()).toMatch(/variant=local-reads.*run\.screen=lab.*claim=/);
 });
 
+test('Space plays after a click, and Back returns to a run that started over', async ({ page }) => {
+  await open(page, '#/live/rpc');
+  await give(page, 'A', /^balance/);
+  const fingerprint = await getFingerprint(page);
+  await press(page, 'Start over', 'Inspect');
+  await page.goBack();
+  await press(page, 'Undo');
+  expect(await getFingerprint(page)).toBe(fingerprint);
+  await page.keyboard.press('Space');
+  await press(page, 'Pause', 'Start over');
+  await page.goBack();
+  await expect(findResult(page, 'balance')).toBeVisible();
+});
+
+test.describe('with motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('a new run plays, takes an action, and plays in the lab', async ({ page }) => {
+    await page.goto('./#/live/raft');
+    await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+    await waitForTime(page, (await getState(page)).at);
+    await page.getByRole('button', { name: /^S2:/ }).click();
+    await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
+    await expect(page.getByRole('button', { name: /^S2: down/ })).toBeVisible();
+    await waitForTime(page, (await getState(page)).at);
+    await page.getByRole('button', { name: 'write 1' }).first().click();
+    await page.getByRole('button', { name: 'Inspect' }).click();
+    await expect(page.getByRole('link', { name: 'Go live' })).toBeVisible();
+    const { at } = await getState(page);
+    // On a slow machine, the lab may have played to its end already.
+    const isMoving = (now: { at: number | null; playing: boolean }) =>
+      now.at !== at || !now.playing;
+    await expect.poll(async () => isMoving(await getState(page))).toBe(true);
+  });
+});
+
 test('a hidden tab pauses, and so does leaving', async ({ page }) => {
   await open(page, '#/live/raft');
+  const start = await getState(page);
   await page.getByRole('button', { name: 'Play' }).click();
+  await waitForTime(page, start.at);
   await expect(page.locator('body')).not.toHaveAttribute('data-idle');
   await page.evaluate(() => {
     Object.defineProperty(document, 'hidden', { value: true, configurable: true });
@@ -140,4 +189,8 @@ test('a link to a protocol goes live after the consent', async ({ page }) => {
   await give(page, 'B', /^write/);
   expect(await getState(page)).toMatchObject({ place: 'live', problem: null });
   expect(page.url()).toMatch(/&x=.*run\.screen=live/);
+  await press(page, 'Edit the code');
+  await expect(page.getByRole('region', { name: 'Editor' })).toBeVisible();
+  await page.getByRole('link', { name: 'Go live' }).click();
+  await expect(findResult(page, 'write')).toBeVisible();
 });

@@ -41,6 +41,7 @@ const EXPECTED: Record<string, object> = {
     'app.with100More.linkToPictureMilliseconds': MEASURED,
     'states.election.firstInAWorker.pageByNode': MEASURED,
     'live.start.actionMilliseconds': MEASURED,
+    'live.afterAnHour.undoMilliseconds': MEASURED,
     'live.afterAnHour.frameCpuP95Milliseconds': MEASURED,
     'live.afterAnHour.workerMegabytes': MEASURED,
   },

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { raft } from '../../../scenarios/live/raft.ts';
+import { ring } from '../../../scenarios/live/ring/system.ts';
 import { toScenario } from '../../../scenarios/live/system.ts';
 import { startLive, unwrap } from '../../../scenarios/live/testing/play.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -92,4 +93,11 @@ test('the commands of one pause are counted until time passes', () => {
   expect(describeStart(player.spec, false)).toBe('2 commands start together when you play.');
   unwrap(player.advance(1));
   expect(describeStart(player.spec, false)).toBe('Commands that you give now start together.');
+});
+
+test('the console prints the notes of a node that takes no commands', () => {
+  const player = startLive(toScenario(ring));
+  unwrap(player.act('add spare'));
+  unwrap(player.advance(10 * ring.pace));
+  expect(readOutput(player).join('\n')).toMatch(/Master.*The ring has resumed/);
 });

@@ -1,4 +1,4 @@
-/** The console's output: the latest commands with their results, the faults, and clients' notes. */
+/** The console's output: the latest commands with their results, the faults, and nodes' notes. */
 import { formatTime, type Micros } from '../../../sim-core/base/time.ts';
 import { describeIntervention, capitalise } from '../../../sim-core/lesson/describe-fault.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
@@ -48,7 +48,7 @@ export function listOutput(run: Run, spec: RunSpec, status: LiveStatus): OutputL
       // The kernel recorded this data.
       const { name, args } = data as Pick<Command, 'name' | 'args'>;
       given.push({ node, name, args, event, at, lostAt: findCrash(spec, node, at) });
-    } else if (why === '' && isClient(node)) notes.push(event);
+    } else if (why === '') notes.push(event);
   }
   const operations = run.spans.operations.filter(({ node }) => isClient(node));
   const others = attachOperations(given, operations, trace);

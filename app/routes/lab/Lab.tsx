@@ -16,6 +16,7 @@ import { Footer } from './Footer.tsx';
 import { Header } from './header/Header.tsx';
 import { startKeys } from './keys/keys.ts';
 import { PANELS, panels, useIsPanelOpen, type Panels } from './keys/panels.ts';
+import { Busy } from './Busy.tsx';
 import { DiagramToolbar } from './DiagramToolbar.tsx';
 import { InspectorOverlay } from './InspectorOverlay.tsx';
 import { EditorSide, PanelButton, Side, SideButton, SideSheet } from './Side.tsx';
@@ -194,12 +195,3 @@ const EditorPanel = lazyComponent(
 const Inspector = lazyComponent(
   async () => (await import('../../panels/inspector/Inspector.tsx')).Inspector,
 );
-
-/** Progress bar that appears when a run takes longer than a moment. */
-function Busy() {
-  const pending = useStore(current, ({ pending: request, comparedSpec, against }) => {
-    return request !== null || (comparedSpec !== null && against === null);
-  });
-  if (!pending) return null;
-  return <div role="progressbar" aria-label="Running" className={styles['busy']} />;
-}

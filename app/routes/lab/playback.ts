@@ -12,12 +12,15 @@ const MAX_FRAME_TIME = 100;
 
 export function startPlayback(): void {
   let running = false;
-  player.subscribe(({ playing }) => {
+  const start = (): void => {
     // The live screen has its own clock.
-    if (!playing || running || current.getState().place === 'live') return;
+    if (!player.getState().playing || running || current.getState().place === 'live') return;
     running = true;
     onEveryFrame(createPlaybackStep(() => (running = false)));
-  });
+  };
+  player.subscribe(start);
+  // A run that replaces the live screen starts to play before the route changes.
+  current.subscribe((now, before) => now.place !== before.place && start());
 }
 
 function createPlaybackStep(onStop: () => void): (now: number) => boolean {

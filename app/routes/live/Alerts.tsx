@@ -11,6 +11,7 @@ import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { openInLab } from './lab-links.ts';
 import { downloadRunFile } from './run-file.ts';
+import { findLaterTime } from './verdicts.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './live.module.css';
 
@@ -42,7 +43,10 @@ function Violation() {
   const claim = useStore(live, (state) => findViolation(state)?.claim);
   const words = useStore(live, (state) => {
     const verdict = findViolation(state);
-    return verdict ? describeVerdictFully(verdict) : '';
+    if (!verdict || !state.view) return '';
+    const later = findLaterTime(state.view, verdict);
+    const when = later === null ? '' : `Later in this run, at ${formatTime(later)}: `;
+    return `${when}${describeVerdictFully(verdict)}`;
   });
   const [dismissed, setDismissed] = useState<string>();
   // After an Undo, the same violation is new again.

@@ -11,6 +11,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { ScreenIcon, SlidersIcon } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { PopupButton, WindowButton } from '../../ui/controls/OverlayButton.tsx';
+import { openPanel } from '../lab/keys/panels.ts';
 import { KeyList } from './KeyList.tsx';
 import { openInLab } from './lab-links.ts';
 import { Settings } from './Settings.tsx';
@@ -100,8 +101,14 @@ function SettingsButton() {
 
 function PageTools() {
   const help = { id: 'open-help', 'aria-label': 'Help', title: 'Help and keys (?)', children: '?' };
+  const hasCode = useStore(live, ({ spec }) => spec?.code !== undefined);
   return (
     <>
+      {hasCode && (
+        <Button title="Go live then repeats your actions" onClick={editCode}>
+          Edit the code
+        </Button>
+      )}
       <span className={styles['wide']}>
         <Button title="Open this run in the lab" onClick={() => void openInLab()}>
           Inspect
@@ -125,6 +132,11 @@ function PageTools() {
       </WindowButton>
     </>
   );
+}
+
+function editCode(): void {
+  openPanel('editor');
+  void openInLab();
 }
 
 function buildFullPageUrl(): string {

@@ -10,6 +10,7 @@ import { current } from '../../session/current.ts';
 import { live } from '../../session/live/live.ts';
 import { presenting } from '../../session/presenting.ts';
 import { Section } from '../../ui/failures/Section.tsx';
+import { Busy } from '../lab/Busy.tsx';
 import { Magnified } from '../lab/Magnified.tsx';
 import { Alerts, Announcer } from './Alerts.tsx';
 import { Header, type ScreenMode } from './Header.tsx';
@@ -40,9 +41,13 @@ function Screen({ mode }: { readonly mode: ScreenMode }) {
   const about = useStore(live, ({ spec }) => spec?.interventions);
   return (
     <div className={styles['screen']} data-mode={mode}>
-      <Section name="The header" about={about}>
-        <Header mode={mode} />
-      </Section>
+      <div>
+        {' '}
+        <Section name="The header" about={about}>
+          <Header mode={mode} />
+        </Section>
+        <Busy />
+      </div>
       <LiveTargets>
         <Main about={about} />
       </LiveTargets>

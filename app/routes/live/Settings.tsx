@@ -27,7 +27,9 @@ export function Settings() {
       {setup.bugs.length > 0 ? <Bugs setup={setup} /> : <Variants setup={setup} />}
       <h2 className={controls['heading']}>Seed {seed}</h2>
       <div className={styles['buttons']}>
-        <Button onClick={() => void replayLive({ seed: seedAfter(seed) })}>Other order</Button>
+        <Button onClick={() => void replayLive((spec) => ({ seed: seedAfter(spec.seed) }))}>
+          Other order
+        </Button>
         <p className={styles['hint']}>Repeats your actions with the next seed.</p>
         <ThemeSwitch />
       </div>
@@ -151,8 +153,11 @@ async function changeNetwork(action: LiveAction): Promise<void> {
 function Bugs({ setup: { bugs } }: SetupProps) {
   const chosen = listVariantBugs(useStore(live, ({ spec }) => spec?.variant ?? ''));
   const toggle = (bug: string): void => {
-    const ids = bugs.map(({ id }) => id).filter((id) => chosen.includes(id) !== (id === bug));
-    void replayLive({ variant: toBugVariant(ids) });
+    void replayLive(({ variant }) => {
+      const before = listVariantBugs(variant);
+      const ids = bugs.map(({ id }) => id).filter((id) => before.includes(id) !== (id === bug));
+      return { variant: toBugVariant(ids) };
+    });
   };
   return (
     <>
@@ -194,7 +199,7 @@ function Variants({ setup: { lesson } }: SetupProps) {
         hint="repeats your actions"
         value={variant}
         options={lesson.variants.map(({ id, title }) => [id, title])}
-        onChange={(chosen) => void replayLive({ variant: chosen })}
+        onChange={(chosen) => void replayLive(() => ({ variant: chosen }))}
       />
     </div>
   );

@@ -8,6 +8,7 @@ import { live } from '../../session/live/live.ts';
 import { player } from '../../session/player.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { BackIcon, ForwardIcon, PauseIcon, PlayIcon } from '../../ui/controls/icons.tsx';
+import { releaseFocus } from '../../ui/page/leave-focus.ts';
 import { SPEEDS, startOver, togglePlay } from './keys.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './transport.module.css';
@@ -16,7 +17,12 @@ export function Transport() {
   const isPlaying = useStore(live, (state) => state.isPlaying);
   const name = isPlaying ? 'Pause' : 'Play';
   return (
-    <div role="group" aria-label="Playback" className={styles['transport']}>
+    <div
+      role="group"
+      aria-label="Playback"
+      className={styles['transport']}
+      onMouseDown={releaseFocus}
+    >
       <div className={styles['buttons']}>
         <Button
           look="icon"

@@ -14,8 +14,8 @@ import { isAlarm, isPending, summariseRun } from './verdicts.ts';
 import chip from '../../panels/verdicts/verdict-chip.module.css';
 import styles from './popups.module.css';
 
-function summarise({ run, spec }: LiveState) {
-  return run && summariseRun(run, spec?.open === true);
+function summarise({ run, view, spec }: LiveState) {
+  return run && view && summariseRun(run, view, spec?.open === true);
 }
 
 export function Verdicts() {

@@ -3,12 +3,17 @@ import type { LinkView } from '../../../sim-core/spec/link.ts';
 import { toFullUrl } from '../../session/build-link.ts';
 import { current } from '../../session/current.ts';
 import { pauseLive } from '../../session/live/controls.ts';
-import { buildLiveHash } from '../../session/live/live.ts';
+import { buildLiveHash, getLiveFields } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { toExploreHash } from '../../session/routes.ts';
 
+/** The lab opens at the claim, or else at the time to which the user has rewound. */
 export function openInLab(view: LinkView = {}): Promise<void> {
-  return leave(() => buildLiveHash({ ...view, screen: 'lab' }));
+  return leave(() => {
+    const { time } = getLiveFields();
+    const hasTime = time !== undefined && view.claim === undefined;
+    return buildLiveHash({ ...(hasTime && { time }), ...view, screen: 'lab' });
+  });
 }
 
 export function openInExplore(claim: string): Promise<void> {

@@ -1,4 +1,6 @@
 /** Verdicts of a live run, in which an undecided claim is pending and no cause for alarm. */
+import type { Micros } from '../../../sim-core/base/time.ts';
+import type { LiveView } from '../../../sim-core/run/live/view.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { describeVerdict } from '../../model/text/claim-text.ts';
 import type { DisplayVerdict, Tone } from '../../model/text/tone.ts';
@@ -13,17 +15,27 @@ export function isAlarm(verdict: DisplayVerdict): boolean {
   return !isPending(verdict) && !['holds', 'absent', 'untested'].includes(verdict.tone);
 }
 
+/** Verdicts describe the whole run. Returns a verdict's time if it is after the playhead. */
+export function findLaterTime(view: LiveView, { claim }: DisplayVerdict): Micros | null {
+  const at = view.verdicts.find((one) => one.claim === claim)?.at ?? view.ends;
+  return at > view.at ? at : null;
+}
+
 export interface VerdictSummary {
   readonly tone: Tone;
   readonly words: string;
 }
 
 /** @param isOpen false once the run is finished */
-export function summariseRun(run: OpenRecording, isOpen: boolean): VerdictSummary {
+export function summariseRun(run: OpenRecording, view: LiveView, isOpen: boolean): VerdictSummary {
   const [worst, ...others] = run.verdicts.filter(isAlarm);
   if (worst) {
     const more = others.filter(({ tone }) => tone === 'violated').length;
-    return { tone: worst.tone, words: `${describeVerdict(worst)}${more > 0 ? ` +${more}` : ''}` };
+    const words = `${describeVerdict(worst)}${more > 0 ? ` +${more}` : ''}`;
+    const isLater = [worst, ...others].every((one) => {
+      return one.tone !== worst.tone || findLaterTime(view, one) !== null;
+    });
+    return { tone: worst.tone, words: isLater ? `Later: ${words}` : words };
   }
   if (!isOpen) return { tone: 'holds', words: getChipText(run) };
   const pending = run.verdicts.filter(isPending).length;

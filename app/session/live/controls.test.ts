@@ -11,11 +11,13 @@ import type { Advance } from '../../ui/page/frames.ts';
 import { resetState } from '../../ui/page/state.ts';
 import { current } from '../current.ts';
 import { player } from '../player.ts';
+import { onNavigated } from '../visit.ts';
 import { startClock } from './clock.ts';
 import { finishLive, holdLive, pauseLive, perform, playLive, redoLive } from './controls.ts';
 import { replayLive, restartLive, seekLive, stepBackLive, stepLive, undoLive } from './controls.ts';
 import { skipLive } from './controls.ts';
-import { buildLiveHash, live } from './live.ts';
+import { recallHistory, rememberHistory } from './left-runs.ts';
+import { buildLiveHash, getLiveFields, getLiveSnapshot, live } from './live.ts';
 import { enqueue, replaceRun } from './requests.ts';
 
 const scenarios = [toScenario(raft)];
@@ -159,12 +161,12 @@ it('undoes Start over and Finish, and plays on after a Finish', async () => {
 
 it('says which actions no longer apply with another seed', async () => {
   await perform('timeout S1');
-  await replayLive({ seed: 1 });
+  await replayLive(() => ({ seed: 1 }));
   expect(current.getState().notices).toEqual([]);
   const { spec } = live.getState();
   const interventions = spec?.interventions.map((one) => ({ ...one, n: 999 })) ?? [];
   live.setState({ spec: spec && { ...spec, interventions } });
-  await replayLive({ seed: 2 });
+  await replayLive(() => ({ seed: 2 }));
   expect(current.getState().notices.join()).toContain('1 action had no effect');
 });
 
@@ -176,4 +178,45 @@ it('pauses when an action is refused by a limit', async () => {
   expect(await perform('A write 1')).toMatchObject({ ok: false, code: 'live-limit' });
   expect(live.getState().isPlaying).toBe(false);
   expect(live.getState().refusal).toContain('limit of 500 actions');
+});
+
+it('adds an entry to the browser’s history whenever actions are lost', async () => {
+  const push = vi.fn<() => void>();
+  onNavigated(push);
+  await perform('A write 1');
+  await seekLive(raft.starts);
+  expect(push).not.toHaveBeenCalled();
+  await perform('A write 2');
+  expect(push).toHaveBeenCalledTimes(1);
+  await restartLive();
+  expect(push).toHaveBeenCalledTimes(2);
+});
+
+it('keeps Undo for the run that was left, and for no other', async () => {
+  await perform('A write 1');
+  const spec = getLiveSnapshot()?.spec ?? NEW_RUN;
+  await stepLive();
+  rememberHistory();
+  expect(recallHistory(spec).undo).toHaveLength(1);
+  for (const other of [NEW_RUN, { ...spec, seed: 2 }, { ...spec, interventions: [] }])
+    expect(recallHistory(other).undo).toEqual([]);
+});
+
+it('applies each of two quick changes to the result of the one before', async () => {
+  await Promise.all([1, 2].map(() => replayLive(({ seed }) => ({ seed: seed + 1 }))));
+  expect(live.getState().spec?.seed).toBe(3);
+});
+
+it('is computing only while a control waits', async () => {
+  const seen: boolean[] = [];
+  const stop = live.subscribe(({ isComputing }) => seen.push(isComputing));
+  await restartLive();
+  stop();
+  expect([seen[0], seen.at(-1)]).toEqual([true, false]);
+});
+
+it('names the screen in the link of a lesson', () => {
+  expect(getLiveFields().screen).toBeUndefined();
+  live.setState({ spec: { ...NEW_RUN, scenario: 'store/counter' } });
+  expect(getLiveFields().screen).toBe('live');
 });

@@ -5,7 +5,7 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import { finishSpec, rewindSpec } from '../../../sim-core/run/live/view.ts';
 import type { LiveRequest, LiveView } from '../../../sim-core/run/live/view.ts';
-import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { isShown } from '../../model/axis/steps.ts';
@@ -14,7 +14,9 @@ import { replaceAddress } from '../address.ts';
 import { toFullUrl } from '../build-link.ts';
 import { addNotices, current } from '../current.ts';
 import { player } from '../player.ts';
-import { buildLiveHash, getLiveSnapshot, live, type LiveSnapshot, type LiveState } from './live.ts';
+import { notifyNavigated } from '../visit.ts';
+import type { UndoHistory } from './left-runs.ts';
+import { buildLiveHash, getLiveSnapshot, live, type LiveSnapshot } from './live.ts';
 import { CLOSED, enqueue, fetchView, moveTo, replaceRun, showView, toRequest } from './requests.ts';
 
 /** Acts at the playhead, as one step of Undo. An error is a hint, and changes nothing. */
@@ -23,6 +25,8 @@ export function perform(...actions: readonly (LiveAction | string)[]): Promise<R
     const before = live.getState().isPlaying ? roundPlayhead(now) : now;
     const spec = before.at < (before.spec.ends ?? 0) ? rewindSpec(before.spec, before.at) : null;
     const request = { spec: spec ?? before.spec, actions };
+    const dropped = before.spec.interventions.length - request.spec.interventions.length;
+    if (dropped > 0) replaceAddress();
     const view = await fetchView(request);
     if (!view.ok) {
       if (view.code === 'live-limit') live.setState({ isPlaying: false, refusal: view.error });
@@ -30,8 +34,11 @@ export function perform(...actions: readonly (LiveAction | string)[]): Promise<R
     }
     showView(request, view.value);
     record(before);
-    const dropped = before.spec.interventions.length - request.spec.interventions.length;
-    if (dropped > 0) current.setState(addNotices([describeDropped(dropped)]));
+    if (dropped > 0) {
+      current.setState(addNotices([describeDropped(dropped)]));
+      // The old run keeps its entry in the browser's history.
+      notifyNavigated();
+    }
     return view;
   });
 }
@@ -120,16 +127,29 @@ export async function stepBackLive(): Promise<void> {
   });
 }
 
-/** Starts a new run of the same system, with the same settings except for `changes`. */
+/**
+ * Starts a new run of the same system, with the same settings except for `changes`. The old run
+ * keeps its entry in the browser's history.
+ */
 export function restartLive(changes: Partial<RunSpec> = {}): Promise<void> {
-  return replace(({ spec: { ends: _, open: __, ...spec } }) => ({
-    spec: { ...spec, interventions: [], ...changes },
-  }));
+  return control(async (now) => {
+    replaceAddress();
+    const view = await replace(now, { spec: { ...withoutEdits(now.spec), ...changes } });
+    if (view.ok) notifyNavigated();
+    return view;
+  });
 }
 
-/** Repeats the actions so far in another variant, or with another seed. */
-export function replayLive(changes: Partial<Pick<RunSpec, 'variant' | 'seed'>>): Promise<void> {
-  return replace(({ spec, at }) => toRequest({ spec: { ...spec, ...changes }, at }));
+/**
+ * Repeats the actions so far in another variant, or with another seed.
+ * @param change gets the spec that the earlier controls have left
+ */
+export function replayLive(
+  change: (spec: RunSpec) => Partial<Pick<RunSpec, 'variant' | 'seed'>>,
+): Promise<void> {
+  return control((now) => {
+    return replace(now, toRequest({ ...now, spec: { ...now.spec, ...change(now.spec) } }));
+  });
 }
 
 /** Lets the cluster settle and ends the run, which decides every claim. */
@@ -170,7 +190,8 @@ function withRun<T>(task: (now: LiveSnapshot) => Promise<Result<T>>): Promise<Re
   return enqueue(async () => {
     const now = getLiveSnapshot();
     if (!now) return err(CLOSED);
-    const result = await task(now);
+    live.setState({ isComputing: true });
+    const result = await task(now).finally(() => live.setState({ isComputing: false }));
     replaceAddress();
     return result;
   });
@@ -185,14 +206,12 @@ async function control(task: (now: LiveSnapshot) => Promise<Result<unknown>>): P
   });
 }
 
-function replace(toNewRun: (now: LiveSnapshot) => LiveRequest): Promise<void> {
-  return control(async (now) => {
-    const view = await replaceRun(toNewRun(now));
-    if (!view.ok) return view;
-    record(now);
-    current.setState(addNotices(describeNotApplied(view.value)));
-    return view;
-  });
+async function replace(now: LiveSnapshot, request: LiveRequest): Promise<Result<LiveView>> {
+  const view = await replaceRun(request);
+  if (!view.ok) return view;
+  record(now);
+  current.setState(addNotices(describeNotApplied(view.value)));
+  return view;
 }
 
 /** Returns a notice if some of a run's actions had no effect. */
@@ -203,8 +222,6 @@ export function describeNotApplied({ notApplied = [] }: LiveView): string[] {
 }
 
 const MAX_NAMED = 2;
-
-type UndoHistory = Pick<LiveState, 'undo' | 'redo'>;
 
 async function restore(snapshot: LiveSnapshot | undefined, history: UndoHistory) {
   if (!snapshot) return ok(null);

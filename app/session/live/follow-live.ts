@@ -10,6 +10,7 @@ import { present } from '../presenting.ts';
 import type { LiveLink } from '../visit.ts';
 import { startClock } from './clock.ts';
 import { describeNotApplied, pauseLive, seekLive } from './controls.ts';
+import { recallHistory, rememberHistory } from './left-runs.ts';
 import { buildLiveHash, live, NO_LIVE_RUN } from './live.ts';
 import { cancelTasks, enqueue, replaceRun } from './requests.ts';
 
@@ -34,6 +35,7 @@ document.addEventListener('visibilitychange', () => {
 });
 
 function stopRun(): void {
+  rememberHistory();
   cancelTasks();
   if (live.getState().isPlaying) live.setState({ isPlaying: false });
 }
@@ -73,7 +75,6 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     isPlaying,
     speed: fields.speed ?? 1,
     refusal: null,
-    undo: [],
-    redo: [],
+    ...recallHistory(spec),
   });
 }

@@ -4,6 +4,7 @@
  */
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
+import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import type { LiveSetup, LiveView } from '../../../sim-core/run/live/view.ts';
 import { writeRunLink, type LinkView } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
@@ -23,6 +24,8 @@ export interface LiveState {
   readonly run: OpenRecording | null;
   /** The user's choice. It stays true while `holds` stop the clock. */
   readonly isPlaying: boolean;
+  /** True while an action or a control waits for the worker. */
+  readonly isComputing: boolean;
   readonly speed: number;
   /** Number of open menus and drags that stop the clock. */
   readonly holds: number;
@@ -59,6 +62,7 @@ export const NO_LIVE_RUN = {
 
 export const live = createStore<LiveState>(() => ({
   ...NO_LIVE_RUN,
+  isComputing: false,
   speed: 1,
   holds: 0,
   stopsAt: null,
@@ -83,7 +87,7 @@ export function getLiveFields(): LinkView {
   const { speed } = live.getState();
   const { fixed } = theme.getState();
   return {
-    ...(snapshot?.spec.code !== undefined && { screen: 'live' }),
+    ...(snapshot && !isLiveId(snapshot.spec.scenario) && { screen: 'live' }),
     ...(snapshot && snapshot.at !== snapshot.spec.ends && { time: snapshot.at }),
     ...(speed !== 1 && { speed }),
     ...(current.getState().embed && { embed: true, ...(fixed && { theme: fixed }) }),

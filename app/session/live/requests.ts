@@ -54,6 +54,7 @@ export function hasTasks(): boolean {
 export function cancelTasks(): void {
   queue.cancel();
   queue = createQueue();
+  live.setState({ isComputing: false });
 }
 
 export function fetchView(request: LiveRequest): Promise<Result<LiveView>> {

@@ -1,4 +1,4 @@
-/** Focus handling for radio buttons, which respond to both clicks and arrow keys. */
+/** Focus handling for buttons whose keys the page also uses. */
 import type { MouseEvent } from 'react';
 
 /**
@@ -7,4 +7,11 @@ import type { MouseEvent } from 'react';
  */
 export function leaveFocus(event: MouseEvent): void {
   event.preventDefault();
+}
+
+/** A clicked button gives the focus to the page, so that Space does not repeat the click. */
+export function releaseFocus(event: MouseEvent): void {
+  if (!(event.target instanceof Element) || !event.target.closest('button')) return;
+  leaveFocus(event);
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }

@@ -1,6 +1,6 @@
 /**
- * Live screen benchmark, on Raft: the time from an action to the screen, CPU time per frame, and
- * memory. It measures a new run, and the run of an hour's lecture at the default speed.
+ * Live screen benchmark, on Raft: the time from an action or Undo to the screen, CPU time per
+ * frame, and memory. It measures a new run, and the run of an hour's lecture at the default speed.
  */
 import type { Browser, Page } from '@playwright/test';
 import { raft } from '../../../scenarios/live/raft.ts';
@@ -69,13 +69,16 @@ async function measureScreen(page: Page, address: string): Promise<Figures> {
     actions.push(await write.evaluate(timeAction));
     await play.getByRole('button', { name: 'Step', exact: true }).click();
   }
+  await page.locator('body[data-idle]').waitFor({ state: 'attached' });
+  const memory = await measureMemory(page);
   return {
+    undoMilliseconds: await play.getByRole('button', { name: 'Undo' }).evaluate(timeAction),
     actionMilliseconds: median(actions),
     slowestActionMilliseconds: Math.max(...actions),
     frameCpuMilliseconds: frames.page.reduce((sum, one) => sum + one, 0) / frames.page.length,
     frameCpuP95Milliseconds: percentile(frames.page, 0.95),
     workerCpuPerFrameMilliseconds: frames.worker / frames.page.length,
-    ...(await measureMemory(page)),
+    ...memory,
   };
 }
 

@@ -5,7 +5,6 @@ import { isBuggy } from '../../../../sim-core/lesson/bug.ts';
 import type { Lesson, Variant } from '../../../../sim-core/lesson/lesson.ts';
 import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
-import { writeLink } from '../../../../sim-core/spec/link.ts';
 import { Breadcrumb } from '../../../ui/controls/Breadcrumb.tsx';
 import { themeTitle } from '../../../session/themes.ts';
 import { current } from '../../../session/current.ts';
@@ -14,13 +13,14 @@ import { Share } from '../../../panels/share/Share.tsx';
 import { AfterDiagram } from '../../../ui/controls/AfterDiagram.tsx';
 import { ChangesChip } from './ChangesChip.tsx';
 import { listFeaturedVariants } from './featured-variants.ts';
+import { GoLiveLink } from './GoLiveLink.tsx';
+import { useIsPanelOpen } from '../keys/panels.ts';
 import { Help } from '../keys/Help.tsx';
 import { Settings } from './Settings.tsx';
 import { NARROW, PHONE, useMedia } from '../../../ui/page/use-media.ts';
 import { VariantSwitch } from './VariantSwitch.tsx';
 import { ShowBugButton } from '../../../panels/verdicts/ShowBugButton.tsx';
 import { getChipText, VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
-import controls from '../../../ui/style/controls.module.css';
 import styles from './header.module.css';
 
 export function Header({ run }: { readonly run: OpenRun }) {
@@ -28,10 +28,13 @@ export function Header({ run }: { readonly run: OpenRun }) {
   const replayed = useStore(current, (state) => state.replay?.same === true);
   const isChallenge = useStore(current, (state) => state.challenge !== null);
   const isLive = isLiveSpec(spec) && findSteps(spec) === null;
+  // The editor has its own link.
+  const hasEditor = useIsPanelOpen('editor') && spec.code !== undefined;
+  const hasGoLive = isLive && !hasEditor;
   const chipsWidth =
     (spec.interventions.length > 0 ? CHANGES : 0) +
     (replayed ? REPLAYED : 0) +
-    (isLive ? GO_LIVE : 0);
+    (hasGoLive ? GO_LIVE : 0);
   // A long verdict takes two lines beside the chips.
   const halved = VERDICT_PADDING + CHARACTER * (getChipText(run).length / 2 + LONG_WORD);
   const besideChips = chipsWidth > 0 ? chipsWidth + Math.max(SHORT_VERDICT, halved) : 0;
@@ -70,7 +73,7 @@ export function Header({ run }: { readonly run: OpenRun }) {
         <Replayed />
         <VerdictChip run={run} />
         {!isChallenge && !isLive && spec.interventions.length === 0 && <ShowBugButton run={run} />}
-        {isLive && <GoLive run={run} />}
+        {hasGoLive && <GoLiveLink spec={spec} />}
       </div>
       <AfterDiagram>
         <Help />
@@ -130,15 +133,6 @@ const LONG_VERDICT = 340;
 const CHANGES = 180;
 const REPLAYED = 110;
 const GO_LIVE = 70;
-
-function GoLive({ run: { spec } }: { readonly run: OpenRun }) {
-  const href = writeLink({ spec, view: { screen: 'live' } });
-  return (
-    <a className={controls['button']} href={href} title="Continue this run on the live screen">
-      Go live
-    </a>
-  );
-}
 
 /** Shows a note if the run's fingerprint matches the one in the link. */
 function Replayed() {
