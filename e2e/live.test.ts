@@ -192,5 +192,5 @@ test('a link to a protocol goes live after the consent', async ({ page }) => {
   await press(page, 'Edit the code');
   await expect(page.getByRole('region', { name: 'Editor' })).toBeVisible();
   await page.getByRole('link', { name: 'Go live' }).click();
-  await expect(findResult(page, 'write')).toBeVisible();
+  await expect(findResult(page, 'B> write')).toBeVisible();
 });
