@@ -83,9 +83,8 @@ test('the mouse draws a partition and heals it, also in Present', async ({ page 
 
 test('the keyboard reaches a node’s menu, and a refusal is announced', async ({ page }) => {
   await open(page, '#/live/rpc');
-  await node(page, 'A').press('Enter');
-  await expect(page.getByRole('menu', { name: 'A' })).toBeFocused();
-  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('n');
+  await page.keyboard.press('Enter');
   await expect(item(page, 'Crash')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(node(page, 'A')).toBeFocused();
@@ -102,14 +101,36 @@ test('a suggestion switches its bug on, and its steps give their lines', async (
   // The run pauses by itself while the reply is in flight.
   await expect(button(page, 'Play')).toBeVisible();
   await button(page, /^Step 2 of 2/).click();
-  await expect(results(page)).toContainText(/A> deposit 10.*Drop reply 1 from S to A/);
+  await expect(results(page)).toContainText(/A> deposit 10.*Drop S’s reply to A/);
   await button(page, 'Pause').click();
   await button(page, 'Undo').click();
   await expect(button(page, /^Step 2 of 2/)).toBeVisible();
 });
 
+test('a race in the store is announced, and Other order reverses it', async ({ page }) => {
+  await open(page, '#/live/store');
+  await button(page, 'put car red').click();
+  await button(page, 'update car blue').click();
+  await expect(page.getByText('update: Creates or overwrites an entry')).toBeVisible();
+  await button(page, 'Finish').click();
+  await expect(results(page)).toContainText('B’s update arrived first');
+  await expect(page.getByRole('alert')).toContainText('Why?');
+  await button(page, 'Other order').click();
+  await expect(results(page)).toContainText(/put car red succeeded.*A’s put arrived first/);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 750 }, hasTouch: true });
+
+  test('the cluster and the results stay in view after an action', async ({ page }) => {
+    await open(page, '#/live/store');
+    await button(page, 'Step').tap();
+    const { x, y } = await findCentre(node(page, 'server'));
+    await page.touchscreen.tap(x, y);
+    await item(page, 'Crash').tap();
+    await expect(results(page).getByText('server crashes')).toBeInViewport();
+    await expect(page.getByRole('navigation', { name: 'Live systems' })).toBeInViewport();
+  });
 
   test('a finger holds and releases a message, and draws a partition', async ({ page }) => {
     await open(page, '#/live/rpc');

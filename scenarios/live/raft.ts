@@ -146,8 +146,8 @@ const FAULT_MODEL: FaultModel = {
 export const raft: LiveSystem = {
   id: 'raft',
   title: 'Raft',
-  about: prose`The servers replicate one register with Raft, and the clients A and B read and write
-    it. The last server is a spare, which you can add to the cluster.`,
+  about: prose`The servers replicate the register x with Raft, and the clients A and B read and
+    write it. The last server is a spare, which you can add to the cluster.`,
   source: { document: PAPER, where: 'Figure 2' },
   family: FAMILY,
   guide: GUIDE,
@@ -204,13 +204,13 @@ function createProgram(servers: readonly string[]): Part {
   };
   return consoleProgram({
     write: {
-      about: 'Writes the register',
+      about: 'Writes the register, which is named x',
       args: [{ name: 'value', example: '#' }],
       isAsync: true,
       call: (value) => submit({ op: 'write', value }),
     },
     read: {
-      about: 'Reads the register',
+      about: 'Reads the register x',
       args: [],
       isAsync: true,
       call: () => submit({ op: 'read' }),

@@ -17,7 +17,11 @@ function listTones({ player }: Session): string[] {
 }
 
 test.each([
-  [0, [['A put ok', 'B update ok'], ['A get sedan']], ['silent-conflict observed']],
+  [
+    0,
+    [['B update ok', 'A put alias_already_exists'], ['A get sedan']],
+    ['conflict-refused refused'],
+  ],
   [1, [['B update ok'], ['A put alias_already_exists']], ['conflict-refused refused']],
   [
     2,
@@ -28,6 +32,18 @@ test.each([
   const { session, results } = Session.follow(scenario, store.suggestions[index]);
   expect(results).toEqual(promised);
   expect(listTones(session)).toEqual(tones);
+});
+
+test.each(['A put car 1; B update car 2', 'B put car 1; A update car 2'])(
+  'the first try of “%s” rejects the put',
+  (line) => expect(new Session(scenario).do(line, 40).join()).toContain('put alias_already_exists'),
+);
+
+test('in the other order, the conflict is silent', () => {
+  const session = new Session(scenario, { seed: 1 });
+  expect(session.do('A put car 1; B update car 2', 35)).toEqual(['A put ok', 'B update ok']);
+  expect(session.do('A get car', 35)).toEqual(['A get 2']);
+  expect(listTones(session)).toEqual(['silent-conflict observed']);
 });
 
 test.each(['car', '__proto__', 'a..b', '日本'])('commands on %s wait in a queue', (key) => {

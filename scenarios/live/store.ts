@@ -61,12 +61,13 @@ const SUGGESTIONS: readonly Suggestion[] = [
     steps: [
       {
         lines: ['A put car roadster', 'B update car sedan'],
-        watch: 'If A’s put arrives first, both calls succeed. Otherwise the put is rejected.',
+        watch: 'B’s update arrives first and creates the entry, so the server rejects A’s put.',
         takes: ROUND_TRIP,
       },
       {
         lines: ['A get car'],
-        watch: 'A reads sedan. If its put succeeded, no reply told it that its value was lost.',
+        watch:
+          'A reads sedan. In the other order, its put succeeds and its value is silently lost.',
         takes: ROUND_TRIP,
       },
     ],
@@ -128,7 +129,8 @@ export const store: LiveSystem = {
   family: FAMILY,
   guide: GUIDE,
   faultModel: { assumptions: [TCP_NEVER_DUPLICATES, KEEPS_ITS_DISK] },
-  seed: 1,
+  // In this seed, the first race rejects the put, whether A or B gives it.
+  seed: 2,
   size: { of: 'clients', least: 2, usual: 2, most: 5 },
   pace: ms(20),
   starts: ms(10),

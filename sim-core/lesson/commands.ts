@@ -1,7 +1,7 @@
 /** The commands of a run's nodes: their list, their usage, and the validation of one. */
 import { formatList } from '../base/format.ts';
 import type { NodeId } from '../base/names.ts';
-import { suggest } from '../base/nearest.ts';
+import { nearest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import type { ArgumentSpec, CommandSpec, CommandSpecs } from '../kernel/command-spec.ts';
 import type { Command } from '../network/faults.ts';
@@ -54,8 +54,21 @@ export function findCommandError(command: Command, known: readonly NodeCommand[]
 function describeUnknownCommand({ node, name }: Command, known: readonly NodeCommand[]): string {
   const others = known.filter((one) => one.name === name).map((one) => one.node);
   const own = known.filter((one) => one.node === node).map((one) => one.name);
-  const hint = others.length > 0 ? `${formatList(others)} can run it.` : suggest(name, own);
+  const hint = others.length > 0 ? `${formatList(others)} can run it.` : suggestCommand(name, own);
   return `${node} has no command ${quoted(name)}. ${hint}`.trimEnd();
+}
+
+/** Names the command or the action that is spelt almost alike, or else lists the commands. */
+export function suggestCommand(
+  written: string,
+  names: readonly string[],
+  actions: readonly string[] = [],
+): string {
+  const near = nearest(written.toLowerCase(), [...names, ...actions]);
+  if (near !== null) return `Did you mean ${near}?`;
+  const known = [...new Set(names.length > 0 ? names : actions)];
+  if (known.length === 0) return '';
+  return `The ${known.length > 1 ? 'commands are' : 'only command is'} ${formatList(known)}.`;
 }
 
 function findArgumentError(given: string, { choices, isInteger }: ArgumentSpec): string | null {

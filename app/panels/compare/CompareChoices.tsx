@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { ComponentProps, FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
-import { isLiveSpec } from '../../../sim-core/lesson/live.ts';
+import { isLiveId, isLiveSpec, listVariantBugs } from '../../../sim-core/lesson/live.ts';
 import { formatIntervention } from '../editing/offers/format-intervention.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { compareWith, stopComparing, type ComparedSpec } from '../../session/comparison.ts';
@@ -55,8 +55,17 @@ function Group({ title, children }: { readonly title: string; readonly children:
   );
 }
 
+/** A live cluster has a variant for each set of bugs. Most of these sets are of no interest. */
+function isWorthComparing(other: string, own: string): boolean {
+  const [bugs, present] = [listVariantBugs(other), listVariantBugs(own)];
+  const lacksOne = bugs.length === present.length - 1 && bugs.every((id) => present.includes(id));
+  return bugs.length <= 1 || lacksOne;
+}
+
 function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
-  const others = lesson.variants.filter(({ id }) => id !== variant.id);
+  const others = lesson.variants.filter(
+    ({ id }) => id !== variant.id && (!isLiveId(lesson.id) || isWorthComparing(id, variant.id)),
+  );
   if (others.length === 0) return null;
   return (
     <Group title="Another variant, same seed">
@@ -117,7 +126,7 @@ function LinkChoice({ run: { spec }, onChoose }: ChoiceProps) {
   const field = { placeholder: 'paste its link', spellCheck: false };
   return (
     <TextChoice
-      title="Any run of this lesson"
+      title={`Any run of this ${isLiveSpec(spec) ? 'system' : 'lesson'}`}
       what="link"
       field={field}
       read={read}

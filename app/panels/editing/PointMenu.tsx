@@ -1,6 +1,6 @@
 /** A menu that opens at a point of the screen, and returns the focus when it closes. */
 import { DropdownMenu, Portal } from 'radix-ui';
-import { useEffect, useEffectEvent, type ReactNode } from 'react';
+import { useEffect, useEffectEvent, type FocusEventHandler, type ReactNode } from 'react';
 import type { MenuPlace } from '../../timeline/actions.ts';
 import { useMagnifiedStyle } from '../../ui/page/magnified.ts';
 import { useRestoreFocus } from '../../ui/page/restore-focus.ts';
@@ -11,10 +11,11 @@ export interface PointMenuProps {
   readonly at: MenuPlace;
   readonly name: string;
   readonly onClose: () => void;
+  readonly onFocus?: FocusEventHandler<HTMLElement>;
   readonly children: ReactNode;
 }
 
-export function PointMenu({ at, name, onClose, children }: PointMenuProps) {
+export function PointMenu({ at, name, onClose, onFocus, children }: PointMenuProps) {
   const phone = useMedia(PHONE);
   const style = useMagnifiedStyle();
   useRestoreFocus('[data-diagram]');
@@ -38,6 +39,7 @@ export function PointMenu({ at, name, onClose, children }: PointMenuProps) {
           align="start"
           sideOffset={12}
           collisionPadding={8}
+          onFocus={onFocus}
           onContextMenu={(event) => event.preventDefault()}
           onCloseAutoFocus={(event) => event.preventDefault()}
         >

@@ -1,21 +1,26 @@
 /** Buttons for the clients' commands, the membership, partitions and the messages in flight. */
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { live } from '../../session/live/live.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { leaveFocus } from '../../ui/page/leave-focus.ts';
+import { PHONE, useMedia } from '../../ui/page/use-media.ts';
 import { act, chooseItem, locate, openMenu, type BuildMenu } from './acting.ts';
+import { Output } from './Console.tsx';
 import { buildMessagesMenu, buildOfferMenu, buildPartitionMenu } from './menus.ts';
-import { listOwnCommands, toCommandItem } from './menus.ts';
+import { listOwnCommands, toCommandItem, type Item } from './menus.ts';
 import { describeStart } from './output.ts';
 import { listGivenCommands, useLiveData, type LiveState } from './use-live.ts';
 import styles from './actions.module.css';
 
 export function ActionBar() {
+  const isPhone = useMedia(PHONE);
+  const system = useStore(live, ({ spec }) => spec?.scenario);
   return (
     // A clicked button does not take the focus, so that Space plays instead of repeating it.
-    <section className={styles['bar']} aria-label="Actions" onMouseDown={leaveFocus}>
-      <Commands />
+    <section key={system} className={styles['bar']} aria-label="Actions" onMouseDown={leaveFocus}>
+      <Commands isPhone={isPhone} />
+      {isPhone && <Output />}
       <Faults />
     </section>
   );
@@ -30,33 +35,69 @@ function listClients({ spec, view }: LiveState) {
   });
 }
 
-function Commands() {
+/** With more buttons than this, a phone shows one client at a time. */
+const MAX_PHONE_BUTTONS = 4;
+
+function Commands({ isPhone }: { readonly isPhone: boolean }) {
   const clients = useLiveData(listClients);
-  if (clients.length === 0) return null;
+  const [chosen, setChosen] = useState('');
+  const [about, setAbout] = useState('');
+  const shown = clients.find(({ name }) => name === chosen) ?? clients[0];
+  if (!shown) return null;
+  const buttons = clients.flatMap(({ items }) => items).length;
+  const isCompact = isPhone && clients.length > 1 && buttons > MAX_PHONE_BUTTONS;
   return (
-    <div className={styles['clients']}>
-      {clients.map(({ name, items }) => (
-        <div
-          key={name}
-          className={styles['client']}
-          role="group"
-          aria-label={`Commands of ${name}`}
-        >
-          <b>{name}</b>
-          <div>
-            {items.map((item, index) => (
-              // The label changes after a click, and the button keeps the focus.
-              <Button
-                key={index}
-                title={item.title}
-                onClick={(click) => chooseItem(item, locate(click))}
-              >
-                {item.label}
-              </Button>
-            ))}
-          </div>
-        </div>
-      ))}
+    <>
+      <div className={styles['clients']} data-compact={isCompact || undefined}>
+        {isCompact &&
+          clients.map(({ name }) => (
+            <Button
+              key={name}
+              aria-label={`Show the commands of ${name}`}
+              aria-pressed={name === shown.name}
+              onClick={() => setChosen(name)}
+            >
+              {name}
+            </Button>
+          ))}
+        {(isCompact ? [shown] : clients).map((client) => (
+          <Client key={client.name} {...client} onExplain={setAbout} />
+        ))}
+      </div>
+      <p className={styles['meaning']}>{about || 'Each button gives a client one command.'}</p>
+    </>
+  );
+}
+
+interface ClientProps {
+  readonly name: string;
+  readonly items: readonly Item[];
+  readonly onExplain: (about: string) => void;
+}
+
+function Client({ name, items, onExplain }: ClientProps) {
+  const explain = ({ label, title }: Item): void =>
+    onExplain(title ? `${label.split(' ')[0]}: ${title}` : '');
+  return (
+    <div className={styles['client']} role="group" aria-label={`Commands of ${name}`}>
+      <b>{name}</b>
+      <div>
+        {items.map((item, index) => (
+          // The label changes after a click, and the button keeps the focus.
+          <Button
+            key={index}
+            title={item.title}
+            onPointerEnter={() => explain(item)}
+            onFocus={() => explain(item)}
+            onClick={(click) => {
+              explain(item);
+              chooseItem(item, locate(click));
+            }}
+          >
+            {item.label}
+          </Button>
+        ))}
+      </div>
     </div>
   );
 }
@@ -75,10 +116,18 @@ function readFaults({ view }: LiveState) {
 
 function Faults() {
   const { offers, held, isPartitioned, hasCommands } = useLiveData(readFaults);
+  // A button stays when its offer ends, so that the others do not shift.
+  const [labels, setLabels] = useState(offers);
+  if (offers.some((label) => !labels.includes(label)))
+    setLabels([...new Set([...labels, ...offers])].sort());
   return (
     <div className={styles['faults']}>
-      {offers.map((label) => (
-        <MenuButton key={label} build={(context) => buildOfferMenu(label, context)}>
+      {labels.map((label) => (
+        <MenuButton
+          key={label}
+          isDisabled={!offers.includes(label)}
+          build={(context) => buildOfferMenu(label, context)}
+        >
           {label}
         </MenuButton>
       ))}
@@ -106,13 +155,15 @@ function Start() {
 interface MenuButtonProps {
   readonly build: BuildMenu;
   readonly isOn?: boolean;
+  readonly isDisabled?: boolean;
   readonly children: ReactNode;
 }
 
-function MenuButton({ build, isOn, children }: MenuButtonProps) {
+function MenuButton({ build, isOn, isDisabled, children }: MenuButtonProps) {
   return (
     <Button
       aria-haspopup="menu"
+      aria-disabled={isDisabled}
       data-on={isOn || undefined}
       onClick={(click) => openMenu(build, locate(click))}
     >

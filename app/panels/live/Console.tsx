@@ -5,18 +5,22 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { CompletionList } from '../../ui/controls/CompletionList.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { memoize } from '../../ui/page/memoize.ts';
+import { PHONE, useMedia } from '../../ui/page/use-media.ts';
 import { useSize } from '../../ui/page/use-size.ts';
 import { CONSOLE_ID } from './acting.ts';
+import { showOtherOrder } from './other-order.ts';
 import { listOutput, type OutputLine } from './output.ts';
 import { useConsole } from './use-console.ts';
 import { useLiveData, type LiveState } from './use-live.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './actions.module.css';
 
+/** On a phone, the output is next to the commands' buttons instead. */
 export function Console() {
+  const isPhone = useMedia(PHONE);
   return (
     <section className={styles['console']} aria-label="Console">
-      <Output />
+      {!isPhone && <Output />}
       <Prompt />
     </section>
   );
@@ -28,7 +32,7 @@ function selectOutput({ spec, view, run }: LiveState): readonly OutputLine[] {
   return spec && view && run ? memoize(outputs, run, () => listOutput(run, spec, view.status)) : [];
 }
 
-function Output() {
+export function Output() {
   const lines = useLiveData(selectOutput);
   const log = useRef<HTMLDivElement>(null);
   const size = useSize(log);
@@ -38,10 +42,15 @@ function Output() {
   const seen = new Map<number, number>();
   return (
     <div ref={log} className={styles['output']} role="log" aria-label="Results" tabIndex={0}>
-      {lines.map(({ at, node, text, result, tone }) => (
+      {lines.map(({ at, node, text, result, tone, race }) => (
         <p key={`${at} ${seen.set(at, (seen.get(at) ?? 0) + 1).get(at)}`} data-tone={tone}>
           {node === '' ? <SafeText text={text} /> : <code>{`${node}> ${text}`}</code>}{' '}
           {result !== '' && <output aria-live="off">{result}</output>}
+          {race && (
+            <Button look="link" onClick={() => void showOtherOrder(race)}>
+              Other order
+            </Button>
+          )}
         </p>
       ))}
     </div>

@@ -1,6 +1,6 @@
 /** The open menu of the live screen. */
 import { DropdownMenu } from 'radix-ui';
-import { useState } from 'react';
+import { useRef, useState, type FocusEvent } from 'react';
 import { useStore } from 'zustand';
 import { live } from '../../session/live/live.ts';
 import { PointMenu } from '../editing/PointMenu.tsx';
@@ -12,12 +12,13 @@ import styles from './menu.module.css';
 
 export function LiveMenu({ menu: { build, at } }: { readonly menu: OpenMenu }) {
   const { spec, view, run } = useStore(live);
+  const onFocus = useFirstItemFocus();
   if (!view || !run) return null;
   const context = { status: view.status, trace: run.trace, earlier: listGivenCommands(spec) };
   const { name, note, sections, sides } = build(context);
   const choose = (item: Item): void => chooseItem(item, at);
   return (
-    <PointMenu at={at} name={name} onClose={closeMenu}>
+    <PointMenu at={at} name={name} onClose={closeMenu} onFocus={onFocus}>
       <DropdownMenu.Label className={shared['name'] ?? ''}>
         <b>{name}</b>
         {note && <div>{note}</div>}
@@ -33,6 +34,16 @@ export function LiveMenu({ menu: { build, at } }: { readonly menu: OpenMenu }) {
       )}
     </PointMenu>
   );
+}
+
+/** A menu that the keyboard opens passes the focus on to its first item. */
+function useFirstItemFocus() {
+  const isDue = useRef(document.activeElement?.matches('button:focus-visible') === true);
+  return ({ currentTarget }: FocusEvent<HTMLElement>): void => {
+    if (!isDue.current) return;
+    isDue.current = false;
+    currentTarget.querySelector<HTMLElement>('[role=menuitem]')?.focus({ preventScroll: true });
+  };
 }
 
 interface ChoiceProps {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { raft } from '../../../scenarios/live/raft.ts';
 import { ring } from '../../../scenarios/live/ring/system.ts';
+import { store } from '../../../scenarios/live/store.ts';
 import { toScenario } from '../../../scenarios/live/system.ts';
 import { startLive, unwrap } from '../../../scenarios/live/testing/play.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -74,10 +75,34 @@ test('the console shows each command with its own result, or that it waits', () 
     'B read waiting for its turn',
   ]);
   unwrap(player.advance(ms(5000)));
-  expect(readOutput(player).slice(0, 2)).toEqual([
-    expect.stringMatching(/^A write 7 (succeeded|returned)/),
-    'A read returned 7',
+  expect(readOutput(player).slice(-2)).toEqual([
+    expect.stringMatching(/^A’s write 7 (succeeded|returned)/),
+    'A’s read returned 7',
   ]);
+});
+
+test('a result follows the faults before it, and a race is told long after it', () => {
+  const player = startLive(toScenario(store));
+  unwrap(player.act('A put car 1; B update car 2; hold A server'));
+  unwrap(player.advance(ms(40)));
+  unwrap(player.act('release A server'));
+  unwrap(player.advance(ms(40)));
+  const lines = [
+    'A put car 1',
+    'B update car 2',
+    'Hold A’s put to server',
+    'B’s update car 2 succeeded',
+    'Release A’s put to server',
+    'A’s put car 1 failed: alias_already_exists',
+    'B’s update and A’s put overlapped on car, and B’s update arrived first.',
+  ];
+  expect(readOutput(player)).toEqual(lines);
+  for (let n = 0; n < 8; n++) {
+    unwrap(player.act('A get car; B get bike'));
+    unwrap(player.advance(ms(40)));
+  }
+  expect(readOutput(player).filter((line) => !line.includes('get'))).toEqual(lines);
+  expect(readOutput(player).filter((line) => line.includes('overlapped'))).toHaveLength(1);
 });
 
 test('a command that a crash lost does not take the result of a later one', () => {

@@ -75,7 +75,7 @@ const FAULTS = {
 } as const satisfies Record<LiveNode['is'], unknown>;
 
 function nameTimeout(timer: string): string {
-  return timer === 'timeout' ? 'Time out' : `Time out: ${timer}`;
+  return timer === 'timeout' ? 'Time out' : `Time out: fire ${timer} now`;
 }
 
 function isFirstWithLabel({ label }: Item, index: number, items: readonly Item[]): boolean {
@@ -94,7 +94,7 @@ export function listOwnCommands(node: string, { commands, offers, nodes }: LiveS
 export function toCommandItem(command: NodeCommand, earlier: readonly Command[]): Item {
   const { node, name, about: title } = command;
   const examples = command.args.map(({ example, choices }) =>
-    example === undefined ? choices?.[0] : fillExample(example, earlier),
+    example === undefined ? choices?.[0] : fillExample(example, name, earlier),
   );
   const args = examples.filter((example) => example !== undefined);
   if (args.length < examples.length)
@@ -117,6 +117,7 @@ function toOfferItem({ label, command }: CommandOffer): Item {
 /** Lists the nodes that have an offer with this label. */
 export function buildOfferMenu(name: string, { status }: MenuContext): Menu {
   const offers = status.offers.filter(({ label }) => label === name);
+  if (offers.length === 0) return { name, note: 'This applies to no node now.', sections: [] };
   return {
     name,
     sections: [{ items: offers.map((one) => toOfferItem({ ...one, label: one.on })) }],

@@ -1,4 +1,5 @@
 /** The console's output: the latest commands with their results, the faults, and nodes' notes. */
+import { getFields } from '../../../sim-core/base/fields.ts';
 import { formatTime, type Micros } from '../../../sim-core/base/time.ts';
 import { describeIntervention, capitalise } from '../../../sim-core/lesson/describe-fault.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
@@ -11,6 +12,7 @@ import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { describeEvent } from '../../model/text/sentences.ts';
+import { listRaces, type Race } from './races.ts';
 import { formatSides } from './splits.ts';
 
 export interface OutputLine {
@@ -20,6 +22,7 @@ export interface OutputLine {
   readonly text: string;
   readonly result: string;
   readonly tone: Operation['outcome'] | 'waiting' | 'none';
+  readonly race?: Race;
 }
 
 interface Given extends Command {
@@ -55,17 +58,46 @@ export function listOutput(run: Run, spec: RunSpec, status: LiveStatus): OutputL
   const toSentence = (event: number): OutputLine => {
     return { ...PLAIN, at: trace.at(event), text: describeEvent(trace.event(event)) };
   };
-  const lines = [
-    ...given.map((command): OutputLine => {
-      const { node, at, operation } = command;
-      const outcome = operation ? describeResult(operation, trace) : describeWait(command, run);
-      return { ...PLAIN, at, node, text: formatCommand(command), ...outcome };
+  // A note that a command has to wait is out of date once the command has begun.
+  const isOutdated = (note: number): boolean =>
+    given.some(({ at, event, operation }) => {
+      const isOwn = at === trace.at(note) && trace.lane(event) === trace.lane(note);
+      return isOwn && operation !== undefined && trace.at(operation.begun) > at;
+    });
+  const faults = listFaults(spec, trace);
+  const keyed = given.flatMap(({ args, operation: one }) =>
+    one && args[0] === one.key ? one : [],
+  );
+  const lines: OutputLine[] = [
+    ...given.flatMap((command) => listCommandLines(command, run, faults)),
+    ...others.map((one) => {
+      const line = { ...PLAIN, at: trace.at(one.begun), text: nameOperation(one, trace) };
+      return { ...line, ...describeResult(one, trace) };
     }),
-    ...others.map((one) => ({ ...toSentence(one.begun), ...describeResult(one, trace) })),
-    ...notes.map(toSentence),
-    ...listFaults(spec, trace),
+    ...notes.filter((note) => !isOutdated(note)).map(toSentence),
+    ...faults,
+    ...listRaces(keyed, trace).map(({ at, text, ...race }) => ({ ...PLAIN, at, text, race })),
   ];
   return lines.sort((a, b) => a.at - b.at).slice(-MAX_LINES);
+}
+
+/** A result gets its own line if a fault came before it, because the fault may be its cause. */
+function listCommandLines(command: Given, run: Run, faults: readonly OutputLine[]): OutputLine[] {
+  const { node, at, operation } = command;
+  const line = { ...PLAIN, at, node, text: formatCommand(command) };
+  if (!operation) return [{ ...line, ...describeWait(command, run) }];
+  const outcome = describeResult(operation, run.trace);
+  const ended = operation.ended < 0 ? at : run.trace.at(operation.ended);
+  if (!faults.some((fault) => at < fault.at && fault.at <= ended)) return [{ ...line, ...outcome }];
+  // The half microsecond puts the result after a fault that ends the call at once.
+  return [line, { ...PLAIN, at: ended + 0.5, text: `${node}’s ${line.text}`, ...outcome }];
+}
+
+/** "B’s commit of running to job.B1.state", which its result can follow. */
+function nameOperation({ node, name, key, args, begun }: Operation, trace: Trace): string {
+  const { value } = args;
+  if (key !== '' && typeof value === 'string') return `${node}’s ${name} of ${value} to ${key}`;
+  return describeEvent(trace.event(begun)).replace(`${node} calls `, () => `${node}’s `);
 }
 
 function findCrash({ interventions }: RunSpec, node: string, after: Micros): Micros {
@@ -94,7 +126,7 @@ function attachOperations(given: readonly Given[], operations: readonly Operatio
   };
   // A command such as `get` may begin an operation of another name, such as `lookup`.
   const hasName = (command: Given, { name }: Operation): boolean =>
-    command.name === name ||
+    name.toLowerCase().startsWith(command.name.toLowerCase()) ||
     given.some((one) => one.name === command.name && one.operation?.name === name);
   const hasArguments = ({ args }: Given, operation: Operation): boolean => {
     const text = JSON.stringify([operation.key, operation.args]);
@@ -107,11 +139,20 @@ function attachOperations(given: readonly Given[], operations: readonly Operatio
     );
 }
 
-function describeResult({ ended, outcome, node }: Operation, trace: Trace): Outcome {
+function describeResult({ ended, outcome, node, value }: Operation, trace: Trace): Outcome {
   if (ended < 0) return { result: 'waiting…', tone: 'waiting' };
   const event = trace.event(ended);
-  const result = describeEvent(event).replace(`${node}’s ${event.type} `, '');
+  const plain = event.said?.isLiteral ? null : describeValue(value);
+  const result = plain ?? describeEvent(event).replace(`${node}’s ${event.type} `, '');
   return { result: result.replace(/\S+-[0-9a-f]{16,}/g, shortHash), tone: outcome };
+}
+
+/** Words the results that would read as raw data: an RPC's reply, and the ring's wanted list. */
+function describeValue(value: Operation['value']): string | null {
+  const { number, result } = getFields(value);
+  if (number !== undefined && typeof result === 'number') return `returned ${result}`;
+  const [, members] = (typeof value === 'string' && /^wanted list (.+)/.exec(value)) || [];
+  return members ? `succeeded, so the ring will become ${members}` : null;
 }
 
 /** A command without an operation waits while its node is paused or busy, unless it has acted. */
@@ -146,10 +187,18 @@ function listFaults({ interventions }: RunSpec, { ends, data }: Trace): OutputLi
   });
 }
 
+const MESSAGE_VERBS = { dropAt: 'Drop', hold: 'Hold', release: 'Release' } as const;
+
 function describeAction(one: TimedAction, words: DisplayNames | undefined): string {
   const wall = one.do === 'fault' && one.fault.type === 'partition' ? one.fault.wall : null;
   if (wall?.type === 'groups') return `Partition ${formatSides(wall.groups)}`;
-  return capitalise(describeIntervention(one, words)).replace(` at ${formatTime(one.at)}`, '');
+  // The numbers that identify a message or a timer in the lab mean nothing here.
+  if (one.do === 'dropAt' || one.do === 'hold' || one.do === 'release')
+    return `${MESSAGE_VERBS[one.do]} ${one.from}’s ${one.type} to ${one.to}`;
+  const text = describeIntervention(one.do === 'hurry' ? { ...one, n: 0 } : one, words);
+  return capitalise(text)
+    .replace(` at ${formatTime(one.at)}`, '')
+    .replace(/loss (\d+) in 100\b/, '$1% loss');
 }
 
 /** Says that commands given during one pause start together. Each action takes a microsecond. */

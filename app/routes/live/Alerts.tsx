@@ -1,9 +1,10 @@
-/** What the live screen announces: a violation, a limit and, for screen readers, the present. */
+/** What the live screen announces: findings, a limit and, for screen readers, the present. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { formatTime } from '../../../sim-core/base/time.ts';
 import { describeVerdictFully } from '../../model/text/claim-text.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
+import type { Tone } from '../../model/text/tone.ts';
 import { findVisibleEvent } from '../../session/live/controls.ts';
 import { live, type LiveState } from '../../session/live/live.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -25,42 +26,51 @@ export function Alerts() {
           <Button onClick={downloadRunFile}>Download the run file</Button>
         </div>
       )}
-      <Violation />
+      <Finding kind="violation" />
+      <Finding kind="observation" />
     </>
   );
 }
 
-/** Returns the claim that was violated last. */
-function findViolation({ run, view }: LiveState) {
+const TONES: Readonly<Record<'violation' | 'observation', readonly Tone[]>> = {
+  violation: ['violated'],
+  observation: ['observed', 'refused', 'noticed'],
+};
+
+type FindingKind = keyof typeof TONES;
+
+/** Returns the latest finding of a kind. */
+function findLatest({ run, view }: LiveState, kind: FindingKind) {
   const getTime = (claim: string) => view?.verdicts.find((one) => one.claim === claim)?.at ?? 0;
-  const violated = run?.verdicts.filter(({ tone }) => tone === 'violated') ?? [];
-  const [latest] = violated.toSorted((a, b) => getTime(b.claim) - getTime(a.claim));
+  const found = run?.verdicts.filter(({ tone }) => TONES[kind].includes(tone)) ?? [];
+  const [latest] = found.toSorted((a, b) => getTime(b.claim) - getTime(a.claim));
   return latest && { ...latest, id: `${latest.claim} ${getTime(latest.claim)}` };
 }
 
-function Violation() {
-  const id = useStore(live, (state) => findViolation(state)?.id);
-  const claim = useStore(live, (state) => findViolation(state)?.claim);
+function Finding({ kind }: { readonly kind: FindingKind }) {
+  const id = useStore(live, (state) => findLatest(state, kind)?.id);
+  const claim = useStore(live, (state) => findLatest(state, kind)?.claim);
   const words = useStore(live, (state) => {
-    const verdict = findViolation(state);
+    const verdict = findLatest(state, kind);
     if (!verdict || !state.view) return '';
     const later = findLaterTime(state.view, verdict);
     const when = later === null ? '' : `Later in this run, at ${formatTime(later)}: `;
-    return `${when}${describeVerdictFully(verdict)}`;
+    const text = verdict.outcome === 'violated' ? describeVerdictFully(verdict) : verdict.sentence;
+    return `${when}${text}`;
   });
   const [dismissed, setDismissed] = useState<string>();
-  // After an Undo, the same violation is new again.
+  // After an Undo, the same finding is new again.
   if (dismissed !== undefined && dismissed !== id) setDismissed(undefined);
   if (claim === undefined || id === dismissed) return null;
   return (
-    <div role="alert" className={styles['alert']} data-violated>
+    <div role="alert" className={styles['alert']} data-violated={kind === 'violation' || undefined}>
       <p>
         <SafeText text={words} />
       </p>
       <Button look="primary" onClick={() => void openInLab({ claim })}>
         Why?
       </Button>
-      <Button look="icon" aria-label="Dismiss the violation" onClick={() => setDismissed(id)}>
+      <Button look="icon" aria-label={`Dismiss the ${kind}`} onClick={() => setDismissed(id)}>
         <CloseIcon />
       </Button>
     </div>

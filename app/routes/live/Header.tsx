@@ -14,7 +14,7 @@ import { PopupButton, WindowButton } from '../../ui/controls/OverlayButton.tsx';
 import { openPanel } from '../lab/keys/panels.ts';
 import { KeyList } from './KeyList.tsx';
 import { openInLab } from './lab-links.ts';
-import { Settings } from './Settings.tsx';
+import { formatLatency, Settings } from './Settings.tsx';
 import { Verdicts } from './Verdicts.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './header.module.css';
@@ -74,7 +74,7 @@ function SettingsButton() {
     const bugs = setup?.bugs.filter(({ id }) => spec?.variant.split('.').includes(id)).length ?? 0;
     const { loss = 0, latency = null } = view?.status.network ?? {};
     const words = [bugs > 0 && (bugs > 1 ? `${bugs} bugs` : '1 bug'), loss > 0 && `${loss}% loss`];
-    return [...words, latency && 'latency'].filter(Boolean).join(', ');
+    return [...words, latency && `latency ${formatLatency(latency)}`].filter(Boolean).join(', ');
   });
   const children = (
     <>

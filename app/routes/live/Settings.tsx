@@ -5,10 +5,10 @@ import type { Range } from '../../../sim-core/base/integers.ts';
 import { listVariantBugs, toBugVariant } from '../../../sim-core/lesson/live.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import type { LiveSetup } from '../../../sim-core/run/live/view.ts';
+import { showOtherOrder } from '../../panels/live/other-order.ts';
 import { addNotices, current } from '../../session/current.ts';
 import { perform, replayLive, restartLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
-import { seedAfter } from '../../session/seeds.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import controls from '../../ui/style/controls.module.css';
@@ -27,10 +27,10 @@ export function Settings() {
       {setup.bugs.length > 0 ? <Bugs setup={setup} /> : <Variants setup={setup} />}
       <h2 className={controls['heading']}>Seed {seed}</h2>
       <div className={styles['buttons']}>
-        <Button onClick={() => void replayLive((spec) => ({ seed: seedAfter(spec.seed) }))}>
-          Other order
-        </Button>
-        <p className={styles['hint']}>Repeats your actions with the next seed.</p>
+        <Button onClick={() => void showOtherOrder()}>Other order</Button>
+        <p className={styles['hint']}>
+          Repeats your actions with the next seed that changes a result.
+        </p>
         <ThemeSwitch />
       </div>
     </>
@@ -110,7 +110,7 @@ const LATENCIES = [
   [2, 4],
 ] as const;
 
-function formatLatency({ low, high }: Range): string {
+export function formatLatency({ low, high }: Range): string {
   return low === high ? `${low / 1000} ms` : `${low / 1000} to ${high / 1000} ms`;
 }
 

@@ -74,12 +74,19 @@ function VerdictList() {
   );
 }
 
+/** An unexercised claim is named by what should hold, because its bad event would alarm. */
+function labelRow(verdict: DisplayVerdict): readonly [outcome: string, claim: string] {
+  if (verdict.tone !== 'untested') return labelVerdict(verdict);
+  const [outcome, name] = labelVerdict({ ...verdict, tone: 'holds' });
+  return [outcome === 'not observed' ? outcome : 'nothing to check', name];
+}
+
 function Row({ verdict, isOpen }: { readonly verdict: DisplayVerdict; readonly isOpen: boolean }) {
   const { claim, sentence } = verdict;
   const tone = isPending(verdict) ? 'untested' : verdict.tone;
   const [outcome, name] = isPending(verdict)
     ? ['pending', formatClaimName(verdict)]
-    : labelVerdict(verdict);
+    : labelRow(verdict);
   const soFar = `${outcome === 'happened' ? 'holds' : outcome} so far`;
   return (
     <li data-tone={tone}>

@@ -27,6 +27,13 @@ function changeSpeed(by: 1 | -1): void {
   });
 }
 
+function focusNextNode(): void {
+  const nodes = [
+    ...document.querySelectorAll<HTMLElement>('ol[aria-label=Nodes][data-size] button'),
+  ];
+  nodes[(nodes.findIndex((node) => node === document.activeElement) + 1) % nodes.length]?.focus();
+}
+
 interface LiveKey {
   /** As `keyName` gives them. */
   readonly names: readonly string[];
@@ -44,6 +51,12 @@ export const KEYS: readonly LiveKey[] = [
   { names: [']'], label: ']', does: 'Play faster', act: () => changeSpeed(1) },
   { names: ['ctrl+z'], label: 'Ctrl+Z', does: 'Undo', act: undoLive },
   { names: ['ctrl+y'], label: 'Ctrl+Y', does: 'Redo', act: redoLive },
+  {
+    names: ['n'],
+    label: 'N',
+    does: 'Go to the next node; Enter opens its menu',
+    act: focusNextNode,
+  },
   { names: ['f'], label: 'F', does: 'Finish the run', act: finishLive },
   {
     names: ['p'],

@@ -17,8 +17,9 @@ export function useRestoreFocus(fallback?: string): void {
 
 function focusOn(before: Element | null, hadRing: boolean, fallback: string | undefined): void {
   if (document.activeElement !== document.body) return;
+  // The browser would scroll in vain towards a control in a sticky bar.
   if (before instanceof HTMLElement && before.isConnected)
-    before.focus(hadRing ? {} : { focusVisible: false });
+    before.focus({ preventScroll: true, ...(!hadRing && { focusVisible: false }) });
   if (fallback === undefined || document.activeElement !== document.body) return;
   document.querySelector<HTMLElement>(fallback)?.focus({ preventScroll: true });
 }

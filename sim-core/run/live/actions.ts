@@ -9,7 +9,7 @@ import { suggest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
-import { findCommandError } from '../../lesson/commands.ts';
+import { findCommandError, suggestCommand } from '../../lesson/commands.ts';
 import type { Fault, Intervention, Rule, TimedAction } from '../../spec/spec.ts';
 import type { LiveMessage, LiveNode, LiveStatus, NetworkSettings } from './view.ts';
 
@@ -221,7 +221,7 @@ function resolveCommand(
   const written = action.node ?? owners.find(isUp) ?? owners[0];
   if (written === undefined) {
     const names = status.commands.map((one) => one.name);
-    return err(`There is no command ${quoted(name)}. ${suggest(name, names)}`.trimEnd());
+    return err(describeNoCommand(name, names));
   }
   const node = findNode(written, status);
   if (!node.ok) return node;
@@ -236,4 +236,13 @@ function resolveCommand(
   if (error !== null) return err(error);
   if (node.value.is === 'down') return err(`${command.node} is down. Restart it first.`);
   return ok({ do: 'command', at, ...command });
+}
+
+/** @param verbs the built-in actions that the user may have meant */
+export function describeNoCommand(
+  written: string,
+  names: readonly string[],
+  verbs: readonly string[] = [],
+): string {
+  return `There is no command ${quoted(written)}. ${suggestCommand(written, names, verbs)}`.trimEnd();
 }

@@ -116,12 +116,12 @@ const MAX_EARLIER = 8;
 
 /** Offers the choices, or else the latest values of arguments with this name, and the example. */
 function listArguments(
-  { args }: NodeCommand,
+  own: NodeCommand,
   index: number,
   { commands }: LiveStatus,
   earlier: readonly Command[],
 ): Candidate[] {
-  const argument = args[index];
+  const argument = own.args[index];
   if (!argument) return [];
   const { name, choices, example } = argument;
   if (choices) return choices.map((word) => ({ word, words: name }));
@@ -130,16 +130,17 @@ function listArguments(
     return command.args.filter((_, place) => spec?.args[place]?.name === name);
   });
   const latest = [...new Set(used.reverse())].slice(0, MAX_EARLIER);
-  const examples = example === undefined ? [] : [fillExample(example, earlier)];
+  const examples = example === undefined ? [] : [fillExample(example, own.name, earlier)];
   return [
     ...latest.map((word) => ({ word, words: 'used before' })),
     ...examples.map((word) => ({ word, words: 'for example' })),
   ];
 }
 
-/** Replaces `#` with the number of the next command, or a higher one if that value was used. */
-export function fillExample(example: string, earlier: readonly Command[]): string {
+/** Replaces `#` with the next number for commands of this name, and skips used values. */
+export function fillExample(example: string, name: string, given: readonly Command[]): string {
   if (!example.includes('#')) return example;
+  const earlier = given.filter((command) => command.name === name);
   for (let number = earlier.length + 1; ; number++) {
     const value = example.replaceAll('#', String(number));
     if (!earlier.some(({ args }) => args.includes(value))) return value;

@@ -5,10 +5,9 @@
  *
  * Semicolons separate actions that start together.
  */
-import { suggest } from '../../base/nearest.ts';
-import { quoted } from '../../base/quoted.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import {
+  describeNoCommand,
   findNode,
   MESSAGE_VERBS,
   NODE_VERBS,
@@ -114,8 +113,7 @@ export function readHead(words: readonly string[], status: LiveStatus): Result<H
   const [secondVerb, secondName] = [findName(second, VERB_NAMES), findName(second, names)];
   if (!found.ok) {
     if (secondVerb ?? secondName) return found;
-    const hint = suggest(first, [...names, ...VERB_NAMES]);
-    return err(`There is no command ${quoted(first)}. ${hint}`);
+    return err(describeNoCommand(first, names, VERB_NAMES));
   }
   if (second === undefined) return err(`Write a command after ${found.value.name}.`);
   if (secondVerb) return ok({ verb: secondVerb, args: [node, ...args] });

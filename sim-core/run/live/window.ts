@@ -34,7 +34,7 @@ interface Anchor {
 const SLACK = 256;
 /** A busy run's window is shorter than requested. */
 const MAX_EVENTS = 4000;
-/** Number of commands, results and notes that a window keeps for the console. */
+/** Number of commands, results and notes, and of executions, that a window keeps for the console. */
 const MAX_OUTPUTS = 60;
 /** Number of commits and notifications that a window keeps for the watchers' table. */
 const MAX_CHANGES = 100;
@@ -124,11 +124,12 @@ function createAnchor({ trace, indexes }: TraceWindow, from: number): Anchor {
 /** Lists the node starts, the starts of all open spans, and the latest outputs. */
 function listKeptEvents(trace: Trace): number[] {
   const { messages, operations, partitions, timers, intervals } = computeSpans(trace);
-  const [starts, outputs]: [number[], number[]] = [[], []];
+  const [starts, outputs, executions]: [number[], number[], number[]] = [[], [], []];
   for (let event = 0; event < trace.length; event++) {
     const kind = trace.kind(event);
     if (kind === 'start') starts.push(event);
     if (kind === 'command' || kind === 'end' || kind === 'note') outputs.push(event);
+    if (kind === 'fact' && trace.type(event) === 'executed') executions.push(event);
   }
   const recent = outputs.slice(-MAX_OUTPUTS);
   // A duplicate in flight needs its send, and the send needs its own arrival.
@@ -136,6 +137,7 @@ function listKeptEvents(trace: Trace): number[] {
   return [
     ...starts,
     ...recent,
+    ...executions.slice(-MAX_OUTPUTS),
     ...listWatchEvents(trace),
     ...listLeaderFacts(trace),
     ...messages
