@@ -81,6 +81,7 @@ test('a held message waits for its release, and a dropped one is gone at once', 
 });
 
 test.each([
+  ['nonsense', 'The commands are write, read, add and remove.'],
   ['wirte 1', 'There is no command “wirte”. Did you mean write'],
   ['write', 'write needs its ‹value›.'],
   ['Z write 1', 'There is no node “Z”.'],

@@ -50,6 +50,7 @@ function findLatest({ run, view }: LiveState, kind: FindingKind) {
 function Finding({ kind }: { readonly kind: FindingKind }) {
   const id = useStore(live, (state) => findLatest(state, kind)?.id);
   const claim = useStore(live, (state) => findLatest(state, kind)?.claim);
+  const tone = useStore(live, (state) => findLatest(state, kind)?.tone);
   const words = useStore(live, (state) => {
     const verdict = findLatest(state, kind);
     if (!verdict || !state.view) return '';
@@ -63,7 +64,7 @@ function Finding({ kind }: { readonly kind: FindingKind }) {
   if (dismissed !== undefined && dismissed !== id) setDismissed(undefined);
   if (claim === undefined || id === dismissed) return null;
   return (
-    <div role="alert" className={styles['alert']} data-violated={kind === 'violation' || undefined}>
+    <div role="alert" className={styles['alert']} data-tone={tone}>
       <p>
         <SafeText text={words} />
       </p>

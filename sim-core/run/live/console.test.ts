@@ -93,5 +93,6 @@ test('completion explains the statement that is being written', () => {
 });
 
 test('an example never repeats a value', () => {
-  expect(fillExample('v#', earlier)).toBe('v3');
+  expect(fillExample('v#', 'put', earlier)).toBe('v3');
+  expect(fillExample('v#', 'update', earlier)).toBe('v1');
 });
