@@ -244,5 +244,6 @@ export function describeNoCommand(
   names: readonly string[],
   verbs: readonly string[] = [],
 ): string {
-  return `There is no command ${quoted(written)}. ${suggestCommand(written, names, verbs)}`.trimEnd();
+  const hint = suggestCommand(written, names, verbs);
+  return `There is no command ${quoted(written)}. ${hint}`.trimEnd();
 }

@@ -34,7 +34,7 @@ interface Anchor {
 const SLACK = 256;
 /** A busy run's window is shorter than requested. */
 const MAX_EVENTS = 4000;
-/** Number of commands, results and notes, and of executions, that a window keeps for the console. */
+/** Number of outputs (commands, results and notes), and of executions, kept for the console. */
 const MAX_OUTPUTS = 60;
 /** Number of commits and notifications that a window keeps for the watchers' table. */
 const MAX_CHANGES = 100;
