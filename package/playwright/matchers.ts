@@ -3,9 +3,8 @@
  * such a test fails with `.not` too. They are synchronous, so they need no `await`.
  */
 import { isDecided } from '../../sim-core/run/live/decided.ts';
-import type { Verdict } from '../runs.ts';
 import { checkFields } from './arguments.ts';
-import type { HoldOptions, Scenario } from './scenario-types.ts';
+import type { HoldOptions, Scenario, ScenarioVerdict as Verdict } from './scenario-types.ts';
 
 export interface MatcherResult {
   readonly pass: boolean;
@@ -48,11 +47,11 @@ function isGuarantee({ observation }: Verdict): boolean {
 }
 
 function checkDecided(verdict: Verdict, all: readonly Verdict[]): void {
-  if (isDecided(verdict, all)) return;
+  if (isDecided(verdict, all) && !verdict.soFar) return;
   const { claim, outcome, code } = verdict;
   const failure = outcome === 'holds' ? all.find((one) => one.code === 'handler-error') : undefined;
   const advice =
-    code === 'pending'
+    code === 'pending' || (verdict.soFar && !failure)
       ? 'Call “await scenario.finish()” first.'
       : failure || code === 'claim-error'
         ? 'Fix the protocol’s code.'

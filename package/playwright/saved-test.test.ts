@@ -52,6 +52,14 @@ test.each(SCENARIOS.map((one) => [one.lesson.id, one]))('%s at random', async (_
   }
 });
 
+test('the title names no observation', () => {
+  const player = startLive(SCENARIOS.find(({ lesson }) => lesson.id === 'live/store'));
+  unwrap(player.act('put a 1; put a 2'));
+  const text = writeSavedTest({ ...unwrap(player.finish()), spec: player.spec });
+  expect(text).toContain("toViolate('conflict-refused')");
+  expect(text).toContain('live/store violates no claim');
+});
+
 test('an edited lesson has a line for each action, and its other edits in the spec', async () => {
   const message = { from: 'A', to: 'server', n: 0, copy: 0 };
   const interventions = [
@@ -99,6 +107,15 @@ test.each([
     { interventions: [fault(9, 'heal'), fault(99, 'pause', { node: 'A' })] },
   ],
   ['its own end', { ends: 5000 }],
+  [
+    'a command that the console would refuse',
+    {
+      scenario: 'live/raft',
+      interventions: [{ do: 'command', at: 9, node: 'B', name: 'remove', args: ['S6'] }],
+      ends: 9,
+      open: true,
+    },
+  ],
   ['no actions yet', { scenario: 'live/raft', ends: 5000, open: true }],
   ['no end', { scenario: 'live/raft', interventions: [fault(9, 'crash', { node: 'S1' })] }],
 ])('a run with %s', async (_, fields) => {

@@ -118,9 +118,9 @@ export interface Scenario {
   readonly fingerprint: string;
   /** A fragment that opens the run so far. */
   readonly link: string;
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly ScenarioVerdict[];
   /** Throws if the run has no such claim. */
-  verdict(claim: string): Verdict;
+  verdict(claim: string): ScenarioVerdict;
   /** Returns a node's state now, or at an earlier time. */
   nodeState(node: string, at?: Time): NodeState;
   /** Lists the operations of one node or of all nodes, in the order in which they began. */
@@ -130,4 +130,9 @@ export interface Scenario {
 export interface HoldOptions {
   /** Accepts a claim that holds only because its premise never occurred. */
   readonly allowUnexercised?: boolean;
+}
+
+export interface ScenarioVerdict extends Verdict {
+  /** The claim is about the end of the run. It holds now, but the run is not finished. */
+  readonly soFar?: true;
 }

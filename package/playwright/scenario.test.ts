@@ -113,6 +113,16 @@ describe('the matchers', () => {
     expect(scenario.nodeState('bank').context).toMatchObject({ balance: 10 });
   });
 
+  test('throw for a claim about the end that holds only so far', async () => {
+    const { scenario } = await open('live/store');
+    await scenario.perform(...Array(30).fill('get x'));
+    await scenario.advance('2s');
+    expect(() => toHold(scenario, 'every-command-ends')).toThrow('scenario.finish()');
+    await scenario.perform('crash server', ...Array(25).fill('get x'));
+    await scenario.finish();
+    expect(toHold(scenario, 'every-command-ends').pass).toBe(true);
+  });
+
   test('throw for a claim that was not exercised, unless the test allows it', async () => {
     const { scenario } = await open('live/raft', { until: '1us' });
     const { claim } = scenario.verdicts.find(({ exercised }) => exercised === false);

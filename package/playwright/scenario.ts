@@ -110,7 +110,7 @@ function createActions(act: Act): Pick<Scenario, LiveAction['type'] | 'perform'>
     command: (node, name, ...args) =>
       act(() => {
         const names = { node: checkName(node), name: checkName(name, 'command') };
-        return [{ type: 'command', ...names, args: args.map(toArgument) }];
+        return [{ type: 'command', ...names, args: args.map(toArgument), isForced: true }];
       }),
     crash: onNode('crash'),
     restart: onNode('restart'),

@@ -11,19 +11,19 @@ import { DEFAULT_SETTINGS, isLiveId } from '../../sim-core/lesson/live.ts';
 import { findClaimId } from '../../sim-core/lesson/protocol-names.ts';
 import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
 import { findNode, readNetwork, type LiveAction } from '../../sim-core/run/live/actions.ts';
+import { holdsOnlySoFar } from '../../sim-core/run/live/decided.ts';
 import { LivePlayer } from '../../sim-core/run/live/player.ts';
 import { readLastMoment, readStatus } from '../../sim-core/run/live/status.ts';
-import { finishSpec } from '../../sim-core/run/live/view.ts';
 import type { PreparedRun } from '../../sim-core/run/prepare.ts';
 import { runCluster, type RunResult } from '../../sim-core/run/run.ts';
+import { findSteps } from '../../sim-core/run/steps.ts';
 import { writeRunLink, type LinkView } from '../../sim-core/spec/link.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { MAX_END, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { cutTrace } from '../../sim-core/trace/cut.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import { InputError, unwrap } from '../input-error.ts';
-import type { Verdict } from '../runs.ts';
-import type { NodeState, Operation } from './scenario-types.ts';
+import type { NodeState, Operation, ScenarioVerdict } from './scenario-types.ts';
 
 export class TestRun {
   /** True if the test has been told of an intervention that matched nothing. */
@@ -70,11 +70,9 @@ export class TestRun {
   }
 
   finish(after: Micros | undefined): void {
-    const [spec, now] = [this.getSpec(), this.getNow()];
-    if (after === undefined && !spec.open) return this.checkApplied();
-    const settles = this.prepared.cluster.live?.settles ?? DEFAULT_SETTINGS.settles;
-    const ownEnd = after === undefined ? this.findOwnEnd() : null;
-    this.resting = ownEnd ?? finishSpec({ ...spec, ends: now }, after ?? settles);
+    if (after === undefined && !this.getSpec().open) return this.checkApplied();
+    this.resting =
+      after === undefined ? (this.findOwnEnd() ?? this.settle()) : this.endAfter(after);
     this.player = null;
     this.checkApplied();
   }
@@ -109,17 +107,18 @@ export class TestRun {
     return (this.player?.view ?? this.record()).verdicts.some((one) => one.claim === claim);
   }
 
-  listVerdicts(): Verdict[] {
+  listVerdicts(): ScenarioVerdict[] {
     this.checkApplied();
     const { scenario, spec } = this.prepared;
     return (this.player?.view ?? this.record()).verdicts.map((verdict) => {
       const { claim, outcome, sentence, witness } = verdict;
       const flags = flagVerdict(verdict, scenario.lesson, spec.variant);
-      return { claim, outcome, sentence, witness, ...flags };
+      const isEarly = holdsOnlySoFar(verdict, this.getSpec());
+      return { claim, outcome, sentence, witness, ...flags, ...(isEarly && { soFar: true }) };
     });
   }
 
-  findVerdict(written: string): Verdict {
+  findVerdict(written: string): ScenarioVerdict {
     const [verdicts, id] = [this.listVerdicts(), findClaimId(this.prepared.scenario, written)];
     const claims = verdicts.map(({ claim }) => claim);
     const found = verdicts[claims.includes(written) ? claims.indexOf(written) : claims.indexOf(id)];
@@ -169,6 +168,20 @@ export class TestRun {
       moment,
       status: readStatus(trace, moment, { cluster, network, findArrival: () => null }),
     };
+  }
+
+  private endAfter(time: Micros): RunSpec {
+    const { open: _, ...spec } = this.getSpec();
+    return { ...spec, ends: Math.min(this.getNow() + time, MAX_END) };
+  }
+
+  private settle(): RunSpec {
+    // A list of steps has no player.
+    if (findSteps(this.getSpec()))
+      return this.endAfter(this.prepared.cluster.live?.settles ?? DEFAULT_SETTINGS.settles);
+    const player = this.resume();
+    unwrap(player.finish());
+    return player.spec;
   }
 
   /** Returns the spec without an end of its own, if the lesson's end is still to come. */

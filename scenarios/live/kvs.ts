@@ -1,5 +1,6 @@
 /** A live Flux instance with its key-value store, and two clients at different brokers. */
 import { ms } from '../../sim-core/base/time.ts';
+import type { Claim } from '../../sim-core/checkers/claim.ts';
 import { TCP_NEVER_DUPLICATES, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
 import type { Command } from '../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../sim-core/protocols/flux/index.ts';
@@ -15,6 +16,7 @@ import type { NodeMoment } from '../../sim-core/trace/moment.ts';
 import { FAMILY } from '../kvs/family.ts';
 import { LABELS } from '../kvs/labels.ts';
 import { prose, within } from '../vocabulary.ts';
+import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import type { LiveSystem } from './system.ts';
 
 const FAULT_MODEL: FaultModel = {
@@ -55,6 +57,7 @@ const COMMITTED = ['{outcome=ok}{key}={value}', '{outcome=ok}{value}'];
 
 const GUIDE: Guide = {
   ...FAMILY.guide,
+  claims: { ...FAMILY.guide?.claims, [EVERY_COMMAND_ENDS]: 'every commit and lookup ends' },
   words: {
     ...FAMILY.guide?.words,
     fields: { ...FAMILY.guide?.words?.fields, rootseq: 'version', matchtag: '' },
@@ -84,7 +87,7 @@ const BUGS: LiveSystem['bugs'] = [
     about: prose`Brokers ignore a broken connection between them, so a watcher never hears of a
       commit whose announcement you drop.`,
     lesson: 'kvs/lost-setroot',
-    violates: ['latest-known', 'each-commit-name-answered-once'],
+    violates: ['latest-known', 'each-commit-name-answered-once', EVERY_COMMAND_ENDS],
   },
   {
     id: 'two-caches',
@@ -190,7 +193,7 @@ export const kvs: LiveSystem = {
         links: 'ordered',
         rules: [{ type: 'latency', latency: { shape: 'uniform', ...within(9, 13) } }],
       },
-      claims: [chainMissesStates(), ...consoleContract(), watchesCatchUp()],
+      claims: [chainMissesStates(), ...consoleContract(), watchesCatchUp(), everyRequestEnds()],
     };
   },
   read: (nodes) => ({
@@ -204,6 +207,11 @@ export const kvs: LiveSystem = {
   }),
   refuse,
 };
+
+function everyRequestEnds(): Claim {
+  const sentence = 'Every commit and lookup ends, unless its client crashes.';
+  return everyCommandEnds(sentence, 'Flux RFC 6', ['put', 'get', 'launch', 'commit']);
+}
 
 function refuse({ node, name, args: [key] }: Command, nodes: readonly NodeMoment[]): string | null {
   const client = nodes.find((one) => one.name === node);

@@ -13,6 +13,7 @@ import type { Guide } from '../../sim-core/trace/guide.ts';
 import { FAMILY } from '../rpc/family.ts';
 import { LABELS } from '../rpc/labels.ts';
 import { prose, within } from '../vocabulary.ts';
+import { withQueuedCommands } from './commands-end.ts';
 import type { LiveSystem } from './system.ts';
 
 const CLIENTS = ['A', 'B', 'C', 'D', 'E'];
@@ -193,7 +194,7 @@ export const rpc: LiveSystem = {
         executedIfAcknowledged(),
         lateReplyTaken(),
         threeSendsAtMost(),
-        answeredOrGivenUp(ms(7500)),
+        withQueuedCommands(answeredOrGivenUp(ms(7500))),
       ],
     };
   },

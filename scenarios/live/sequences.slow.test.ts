@@ -3,10 +3,12 @@ import { expect, test } from 'vitest';
 import { SCENARIOS } from './scenarios.ts';
 import { checkSequences } from './testing/check-sequences.ts';
 
-const SEQUENCES = 30;
+const SEQUENCES = 15;
 
 test.each(SCENARIOS)('$lesson.id has no error and no unexplained violation', (scenario) => {
   const { counts, failures } = checkSequences(scenario, SEQUENCES);
+  // An undecided claim within the fault model is a failure too.
   expect(failures).toEqual([]);
-  expect(counts.within).toBeGreaterThan(0);
+  expect(counts.within).toBe(SEQUENCES);
+  expect(counts.sequences).toBeLessThan(2 * SEQUENCES);
 });

@@ -1,7 +1,9 @@
 /** A live wrpme store: one server, and clients that race for its entries. */
 import { ms } from '../../sim-core/base/time.ts';
-import type { Claim } from '../../sim-core/checkers/claim.ts';
+import { violated, type Claim } from '../../sim-core/checkers/claim.ts';
 import { executedAtMostOnce } from '../../sim-core/checkers/exactly-once.ts';
+import { firstBreach, type EventCheck } from '../../sim-core/checkers/first-breach.ts';
+import { onOperationEnd } from '../../sim-core/checkers/progress/eventually.ts';
 import type { Fact } from '../../sim-core/kernel/facts.ts';
 import { defineNode, type Part } from '../../sim-core/kernel/part.ts';
 import { TCP_NEVER_DUPLICATES } from '../../sim-core/lesson/fault-model.ts';
@@ -27,6 +29,7 @@ const TIMEOUT = ms(140);
 const FLUSH = within(50, 50);
 
 const AT_MOST_ONCE = 'at-most-once';
+const REFUSED = words.CONFLICT_REFUSED.name;
 const LOSSES = ['acknowledged-write-lost', words.STORE_IS_LINEARIZABLE.name];
 
 const BUGS: readonly SystemBug[] = [
@@ -118,6 +121,8 @@ const GUIDE: Guide = {
     [AT_MOST_ONCE]: 'no call is executed twice',
     [EVERY_COMMAND_ENDS]: 'every call gets a reply or times out',
   },
+  happened: { ...FAMILY.guide?.happened, [REFUSED]: 'a conflicting call was rejected' },
+  didNotHappen: { ...FAMILY.guide?.didNotHappen, [REFUSED]: 'no call was rejected' },
 };
 
 export const store: LiveSystem = {
@@ -136,7 +141,7 @@ export const store: LiveSystem = {
   starts: ms(10),
   settles: ms(500),
   bugs: BUGS,
-  observations: [words.SILENT_CONFLICT.name, words.CONFLICT_REFUSED.name],
+  observations: [words.SILENT_CONFLICT.name, REFUSED],
   suggestions: SUGGESTIONS,
   build(bugs, size) {
     const [isTransient, isCached] = [bugs.includes('no-disk'), bugs.includes('write-cache')];
@@ -203,7 +208,6 @@ function createClaims(): Claim[] {
     name: AT_MOST_ONCE,
     sentence: 'No call is executed twice.',
   };
-  const rejected = 'A put or a swap is rejected because another write was first.';
   const ends = 'Every call gets a reply or times out, unless its client crashes.';
   return [
     claims.storeIsLinearizable({}),
@@ -211,6 +215,22 @@ function createClaims(): Claim[] {
     executedAtMostOnce(once, 'anywhere'),
     everyCommandEnds(ends, 'wrpme manual, Network protocol'),
     claims.silentConflict(),
-    { ...claims.conflictRefused(), sentence: rejected },
+    conflictRefused(),
   ];
+}
+
+/** A lesson expects its conflict. Here a conflict need never happen, so nothing waits for one. */
+function conflictRefused(): Claim {
+  const info = {
+    ...words.CONFLICT_REFUSED,
+    kind: 'never',
+    sentence: 'A put or a swap is rejected because another write was first.',
+    conflict: { is: 'refused', when: 'violated' },
+  } as const;
+  const check = onOperationEnd<EventCheck>(({ error, node, name, key, ended }) => {
+    if (error === 'alias_already_exists' || error === 'unmatched_content')
+      return violated(`${node}’s ${name} of ${key} was rejected: ${error}.`, [ended]);
+    return name === 'put' || name === 'compare_and_swap' ? 'fine' : null;
+  });
+  return { ...firstBreach(info, () => 'No put or swap was rejected.', check), isFinal: true };
 }

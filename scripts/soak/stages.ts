@@ -1,7 +1,10 @@
 /** Soak stages, each divided into tasks. */
 import { spawnSync } from 'node:child_process';
 import { SCENARIOS as LESSONS } from '../../scenarios/all.ts';
-import { checkSequences } from '../../scenarios/live/testing/check-sequences.ts';
+import {
+  checkSequences,
+  SEEDS_PER_SEQUENCE,
+} from '../../scenarios/live/testing/check-sequences.ts';
 import type { Model } from '../../scenarios/models/model.ts';
 import { listStateCounts, compareWithPublished } from '../../scenarios/models/counts.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
@@ -224,12 +227,13 @@ export function faultStages(lessons: readonly Scenario[], count: number, seed: n
   );
 }
 
-/** Creates one stage for each live system. */
+/** Creates one stage for each live system, with `count` sequences within its fault model. */
 export function liveStages(systems: readonly Scenario[], seed: number, count: number): Stage[] {
   return systems.map((scenario) => {
     const tasks = Array.from({ length: Math.ceil(count / RUNS_PER_ROUND) }, (_, round) => {
       const done = round * RUNS_PER_ROUND;
-      const first = (seed + done) % (MAX_SEED - RUNS_PER_ROUND);
+      const seeds = RUNS_PER_ROUND * SEEDS_PER_SEQUENCE;
+      const first = (seed + round * seeds) % (MAX_SEED - seeds);
       return (): TaskResult => {
         const report = checkSequences(scenario, Math.min(RUNS_PER_ROUND, count - done), first);
         const [failure] = report.failures;
@@ -238,8 +242,8 @@ export function liveStages(systems: readonly Scenario[], seed: number, count: nu
     });
     const { id } = scenario.lesson;
     const sentence =
-      `No failures in {sequences} sequences of ${id}, with {actions} actions. {within} stayed ` +
-      'within the fault model, and assumptions explain {explained} violations in the others.';
+      `No failures in {within} sequences of ${id} within its fault model. All {sequences} ` +
+      'sequences had {actions} actions, and assumptions explain {explained} violations.';
     return { ...createStage(id, sentence, tasks), size: count };
   });
 }

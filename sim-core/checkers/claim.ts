@@ -112,6 +112,8 @@ export interface RunEnd {
   readonly cut: boolean;
   /** True if the run is still going on, as a live run is. It is then `cut` too. */
   readonly isOpen?: boolean;
+  /** Given if the spec sets the end. True if the run had more to do then. */
+  readonly isBusy?: boolean;
   /** Time of the last event. It is given whenever a monitor may not have received that event. */
   readonly lastEventAt?: Instant;
 }

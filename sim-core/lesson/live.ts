@@ -57,7 +57,7 @@ export interface LiveSettings {
   readonly pace: Micros;
   /** The time at which a new live run opens. The cluster has started by then. */
   readonly starts: Micros;
-  /** A time in which the cluster recovers from a fault. Finishing a run adds it. */
+  /** A time in which the cluster recovers from a fault. Finishing adds it once or more. */
   readonly settles: Micros;
   readonly bugs: readonly LiveBug[];
   readonly suggestions: readonly Suggestion[];

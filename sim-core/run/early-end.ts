@@ -5,6 +5,9 @@
 import { formatTime, ms, type Micros } from '../base/time.ts';
 import { unknown, type Verdict } from '../checkers/claim.ts';
 import { isViolationFinal } from '../checkers/memory.ts';
+import { isBound } from '../kernel/run-world.ts';
+import type { EndReason } from '../kernel/world.ts';
+import { isLiveId } from '../lesson/live.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 
@@ -12,23 +15,28 @@ interface EndedRun {
   readonly spec: RunSpec;
   readonly verdicts: readonly Verdict[];
   readonly notApplied: readonly Intervention[];
+  readonly events: number;
+  readonly ended: EndReason;
 }
 
-/** The time to recover, in multiples of the run's length. The second allows for long backoffs. */
+/** The time to recover, in multiples of the cluster's own length. The second allows for long backoffs. */
 const RECOVERY_FACTORS = [1, 5];
 const MIN_RECOVERY = ms(500);
+/** A trial may have this many events, or twice as many as the run. */
 const MAX_EVENTS = 200_000;
 
 /**
  * Changes a violation to unknown if the claim holds both without the edits and in a longer run.
- * @param judge returns the verdicts of another run, without this correction
+ * @param cluster with its own end, which the spec may replace
+ * @param judge returns another run, without this correction
  */
 export function excuseEarlyEnd(
   run: EndedRun,
   cluster: Cluster,
-  judge: (cluster: Cluster, spec: RunSpec) => readonly Verdict[],
+  judge: (cluster: Cluster, spec: RunSpec) => EndedRun,
 ): readonly Verdict[] {
-  const [{ verdicts, spec }, { ends }] = [run, cluster];
+  const { verdicts, spec } = run;
+  const ends = spec.ends ?? cluster.ends;
   const edits = listEffectiveEdits(run);
   const hasSteps = spec.interventions.some((one) => one.do === 'steps');
   if (ends === undefined || edits.length === 0 || hasSteps) return verdicts;
@@ -38,15 +46,20 @@ export function excuseEarlyEnd(
   });
   const listHolding = (changes: Partial<Cluster>, interventions: readonly Intervention[]) => {
     if (claims.length === 0) return [];
-    const others = judge({ ...cluster, claims, ...changes }, { ...spec, interventions });
-    return claims.filter((_, index) => others[index]?.outcome === 'holds');
+    const trial = judge({ ...cluster, claims, ends, ...changes }, { ...spec, interventions });
+    // A trial that was cut off may not even have reached the edits.
+    if (isBound(trial.ended)) return [];
+    return claims.filter((_, index) => trial.verdicts[index]?.outcome === 'holds');
   };
-  claims = listHolding({}, []);
+  // A live cluster is healthy without edits. Its runs can be long, so it gets only one trial.
+  const isLive = isLiveId(spec.scenario);
+  if (!isLive) claims = listHolding({}, []);
   const calm = Math.max(ends, ...edits.map((edit) => findLatestEnd(edit, ends)));
-  const bounds = { events: MAX_EVENTS, ...cluster.bounds };
+  const bounds = { events: Math.max(MAX_EVENTS, 2 * run.events), ...cluster.bounds };
+  const length = Math.max(Math.min(ends, cluster.ends ?? ends), MIN_RECOVERY);
   const holdsAt = new Map<string, Micros>();
-  for (const factor of RECOVERY_FACTORS) {
-    const until = calm + factor * Math.max(ends, MIN_RECOVERY);
+  for (const factor of RECOVERY_FACTORS.slice(isLive ? -1 : 0)) {
+    const until = calm + factor * length;
     for (const { name } of listHolding({ ends: until, bounds }, edits)) holdsAt.set(name, until);
     claims = claims.filter(({ name }) => !holdsAt.has(name));
   }
@@ -62,7 +75,10 @@ export function excuseEarlyEnd(
 }
 
 /** Leaves out the faults that a run never reached, because a changed run might reach them. */
-export function listEffectiveEdits({ spec, notApplied }: EndedRun): Intervention[] {
+export function listEffectiveEdits({
+  spec,
+  notApplied,
+}: Pick<EndedRun, 'spec' | 'notApplied'>): Intervention[] {
   return spec.interventions.filter((edit) => !notApplied.includes(edit) || isRepair(edit));
 }
 

@@ -164,8 +164,8 @@ export function runCluster(built: Cluster, spec: RunSpec, options: RunOptions = 
   if (spec.open) return result;
   const { stepper, fuzzySteps = false } = options;
   const again = { skipFingerprint: true, fuzzySteps, ...(stepper && { stepper }) };
-  const judge = (other: Cluster, edited: RunSpec) => simulate(other, edited, again).verdicts;
-  return { ...result, verdicts: excuseEarlyEnd(result, cluster, judge) };
+  const judge = (other: Cluster, edited: RunSpec) => simulate(other, edited, again);
+  return { ...result, verdicts: excuseEarlyEnd(result, built, judge) };
 }
 
 /** A run reaches the spec's end even if it is idle, unless it stops after a list of steps. */
@@ -224,7 +224,14 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
   const ended = getEndReason(outcome, cluster);
   const cut = exceeded !== null || ended === 'steps' || spec.open === true;
   const { events, lastEventAt } = outcome;
-  const judged = monitors.verdicts({ events, cut, lastEventAt, isOpen: spec.open === true });
+  const own = spec.ends !== undefined && { isBusy: ended === 'planned' };
+  const judged = monitors.verdicts({
+    events,
+    cut,
+    lastEventAt,
+    isOpen: spec.open === true,
+    ...own,
+  });
   const initial = spec.open ? markPending(judged, cluster.claims) : judged;
   const confirmed =
     ended === 'steps' && !options.skipFingerprint

@@ -3,7 +3,7 @@ import { count } from '../../../sim-core/base/format.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
-import { finishSpec, rewindSpec } from '../../../sim-core/run/live/view.ts';
+import { rewindSpec, toFinishRequest } from '../../../sim-core/run/live/view.ts';
 import type { LiveRequest, LiveView } from '../../../sim-core/run/live/view.ts';
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
@@ -152,13 +152,12 @@ export function replayLive(
   });
 }
 
-/** Lets the cluster settle and ends the run, which decides every claim. */
+/** Lets the cluster settle and ends the run. */
 export async function finishLive(): Promise<void> {
   live.setState({ isPlaying: false });
   await control(async (now) => {
-    const settles = live.getState().setup?.settles ?? 0;
     if (!now.spec.open) return ok(null);
-    const view = await moveTo({ spec: finishSpec(now.spec, settles) });
+    const view = await moveTo(toFinishRequest(now.spec));
     if (view.ok) record(now);
     return view;
   });

@@ -17,6 +17,7 @@ import { datagrams } from '../../raft/cluster.ts';
 import { masterServer } from '../../ring/document.ts';
 import { FAMILY } from '../../ring/family.ts';
 import { within } from '../../vocabulary.ts';
+import { withQueuedCommands } from '../commands-end.ts';
 import type { LiveSystem } from '../system.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { GUIDE } from './guide.ts';
@@ -101,7 +102,7 @@ export const ring: LiveSystem = {
         resultRecordedTwice(null),
         twoMemberListsAtWork(),
         submittedOnceRunTwice(),
-        everyJobGetsAResult(),
+        withQueuedCommands(everyJobGetsAResult()),
         everyResizeFinishes(members),
       ],
     };

@@ -1,23 +1,25 @@
 /**
- * Random sequences of actions on a live system's correct variant. Each sequence is played, repaired
- * and finished. Its link must replay, and the fault model must explain each of its violations.
+ * Random sequences of actions on a live system's correct variant. Most stay within the fault model,
+ * and most are repaired before they are finished. A sequence's link must replay, and the fault
+ * model must explain each of its violations. Within the model, every claim must be decided.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
-import { findTolerance } from '../../../sim-core/lesson/tolerance.ts';
+import { findTolerance, type Tolerance } from '../../../sim-core/lesson/tolerance.ts';
 import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
 import { diagnose } from '../../../sim-core/run/assumptions/diagnose.ts';
 import { listUserFaults, recordFaults } from '../../../sim-core/run/assumptions/user-faults.ts';
+import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import type { LivePlayer } from '../../../sim-core/run/live/player.ts';
-import { finishSpec } from '../../../sim-core/run/live/view.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { createDraw, FAULT_TYPES, playAtRandom, repairAll, startLive, unwrap } from './play.ts';
+import { isTolerated } from './tolerated-actions.ts';
 
 export interface SequenceReport {
   readonly counts: Record<
@@ -30,7 +32,10 @@ export interface SequenceReport {
     | 'within'
     /** Violations in finished runs that an assumption explains. */
     | 'explained'
-    /** Finished runs with a claim whose outcome is unknown. */
+    /**
+     * Finished runs outside the model with an unknown outcome. A fault that lasts, such as loss,
+     * can delay an answer beyond any end, so these are no failures.
+     */
     | 'undecided',
     number
   >;
@@ -48,10 +53,12 @@ export interface SequenceFailure {
 
 const MIN_LENGTH = 4;
 const MAX_LENGTH = 40;
+/** A check uses at most this many seeds for each sequence that it needs. */
+export const SEEDS_PER_SEQUENCE = 20;
 
-/** Checks the sequences with the seeds from `first` on. */
+/** Checks the sequences with the seeds from `first` on, until `count` were within the model. */
 export function checkSequences(scenario: Scenario, count: number, first = 1): SequenceReport {
-  const counts = { sequences: count, actions: 0, events: 0, safe: 0, within: 0 };
+  const counts = { sequences: 0, actions: 0, events: 0, safe: 0, within: 0 };
   const report: SequenceReport = {
     counts: { ...counts, explained: 0, undecided: 0 },
     explained: {},
@@ -66,7 +73,11 @@ export function checkSequences(scenario: Scenario, count: number, first = 1): Se
     return cluster;
   };
   const cached = { ...scenario, build };
-  for (let seed = first; seed < first + count; seed++) checkSequence(cached, seed, report);
+  for (let seed = first; report.counts.within < count; seed++) {
+    assert(seed < first + count * SEEDS_PER_SEQUENCE, 'enough sequences stay within the model');
+    checkSequence(cached, seed, report);
+    report.counts.sequences++;
+  }
   return report;
 }
 
@@ -76,21 +87,26 @@ function checkSequence(scenario: Scenario, seed: number, report: SequenceReport)
   assert(size !== undefined && 'least' in size, 'a live system has a size');
   const parameters = { size: size.least + draw(size.most - size.least + 1) };
   const player = startLive(scenario, { seed, parameters });
-  const fail = (problem: string, spec = player.spec) => {
-    report.failures.push({ seed, problem, link: writeLink({ spec, view: {} }) });
+  const fail = (problem: string) => {
+    report.failures.push({ seed, problem, link: writeLink({ spec: player.spec, view: {} }) });
   };
-  // With every kind of fault, few sequences would stay within a narrow fault model.
-  const omitted = draw(4) === 0 ? [] : FAULT_TYPES.filter(() => draw(2) === 0);
+  const tolerance = findTolerance(scenario, player.spec.variant);
+  assert(tolerance !== null, 'a live system has a fault model');
+  const nodes = player.view.status.nodes.map(({ name }) => name);
+  const omitted = draw(2) === 0 ? [] : FAULT_TYPES.filter(() => draw(2) === 0);
+  const isCareful = draw(6) > 0;
+  const isAllowed = (action: LiveAction) =>
+    !omitted.includes(action.type) && (!isCareful || isTolerated(tolerance, action, nodes));
   try {
-    playAtRandom(player, draw, MIN_LENGTH + draw(MAX_LENGTH - MIN_LENGTH + 1), omitted);
+    playAtRandom(player, draw, MIN_LENGTH + draw(MAX_LENGTH - MIN_LENGTH + 1), isAllowed);
     const open = checkOpen(scenario, player, fail);
-    repairAll(player);
-    const spec = finishSpec(player.spec, player.setup.settles);
-    const finished = replay(scenario, spec, (problem) => fail(problem, spec));
+    if (draw(8) > 0) repairAll(player);
+    unwrap(player.finish());
+    const finished = replay(scenario, player.spec, fail);
     const violated = listViolations(finished.result.verdicts).map(({ claim }) => claim);
     for (const { claim, sentence } of open.filter((one) => !violated.includes(one.claim)))
       fail(`${claim} was violated only while the run was open: ${sentence}`);
-    addToReport(report, scenario, finished);
+    addToReport(report, tolerance, finished, fail);
   } catch (error) {
     fail(`Internal error: ${error instanceof Error ? error.stack : String(error)}`);
   }
@@ -136,19 +152,21 @@ function listViolations(verdicts: readonly Verdict[]): Verdict[] {
 
 function addToReport(
   { counts, explained }: SequenceReport,
-  scenario: Scenario,
+  tolerance: Tolerance,
   { result, diagnoses, recorder }: ReturnType<typeof replay>,
+  fail: Fail,
 ): void {
-  const tolerance = findTolerance(scenario, result.spec.variant);
-  assert(tolerance !== null, 'a live system has a fault model');
   const faults = listUserFaults(result, recorder);
   const isCovered = (claim: string) => findBreaches(tolerance, claim, faults).length === 0;
   const isSafe = tolerance.claims.safety.every(isCovered);
   counts.actions += result.spec.interventions.length;
   counts.events += result.events;
   counts.safe += Number(isSafe);
-  counts.within += Number(isSafe && tolerance.claims.progress.every(isCovered));
-  counts.undecided += Number(result.verdicts.some(({ outcome }) => outcome === 'unknown'));
+  const isWithin = isSafe && tolerance.claims.progress.every(isCovered);
+  counts.within += Number(isWithin);
+  const undecided = result.verdicts.find(({ outcome }) => outcome === 'unknown');
+  if (undecided && isWithin) fail(`${undecided.claim} is undecided: ${undecided.sentence}`);
+  else if (undecided) counts.undecided++;
   for (const { claims, assumption } of diagnoses)
     for (const claim of assumption ? claims : []) {
       const key = `${claim}: ${assumption?.sentence}`;

@@ -39,19 +39,23 @@ export const FAULT_TYPES: readonly LiveAction['type'][] = [
   'network',
 ];
 
+const MAX_BURST = 25;
+
 /** Performs random actions, some of them together. A refused action changes nothing. */
 export function playAtRandom(
   player: LivePlayer,
   draw: Draw,
   length: number,
-  omitted: typeof FAULT_TYPES = [],
+  isAllowed: (action: LiveAction) => boolean = () => true,
 ): void {
   const { pace, settles } = player.setup;
   for (let n = 0; n < length; n++) {
-    let action = drawAction(player.view.status, draw, n);
-    while (omitted.includes(action.type)) action = drawAction(player.view.status, draw, n);
+    let action = drawAction(player.view.status, draw, n, pace);
+    while (!isAllowed(action)) action = drawAction(player.view.status, draw, n, pace);
     const done = player.act(action);
     assert(done.ok || !done.error.includes('matched nothing'), `${action.type} applies`);
+    const burst = action.type === 'command' && draw(12) === 0 ? draw(MAX_BURST) : 0;
+    for (let repeat = 0; repeat < burst; repeat++) player.act(action);
     const longest = [0, pace, pace, 4 * pace, Math.floor(settles / 3)][draw(5)] ?? 0;
     if (longest > 0) unwrap(player.advance(draw(longest)));
   }
@@ -62,13 +66,14 @@ export function repairAll(player: LivePlayer): void {
   const { nodes, messages, isPartitioned, network } = player.view.status;
   if (isPartitioned) unwrap(player.act('heal'));
   if (network.loss > 0) unwrap(player.act('loss 0'));
+  if (network.latency) unwrap(player.act('latency default'));
   for (const { name: node, is } of nodes)
     if (is !== 'up') player.act({ type: is === 'down' ? 'restart' : 'resume', node });
   for (const { from, to, isHeld } of messages)
     if (isHeld) player.act({ type: 'release', from, to });
 }
 
-function drawAction(status: LiveStatus, draw: Draw, n: number): LiveAction {
+function drawAction(status: LiveStatus, draw: Draw, n: number, pace: number): LiveAction {
   const pick = <Item>(items: readonly Item[]): Item | undefined => items[draw(items.length || 1)];
   const kind = draw(20);
   const [offer, spec, message] = [
@@ -88,6 +93,10 @@ function drawAction(status: LiveStatus, draw: Draw, n: number): LiveAction {
     return { type: isHeld ? 'release' : draw(2) === 0 ? 'drop' : 'hold', from, to };
   }
   const names = status.nodes.map(({ name }) => name);
+  if (kind === 12 && draw(2) === 0) {
+    const low = 1 + draw(pace);
+    return { type: 'network', latency: draw(4) === 0 ? null : { low, high: low + draw(2 * pace) } };
+  }
   if (kind === 12) return { type: 'network', loss: pick([0, 0, 5, 30]) ?? 0 };
   if (kind < 15) {
     const side = names.filter(() => draw(3) === 0);

@@ -67,3 +67,13 @@ it.each([
 ])('rejects role.command(%s)', (args, error) => {
   expect(() => loadBody(`sim.role('node').command(${args});`)).toThrow(error);
 });
+
+it('does not decide a claim about the end while a script is still busy', () => {
+  const { player } = goLive(`
+    const node = sim.role('node', { state: { isDone: false } });
+    node.run((me) => { for (let n = 0; n < 50; n++) me.sleep(100); me.state.isDone = true; });
+    sim.duration(1000);
+    sim.atEnd('done', () => node.state.isDone);`);
+  unwrap(player.advance(ms(1)));
+  expect(getVerdict(unwrap(player.finish()), 'done').code).toBe('still-busy');
+});

@@ -1,4 +1,5 @@
 /** The monitor of a user's claim. It evaluates the condition again only if what it read changes. */
+import { formatTime } from '../../base/time.ts';
 import { holds, unknown } from '../../checkers/claim.ts';
 import type { Judgement, Monitor, RunEnd } from '../../checkers/claim.ts';
 import type { ClaimRead } from '../../trace/columns.ts';
@@ -51,7 +52,7 @@ export class ClaimMonitor implements Monitor {
     if (isStale) this.evaluate(event, { system, history });
   }
 
-  verdict({ events, cut, isOpen }: RunEnd): Judgement {
+  verdict({ events, cut, isOpen, isBusy }: RunEnd): Judgement {
     const { claim, system } = this;
     const name = `“${claim.title}”`;
     if (claim.kind === 'atEnd' && system !== null) {
@@ -61,8 +62,10 @@ export class ClaimMonitor implements Monitor {
       if (judgement && cut) return unknown('The run stopped too early to decide.');
       if (!judgement) return holds(`${name} is true ${isOpen ? 'now' : 'when the run ends'}.`, 1);
       const { duration } = claim.build.declaration;
-      if (system.getTime() !== duration) return judgement;
-      const busy = `The run was cut off after ${duration / 1000} ms, which sim.duration sets.`;
+      if (!(isBusy ?? system.getTime() === duration)) return judgement;
+      const busy = isBusy
+        ? `The run was ended at ${formatTime(system.getTime())}, when it still had work to do.`
+        : `The run was cut off after ${duration / 1000} ms, which sim.duration sets.`;
       return {
         code: 'still-busy',
         ...judgement,

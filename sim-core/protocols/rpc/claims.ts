@@ -116,7 +116,8 @@ function describeCompleted(made: number): string {
 
 /**
  * A call that is still open at the end of the run counts only if it has exceeded the limit. A
- * call that ends late counts only if nothing has stretched the timeouts.
+ * call that ends late counts only if nothing has stretched the timeouts. While the run goes on,
+ * any open call leaves the claim undecided.
  * @param within the time limit for a call, in microseconds
  */
 export function answeredOrGivenUp(within: Micros): Claim {
@@ -144,7 +145,9 @@ export function answeredOrGivenUp(within: Micros): Claim {
         },
         verdict(run) {
           if (late) return { ...late, premises: calls.made };
-          const waiting = [...calls.open.values()].find(({ at }) => last - at > within);
+          const waiting = [...calls.open.values()].find(
+            ({ at }) => run.isOpen || last - at > within,
+          );
           if (waiting) {
             const sentence = `${waiting.node} is still waiting for a reply.`;
             return judgeMissingEvent(sentence, run, {

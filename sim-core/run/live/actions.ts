@@ -34,6 +34,8 @@ export type LiveAction =
       readonly node?: string;
       readonly name: string;
       readonly args: readonly string[];
+      /** Skips the cluster's `refuse`, as a link does. A test must be able to repeat any link. */
+      readonly isForced?: true;
     };
 
 export const NODE_VERBS = ['crash', 'restart', 'pause', 'resume', 'isolate'] as const;

@@ -1,7 +1,13 @@
 /** The verdicts that a test may rely on. The fixture's matchers and saved tests share this rule. */
 import type { Verdict } from '../../checkers/claim.ts';
+import type { RunSpec } from '../../spec/spec.ts';
 
 type Outcome = Pick<Verdict, 'outcome' | 'code'>;
+
+/** True if a claim about the end holds in an open run, where the next moment may change that. */
+export function holdsOnlySoFar({ kind, outcome }: Verdict, { open }: RunSpec): boolean {
+  return open === true && kind === 'eventually' && outcome === 'holds';
+}
 
 /**
  * False if the outcome says nothing about the property: it is unknown, the claim's own code failed,

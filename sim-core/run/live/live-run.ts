@@ -23,6 +23,10 @@ import { markPending } from './pending.ts';
 
 /** A live run stops at this share of the kernel's bounds, which leaves room to finish it. */
 const SHARE_OF_BOUNDS = 0.5;
+/** It also leaves one sixth of the time, which is ten minutes. */
+const TIME_TO_FINISH = 6;
+/** Settling starts no further round beyond this share. */
+const SHARE_TO_SETTLE = 0.75;
 
 export class LiveRun {
   /** Everything up to and including this time has happened. */
@@ -33,11 +37,13 @@ export class LiveRun {
   private readonly claims: readonly PolledClaim[];
   private stopsAtLimit = false;
   private isCutOff = false;
+  private readonly commands = new CommandCounter();
 
   constructor(cluster: Cluster, spec: RunSpec) {
     this.tracer = recordTrace(cluster.nodes.map(nodeInfo));
     this.claims = cluster.claims.map(pollClaim);
-    const recorders = [this.hash, ...this.claims.map(({ recorder }) => recorder), this.tracer];
+    const monitors = this.claims.map(({ recorder }) => recorder);
+    const recorders = [this.hash, ...monitors, this.tracer, this.commands.recorder];
     const afterStep = () => !this.stopsAtLimit || this.findFullBound() === null;
     // Any planned end turns off the detection of repeats.
     this.world = newWorld(createWorldSpec({ ...cluster, ends: 0 }, spec, { afterStep }, recorders));
@@ -48,12 +54,29 @@ export class LiveRun {
     assert(until >= this.now, 'time never runs backwards');
     const { world } = this;
     if (this.isCutOff || (stopsAtLimit && this.findFullBound() !== null)) return;
-    const target = Math.min(until, world.spec.bounds.time);
+    const latest = stopsAtLimit ? Math.max(this.now, this.getTimeLimit()) : world.spec.bounds.time;
+    const target = Math.min(until, latest);
     this.stopsAtLimit = stopsAtLimit;
     const ended = loop(world, target);
     this.stopsAtLimit = false;
     this.isCutOff = isBound(ended === 'order' ? loop(world, world.now) : ended);
     this.now = ended === 'order' || this.isCutOff ? world.now : target;
+  }
+
+  /**
+   * Lets a round of time pass. Another follows while a claim is pending and commands still end,
+   * because a client's queue can be long. Each command earns at most one further round.
+   */
+  settle(round: Micros): void {
+    const { commands, world } = this;
+    const latest = this.now + world.spec.bounds.time - this.getTimeLimit();
+    for (let rounds = 0; rounds <= commands.given; rounds++) {
+      const before = commands.ended;
+      this.advance(this.now + round, false);
+      const hasRoom = this.now + round <= latest && this.findFullBound(SHARE_TO_SETTLE) === null;
+      if (!hasRoom || commands.ended === before) return;
+      if (!this.listVerdicts().some(({ code }) => code === 'pending')) return;
+    }
   }
 
   /** Performs an action that is later than the present. Returns false if it did not apply. */
@@ -73,7 +96,7 @@ export class LiveRun {
 
   /** Returns the reason why the run cannot go on, or null. */
   findLimit(): string | null {
-    const { time } = this.world.spec.bounds;
+    const time = this.getTimeLimit();
     const limit = this.now >= time ? `${formatTime(time)} of simulated time` : this.findFullBound();
     if (limit === null && !this.isCutOff) return null;
     return `This run has reached its limit of ${limit ?? 'open instances'}.`;
@@ -114,13 +137,33 @@ export class LiveRun {
     );
   }
 
-  private findFullBound(): string | null {
+  private getTimeLimit(): Micros {
+    const { time } = this.world.spec.bounds;
+    return time - Math.floor(time / TIME_TO_FINISH);
+  }
+
+  private findFullBound(share = SHARE_OF_BOUNDS): string | null {
     const { events, bytes, spec } = this.world;
-    const maxEvents = Math.floor(spec.bounds.events * SHARE_OF_BOUNDS);
+    const maxEvents = Math.floor(spec.bounds.events * share);
     if (events >= maxEvents) return `${formatNumber(maxEvents)} events`;
-    const maxBytes = Math.floor(spec.bounds.bytes * SHARE_OF_BOUNDS);
+    const maxBytes = Math.floor(spec.bounds.bytes * share);
     return bytes >= maxBytes ? `${formatNumber(maxBytes)} bytes of messages` : null;
   }
+}
+
+/** Counts the commands, and the operations that have ended at the nodes that got them. */
+class CommandCounter {
+  given = 0;
+  ended = 0;
+  private readonly clients = new Set<string>();
+  readonly recorder: Recorder = {
+    event: ({ kind, node }) => {
+      if (kind === 'end' && this.clients.has(node)) this.ended++;
+      if (kind !== 'command') return;
+      this.given++;
+      this.clients.add(node);
+    },
+  };
 }
 
 interface PolledClaim {

@@ -6,7 +6,13 @@ import type { Scenario } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { LiveAction } from './actions.ts';
 import { createLiveServer, type LiveServer } from './server.ts';
-import { applyView, finishSpec, type LiveRequest, type LiveSetup, type LiveView } from './view.ts';
+import {
+  applyView,
+  toFinishRequest,
+  type LiveRequest,
+  type LiveSetup,
+  type LiveView,
+} from './view.ts';
 
 export class LivePlayer {
   spec: RunSpec;
@@ -38,7 +44,7 @@ export class LivePlayer {
   }
 
   finish(): Result<LiveView> {
-    return this.move({ spec: finishSpec(this.spec, this.setup.settles) });
+    return this.move(toFinishRequest(this.spec));
   }
 
   /** Returns the view at an earlier time. */

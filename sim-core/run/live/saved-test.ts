@@ -12,12 +12,12 @@ import { writeRunLink } from '../../spec/link.ts';
 import { unpackCode } from '../../spec/protocol-code.ts';
 import { pickEnd, type Intervention, type RunSpec } from '../../spec/spec.ts';
 import type { LiveAction } from './actions.ts';
-import { isDecided } from './decided.ts';
+import { holdsOnlySoFar, isDecided } from './decided.ts';
 import { splitActions } from './split-actions.ts';
 
 export interface SavedRun {
   readonly spec: RunSpec;
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly (Verdict & { readonly isObservation?: boolean })[];
   readonly fingerprint: string;
   /** The sentences about interventions that matched nothing. */
   readonly notApplied?: readonly string[] | undefined;
@@ -30,13 +30,15 @@ const WIDTH = 96;
 /** Returns a file that is valid JavaScript and TypeScript. */
 export function writeSavedTest(run: SavedRun): string {
   const { spec, verdicts, fingerprint } = run;
-  const violated = verdicts.find((one) => one.outcome === 'violated' && isDecided(one, verdicts));
+  const violated = verdicts.find(
+    (one) => one.outcome === 'violated' && !one.isObservation && isDecided(one, verdicts),
+  );
   const subject = spec.code === undefined ? spec.scenario : 'my protocol';
   const result = violated ? `violates ${violated.claim}` : 'violates no claim';
   const body = [
     ...writeCalls(run),
     '',
-    ...verdicts.map((verdict) => writeAssertion(verdict, verdicts)),
+    ...verdicts.map((verdict) => writeAssertion(verdict, run)),
     '// Remove this line to accept other runs with the same verdicts.',
     `expect(scenario.fingerprint).toBe(${toSource(fingerprint)});`,
   ];
@@ -161,10 +163,10 @@ function writeCall(method: string, ...args: readonly string[]): string {
   return `await scenario.${method}(${args.join(', ')});`;
 }
 
-function writeAssertion(verdict: Verdict, all: readonly Verdict[]): string {
+function writeAssertion(verdict: Verdict, { verdicts, spec }: SavedRun): string {
   const { outcome, code } = verdict;
   const claim = toSource(verdict.claim);
-  if (!isDecided(verdict, all)) {
+  if (!isDecided(verdict, verdicts) || holdsOnlySoFar(verdict, spec)) {
     const expected = toSource(code ? { code } : { outcome });
     return `expect(scenario.verdict(${claim})).toMatchObject(${expected});`;
   }

@@ -10,6 +10,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
 import { describeNotApplied } from '../../lesson/describe-fault.ts';
 import { DEFAULT_SETTINGS, type LiveSettings } from '../../lesson/live.ts';
+import { isObservation } from '../../lesson/observation.ts';
 import type { Cluster, Scenario } from '../../lesson/scenario.ts';
 import { getMaxLinkLength, writeLink } from '../../spec/link.ts';
 import { MAX_INTERVENTIONS, MAX_INTERVENTIONS_LENGTH } from '../../spec/pack-interventions.ts';
@@ -90,12 +91,13 @@ class Session {
     return isLater && scenarios.includes(this.prepared.scenario) && identify(spec) === this.key;
   }
 
-  serve({ spec, actions = [], at, span = 0, needsSetup }: LiveRequest): Result<LiveView> {
-    const { run } = this;
+  serve({ spec, actions = [], at, span = 0, needsSetup, settles }: LiveRequest): Result<LiveView> {
+    const { run, prepared } = this;
     const times = spec.interventions.map((one) => ('at' in one ? one.at : 0));
     const ends = spec.ends ?? Math.max(getLiveSettings(this.prepared.cluster).starts, ...times);
     const isFinished = spec.ends !== undefined && !spec.open && actions.length === 0;
     run.advance(ends, !isFinished);
+    if (settles && isFinished) run.settle(getLiveSettings(prepared.cluster).settles);
     const added = this.performAll(actions);
     if (!added.ok) return added;
     const now = Math.max(0, Math.min(Math.floor(at ?? run.now), run.now));
@@ -104,7 +106,9 @@ class Session {
     const next = bisect(whole.length, (event) => getUint(whole.at, event) <= now);
     const verdicts = (result?.verdicts ?? run.listVerdicts()).map((verdict) => {
       const last = verdict.witness.at(-1);
-      return { ...verdict, at: last === undefined ? null : (whole.at[last] ?? run.now) };
+      const time = last === undefined ? null : (whole.at[last] ?? run.now);
+      const isObserved = isObservation(prepared.scenario.lesson, spec.variant, verdict.claim);
+      return { ...verdict, at: time, ...(isObserved && { isObservation: true as const }) };
     });
     return ok({
       ends: run.now,
@@ -173,7 +177,9 @@ class Session {
     const resolved = resolveAction(action, status, run.now + 1);
     if (!resolved.ok) return resolved;
     const one = resolved.value;
-    const refusal = one.do === 'command' && prepared.cluster.live?.refuse?.(one, moment.nodes);
+    const isForced = action.type === 'command' && action.isForced === true;
+    const refusal =
+      one.do === 'command' && !isForced && prepared.cluster.live?.refuse?.(one, moment.nodes);
     if (refusal) return err(refusal);
     const spec = { ...this.spec, interventions: [...this.spec.interventions, one] };
     const valid = parseInterventions([one]);

@@ -7,7 +7,6 @@ import type { NodeCommand } from '../../lesson/commands.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { LiveReading, LiveSettings } from '../../lesson/live.ts';
 import type { LinkKind, MessageName, RunSpec, TimedAction, TimerName } from '../../spec/spec.ts';
-import { MAX_END } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import type { LiveAction } from './actions.ts';
 
@@ -21,10 +20,12 @@ export interface LiveRequest {
   /** How much of the past the view's trace should have. */
   readonly span?: Micros;
   readonly needsSetup?: boolean;
+  /** Lets the cluster settle before the run ends. The view has the end (`toFinishRequest`). */
+  readonly settles?: boolean;
 }
 
 export interface LiveView {
-  /** The spec's new `ends`. Actions move it on, and a limit may hold it back. */
+  /** The spec's new `ends`. Actions and settling move it on, and a limit may hold it back. */
   readonly ends: Micros;
   /** The interventions that the actions have added to the spec. */
   readonly added: readonly TimedAction[];
@@ -51,6 +52,7 @@ export interface LiveView {
 interface LiveVerdict extends Verdict {
   /** The time of the last event of the witness, or null if there is none. */
   readonly at: Micros | null;
+  readonly isObservation?: true;
 }
 
 /** What does not change while a run goes on. */
@@ -107,7 +109,7 @@ export function rewindSpec(spec: RunSpec, ends: Micros): RunSpec {
   return { ...spec, interventions, ends, open: true };
 }
 
-/** Gives the cluster time to settle, and then ends the run, so that every claim is decided. */
-export function finishSpec({ open: _, ...spec }: RunSpec, settles: Micros): RunSpec {
-  return { ...spec, ends: Math.min((spec.ends ?? 0) + settles, MAX_END) };
+/** Returns the request that lets the cluster settle, and then ends the run. */
+export function toFinishRequest({ open: _, ...spec }: RunSpec): LiveRequest {
+  return { spec: { ...spec, ends: spec.ends ?? 0 }, settles: true };
 }

@@ -50,7 +50,7 @@ export function readLiveView(value: unknown, request: Live.LiveRequest): Live.Li
   const trace = readTrace(parse(z.object({ trace: z.unknown() }), value).trace);
   const verdict = z.intersection(
     createVerdictSchema(whole) satisfies z.ZodMiniType<Verdict>,
-    z.object({ at: z.nullable(time) }),
+    z.object({ at: z.nullable(time), isObservation: z.exactOptional(z.literal(true)) }),
   );
   const schema = objectOf<Omit<Live.LiveView, 'trace'>>({
     ends: time,
