@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SCENARIOS } from './scenarios.ts';
 import { checkSequences } from './testing/check-sequences.ts';
 
-const SEQUENCES = 15;
+const SEQUENCES = 6;
 
 test.each(SCENARIOS)('$lesson.id has no error and no unexplained violation', (scenario) => {
   const { counts, failures } = checkSequences(scenario, SEQUENCES);

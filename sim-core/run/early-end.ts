@@ -19,7 +19,7 @@ interface EndedRun {
   readonly ended: EndReason;
 }
 
-/** The time to recover, in multiples of the cluster's own length. The second allows for long backoffs. */
+/** The time to recover, in multiples of the cluster's length. The second is for long backoffs. */
 const RECOVERY_FACTORS = [1, 5];
 const MIN_RECOVERY = ms(500);
 /** A trial may have this many events, or twice as many as the run. */

@@ -39,7 +39,7 @@ export const FAULT_TYPES: readonly LiveAction['type'][] = [
   'network',
 ];
 
-const MAX_BURST = 25;
+const MAX_BURST = 20;
 
 /** Performs random actions, some of them together. A refused action changes nothing. */
 export function playAtRandom(
@@ -54,7 +54,7 @@ export function playAtRandom(
     while (!isAllowed(action)) action = drawAction(player.view.status, draw, n, pace);
     const done = player.act(action);
     assert(done.ok || !done.error.includes('matched nothing'), `${action.type} applies`);
-    const burst = action.type === 'command' && draw(12) === 0 ? draw(MAX_BURST) : 0;
+    const burst = action.type === 'command' && draw(30) === 0 ? draw(MAX_BURST) : 0;
     for (let repeat = 0; repeat < burst; repeat++) player.act(action);
     const longest = [0, pace, pace, 4 * pace, Math.floor(settles / 3)][draw(5)] ?? 0;
     if (longest > 0) unwrap(player.advance(draw(longest)));

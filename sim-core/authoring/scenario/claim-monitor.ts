@@ -64,7 +64,7 @@ export class ClaimMonitor implements Monitor {
       const { duration } = claim.build.declaration;
       if (!(isBusy ?? system.getTime() === duration)) return judgement;
       const busy = isBusy
-        ? `The run was ended at ${formatTime(system.getTime())}, when it still had work to do.`
+        ? `The run was ended at ${formatTime(system.getTime() ?? 0)}, when it still had work to do.`
         : `The run was cut off after ${duration / 1000} ms, which sim.duration sets.`;
       return {
         code: 'still-busy',

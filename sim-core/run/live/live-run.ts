@@ -27,6 +27,8 @@ const SHARE_OF_BOUNDS = 0.5;
 const TIME_TO_FINISH = 6;
 /** Settling starts no further round beyond this share. */
 const SHARE_TO_SETTLE = 0.75;
+/** Settling gives up after this many rounds in a row in which no command ends. */
+const MAX_IDLE_ROUNDS = 3;
 
 export class LiveRun {
   /** Everything up to and including this time has happened. */
@@ -65,16 +67,17 @@ export class LiveRun {
 
   /**
    * Lets a round of time pass. Another follows while a claim is pending and commands still end,
-   * because a client's queue can be long. Each command earns at most one further round.
+   * because a client's queue can be long. A run without commands gets only one round.
    */
   settle(round: Micros): void {
     const { commands, world } = this;
     const latest = this.now + world.spec.bounds.time - this.getTimeLimit();
-    for (let rounds = 0; rounds <= commands.given; rounds++) {
+    for (let rounds = 0, idle = 0; rounds <= commands.given * MAX_IDLE_ROUNDS; rounds++) {
       const before = commands.ended;
       this.advance(this.now + round, false);
       const hasRoom = this.now + round <= latest && this.findFullBound(SHARE_TO_SETTLE) === null;
-      if (!hasRoom || commands.ended === before) return;
+      idle = commands.ended === before ? idle + 1 : 0;
+      if (!hasRoom || idle === MAX_IDLE_ROUNDS) return;
       if (!this.listVerdicts().some(({ code }) => code === 'pending')) return;
     }
   }
