@@ -196,6 +196,11 @@ export const kvs: LiveSystem = {
       claims: [chainMissesStates(), ...consoleContract(), watchesCatchUp(), everyRequestEnds()],
     };
   },
+  connect: (size) => [
+    ['A', 'rank1'],
+    ['B', `rank${size - 1}`],
+    ...Array.from({ length: size - 1 }, (_, n) => [`rank${n >> 1}`, `rank${n + 1}`] as const),
+  ],
   read: (nodes) => ({
     offers: nodes.flatMap((node) =>
       listWatchedKeys(node).map((key) => ({

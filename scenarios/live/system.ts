@@ -35,6 +35,8 @@ export interface LiveSystem
   /** Claims that only report what a user's commands did, and that no variant guarantees. */
   readonly observations?: readonly string[];
   build(bugs: readonly string[], size: number): Omit<Cluster, 'script'>;
+  /** Returns the cluster's `wiring`. */
+  connect?(size: number): (readonly [string, string])[];
 }
 
 export interface SystemBug extends LiveBug {
@@ -59,7 +61,8 @@ export function toScenario(system: LiveSystem): Scenario {
     },
     build(variant, { size = system.size.usual }) {
       const cluster = system.build(listVariantBugs(variant), size);
-      return { ...cluster, script: [], ends: starts + settles, live };
+      const wiring = system.connect?.(size) ?? [];
+      return { ...cluster, script: [], ends: starts + settles, live: { ...live, wiring } };
     },
     whyNoSmallest:
       'A live cluster does nothing until it gets commands, which a search never gives.',

@@ -61,6 +61,8 @@ export interface LiveSettings {
   readonly settles: Micros;
   readonly bugs: readonly LiveBug[];
   readonly suggestions: readonly Suggestion[];
+  /** The pairs of nodes that talk to each other. By default, the topology goes by the groups. */
+  readonly wiring?: readonly (readonly [NodeId, NodeId])[];
 }
 
 export const DEFAULT_SETTINGS: LiveSettings = {

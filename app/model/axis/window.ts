@@ -15,6 +15,10 @@ export interface RunWindow {
   readonly spares: readonly number[];
   /** Lanes of the clients, whether or not they have called anything yet. */
   readonly callers: readonly number[];
+  /** The pairs of lanes that the system connects. Empty if it does not declare them. */
+  readonly wiring: readonly (readonly number[])[];
+  /** The time of the last message, command or fault. Infinity while a message is moving. */
+  readonly activeAt: number;
   /** When each message was first due, by its `from` event. The user may have stopped it since. */
   readonly planned: ReadonlyMap<number, Micros>;
 }
@@ -39,9 +43,15 @@ const MIN_SECONDS = 7;
 /** Room after the present for the labels of what has just happened, as a share of the past. */
 const MARGIN = 0.14;
 
-/** Returns the range that a timeline of this width shows. It ends just after the present. */
-export function followPresent({ pace }: RunWindow, at: number, width: number): TimeView {
+/** The timeline goes on for this many seconds after the last activity. */
+const COASTS = 1.5;
+
+/**
+ * Returns the range that a timeline of this width shows. It ends just after the present, or stays
+ * at the last activity of a quiet cluster.
+ */
+export function followPresent({ pace, activeAt }: RunWindow, at: number, width: number): TimeView {
   const seconds = Math.max(MIN_SECONDS, Math.min(WINDOW_SECONDS, width / PIXELS_PER_SECOND));
-  const until = Math.max(at, pace * seconds);
+  const until = Math.max(Math.min(at, activeAt + COASTS * pace), pace * seconds);
   return { from: until - pace * seconds, until: until + MARGIN * pace * seconds };
 }

@@ -1,8 +1,9 @@
 /** Rows panel. Shows one row per item of a field, such as a lock's waiters or a queue's jobs. */
 import { useMemo } from 'react';
+import type { Json } from '../../../sim-core/base/json.ts';
 import { formatData } from '../../model/text/format-data.ts';
 import { Changed } from './shared/Changed.tsx';
-import { computeStoredRows } from './stored-rows.ts';
+import { computeStoredRows, type StoredRow } from './stored-rows.ts';
 import type { StorePanelProps } from './shared/store-panel.ts';
 import { computeStoreStep } from './shared/store-step.ts';
 import styles from './shared/stores.module.css';
@@ -13,6 +14,17 @@ export function RowsPanel({ run, event, table }: StorePanelProps<'rows'>) {
     () => computeStoredRows(computeStoreStep(run, event, part), field, run.trace.data.guide?.words),
     [run, event, part, field],
   );
+  return <RowsTable title={title} rows={rows} empty={empty} />;
+}
+
+interface RowsTableProps {
+  readonly title: string;
+  readonly rows: readonly StoredRow[];
+  readonly empty?: string;
+  readonly format?: (value: Json) => string;
+}
+
+export function RowsTable({ title, rows, empty, format = formatData }: RowsTableProps) {
   return (
     <div className={styles['panel']}>
       <section className={styles['part']} aria-label={title}>
@@ -32,7 +44,7 @@ export function RowsPanel({ run, event, table }: StorePanelProps<'rows'>) {
                   <code>{name}</code>
                 </td>
                 <td>
-                  <Changed is={changed}>{formatData(value)}</Changed>
+                  <Changed is={changed}>{format(value)}</Changed>
                 </td>
               </tr>
             ))}

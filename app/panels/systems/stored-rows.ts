@@ -6,6 +6,9 @@ import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import { toDisplayMessage } from '../../../sim-core/trace/display-message.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
+import { getWindow } from '../../model/axis/window.ts';
+import type { OpenRecording } from '../../model/run/open-run.ts';
+import { getFields } from '../../model/text/format-data.ts';
 import { readPart, type StoreStep } from './shared/store-step.ts';
 
 export interface StoredRow {
@@ -36,6 +39,21 @@ export function computeStoredRows(
       return { node: now.name, name, value: displayed, changed: isNew };
     });
   });
+}
+
+/** Returns the present values that a live run shows on its lanes, such as a role's `show` fields. */
+export function listShownRows({ trace, momentAt }: OpenRecording): readonly StoredRow[] {
+  const shown = getWindow(trace)?.picture?.holds ?? [];
+  return momentAt(trace.length - 1).nodes.flatMap((node) =>
+    shown.flatMap(({ name, part, path, fact, nodes }) => {
+      if (fact || nodes?.includes(node.name) === false) return [];
+      const value = path.reduce<Json | undefined>(
+        (outer, field) => getFields(outer ?? null)[field],
+        readPart({ '*': 'json' }, node, part),
+      );
+      return value === undefined ? [] : [{ node: node.name, name, value, changed: false }];
+    }),
+  );
 }
 
 function listItems(held: Json | undefined): readonly (readonly [string, Json])[] {

@@ -6,7 +6,6 @@ import { useEffect, useRef, useState, type MouseEvent, type PointerEvent } from 
 import { distance, turnsRight, type Point } from '../../model/canvas/geometry.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
-import { numberSides } from './cuts.ts';
 import { hitTest } from './hit.ts';
 import type { LiveHandlers } from './live-handlers.ts';
 import type { Ground, Traffic } from './scene.ts';
@@ -64,12 +63,9 @@ export function LiveSurface(props: LiveSurfaceProps) {
   );
 }
 
-/** One line cannot always separate the sides of a partition, so each node names its side. */
-function Sides({ run: { trace, spans }, ground: { layout } }: LiveSurfaceProps) {
-  const standing = spans.partitions.filter(({ healed }) => healed < 0).map(({ wall }) => wall);
-  if (standing.length === 0) return null;
-  const names = trace.nodes.map(({ name }) => name);
-  return numberSides(standing, names).map((side, lane) => {
+/** Each node names its side, so that the sides do not rely on colour. */
+function Sides({ ground: { layout, sides } }: LiveSurfaceProps) {
+  return sides.map((side, lane) => {
     const { x = 0, y = 0 } = layout.at[lane] ?? {};
     const style = { left: x, top: Math.max(0, y - layout.size.radius - 17) };
     return (

@@ -17,7 +17,9 @@ import {
   listNodeCaptions,
   describeTimer,
   type NodeCaption,
+  getBadgeSize,
   getNodeBadge,
+  getNodeNote,
 } from './node-text.ts';
 import { moveNode, getArrangementKey } from './arrangement.ts';
 import { getQueueMarks } from './queues.ts';
@@ -92,7 +94,8 @@ const Node = memo(function Node(props: NodeProps) {
   const { x, y } = layout.at[lane] ?? { x: 0, y: 0 };
   const sentence = describeNode(name, words, [describeInbox(waiting), queued, timers]);
   const isSmall = layout.size.name === 'small';
-  const inside = isSmall ? '' : getNodeBadge(name, words);
+  const { isLive } = getCommunication(run.trace, run.spans);
+  const inside = isSmall ? '' : getNodeBadge(name, words, layout.size.radius, isLive);
   const style = { '--radius': `${layout.size.radius}px`, left: x, top: y } as CSSProperties;
   return (
     <li style={style} data-standing={words.condition} data-role={words.role ?? undefined}>
@@ -104,12 +107,13 @@ const Node = memo(function Node(props: NodeProps) {
       >
         <span
           className={styles.body}
+          style={{ fontSize: getBadgeSize(inside, layout.size.radius) }}
           data-term={words.term === null ? undefined : words.term % 6}
           data-client={words.term === null && isCaller(props) ? '' : undefined}
         >
           {inside}
         </span>
-        <span className={styles.words}>
+        <span className={styles.words} data-note={getNodeNote(words)}>
           {inside !== name && <b>{name}</b>}
           <span>{words.state}</span>
           {words.holds !== '' && <code>{words.holds}</code>}

@@ -16,6 +16,8 @@ export interface Communication {
   readonly links: readonly LanePair[];
   /** Lanes that call operations. */
   readonly callers: ReadonlySet<number>;
+  /** True for a window on a live run. */
+  readonly isLive?: boolean;
   /** Lost messages, in order of loss. */
   readonly lost: readonly MessageSpan[];
   /** The loss events, in the same order. */
@@ -47,38 +49,51 @@ const memories = new WeakMap<Trace['nodes'], LiveMemory>();
 interface LiveMemory {
   readonly links: Map<string, LanePair>;
   readonly longest: Map<string, number>;
-  /** The pairs by the names of the groups whose members have talked to each other. */
-  readonly meshes: Map<string, LanePair[]>;
+  readonly pairs: readonly LanePair[];
 }
 
 /**
- * The nodes, links and timer rings of a live run must not change as its window moves. Once two
- * members of a group have talked, the layout assumes that all of them do.
+ * The nodes, links and timer rings of a live run must not change as its window moves. The layout
+ * therefore ignores the traffic, which can only add links.
  */
 function addEarlierWindows(own: Communication, { nodes }: Trace, window: RunWindow): Communication {
-  const { links, longest, meshes } = memoize(memories, nodes, (): LiveMemory => {
-    return { links: new Map(), longest: new Map(), meshes: new Map() };
+  const { links, longest, pairs } = memoize(memories, nodes, (): LiveMemory => {
+    const wired = listWiredPairs(nodes, window);
+    const known = new Map(wired.map((pair) => [pair.lanes.join(), pair]));
+    return { links: known, longest: new Map(), pairs: wired };
   });
-  for (const link of own.links) links.set(link.lanes.join(), link);
+  for (const link of own.links)
+    if (!pairs.includes(links.get(link.lanes.join()) ?? link)) links.set(link.lanes.join(), link);
   for (const [name, length] of own.longest)
     longest.set(name, Math.max(length, longest.get(name) ?? 0));
-  const getSharedGroup = ({ lanes: [a, b] }: LanePair) =>
-    nodes[a]?.group === nodes[b]?.group ? (nodes[a]?.group ?? []) : [];
-  const groups = [...new Set([...links.values()].flatMap(getSharedGroup))];
-  const pairs = memoize(meshes, groups.join(), () =>
-    nodes
-      .flatMap((_, high) => nodes.slice(0, high).map((__, low) => [low, high] as const))
-      .map((lanes) => ({ lanes, messages: 0 }))
-      .filter((pair) => groups.some((group) => group === getSharedGroup(pair))),
-  );
   const shown = [...links.values()].filter((link, _, all) => {
     const caller = link.lanes.find((lane) => window.callers.includes(lane));
     const isSearching = all.filter(({ lanes }) => lanes.includes(caller ?? -1)).length > MAX_KEPT;
-    return !isSearching || own.links.includes(link);
+    return !isSearching || own.links.includes(link) || pairs.includes(link);
   });
   // The first timer gets the solid ring, wherever the first window began.
   const sorted = new Map([...longest].sort(([, a], [, b]) => b - a));
-  return { ...own, pairs, longest: sorted, links: shown, callers: new Set(window.callers) };
+  const callers = new Set(window.callers);
+  return { ...own, pairs, longest: sorted, links: shown, callers, isLive: true };
+}
+
+/**
+ * Returns the declared pairs. Without any, three or more servers of a group are peers. Without
+ * peers, each node is linked to the nodes of the other groups.
+ */
+function listWiredPairs(nodes: Trace['nodes'], { wiring, callers }: RunWindow): LanePair[] {
+  const all = nodes
+    .flatMap((_, high) => nodes.slice(0, high).map((__, low) => [low, high] as const))
+    .map((lanes) => ({ lanes, messages: 1 }));
+  if (wiring.length > 0)
+    return all.filter(({ lanes }) => wiring.some((wired) => wired.join() === lanes.join()));
+  const isWithin = ({ lanes: [a, b] }: LanePair) => nodes[a]?.group === nodes[b]?.group;
+  const isPeer = (lane: number) =>
+    (!callers.includes(lane) || callers.length === nodes.length) &&
+    nodes.filter(({ group }) => group === nodes[lane]?.group).length >= 3;
+  const peers = all.filter((pair) => isWithin(pair) && pair.lanes.every(isPeer));
+  const across = all.filter((pair) => !isWithin(pair));
+  return [peers, across].find((some) => some.length > 0) ?? all;
 }
 
 /** A client that has tried more servers than this keeps only the links of the window. */

@@ -13,13 +13,9 @@ import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import { turnsRight, between, distance, type Point } from '../../model/canvas/geometry.ts';
 import type { Layout } from './layout.ts';
 import type { LanePair } from './communication.ts';
+import { listBorders, type Border } from './territories.ts';
 
-export interface Cut {
-  readonly from: Point;
-  readonly to: Point;
-  /** Unit vector of the blocked direction, or null if both directions are blocked. */
-  readonly blocks: Point | null;
-}
+export type Cut = Border;
 
 /** True if a partition blocks messages from one lane to another. */
 export function isBlocked(
@@ -42,10 +38,14 @@ export interface CutContext {
    * these nodes.
    */
   readonly peers: readonly number[];
+  /** True if the sides are tinted, so that the partition follows their borders. */
+  readonly hasAreas?: boolean;
 }
 
 export function computeCuts(partition: Json, context: CutContext): readonly Cut[] {
-  const { names, layout, peers } = context;
+  const { names, layout, peers, hasAreas } = context;
+  const borders = hasAreas ? listBorders(layout, (a, b) => isBlocked(partition, names, a, b)) : [];
+  if (borders.length > 0) return borders;
   return listSides(asPartition(partition), names).flatMap((sides) => {
     const whole = lineCut(sides, layout);
     if (whole) return [whole];

@@ -45,7 +45,7 @@ const SIZES: readonly NodeSize[] = [
 ];
 
 export type NodeGroups = readonly Pick<NodeInfo, 'group'>[];
-export type Connectivity = Pick<Communication, 'pairs' | 'callers'>;
+export type Connectivity = Pick<Communication, 'pairs' | 'callers' | 'isLive'>;
 
 /** Chooses a ring if peers talk to each other, and columns otherwise. */
 export function chooseShape(nodes: NodeGroups, connectivity: Connectivity): LayoutShape {
@@ -59,7 +59,11 @@ export function layOutNodes(
   room: StageSize,
 ): Layout {
   let at: readonly Point[] = [];
-  for (const size of SIZES) {
+  // A group's second column would look like a proxy, so a live run prefers smaller nodes.
+  const isUnsplit = (size: NodeSize) =>
+    listGroups(nodes).every(({ length }) => countRanks(length, size, room, true) === 1);
+  const first = connectivity.isLive && shape === 'columns' ? SIZES.findIndex(isUnsplit) : 0;
+  for (const size of SIZES.slice(SIZES[first]?.name === 'small' ? 0 : Math.max(0, first))) {
     at =
       shape === 'ring'
         ? layOutOnRing(nodes, connectivity, size, room)
@@ -69,11 +73,15 @@ export function layOutNodes(
   return { shape, size: SIZES.at(-1)!, room, at };
 }
 
-/** Returns the largest group whose members talk to each other, or an empty list. */
-export function findPeers(nodes: NodeGroups, pairs: readonly LanePair[]): readonly number[] {
+function listGroups(nodes: NodeGroups): number[][] {
   const groups = new Map<string, number[]>();
   nodes.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
-  const rings = [...groups.values()].filter((lanes) => {
+  return [...groups.values()];
+}
+
+/** Returns the largest group whose members talk to each other, or an empty list. */
+export function findPeers(nodes: NodeGroups, pairs: readonly LanePair[]): readonly number[] {
+  const rings = listGroups(nodes).filter((lanes) => {
     const within = pairs.filter((pair) => pair.lanes.every((lane) => lanes.includes(lane)));
     return lanes.length >= 3 && within.length >= lanes.length - 1;
   });
@@ -231,12 +239,8 @@ function layOutInColumns(
   size: NodeSize,
   room: StageSize,
 ): Point[] {
-  const groups = new Map<string, number[]>();
-  nodes.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
   const isCalling = (lanes: readonly number[]) => lanes.some((lane) => callers.has(lane));
-  const ordered = [...groups.values()].toSorted(
-    (a, b) => Number(isCalling(b)) - Number(isCalling(a)),
-  );
+  const ordered = listGroups(nodes).toSorted((a, b) => Number(isCalling(b)) - Number(isCalling(a)));
   const columns = ordered.flatMap((lanes) => {
     const ranks = countRanks(lanes.length, size, room, true);
     const rows = Math.ceil(lanes.length / ranks);

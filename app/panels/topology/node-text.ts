@@ -82,9 +82,27 @@ export function listNodeCaptions(trace: Trace, moment: Moment): NodeCaption[] {
 /** Maximum length of a name that fits inside the node. */
 const SHORT = 2;
 
-/** Returns the text inside a node: its term, or else its name if that fits. */
-export function getNodeBadge(name: string, { term }: NodeCaption): string {
-  return String(term ?? (name.length <= SHORT ? name : ''));
+/**
+ * Returns the text inside a node: its term, or else its name if that is short. A live node is never
+ * blank: it has its whole name in smaller letters, or its initial and its number.
+ */
+export function getNodeBadge(name: string, { term }: NodeCaption, radius: number, isLive = false) {
+  if (term !== null || name.length <= SHORT) return String(term ?? name);
+  if (!isLive) return '';
+  const initials = `${Array.from(name)[0]}${/\d{1,2}$/.exec(name)?.[0] ?? ''}`;
+  return getBadgeSize(name, radius) >= MIN_BADGE_SIZE ? name : initials;
+}
+
+const MIN_BADGE_SIZE = 9.5;
+
+/** Returns the font size at which a text fits inside a node. */
+export function getBadgeSize(text: string, radius: number): number {
+  return radius * Math.min(0.72, 2.8 / text.length);
+}
+
+/** Returns the one word that a node without room for its state still shows, if any. */
+export function getNodeNote({ condition, role }: NodeCaption): string | undefined {
+  return condition === 'down' || condition === 'paused' ? condition : (role ?? undefined);
 }
 
 /** Formats a pending call: "put car=roadster". */

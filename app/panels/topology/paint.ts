@@ -2,7 +2,7 @@
  * Topology painter. The scene supplies the shapes and positions, and the theme supplies the
  * colours.
  */
-import { fillBox, strokeBox, strokePath, drawLabel } from '../../model/canvas/brush.ts';
+import { fillBox, fillPath, strokeBox, strokePath, drawLabel } from '../../model/canvas/brush.ts';
 import type { Brush, Pen } from '../../model/canvas/brush.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { boxAround, line, type Point } from '../../model/canvas/geometry.ts';
@@ -19,6 +19,7 @@ import type {
   PartitionMark,
 } from './scene.ts';
 import type { LinkCurve } from './curve.ts';
+import { getTerritories } from './territories.ts';
 
 export interface PaintOptions {
   readonly palette: Palette;
@@ -31,9 +32,22 @@ export interface PaintOptions {
 
 export function paintGround(brush: Brush, ground: Ground, palette: Palette): void {
   const { links, partitions, queues } = ground;
+  paintSides(brush, ground, palette);
   for (const link of links) paintLink(brush, link, palette);
   for (const partition of partitions) paintPartition(brush, partition, palette);
   for (const queue of queues) paintQueue(brush, queue, palette);
+}
+
+const SIDE_TINTS = ['unknownSoft', 'okSoft', 'failSoft', 'lane', 'paper'] as const;
+
+function paintSides(brush: Brush, { layout, sides }: Ground, palette: Palette): void {
+  sides.forEach((side, lane) => {
+    const color = palette[SIDE_TINTS[(side - 1) % SIDE_TINTS.length] ?? 'paper'];
+    const area = getTerritories(layout)[lane] ?? [];
+    fillPath(brush, area, color);
+    // The outline covers the seam between two areas of one side.
+    strokePath(brush, [...area, ...area.slice(0, 1)], { color, width: 1 });
+  });
 }
 
 export function paintTraffic(

@@ -24,6 +24,7 @@ import {
   computeCuts,
   isBlocked,
   getCutFraction,
+  numberSides,
   type Cut,
   type CutContext,
 } from './cuts.ts';
@@ -38,6 +39,8 @@ export interface Ground {
   readonly layout: Layout;
   readonly links: readonly LinkMark[];
   readonly partitions: readonly PartitionMark[];
+  /** Each lane's side of a live run's partitions, from 1. Empty if there is no partition. */
+  readonly sides: readonly number[];
   readonly queues: readonly QueueMark[];
 }
 
@@ -130,7 +133,9 @@ export function computeGround(stage: Stage): Ground {
     const curve = linkBetween(a, b, getBend(layout, ...lanes));
     return [{ lanes, curve, state: linkState(stage, names, lanes) }];
   });
-  return { layout, links, partitions, queues: getQueueMarks(stage) };
+  const walls = moment.partitions.map(({ wall }) => wall);
+  const sides = talk.isLive && walls.length > 0 ? numberSides(walls, names) : [];
+  return { layout, links, partitions, sides, queues: getQueueMarks(stage) };
 }
 
 /** @param at in microseconds. During playback, it can lie between two events. */
@@ -193,7 +198,8 @@ function stopAtPartition(stage: Stage, { sent }: MessageSpan, event: number): nu
 
 function getCutContext({ trace, talk, layout }: Stage): CutContext {
   const names = trace.nodes.map(({ name }) => name);
-  return { names, layout, pairs: talk.links, peers: findPeers(trace.nodes, talk.pairs) };
+  const peers = findPeers(trace.nodes, talk.pairs);
+  return { names, layout, pairs: talk.links, peers, hasAreas: talk.isLive === true };
 }
 
 function createMessageMark(stage: Stage, span: MessageSpan, at: number): MessageMark[] {

@@ -1,43 +1,51 @@
 /** The lab's panels, connected to the window of the live run. */
-import { memo, use, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { memo, use, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { followPresent, getWindow } from '../../model/axis/window.ts';
 import { plainArrangement } from '../../model/run/arrangement.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
+import { formatShortTime, getFormatter } from '../../model/text/format-data.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
 import { countLogs } from '../../model/trace-index/logs/log-parts.ts';
 import { logStepAt } from '../../model/trace-index/logs/log-table.ts';
 import { locate } from '../../panels/live/acting.ts';
 import { JobRingPanel } from '../../panels/systems/ring/JobRingPanel.tsx';
+import { RowsTable } from '../../panels/systems/RowsPanel.tsx';
+import { listShownRows } from '../../panels/systems/stored-rows.ts';
 import Stores from '../../panels/systems/Stores.tsx';
 import { LiveHandlersContext } from '../../panels/topology/live-handlers.ts';
 import { LogTable } from '../../panels/topology/LogTable.tsx';
 import { BareTopology } from '../../panels/topology/BareTopology.tsx';
 import { live } from '../../session/live/live.ts';
 import { extendWindow } from '../../session/live/open-view.ts';
-import { player } from '../../session/player.ts';
 import { findStoredData } from '../../session/tabs.ts';
 import { HasActions } from '../../timeline/actions.ts';
 import type { Scene } from '../../timeline/scene.ts';
 import { Timeline } from '../../timeline/Timeline.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
 import { openInLab } from './lab-links.ts';
+import { useMoment } from './use-moment.ts';
 import { isAlarm } from './verdicts.ts';
 import styles from './live.module.css';
+
+/** While the run plays, these panels change at most once in this many milliseconds. */
+const TIMELINE_INTERVAL = 28;
+const TABLE_INTERVAL = 100;
 
 export function LiveTopology() {
   const run = useStore(live, (state) => state.run);
   return run && <BareTopology run={run} />;
 }
 
-/** Shows the logs, the keys or the ring. A system without stored state has no such panel. */
+/** Shows the logs, the keys or the ring, or else the fields that the lanes show. */
 export function StoredState() {
-  const run = useStore(live, (state) => state.run);
+  const { run, view } = useMoment(TABLE_INTERVAL, false);
   const handlers = use(LiveHandlersContext);
   if (!run) return null;
   const table = findStoredData(run.trace);
-  if (!table) return countLogs(run.trace) > 0 && <Logs run={run} />;
+  if (!table && countLogs(run.trace) > 0) return <Logs run={run} indexes={view?.indexes} />;
+  if (!table) return <ShownFields run={run} />;
   return (
     <section className={styles['stored']} data-shape={table.shape} aria-label="Stored state">
       {table.shape === 'ring' ? (
@@ -56,13 +64,29 @@ export function StoredState() {
   );
 }
 
+function ShownFields({ run }: { readonly run: OpenRecording }) {
+  const rows = listShownRows(run);
+  if (rows.length === 0) return null;
+  return (
+    <section className={styles['stored']} aria-label="Stored state">
+      <RowsTable title="State" rows={rows} format={getFormatter(run.trace)} />
+    </section>
+  );
+}
+
+interface LogsProps {
+  readonly run: OpenRecording;
+  /** The index in the whole run of each event. */
+  readonly indexes: Uint32Array | undefined;
+}
+
 const StillLogTable = memo(LogTable);
 
 /** Keeps the window of the last change, so that heartbeats do not render the table again. */
-function Logs({ run }: { readonly run: OpenRecording }) {
+function Logs({ run, indexes }: LogsProps) {
   const { trace } = run;
   const event = Math.max(0, logStepAt(trace, trace.length - 1));
-  const change = useStore(live, ({ view }) => view?.indexes[event]);
+  const change = indexes?.[event];
   const key = `${change} ${getWindow(trace)?.spares.join()}`;
   const [shown, setShown] = useState({ run, event, key });
   const isStale = shown.key !== key || shown.run.trace.nodes !== trace.nodes;
@@ -72,49 +96,28 @@ function Logs({ run }: { readonly run: OpenRecording }) {
   return <StillLogTable run={shown.run} event={at} />;
 }
 
-/** While the run plays, the timeline moves at most once in this many milliseconds. */
-const TIMELINE_INTERVAL = 28;
-
-interface Moment {
-  readonly run: OpenRecording | null;
-  readonly at: number;
-}
-
-function readMoment(): Moment {
-  return { run: live.getState().run, at: player.getState().at };
-}
-
-/** The timeline moves slowly and costs the most, so it skips every other frame of the topology. */
-function createTimelineStore() {
-  let [moment, last] = [readMoment(), 0];
-  const subscribe = (changed: () => void) => {
-    const update = (): void => {
-      const { run, at } = readMoment();
-      // A new view sets the playhead and then the run, and both must count.
-      const isSoon = at !== moment.at && performance.now() - last < TIMELINE_INTERVAL;
-      if ((isSoon && player.getState().playing) || (run === moment.run && at === moment.at)) return;
-      [moment, last] = [{ run, at }, performance.now()];
-      changed();
-    };
-    const stops = [live.subscribe(update), player.subscribe(update)];
-    update();
-    return () => stops.forEach((stop) => stop());
-  };
-  return { subscribe, read: () => moment };
-}
-
 export function LiveTimeline() {
-  const [{ subscribe, read }] = useState(createTimelineStore);
-  const { run, at } = useSyncExternalStore(subscribe, read);
+  const { run, at } = useMoment(TIMELINE_INTERVAL, true);
   const frame = useRef<HTMLElement>(null);
   const width = useSize(frame)?.width ?? 0;
+  const window = run && getWindow(run.trace);
+  // The diagram of a quiet cluster stands still, and is not laid out again.
+  const until = window ? Math.min(at, followPresent(window, at, width).until) : at;
   return (
     <section ref={frame} className={styles['timeline']} aria-label="Timeline">
       <HasActions value="messages">
-        {run && width > 0 && <MovingTimeline run={run} at={at} width={width} />}
+        {run && width > 0 && <MovingTimeline run={run} at={until} width={width} />}
       </HasActions>
+      {window && until < at && (
+        <p className={styles['quiet']}>quiet for {formatQuiet(at - window.activeAt)}</p>
+      )}
     </section>
   );
+}
+
+/** Two digits are enough, and do not flicker. */
+function formatQuiet(time: number): string {
+  return formatShortTime(Number(Math.round(time).toPrecision(2)));
 }
 
 const NONE: readonly never[] = [];
@@ -126,7 +129,7 @@ interface MovingProps {
   readonly width: number;
 }
 
-function MovingTimeline({ run, at, width }: MovingProps) {
+const MovingTimeline = memo(function MovingTimeline({ run, at, width }: MovingProps) {
   const handlers = use(LiveHandlersContext);
   const window = getWindow(run.trace);
   const shown = useMemo(() => extendWindow(run, at), [run, at]);
@@ -169,9 +172,10 @@ function MovingTimeline({ run, at, width }: MovingProps) {
       onArrange={ignore}
     />
   );
-}
+});
 
 function showPresent({ plot }: Scene) {
+  if ((plot.stop ?? 0) >= plot.area.right - 1) return null;
   const style = { left: Math.round(plot.stop ?? 0), height: plot.axis ?? 0 };
   return <div className={styles['present']} style={style} />;
 }

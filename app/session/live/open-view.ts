@@ -39,6 +39,8 @@ export function openView(
     picture: lesson.picture,
     spares: findLanes(status.spares),
     callers: clients.length > 0 ? clients : findLanes(status.commands.map(({ node }) => node)),
+    wiring: (setup.wiring ?? []).map(findLanes),
+    activeAt: status.messages.some(({ due }) => due !== null) ? Infinity : view.activeAt,
     planned: listPlannedArrivals(view, before),
   });
   const verdicts = view.verdicts.map((verdict) => ({

@@ -50,11 +50,16 @@ export const inbox = {
       const row = wait ? plot.rowOf(wait.event) : null;
       return wait && row && !row.folded && !isHidden(wait) ? [{ wait, row }] : [];
     });
+    // The lanes of a live run are close together, and leave room for only one row of tiles.
+    const slots = plot.isLive ? 1 : MAX_SLOTS;
     const tiles = visible
-      .filter(({ wait }) => wait.slot < MAX_SLOTS)
+      .filter(({ wait }) => wait.slot < slots)
       .map(({ wait, row }) => layOutTile(drawing, wait, row));
     for (const tile of tiles) drawing.placer.block(tile);
-    const surplus = findOverflows(visible.filter(({ wait }) => wait.slot >= MAX_SLOTS));
+    const surplus = findOverflows(
+      visible.filter(({ wait }) => wait.slot >= slots),
+      slots,
+    );
     return { tiles, surplus: surplus.flatMap((overflow) => placeOverflowLabel(drawing, overflow)) };
   },
 
@@ -145,13 +150,13 @@ interface Overflow extends VisibleWait {
   readonly until: number;
 }
 
-function findOverflows(visible: readonly VisibleWait[]): Overflow[] {
+function findOverflows(visible: readonly VisibleWait[], slots: number): Overflow[] {
   const overflows: Overflow[] = [];
   const open = new Map<Row, number>();
   for (const { wait, row } of visible) {
     const index = open.get(row) ?? -1;
     const overflow = overflows[index];
-    const excess = wait.slot + 1 - MAX_SLOTS;
+    const excess = wait.slot + 1 - slots;
     if (overflow && wait.from <= overflow.until) {
       const until = Math.max(overflow.until, wait.until);
       overflows[index] = { ...overflow, until, count: Math.max(overflow.count, excess) };
@@ -167,12 +172,24 @@ function findOverflows(visible: readonly VisibleWait[]): Overflow[] {
  * Places the count where the next tile would be. The count stands for undrawn tiles, so it is drawn
  * even if it overlaps other marks.
  */
-function placeOverflowLabel(drawing: Drawing, { wait, row, count }: Overflow): Label[] {
+function placeOverflowLabel(drawing: Drawing, { wait, row, count, until }: Overflow): Label[] {
+  if (drawing.plot.isLive) return placeLiveCount(drawing, { wait, row, count, until });
   const { left, top, bottom } = tileBox(drawing, { ...wait, slot: MAX_SLOTS }, row);
   if (drawing.furniture === 'bare' || left < drawing.plot.area.left) return [];
   const spot = { x: left, y: top < row.y ? top - 5 : bottom + 5, align: 'left' } as const;
   const text = `+${count}`;
   drawing.placer.block(labelBox(text, 'code', spot));
+  return [{ text, ...spot }];
+}
+
+/** The start of a live queue moves out of view, so its count stands at its end. */
+function placeLiveCount(drawing: Drawing, { wait, row, count, until }: Overflow): Label[] {
+  const { right, top } = tileBox(drawing, { ...wait, until, slot: 0 }, row);
+  const text = `${count + 1} queued`;
+  const spot = { x: Math.min(right, drawing.plot.area.right), y: top + 2, align: 'right' } as const;
+  const box = labelBox(text, 'code', spot);
+  if (box.left < drawing.plot.area.left) return [];
+  drawing.placer.block(box);
   return [{ text, ...spot }];
 }
 

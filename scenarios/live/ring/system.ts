@@ -107,6 +107,13 @@ export const ring: LiveSystem = {
       ],
     };
   },
+  connect(size) {
+    const [masters, members] = [['Master', DEPUTY], MEMBERS.slice(0, size + 1)];
+    return [
+      ...[...CLIENTS, ...masters, ...members].map((name) => [name, 'Record'] as const),
+      ...masters.flatMap((master) => members.map((name) => [master, name] as const)),
+    ];
+  },
   read,
   refuse,
 };

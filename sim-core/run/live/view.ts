@@ -37,6 +37,8 @@ export interface LiveView {
   readonly trace: TraceData;
   /** The index in the whole run of each event of `trace`. */
   readonly indexes: Uint32Array;
+  /** The time of the last message, command or fault up to `at`. */
+  readonly activeAt: Micros;
   readonly status: LiveStatus;
   /** These three describe the whole run, up to `ends`. Witnesses are indexes in the whole run. */
   readonly verdicts: readonly LiveVerdict[];

@@ -13,13 +13,19 @@ import { getItem, getUint } from '../../base/checked.ts';
 import { bisect } from '../../base/lists.ts';
 import type { Instant, Micros } from '../../base/time.ts';
 import type { NarrowArray, StateTable, TraceData } from '../../trace/columns.ts';
+import { EVENT_KINDS, type EventKind } from '../../trace/event.ts';
 import { computeSpans } from '../../trace/spans.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
 
-export interface TraceWindow {
+interface Excerpt {
   readonly trace: TraceData;
   /** The index in the whole trace of each event. */
   readonly indexes: Uint32Array;
+}
+
+export interface TraceWindow extends Excerpt {
+  /** The time of the last message, command or fault. */
+  readonly activeAt: Micros;
 }
 
 interface Anchor {
@@ -38,6 +44,8 @@ const MAX_EVENTS = 4000;
 const MAX_OUTPUTS = 60;
 /** Number of commits and notifications that a window keeps for the watchers' table. */
 const MAX_CHANGES = 100;
+/** Number of ended watches that a window keeps for the same table. */
+const MAX_ENDED = 3;
 
 export class Windows {
   /** Sorted by `from`. */
@@ -45,12 +53,16 @@ export class Windows {
     { from: 0, kept: new Uint32Array(), values: new Uint32Array() },
   ];
 
-  /** @param whole the trace so far; its tables of texts and values become the window's */
+  /**
+   * A quiet cluster's window starts earlier, so that it has as much of the last activity.
+   * @param whole the trace so far; its tables of texts and values become the window's
+   */
   cut(whole: TraceData, from: Micros, until: Micros): TraceWindow {
     const findFirst = (at: Micros) => bisect(whole.length, (e) => getUint(whole.at, e) < at);
     const end = findFirst(until + 1);
     const earliest = end > MAX_EVENTS ? getUint(whole.at, end - MAX_EVENTS) : 0;
-    const start = findFirst(Math.max(from, earliest));
+    const activeAt = findLastActivity(whole, end) ?? until;
+    const start = findFirst(Math.max(from - (until - activeAt), earliest));
     const index = bisect(this.anchors.length, (n) => getItem(this.anchors, n).from <= start) - 1;
     let anchor = getItem(this.anchors, index);
     if (start - anchor.from > SLACK) {
@@ -58,11 +70,24 @@ export class Windows {
       this.anchors.splice(index + 1, 0, anchor);
     }
     const { trace, indexes } = buildWindow(whole, anchor, end);
-    return { trace: { ...trace, ends: until as Instant }, indexes }; // The caller's time is whole.
+    // The caller's time is whole.
+    return { trace: { ...trace, ends: until as Instant }, indexes, activeAt };
   }
 }
 
-function buildWindow(whole: TraceData, anchor: Anchor, end: number): TraceWindow {
+const ACTIVITY = new Set<EventKind | undefined>([
+  ...(['start', 'send', 'deliver', 'lose', 'command', 'end', 'note'] as const),
+  ...(['crash', 'restart', 'pause', 'resume', 'partition', 'heal'] as const),
+]);
+
+/** Returns null if a window could not reach back to it. */
+function findLastActivity(whole: TraceData, end: number): Micros | null {
+  for (let event = end - 1; event >= Math.max(0, end - MAX_EVENTS); event--)
+    if (ACTIVITY.has(EVENT_KINDS[getUint(whole.kind, event)])) return getUint(whole.at, event);
+  return null;
+}
+
+function buildWindow(whole: TraceData, anchor: Anchor, end: number): Excerpt {
   const { from, kept } = anchor;
   const indexes = new Uint32Array(kept.length + end - from);
   indexes.set(kept);
@@ -111,7 +136,7 @@ function selectStates(states: StateTable, { from, kept, values }: Anchor, end: n
 }
 
 /** @param window ends just before the event `from` */
-function createAnchor({ trace, indexes }: TraceWindow, from: number): Anchor {
+function createAnchor({ trace, indexes }: Excerpt, from: number): Anchor {
   const { slot, value } = trace.states;
   // Slots are numbered in the order of their first change, so the list has no gaps.
   const latest: number[] = [];
@@ -150,10 +175,11 @@ function listKeptEvents(trace: Trace): number[] {
   ].filter((event) => event >= 0);
 }
 
-/** Lists the starts of open instances and of their watches, and the latest changes of stores. */
+/** Lists the open instances and their watches, the last ended watches and the latest changes. */
 function listWatchEvents(trace: Trace): number[] {
   const instances = new Map<string, number[]>();
   const changes: number[] = [];
+  const ended: number[][] = [];
   for (let event = 0; event < trace.length; event++) {
     const kind = trace.kind(event);
     const fact = kind === 'fact' ? trace.type(event) : '';
@@ -161,12 +187,15 @@ function listWatchEvents(trace: Trace): number[] {
     if (kind !== 'open' && kind !== 'close' && kind !== 'crash' && fact !== 'watches') continue;
     const { node, part, peerPart } = trace.event(event);
     if (kind === 'open') instances.set(`${node}/${peerPart}`, [event]);
-    else if (kind === 'close') instances.delete(`${node}/${peerPart}`);
-    else if (kind === 'fact') instances.get(`${node}/${part}`)?.push(event);
+    else if (kind === 'close') {
+      const events = instances.get(`${node}/${peerPart}`) ?? [];
+      if (events.length > 1) ended.push([...events, event]);
+      instances.delete(`${node}/${peerPart}`);
+    } else if (kind === 'fact') instances.get(`${node}/${part}`)?.push(event);
     else
       for (const name of instances.keys()) if (name.startsWith(`${node}/`)) instances.delete(name);
   }
-  return [...[...instances.values()].flat(), ...changes.slice(-MAX_CHANGES)];
+  return [...instances.values(), ...ended.slice(-MAX_ENDED), changes.slice(-MAX_CHANGES)].flat();
 }
 
 /** Lists the `leads` fact of each node that has not resigned, stood again or crashed since. */

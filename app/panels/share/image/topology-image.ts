@@ -1,5 +1,5 @@
 /**
- * Exported image of the topology at the playhead, with the logs or the ring beside it. It uses the
+ * Exported image of the topology at the playhead, with the stored state beside it. It uses the
  * panel's layout, scene and painter. The panel's HTML parts have painters in this folder.
  */
 import { withOffset } from './offset.ts';
@@ -26,6 +26,7 @@ import { listLegendItems } from './topology-legend.ts';
 import { layOutLogs } from './topology-logs.ts';
 import { paintNodes } from './topology-nodes.ts';
 import { layOutRing } from './topology-ring.ts';
+import { layOutRows } from './topology-rows.ts';
 
 export interface TopologyOptions extends Pick<ImageOptions, 'title' | 'steps' | 'legend'> {
   /** True to draw the timeline's window below the topology. */
@@ -70,9 +71,11 @@ function listKnownVerdicts({ verdicts }: OpenRecording, event: number) {
 
 function layOutTopology(run: OpenRecording, state: Player) {
   const event = currentEvent(state, run.trace);
-  const sides = [layOutRing(run, event, SIDE_WIDTH), layOutLogs(run, event, SIDE_WIDTH)].filter(
-    (side) => side !== null,
-  );
+  const sides = [
+    layOutRing(run, event, SIDE_WIDTH),
+    layOutLogs(run, event, SIDE_WIDTH),
+    ...layOutRows(run, event, SIDE_WIDTH),
+  ].filter((side) => side !== null);
   const sideHeight = sides.reduce((sum, side) => sum + side.height, 0);
   const room = {
     width: sides.length > 0 ? WIDTH - SIDE_WIDTH : WIDTH,

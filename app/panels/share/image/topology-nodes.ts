@@ -4,7 +4,8 @@ import type { Brush, Pen } from '../../../model/canvas/brush.ts';
 import { boxAround, type Point } from '../../../model/canvas/geometry.ts';
 import { termColors, type Palette } from '../../../model/canvas/palette.ts';
 import type { Layout } from '../../topology/layout.ts';
-import { getNodeBadge, listNodeCaptions, type NodeCaption } from '../../topology/node-text.ts';
+import { getBadgeSize, getNodeBadge, listNodeCaptions } from '../../topology/node-text.ts';
+import type { NodeCaption } from '../../topology/node-text.ts';
 import type { Stage } from '../../topology/scene.ts';
 import { shorten } from './image.ts';
 
@@ -14,7 +15,10 @@ export function paintNodes(brush: Brush, stage: Stage, palette: Palette): void {
   trace.nodes.forEach(({ name }, lane) => {
     const [at, caption] = [layout.at[lane], captions[lane]];
     if (!at || !caption) return;
-    const node = { name, at, caption, size: layout.size, isClient: talk.callers.has(lane) };
+    const { size } = layout;
+    const badge =
+      size.name === 'small' ? '' : getNodeBadge(name, caption, size.radius, talk.isLive);
+    const node = { name, at, caption, size, badge, isClient: talk.callers.has(lane) };
     paintBody(brush, node, palette);
     paintCaption(brush, node, palette);
     const waiting = talk.waiting(lane, moment.event);
@@ -27,6 +31,8 @@ interface NodeLook {
   readonly at: Point;
   readonly caption: NodeCaption;
   readonly size: Layout['size'];
+  /** The text inside the node. */
+  readonly badge: string;
   readonly isClient: boolean;
 }
 
@@ -41,14 +47,10 @@ function paintBody(brush: Brush, node: NodeLook, palette: Palette): void {
   const [box, corner] = [boxAround(at, side, side), side * (isSquare ? 0.22 : 0.5)];
   fillBox(brush, box, tint, corner);
   strokeBox(brush, box, chooseOutline(caption, edge, palette), corner);
-  const text = getInsideText(node);
+  const text = node.badge;
   if (text === '') return;
-  const label = { ...at, align: 'center', text, size: size.radius * 0.72 } as const;
+  const label = { ...at, align: 'center', text, size: getBadgeSize(text, size.radius) } as const;
   drawLabel(brush, label, { face: 'words', color: term === null ? palette.ink : edge });
-}
-
-function getInsideText({ name, caption, size }: NodeLook): string {
-  return size.name === 'small' ? '' : getNodeBadge(name, caption);
 }
 
 /** Roles and conditions do not rely on colour. */
@@ -78,7 +80,7 @@ function paintCaption(brush: Brush, node: NodeLook, palette: Palette): void {
     { text: caption.state, face: 'words', size: 11.5, color: stateColor },
     { text: caption.holds, face: 'code', size: 10.5, color: palette.soft },
   ] as const;
-  const first = getInsideText(node) === name ? 1 : 0;
+  const first = node.badge === name ? 1 : 0;
   rows.slice(first, lines).forEach(({ text, face, size, color }, row) => {
     if (text === '') return;
     const spot = { x: at.x, y: top + 15 * row, align: 'center', size } as const;

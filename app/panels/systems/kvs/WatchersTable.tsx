@@ -69,7 +69,9 @@ function toVersionMark(mark: WatchedCommit): VersionMark {
 
 /** Shows a watcher's lag, how it ended, and the checkers' messages for violated guarantees. */
 function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher: WatcherRow }) {
-  const { behind, isOver, ended, error, broken } = watcher;
+  const { behind, isOver, ended, broken } = watcher;
+  // ENODATA marks the normal end of a stream, as after a cancellation.
+  const error = watcher.error === 'ENODATA' ? '' : watcher.error;
   return (
     <>
       {behind > 0 && <b className={styles['behind']}>{behind} behind</b>}

@@ -150,7 +150,7 @@ function describeProgress({ jobs, members }: JobRing): string {
 }
 
 export function formatMaster({ phase }: MasterView): string {
-  return `phase ${phase}`;
+  return phase === 0 ? 'no resize' : `phase ${phase}`;
 }
 
 /** Returns "A: uses A B C, job 14 again". */
