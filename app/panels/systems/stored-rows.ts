@@ -41,7 +41,7 @@ export function computeStoredRows(
   });
 }
 
-/** Returns the present values that a live run shows on its lanes, such as a role's `show` fields. */
+/** Returns the values that a live run shows on its lanes, such as a role's `show` fields. */
 export function listShownRows({ trace, momentAt }: OpenRecording): readonly StoredRow[] {
   const shown = getWindow(trace)?.picture?.holds ?? [];
   return momentAt(trace.length - 1).nodes.flatMap((node) =>

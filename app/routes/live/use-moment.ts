@@ -12,7 +12,7 @@ interface Moment {
   readonly at: number;
 }
 
-/** A frame that receives a view is expensive, so a panel waits up to this many milliseconds more. */
+/** A frame that receives a view is expensive, so a panel waits this many milliseconds more. */
 const PATIENCE = 36;
 /** The milliseconds after a view that count as its frame. */
 const FRAME = 12;

@@ -149,8 +149,8 @@ function describeProgress({ jobs, members }: JobRing): string {
   return `${done} of ${jobs.length} jobs are done; ${subject} active`;
 }
 
-export function formatMaster({ phase }: MasterView): string {
-  return phase === 0 ? 'no resize' : `phase ${phase}`;
+export function formatMaster({ phase, next }: MasterView): string {
+  return phase === 0 && next === null ? 'no resize' : `phase ${phase}`;
 }
 
 /** Returns "A: uses A B C, job 14 again". */
