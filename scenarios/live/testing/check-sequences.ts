@@ -44,7 +44,7 @@ export interface SequenceReport {
   readonly failures: SequenceFailure[];
 }
 
-export interface SequenceFailure {
+interface SequenceFailure {
   /** `checkSequences(scenario, 1, seed)` repeats the sequence. */
   readonly seed: number;
   readonly problem: string;
