@@ -6,6 +6,13 @@ import { chromium, type Browser } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createServer } from 'vite';
+import { raft } from '../scenarios/live/raft.ts';
+import { toScenario } from '../scenarios/live/system.ts';
+import { assert } from '../sim-core/base/assert.ts';
+import { ms } from '../sim-core/base/time.ts';
+import { CORRECT } from '../sim-core/lesson/live.ts';
+import { LivePlayer } from '../sim-core/run/live/player.ts';
+import { writeLink } from '../sim-core/spec/link.ts';
 import { BROWSER_ARGS, findBrowser } from './browser.ts';
 import { ROOT } from './command.ts';
 
@@ -16,6 +23,7 @@ const LATE_COPY =
   readFileSync(join(ROOT, 'docs/lessons.md'), 'utf8').match(/&(x=2\.[\w-]+)/)?.[1] ?? '';
 
 const SCREENSHOTS: Readonly<Record<string, string>> = {
+  'docs/live.png': playSplit(),
   /** A lesson's first screen. */
   'docs/lab.png': '#/locks/lease?show',
   /** The longest linearizable prefix, and the call that cannot follow it. */
@@ -46,6 +54,21 @@ const { path, sentence } = await findBrowser();
 process.stdout.write(`${sentence.replace('Browser tests use', 'Screenshots use')}\n`);
 if (path === null) process.exitCode = 1;
 else await takeAll(path);
+
+/** Returns the link of a live Raft whose old leader is in the minority, with a write on each side. */
+function playSplit(): string {
+  const scenario = toScenario(raft);
+  const spec = { scenario: scenario.lesson.id, variant: CORRECT, seed: raft.seed };
+  const started = LivePlayer.start([scenario], { ...spec, parameters: {}, interventions: [] });
+  assert(started.ok, 'live Raft starts');
+  const player = started.value;
+  const steps = { 'A write 1': 200, 'partition S3 S4 A; A write 2': 380, 'B write 3': 175 };
+  for (const [line, millis] of Object.entries(steps)) {
+    assert(player.act(line).ok, `“${line}” applies`);
+    player.advance(ms(millis));
+  }
+  return writeLink({ spec: player.spec, view: {} });
+}
 
 async function takeAll(executablePath: string): Promise<void> {
   const server = await createServer({ root: ROOT, server: { host: '127.0.0.1', port: 0 } });

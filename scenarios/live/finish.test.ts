@@ -48,14 +48,14 @@ test('a run stops early enough to be finished', () => {
   expect(unwrap(player.finish()).ends).toBe(ends + player.setup.settles);
 });
 
-test('a longer trial has room for the whole run, and excuses nothing if it is cut off', () => {
+test('a longer trial has room for the whole run, and excuses nothing if cut off early', () => {
   const { player } = playScript(find('raft'), ['isolate A; A write 1']);
   const { verdicts } = unwrap(player.finish());
   const run = { spec: player.spec, verdicts, notApplied: [], events: 400_000, ended: 'planned' };
   const limits = [];
   const judge = ({ bounds }) => {
     limits.push(bounds.events);
-    return { ...run, verdicts: [{ outcome: 'holds' }], ended: 'events' };
+    return { ...run, verdicts: [{ outcome: 'holds' }], ended: 'events', ends: 1000 };
   };
   const judged = excuseEarlyEnd(run, find('raft').build('correct', {}, {}), judge);
   expect(listUnmet({ verdicts: judged })).toEqual(['every-command-ends violated']);

@@ -17,6 +17,7 @@ interface EndedRun {
   readonly notApplied: readonly Intervention[];
   readonly events: number;
   readonly ended: EndReason;
+  readonly ends: Micros;
 }
 
 /** The time to recover, in multiples of the cluster's length. The second is for long backoffs. */
@@ -48,7 +49,7 @@ export function excuseEarlyEnd(
     if (claims.length === 0) return [];
     const trial = judge({ ...cluster, claims, ends, ...changes }, { ...spec, interventions });
     // A trial that was cut off may not even have reached the edits.
-    if (isBound(trial.ended)) return [];
+    if (isBound(trial.ended) && interventions.length > 0 && trial.ends < ends) return [];
     return claims.filter((_, index) => trial.verdicts[index]?.outcome === 'holds');
   };
   // A live cluster is healthy without edits. Its runs can be long, so it gets only one trial.
