@@ -95,7 +95,9 @@ export async function intervene(change: (before: Interventions) => Interventions
   // Removing an edit needs no overlay, because the user has seen both runs.
   const isBack = interventions.length < before.length;
   const own = getEdits(latest);
-  const edits = { ...own, interventions, mayGoOn: !isBack || own.mayGoOn === true };
+  // A challenge counts only the lesson's own time, so a longer run would mislead.
+  const mayExtend = !isBack && current.getState().challenge === null;
+  const edits = { ...own, interventions, mayGoOn: mayExtend || own.mayGoOn === true };
   await rerun(latest, { edits, history }, isBack);
 }
 
