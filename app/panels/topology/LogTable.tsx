@@ -19,11 +19,15 @@ export interface LogTableProps {
   readonly event: number;
 }
 
+/** The browser lays out every column in each frame that changes a live run's table. */
+const LIVE_COLUMNS = 16;
+
 export function LogTable({ run: { trace }, event }: LogTableProps) {
   const [open, setOpen] = useState(true);
-  const table = useMemo(() => logTableAt(trace, event), [trace, event]);
-  const { columns, packed, leader, focus, omitted } = table;
   const window = getWindow(trace);
+  const maxColumns = window ? LIVE_COLUMNS : undefined;
+  const table = useMemo(() => logTableAt(trace, event, maxColumns), [trace, event, maxColumns]);
+  const { columns, packed, leader, focus, omitted } = table;
   // A live run's table follows the end of the logs, and omits the spares that have no entry.
   const scroller = useScrollTo(window ? (columns.at(-1) ?? focus) : focus, columns[0]);
   const rows = table.rows.filter(({ lane, cells, snapshot }) => {
