@@ -55,7 +55,7 @@ process.stdout.write(`${sentence.replace('Browser tests use', 'Screenshots use')
 if (path === null) process.exitCode = 1;
 else await takeAll(path);
 
-/** Returns the link of a live Raft whose old leader is in the minority, with a write on each side. */
+/** Returns the link of a live Raft whose old leader is in the minority. Each side has a write. */
 function playSplit(): string {
   const scenario = toScenario(raft);
   const spec = { scenario: scenario.lesson.id, variant: CORRECT, seed: raft.seed };
