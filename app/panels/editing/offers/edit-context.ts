@@ -6,6 +6,7 @@ import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
+import { current } from '../../../session/current.ts';
 import { findMessageSpan, messageAt } from './message.ts';
 import type { ToolTarget } from '../../../timeline/props.ts';
 
@@ -40,8 +41,8 @@ export function resolveTarget(run: OpenRun, target: EditTarget): EditContext {
   const { trace } = run;
   const when = target.on === 'event' ? trace.at(target.event) : target.at;
   const after = momentAfter(trace, when);
-  // A network edit would have no effect once the run is quiet, so it applies to the whole run.
-  const isWholeRun = target.on === 'network' && isQuiet(run, after);
+  // A network edit would have no effect once the run is over, so it applies to the whole run.
+  const isWholeRun = target.on === 'network' && isOver(run, after);
   const at = isWholeRun ? 0 : after;
   const event = target.on === 'event' ? target.event : -1;
   const name = messageAt(trace, event);
@@ -56,9 +57,10 @@ export function resolveTarget(run: OpenRun, target: EditTarget): EditContext {
   };
 }
 
-/** True if nothing would happen after this time, however long the run went on. */
-function isQuiet({ trace, momentAt }: OpenRun, at: Micros): boolean {
+/** True if nothing more can happen: the run is quiet, or is a challenge's and cannot go on. */
+function isOver({ trace, momentAt }: OpenRun, at: Micros): boolean {
   if (trace.lastBefore(at) < trace.length - 1) return false;
+  if (current.getState().challenge !== null) return true;
   const { timers, inFlight, partitions } = momentAt(Math.max(0, trace.length - 1));
   return timers.length + inFlight.length + partitions.length === 0;
 }
