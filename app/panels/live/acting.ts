@@ -30,7 +30,7 @@ export const acting = createStore<ActingState>(() => ({ menu: null, hint: null, 
 
 export const CONSOLE_ID = 'live-console';
 
-/** The clock stands still while a menu is open. */
+/** The clock is paused while a menu is open. */
 export function openMenu(build: BuildMenu, at: ClientPoint): void {
   const release = holdLive();
   const id = (acting.getState().menu?.id ?? 0) + 1;

@@ -1,5 +1,5 @@
 /**
- * The sides of a partition as areas. Each node owns the points that are nearest to it, and the wall
+ * The sides of a partition as areas. Each node owns the points that are nearest to it, and the line
  * follows the borders between the sides. This works for any sides in any layout.
  *
  *       A  ┃  S1  ┃  S2

@@ -101,7 +101,7 @@ export function LiveTimeline() {
   const frame = useRef<HTMLElement>(null);
   const width = useSize(frame)?.width ?? 0;
   const window = run && getWindow(run.trace);
-  // The diagram of a quiet cluster stands still, and is not laid out again.
+  // The diagram of a quiet cluster does not move, and is not laid out again.
   const until = window ? Math.min(at, followPresent(window, at, width).until) : at;
   return (
     <section ref={frame} className={styles['timeline']} aria-label="Timeline">

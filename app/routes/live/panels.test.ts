@@ -50,7 +50,7 @@ it('has the same layout and links with and without traffic', () => {
   expect(new Set(openAfter(rpc).layout.at.map(({ x }) => x)).size).toBe(2);
 });
 
-it('puts a wall between any two nodes on different sides', () => {
+it('draws a partition between any two nodes on different sides', () => {
   const { layout, ground } = openAfter(rpc, 'partition A C | B S');
   const isCut = (a, b) => ground.partitions.some((cut) => crosses(cut, layout.at[a], layout.at[b]));
   expect(ground.sides).toEqual([1, 2, 1, 2]);

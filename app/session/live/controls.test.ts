@@ -77,7 +77,7 @@ it('performs actions in order, and a wrong one changes nothing', async () => {
   expect(live.getState().undo).toHaveLength(2);
 });
 
-it('plays at a fixed rate, asks only for events, and stands still while held', async () => {
+it('plays at a fixed rate, asks only for events, and pauses while held', async () => {
   await play(100);
   expect(player.getState().at).toBeCloseTo(raft.starts + raft.pace);
   expect(requests.length).toBeLessThan(50);

@@ -5,7 +5,7 @@ import { writeLink } from '../../../../sim-core/spec/link.ts';
 import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import controls from '../../../ui/style/controls.module.css';
 
-/** It repeats the actions of a run that came from there. Any other run starts anew. */
+/** The link repeats the actions of a live run. For any other run, it starts a new one. */
 export function GoLiveLink({ spec }: { readonly spec: RunSpec }) {
   const goesOn = (isLiveSpec(spec) || spec.ends !== undefined) && findSteps(spec) === null;
   const href = writeLink({ spec: goesOn ? spec : withoutEdits(spec), view: { screen: 'live' } });
