@@ -9,6 +9,7 @@ import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { formatPosition } from './position.ts';
 import { hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { SpeedOptions } from '../../ui/controls/SpeedOptions.tsx';
 import styles from './transport.module.css';
 
 /** Loaded lazily, so that it does not delay the diagram. */
@@ -83,13 +84,7 @@ export function Speed() {
       value={speed}
       onChange={({ target }) => player.setState(setSpeed(Number(target.value)))}
     >
-      {[...new Set([...SPEEDS, speed])]
-        .sort((a, b) => a - b)
-        .map((option) => (
-          <option key={option} value={option}>
-            {option}×
-          </option>
-        ))}
+      <SpeedOptions speeds={SPEEDS} current={speed} />
     </select>
   );
 }

@@ -7,6 +7,7 @@ import { pauseLive, undoLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { player } from '../../session/player.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { SpeedOptions } from '../../ui/controls/SpeedOptions.tsx';
 import { BackIcon, ForwardIcon, PauseIcon, PlayIcon } from '../../ui/controls/icons.tsx';
 import { releaseFocus } from '../../ui/page/leave-focus.ts';
 import { SPEEDS, startOver, togglePlay } from './keys.ts';
@@ -61,13 +62,7 @@ function Speed() {
       value={speed}
       onChange={({ target }) => live.setState({ speed: Number(target.value) })}
     >
-      {[...new Set([...SPEEDS, speed])]
-        .sort((a, b) => a - b)
-        .map((option) => (
-          <option key={option} value={option}>
-            {option}×
-          </option>
-        ))}
+      <SpeedOptions speeds={SPEEDS} current={speed} />
     </select>
   );
 }
