@@ -4,6 +4,7 @@
 import react from '@vitejs/plugin-react';
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
+import { ASSIGNMENTS } from './scenarios/assignments/all.ts';
 import * as cards from './scenarios/cards.ts';
 import * as challenges from './scenarios/challenges/all.ts';
 import * as live from './scenarios/live/live-cards.ts';
@@ -11,6 +12,7 @@ import * as models from './scenarios/models/model-cards.ts';
 import * as readings from './scenarios/readings.ts';
 import { bundleScripts } from './scripts/bundle-scripts.ts';
 import { inlineQuickJS } from './scripts/quickjs-assets.ts';
+import { removeSolutions } from './scripts/remove-solutions.ts';
 
 export default defineConfig({
   base: './',
@@ -20,6 +22,7 @@ export default defineConfig({
     inlineModelCards(),
     bundleScripts(),
     inlineQuickJS(),
+    removeSolutions(),
     compileEagerly(['page', 'lab']),
     emitOtherLicenses(),
     relaxDevPolicy(),
@@ -27,7 +30,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [inlineQuickJS()],
+    plugins: () => [inlineQuickJS(), removeSolutions()],
     rolldownOptions: {
       checks: { bundlerTimings: false },
       // TypeScript loads this module only in Node. Vite would warn that browsers lack it.
@@ -174,6 +177,7 @@ function inlineModelCards(): Plugin {
     name: 'lightcone:model-cards',
     enforce: 'pre',
     load(id) {
+      if (id.endsWith('/assignments/all.ts?data')) return serializeLists({ ASSIGNMENTS });
       if (id.endsWith('/live/live-cards.ts?data')) return serializeLists(live);
       return id.endsWith('/models/model-cards.ts?data') ? serializeLists(models) : null;
     },

@@ -47,9 +47,9 @@ export async function loadIsolatedProgram(
   const engine = await startEngine(await module);
   const sandbox = createSandbox(engine, { guest, compiled: compiled.value }, limits);
   if (!sandbox.ok) return sandbox;
-  const { call, withoutTotal } = sandbox.value;
+  const { call, ...meter } = sandbox.value;
   const program = createIsolatedProgram(call);
-  return program.ok ? ok({ ...program.value, withoutTotal }) : program;
+  return program.ok ? ok({ ...program.value, ...meter }) : program;
 }
 
 const modules = new WeakMap<Uint8Array, Promise<WebAssembly.Module>>();

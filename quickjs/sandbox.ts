@@ -46,6 +46,7 @@ interface LimitedSandbox {
   readonly call: Sandbox;
   /** Does work whose calls have only the limit per call. */
   readonly withoutTotal: <Value>(work: () => Value) => Value;
+  readonly getFuelSpent: () => number;
 }
 
 /** @param compiled the user's code, from `compileSource` */
@@ -60,6 +61,7 @@ export function createSandbox(
   return ok({
     call: (...args) => sandbox.call(loaded.value, ...args),
     withoutTotal: (work) => sandbox.withoutTotal(work),
+    getFuelSpent: () => sandbox.spent,
   });
 }
 
@@ -84,6 +86,10 @@ class QuickJSSandbox {
     this.#engine = engine;
     this.#limits = limits;
     this.#total = limits.total;
+  }
+
+  get spent(): number {
+    return this.#spent;
   }
 
   withoutTotal<Value>(work: () => Value): Value {

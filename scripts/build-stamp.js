@@ -29,13 +29,21 @@ const SHARED = [
   'scripts/prepare.js',
   'scripts/quickjs-assets.ts',
   'quickjs',
+  'grading',
 ];
 
 /** @type {Build} */
 export const PAGE = {
   configFile: 'vite.config.ts',
   outDir: 'dist',
-  sources: [...SHARED, 'app', 'examples', 'index.html', 'scripts/bundle-scripts.ts'],
+  sources: [
+    ...SHARED,
+    'app',
+    'examples',
+    'index.html',
+    'scripts/bundle-scripts.ts',
+    'scripts/remove-solutions.ts',
+  ],
   assets: ['public'],
 };
 

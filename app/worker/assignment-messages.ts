@@ -1,17 +1,10 @@
 /** Messages to and from the worker that grades an assignment. */
-import type { AssignmentCard } from '../../scenarios/assignments/all.ts';
-import type { Failure } from '../../sim-core/teaching/grading/find-failure.ts';
+import type { GradeTask } from '../../grading/task.ts';
+import type { CodeGrade } from '../../sim-core/teaching/code-grade.ts';
 import type { CounterexampleRun } from './job-messages.ts';
 
-export interface GradingRequest {
-  readonly card: AssignmentCard;
-  readonly source: string;
-}
+export type GradingRequest = GradeTask;
 
 export type Grading =
   | { readonly status: 'working' | 'error'; readonly text: string }
-  | {
-      readonly status: 'done';
-      readonly failure: Failure | null;
-      readonly short: CounterexampleRun | null;
-    };
+  | (CodeGrade & { readonly status: 'done'; readonly short: CounterexampleRun | null });

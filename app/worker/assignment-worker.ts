@@ -1,10 +1,5 @@
 /** Grades one submission, as `grade` does. The student's code runs in QuickJS. */
-import { loadAssets } from '../../quickjs/assets.ts';
-import { DEFAULT_LIMITS, loadIsolatedProgram } from '../../quickjs/load.ts';
-import { loadTask } from '../../scenarios/assignments/load.ts';
-import { finish } from '../../sim-core/base/computation.ts';
-import { computeFuel, gradeCode } from '../../sim-core/teaching/grading/grade-code.ts';
-import { packCode } from '../../sim-core/spec/protocol-code.ts';
+import { gradeSource } from '../../grading/grade-source.ts';
 import type { Grading, GradingRequest } from './assignment-messages.ts';
 import { buildCounterexample } from './counterexample.ts';
 
@@ -19,23 +14,13 @@ function report(grading: Grading): void {
   postMessage(grading);
 }
 
-async function grade({ card, source }: GradingRequest): Promise<void> {
-  const task = loadTask(card);
-  const limits = { ...DEFAULT_LIMITS, total: computeFuel(task) };
-  const submission = await loadIsolatedProgram(await loadAssets(), source, limits);
+async function grade(task: GradingRequest): Promise<void> {
   let reportedAt = 0;
-  const work = gradeCode(task, submission, packCode(source));
-  const { failure, counterexample } = finish(work, ({ text }) => {
+  const { counterexample: found, ...graded } = await gradeSource(task, ({ text }) => {
     if (!text || performance.now() - reportedAt < PROGRESS_INTERVAL) return;
     reportedAt = performance.now();
     report({ status: 'working', text: text() });
   });
-  const short = counterexample
-    ? buildCounterexample(
-        counterexample.scenario,
-        counterexample.report.spec,
-        counterexample.report.claim,
-      )
-    : null;
-  report({ status: 'done', failure, short });
+  const short = found ? buildCounterexample(found.scenario, found.spec, found.claim) : null;
+  report({ status: 'done', ...graded, short });
 }

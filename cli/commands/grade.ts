@@ -123,7 +123,7 @@ async function chooseGrader(
   if (second !== undefined) return err(`Choose either --${first} or --${second}.`);
   if (first === 'protocol' || first === 'assignment') {
     const { gradeAssignment, readAssignment } = await import('./grade/assignment.ts');
-    const assignment = readAssignment(args);
+    const assignment = await readAssignment(args);
     if (!assignment.ok) return assignment;
     return ok((students) => gradeAssignment(assignment.value, students, terminal));
   }

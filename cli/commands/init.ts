@@ -1,16 +1,19 @@
 /** `lightcone init [file]`: writes a starter protocol, or the starter file of an assignment. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { ASSIGNMENTS, toStarter, type AssignmentCard } from '../../scenarios/assignments/all.ts';
+import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
+import { listRules } from '../../sim-core/base/assignment.ts';
 import { printable, quoted } from '../../sim-core/base/quoted.ts';
+import { errIn, ok, type Result } from '../../sim-core/base/result.ts';
+import { toStarter } from '../../sim-core/teaching/students-copy.ts';
 import { readArguments } from '../arguments.ts';
-import { findAssignment } from '../assignments.ts';
+import { findAssignment, readBuiltIn } from '../assignments.ts';
 import { commandResult, inputError, type CommandResult } from '../command-result.ts';
 import { PACKAGE_ROOT } from '../package-root.ts';
 import { formatCommand } from '../protocol/format-command.ts';
+import { readSource } from '../protocol/load.ts';
 
 const STARTER = new URL('examples/starter.ts', PACKAGE_ROOT);
-const ASSIGNMENT_STARTERS = new URL('scenarios/assignments/starters/', PACKAGE_ROOT);
 
 export function init(args: readonly string[]): CommandResult {
   const read = readArguments(args, { switches: ['list'], values: ['assignment'] });
@@ -20,39 +23,65 @@ export function init(args: readonly string[]): CommandResult {
     return commandResult(ASSIGNMENTS.map(({ id, title }) => `${id.padEnd(18)}${title}`).join('\n'));
   }
   const id = read.value.values.get('assignment');
-  const card = id === undefined ? null : findAssignment(id);
-  if (card?.ok === false) return inputError(card);
-  const [file = `./${id ?? 'mine'}.ts`, more] = read.value.names;
+  const isOwn = id !== undefined && /\.m?[jt]s$/.test(id);
+  const [file = `./${isOwn ? 'starter' : (id ?? 'mine')}.ts`, more] = read.value.names;
+  const starter =
+    id === undefined ? ok(readExample(file)) : (isOwn ? readOwn : readAssignment)(id, file);
+  if (!starter.ok) return inputError(starter);
   if (more !== undefined) return inputError(`Unexpected argument ${quoted(more)}. Name one file.`);
   if (!/\.m?ts$/.test(file)) {
     return inputError(`The file’s name should end in .ts, such as mine.ts, not ${quoted(file)}.`);
   }
-  const source = card
-    ? toStarter(readFileSync(new URL(`${id}.ts`, ASSIGNMENT_STARTERS), 'utf8'))
-    : readFileSync(STARTER);
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, source, { flag: 'wx' });
+    writeFileSync(file, starter.value.source, { flag: 'wx' });
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
     const isTaken = code === 'EEXIST' && syscall === 'open';
     const problem = isTaken ? 'already exists' : `cannot be written (${code})`;
     return inputError(`${printable(file)} ${problem}. Name another file.`);
   }
-  if (card) return commandResult(describeAssignment(card.value, file));
-  const lines = [
+  return commandResult(starter.value.paragraphs.join('\n\n'));
+}
+
+interface Starter {
+  readonly source: string;
+  /** What to print once the file is written. */
+  readonly paragraphs: readonly string[];
+}
+
+function readExample(file: string): Starter {
+  const paragraphs = [
     `Wrote ${printable(file)}, a small protocol with a planted bug.`,
     `Check every variant:\n  ${formatCommand('check', file)}`,
     `See the shortest run with the bug:\n  ${formatCommand('shrink', file)}`,
     `Watch the diagram while you edit:\n  ${formatCommand('open', file)}`,
   ];
-  return commandResult(lines.join('\n\n'));
+  return { source: readFileSync(STARTER, 'utf8'), paragraphs };
 }
 
-function describeAssignment({ id, task, source }: AssignmentCard, file: string): string {
-  return [
-    `Wrote ${printable(file)}. ${task}`,
-    `The rule is from ${source}. The lesson classics/${id} explains it.`,
+function readAssignment(id: string, file: string): Result<Starter> {
+  const card = findAssignment(id);
+  if (!card.ok) return card;
+  const source = toStarter(readBuiltIn(id));
+  const paragraphs = [
+    `Wrote ${printable(file)}. ${card.value.task}`,
+    listRules(card.value).join(' '),
+    `The rule is from ${card.value.source}. The lesson classics/${id} explains it.`,
     `Grade your code:\n  ${formatCommand('grade', file, '--assignment', id)}`,
-  ].join('\n\n');
+  ];
+  return source.ok ? ok({ source: source.value, paragraphs }) : source;
+}
+
+/** @param assignment a lecturer's file, with its solution */
+function readOwn(assignment: string, file: string): Result<Starter> {
+  const read = readSource(assignment);
+  if (!read.ok) return read;
+  const source = toStarter(read.value);
+  if (!source.ok) return errIn(printable(assignment), source);
+  const paragraphs = [
+    `Wrote ${printable(file)}, the students’ copy of ${printable(assignment)}.`,
+    `Grade it:\n  ${formatCommand('grade', file, '--protocol', assignment)}`,
+  ];
+  return ok({ source: source.value, paragraphs });
 }

@@ -1,11 +1,15 @@
 /** Solutions and typical wrong answers, as edits of the starter files. */
 import { readFileSync } from 'node:fs';
-import { toStarter } from '../assignments/all.ts';
+import { toStarter } from '../../sim-core/teaching/students-copy.ts';
+
+/** The lecturer's file, with its solution. */
+export function readAssignment(id: string): string {
+  const file = new URL(`../assignments/protocols/${id}.ts`, import.meta.url);
+  return readFileSync(file, 'utf8').replace("'#lightcone'", "'lightcone'");
+}
 
 export function readStarter(id: string): string {
-  return toStarter(
-    readFileSync(new URL(`../assignments/starters/${id}.ts`, import.meta.url), 'utf8'),
-  );
+  return toStarter(readAssignment(id)).value;
 }
 
 export function edit(source: string, from: string | RegExp, to: string): string {

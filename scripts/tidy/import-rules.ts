@@ -129,7 +129,9 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/base',
     ...RUNS,
     'sim-core/reports',
+    'sim-core/checkers',
     'sim-core/explore',
+    'sim-core/teaching',
     'sim-core/authoring/*',
   ],
   'sim-core/formats/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', ...RUNS],
@@ -167,12 +169,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/teaching',
   ],
 
-  'scenarios/assignments': [
-    'sim-core/base',
-    'sim-core/authoring/*',
-    'sim-core/teaching/grading',
-    '#lightcone',
-  ],
+  'scenarios/assignments': ['sim-core/base', 'sim-core/authoring/*', '#lightcone'],
   // `classics.slow.test.ts` checks that each `protocol.ts` imports only `#lightcone`.
   'scenarios/classics': [
     'sim-core/base',
@@ -190,8 +187,11 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   examples: ['lightcone', 'xstate'],
   // The QuickJS sandbox. It starts asynchronously, and runs in Node and in browsers.
   quickjs: ['sim-core/*', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
+  // Grading of a class. It is asynchronous, and runs in Node and in browsers.
+  grading: [...FRONT_END, 'quickjs', 'scenarios', 'scenarios/assignments', '@lezer/javascript'],
   cli: [
     ...FRONT_END,
+    'grading',
     'quickjs',
     'scenarios',
     'scenarios/assignments',

@@ -52,7 +52,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // Browser services, styles, error boundaries and controls. They know nothing about runs.
   'app/ui': UI,
   // The workers, which simulate and check. Higher layers import only their messages and starter.
-  'app/worker': [...FRONT_END, 'quickjs', 'scenarios', 'scenarios/assignments'],
+  'app/worker': [...FRONT_END, 'quickjs', 'grading', 'scenarios', 'scenarios/assignments'],
   // The page's side of the sandbox for a user's protocol, which validates every response.
   'app/worker/sandbox': [
     ...ENGINE,
@@ -82,7 +82,9 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...PANELS,
     'app/panels',
     'app/worker/assignment-messages.ts',
+    'grading/task.ts',
     'scenarios/assignments/all.ts',
+    'scenarios/assignments/all.ts?data',
     'scenarios/challenges/all.ts',
     'scenarios/courses/all.ts',
     'scenarios/courses/semester.ts',

@@ -136,8 +136,6 @@ function reportFinding(
   const { events, verdicts } = run(scenario, spec);
   // A lesson's search ignores time, so its steps may not violate the claim in a timed run.
   if (!isViolated(verdicts, [finding.claim])) return null;
-  const parameters = describeParameters(getModel(scenario, variant).derived?.parameters);
-  const within = `within these budgets: ${describeBudgets(search.budgets)}`;
   return {
     claim: finding.claim,
     spec,
@@ -153,8 +151,18 @@ function reportFinding(
     search,
     isProven: true,
     isGivenUp: false,
-    shorter: `No shorter run exists ${parameters && `with ${parameters}, `}${within}.`,
+    shorter: describeShortest(scenario, variant, search),
   };
+}
+
+export function describeShortest(
+  scenario: Scenario,
+  variant: string,
+  search: SearchReport,
+): string {
+  const parameters = describeParameters(getModel(scenario, variant).derived?.parameters);
+  const within = `within these budgets: ${describeBudgets(search.budgets)}`;
+  return `No shorter run exists ${parameters && `with ${parameters}, `}${within}.`;
 }
 
 function describeGuided({ reach, depth, budgets }: SearchReport): Partial<MinimizeReport> {

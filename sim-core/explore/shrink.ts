@@ -56,7 +56,7 @@ const FIRST_SEED_BUDGET = 200_000;
 const POLISH_BUDGET = 50_000;
 /** Event budget for finding and shrinking each further seed. */
 const SEED_BUDGET = 27_000;
-const EVENTS_PER_ADVANCE = 5000;
+export const EVENTS_PER_ADVANCE = 5000;
 
 /**
  * Starts shrinking the run of a validated spec. Returns an error if the run violates no claim, does

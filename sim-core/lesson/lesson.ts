@@ -2,6 +2,7 @@
  * Lesson metadata. This is plain data without state machines, so the gallery, the page and the
  * terminal can use it before anything runs.
  */
+import type { Assignment } from '../base/assignment.ts';
 import type { Ratio } from '../base/integers.ts';
 import type { ClaimInfo } from '../checkers/claim.ts';
 import type { MeasureInfo } from '../checkers/measure.ts';
@@ -25,6 +26,8 @@ export interface Lesson {
   readonly id: string;
   /** For a user's protocol that was loaded from source, the packed source. */
   readonly code?: string;
+  /** For a user's protocol that calls `sim.assignment`. */
+  readonly assignment?: Assignment;
   readonly title: string;
   /** The standard name of the lesson's subject: "Lost update". Every built-in lesson has one. */
   readonly concept?: string;

@@ -16,10 +16,8 @@ import styles from './assignments.module.css';
 import { DRAFTS, getStarter } from './drafts.ts';
 import { useGrading } from './use-grading.ts';
 
-const ALL_HOLD = 'Every claim holds in the seeded runs and in a complete search.';
-
 export function Assignment({ card }: { readonly card: AssignmentCard }) {
-  const { id, title, task, role } = card;
+  const { id, title, task, roles } = card;
   const draft = DRAFTS.get(id);
   assert(draft !== undefined, 'every assignment has a draft');
   const source = useStore(draft);
@@ -31,7 +29,7 @@ export function Assignment({ card }: { readonly card: AssignmentCard }) {
     () =>
       new CodeEditor({
         onEdit: (text) => draft.update(() => text),
-        onRun: () => setRequest({ card, source: draft.getState() }),
+        onRun: () => setRequest({ assignment: { id }, source: draft.getState() }),
         onFocus: startLanguageService,
         onDropFile: (file) => void trackWork(file.text()).then((text) => draft.update(() => text)),
       }),
@@ -49,15 +47,19 @@ export function Assignment({ card }: { readonly card: AssignmentCard }) {
       <h1>{title}</h1>
       <p>{task}</p>
       <p>
-        Edit the code of <code>{role}</code> at “Your code”. It may not use clocks, timers or
-        choices. The rule is from {card.source}. See <a href={`#/classics/${id}`}>the lesson</a>.
+        Edit the code of <code>{roles.join(', ')}</code> at “Your code”. It may not use clocks,
+        timers or choices. The rule is from {card.source}. See{' '}
+        <a href={`#/classics/${id}`}>the lesson</a>.
       </p>
       <div ref={host} className={styles['editor']} />
       {problem && (
         <p role="alert">This browser cannot store your code. Save the file before you leave.</p>
       )}
       <div className={styles['actions']}>
-        <Button look="primary" onClick={() => setRequest(isWorking ? null : { card, source })}>
+        <Button
+          look="primary"
+          onClick={() => setRequest(isWorking ? null : { assignment: { id }, source })}
+        >
           {isWorking ? 'Stop' : 'Grade'}
         </Button>
         <Button onClick={reset}>Start again</Button>
@@ -81,7 +83,7 @@ function Result({
     <>
       <p role="status">
         <strong>{grading && summarise(grading)}</strong>
-        {done && !done.short && ` ${done.failure?.sentence ?? ALL_HOLD}`}
+        {done && !done.short && ` ${done.sentence}`}
         {done && ' This result is advisory: your teacher grades the code that you hand in.'}
         {done && isOutdated && ' You have edited the code since.'}
       </p>
@@ -90,8 +92,14 @@ function Result({
   );
 }
 
+const SUMMARIES = {
+  right: 'Your code passes.',
+  wrong: 'Your code fails.',
+  unread: 'Your code was not marked.',
+};
+
 function summarise(grading: Grading): string {
-  if (grading.status === 'done') return grading.failure ? 'Your code fails.' : 'Your code passes.';
+  if (grading.status === 'done') return SUMMARIES[grading.mark];
   return grading.status === 'working' ? 'Grading …' : `The grader stopped. ${grading.text}`;
 }
 

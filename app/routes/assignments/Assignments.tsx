@@ -1,5 +1,5 @@
 /** Assignments page. Shows the list of coding assignments, or the selected one. */
-import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts';
+import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';

@@ -1,15 +1,16 @@
 /** The starter files, and the student's draft of each assignment in `localStorage`. */
-import { ASSIGNMENTS, toStarter } from '../../../scenarios/assignments/all.ts';
+import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
 import { StoredValue } from '../../ui/page/storage.ts';
 
-const SOURCES = import.meta.glob<string>('/scenarios/assignments/starters/*.ts', {
+/** The build removes their solutions (`scripts/remove-solutions.ts`). */
+const SOURCES = import.meta.glob<string>('/scenarios/assignments/protocols/*.ts', {
   query: '?raw',
   import: 'default',
   eager: true,
 });
 
 export function getStarter(id: string): string {
-  return toStarter(SOURCES[`/scenarios/assignments/starters/${id}.ts`] ?? '');
+  return SOURCES[`/scenarios/assignments/protocols/${id}.ts`] ?? '';
 }
 
 /** By assignment id. If two tabs edit one draft, the later edit wins. */

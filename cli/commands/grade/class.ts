@@ -9,7 +9,7 @@ import type { MarkedAnswer } from '../../../sim-core/teaching/mark.ts';
 import { fullName, type Pack, type Step } from '../../../sim-core/teaching/pack.ts';
 import { findStepAnswer } from '../../../sim-core/teaching/match-step.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
-import type { Failure } from '../../../sim-core/teaching/grading/find-failure.ts';
+import type { Failure } from '../../../sim-core/teaching/code-grade.ts';
 import { describeOwner, nameKey } from './owner.ts';
 import { groupByStudent, sortByTime, type SubmissionGroup } from './students.ts';
 import type { Submission } from './submissions.ts';

@@ -1,4 +1,5 @@
 /** The declarations of a protocol. All times are in milliseconds. */
+import type { AssignmentOptions } from './assignment.ts';
 import type { History, HistoryOperation, Mark } from './history.ts';
 import type { Machine, MachineOptions, MachineState } from './machine.ts';
 import type { MessageType, Time, Who } from './node.ts';
@@ -45,9 +46,17 @@ export interface Sim<M> {
   duration(time: number): void;
 
   /** Claims that a condition is true after every step. */
-  always<Data = unknown>(name: string, condition: Condition<Data>, options?: ClaimOptions): void;
+  always<Data = unknown>(
+    name: string,
+    condition: Condition<Data>,
+    options?: ClaimOptions & Explained<[History<Data>]>,
+  ): void;
   /** Claims that a condition is true when a run ends. */
-  atEnd<Data = unknown>(name: string, condition: Condition<Data>, options?: ClaimOptions): void;
+  atEnd<Data = unknown>(
+    name: string,
+    condition: Condition<Data>,
+    options?: ClaimOptions & Explained<[History<Data>]>,
+  ): void;
   /** Claims that a condition is true at some point of some run, and finds such a run. */
   possible<Data = unknown>(name: string, condition: Condition<Data>, options?: ClaimOptions): void;
   /** Claims something about every change of a node's state, including one by a crash. */
@@ -55,13 +64,13 @@ export interface Sim<M> {
     name: string,
     role: Nodes<S>,
     condition: (before: Readonly<S>, after: Readonly<S>) => boolean,
-    options?: ClaimOptions,
+    options?: ClaimOptions & Explained<[before: Readonly<S>, after: Readonly<S>]>,
   ): void;
   /** Claims something about every ordered pair of different marks. */
   forAllPairs<Data = unknown>(
     name: string,
     condition: (a: Mark<Data>, b: Mark<Data>) => boolean,
-    options?: ClaimOptions,
+    options?: ClaimOptions & Explained<[a: Mark<Data>, b: Mark<Data>]>,
   ): void;
   /** Claims that the history is linearizable. Returns the operations for `me.invoke`. */
   linearizable<Name extends keyof SequentialObjects>(
@@ -85,6 +94,9 @@ export interface Sim<M> {
   /** Keeps every search within the states in which a condition is true. Seeded runs ignore it. */
   constraint(name: string, condition: () => boolean): void;
 
+  /** Makes the file an assignment. Put the solution between the two comments that mark it. */
+  assignment(options: AssignmentOptions<M>): void;
+
   /** For a claim: the messages that were sent, and were neither lost nor received yet. */
   readonly inFlight: readonly InFlightMessage<M>[];
   /** For a claim: true time. The model checker cannot check a claim that reads it. */
@@ -107,6 +119,11 @@ interface ClaimOptions {
   readonly timed?: boolean;
   /** Replaces the id that comes from the name, so that a renamed claim keeps its links. */
   readonly id?: string;
+}
+
+interface Explained<Args extends unknown[]> {
+  /** Returns the sentence for a violation. It reads the same as the condition, when that is false. */
+  readonly explain?: (...args: Args) => string | undefined;
 }
 
 interface VariantOptions {

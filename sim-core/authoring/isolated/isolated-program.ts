@@ -8,7 +8,7 @@ import { printable } from '../../base/quoted.ts';
 import { ok, toProblem, type Result } from '../../base/result.ts';
 import type { ClaimDeclaration, Declaration } from '../program/declaration.ts';
 import type { Build, ClaimSource, Evaluation, Program, Setup } from '../program/program.ts';
-import { failStep } from '../program/program.ts';
+import { failStep, MAX_SENTENCE_LENGTH } from '../program/program.ts';
 import { parseDescription, type Description } from './parse-declaration.ts';
 import { createCallParser } from './parse-machine.ts';
 import { createStepParser } from './parse-step.ts';
@@ -16,6 +16,7 @@ import { READS, type GuestRequest, type Reader, type Sandbox } from './sandbox.t
 import {
   integer,
   list,
+  matching,
   NAME,
   object,
   parseReply,
@@ -120,6 +121,7 @@ const EVALUATION: Schema<Evaluation> = z.union([
     type: z.literal('value'),
     value: z.boolean(),
     reads: z.optional(list(z.tuple([NAME, z.string().check(z.regex(/^\P{Cc}*$/u))]), 10_000)),
+    sentence: z.optional(matching(/^\P{Cc}+$/u, MAX_SENTENCE_LENGTH)),
     pair: z.optional(list(z.tuple([NAME, integer()]), 2)),
   }),
   object<EvaluationOf<'needs time'>>({ type: z.literal('needs time') }),

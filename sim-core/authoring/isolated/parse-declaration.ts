@@ -1,5 +1,6 @@
 /** Validates the declaration that a sandbox returns, so that the engine can rely on it. */
 import * as z from 'zod/mini';
+import { FEATURES, MAX_TASK_LENGTH, type Assignment } from '../../base/assignment.ts';
 import { CLASS, isOwnKey } from '../../base/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { MODELS } from '../../checkers/models/all.ts';
@@ -193,6 +194,14 @@ const CONSISTENCY = object<Declared.ConsistencyDeclaration>({
   ),
 );
 
+const ASSIGNMENT = object<Assignment>({
+  roles: NODES,
+  task: matching(/^[^\p{Cc}\p{Cs}]+$/u, MAX_TASK_LENGTH),
+  source: z.union([z.literal(''), TITLE]),
+  sends: z.nullable(list(NAME, MAX_ITEMS, 1)),
+  forbids: list(z.enum(FEATURES), FEATURES.length),
+});
+
 const DECLARATION: Schema<Declaration> = object<Declaration>({
   variants: list(VARIANT, MAX_ITEMS, 1),
   parameters: list(PARAMETER, MAX_ITEMS),
@@ -217,6 +226,7 @@ const DECLARATION: Schema<Declaration> = object<Declaration>({
     maxDuplicates: BUDGET,
     longTimers: list(NAME, MAX_ITEMS),
   }),
+  assignment: z.optional(ASSIGNMENT),
 });
 
 /** Checks that names are distinct, and that each node which is named exists. */
@@ -235,6 +245,8 @@ function findProblem(declaration: Declaration): string | null {
   if (nodes.length > MAX_NODES) return `it declares over ${MAX_NODES} nodes`;
   if (faults.some((fault) => findConflict(fault, faults))) return 'its faults conflict';
   if (!roles.every(canCreateMachine)) return 'XState rejects one of its machines';
+  if (declaration.assignment?.roles.some((role) => !roles.some(({ name }) => name === role)))
+    return 'its assignment names an unknown role';
   const named = [
     ...[...faults, ...clocks, ...claims].flatMap((one) => one.nodes),
     ...[...faults, ...network].flatMap(({ from }) => from ?? []),

@@ -3,13 +3,19 @@
  * the roles under test. The assignment supplies the nodes, faults, claims and all the rest.
  */
 import { formatList } from '../../base/format.ts';
+import { formatKey } from '../../base/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Declaration, RoleDeclaration } from './declaration.ts';
 import { suggestName } from './errors.ts';
-import { failStep, type Build, type Program } from './program.ts';
+import { failStep, type Build, type ForeignRole, type Program } from './program.ts';
 
-/** Returns the named roles. The default is the roles without a script, or else all of them. */
-export function selectRoles({ roles }: Declaration, named: readonly string[]): Result<string[]> {
+/**
+ * Returns the named roles. The default is those of `sim.assignment`, or else the roles without a
+ * script, or else all of them.
+ */
+export function selectRoles(declaration: Declaration, given: readonly string[]): Result<string[]> {
+  const { roles, assignment } = declaration;
+  const named = given.length > 0 ? given : (assignment?.roles ?? []);
   const all = roles.map(({ name }) => name);
   const unknown = named.find((name) => !all.includes(name));
   if (unknown !== undefined) {
@@ -34,12 +40,12 @@ export function combinePrograms(
       const own = submission.build({
         variant: null,
         parameters: Object.fromEntries(values),
-        foreignRoles: listReceivers(given.value, (role) => !testedRoles.includes(role)),
+        foreignRoles: listForeignRoles(given.value, (role) => !testedRoles.includes(role)),
       });
       if (!own.ok) return own;
       const misfit = findMisfit(given.value.declaration, own.value.declaration, testedRoles);
       if (misfit !== null) return err(misfit);
-      const foreignRoles = listReceivers(own.value, (role) => testedRoles.includes(role));
+      const foreignRoles = listForeignRoles(own.value, (role) => testedRoles.includes(role));
       const linked = assignment.build({ ...setup, variant: null, foreignRoles });
       return linked.ok ? ok(combineBuilds(linked.value, own.value, testedRoles)) : linked;
     },
@@ -47,13 +53,15 @@ export function combinePrograms(
 }
 
 /** A sender must check its message against the file that supplies the receiver's code. */
-function listReceivers(
+function listForeignRoles(
   { declaration }: Build,
   isSupplied: (role: string) => boolean,
-): [string, string[]][] {
+): ForeignRole[] {
   return declaration.roles
     .filter(({ name }) => isSupplied(name))
-    .map(({ name, script, messages }) => [name, script ? ['*'] : messages.map((one) => one.name)]);
+    .map(({ name, nodes, script, messages }) => {
+      return { name, nodes, types: script ? ['*'] : messages.map((one) => one.name) };
+    });
 }
 
 const FORGED_OPERATION = 'Only the assignment’s clients may record operations. Remove me.invoke.';
@@ -78,7 +86,27 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
       return records && !clients.has(request.node) ? failStep(FORGED_OPERATION) : reply;
     },
     callMachine: (request) => (ownNodes.has(request.node) ? own : given).callMachine(request),
-    evaluate: (...args) => given.evaluate(...args),
+    evaluate: requireFields(given, ownRoles),
+  };
+}
+
+/** A submission may rename or drop a state field, unless a claim reads it. */
+function requireFields(given: Build, ownRoles: readonly RoleDeclaration[]): Build['evaluate'] {
+  const missing = ownRoles.flatMap(({ name, nodes, state }) =>
+    Object.keys(given.declaration.roles.find((one) => one.name === name)?.state ?? {})
+      .filter((field) => !Object.hasOwn(state, field))
+      .map((field) => ({ name, nodes, field })),
+  );
+  if (missing.length === 0) return (...args) => given.evaluate(...args);
+  return (claim, source, _, fidelity) => {
+    const evaluation = given.evaluate(claim, source, true, fidelity);
+    const reads = (evaluation.type === 'value' && evaluation.reads) || [];
+    const read = missing.find(({ nodes, field }) =>
+      reads.some((one) => nodes.includes(one[0]) && one[1] === field),
+    );
+    if (!read) return evaluation;
+    const problem = `The state of “${read.name}” has no field “${formatKey(read.field)}”`;
+    return { type: 'error', error: `${problem}, which the claim reads. Add it.` };
   };
 }
 
@@ -102,18 +130,14 @@ function findMisfit(
     return 'A role under test cannot be Byzantine. Remove sim.byzantine.';
   const extra = own.roles.find(({ name }) => !given.roles.some((one) => one.name === name));
   if (extra) return `The assignment has no role “${extra.name}”. Use the assignment’s roles.`;
-  for (const { name, nodes, state, machine } of given.roles) {
+  for (const { name, nodes, machine } of given.roles.filter((one) => tested.includes(one.name))) {
     const role = own.roles.find((one) => one.name === name);
     if (!role) return `The role “${name}” is missing. Declare it as the assignment does.`;
     if (role.nodes.join() !== nodes.join()) {
       const problem = `“${name}” should have the nodes ${formatList(nodes)}`;
       return `${problem}, not ${formatList(role.nodes)}. Declare it as the assignment does.`;
     }
-    if (!tested.includes(name)) continue;
     if (machine && !role.machine) return `“${name}” should be a machine. Use sim.machine.`;
-    const field = Object.keys(state).find((one) => !Object.hasOwn(role.state, one));
-    if (field === undefined) continue;
-    return `The state of “${name}” has no field “${field}”, which the claims may read. Add it.`;
   }
   const model = given.linearizable?.model;
   const needsModel = model !== undefined && listTestedClients(given, tested).length > 0;

@@ -1,4 +1,5 @@
 /** What a protocol's `describe` has declared, as validated JSON. Times are in microseconds. */
+import type { Assignment } from '../../base/assignment.ts';
 import { CALLS_RETURN } from '../../base/calls-return.ts';
 import type { DownLimit } from '../../base/down-limits.ts';
 import type { Fields } from '../../base/fields.ts';
@@ -30,6 +31,7 @@ export interface Declaration {
   readonly linearizable: LinearizableDeclaration | null;
   readonly consistency: readonly ConsistencyDeclaration[];
   readonly budgets: BudgetDeclaration;
+  readonly assignment?: Assignment;
 }
 
 /** A source line, from 1. Zero means that it is unknown. */

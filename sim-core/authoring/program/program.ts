@@ -24,6 +24,8 @@ export interface Program {
   build(setup: Setup): Result<Build>;
   /** In a sandbox: does work whose calls do not count towards the limit on their total cost. */
   readonly withoutTotal?: <Value>(work: () => Value) => Value;
+  /** In a sandbox: the fuel that its calls have used so far. */
+  readonly getFuelSpent?: () => number;
 }
 
 export interface Setup {
@@ -31,8 +33,15 @@ export interface Setup {
   readonly variant: string | null;
   /** Values by parameter id, or the values for model checking or for the liveness search. */
   readonly parameters: { readonly [id: string]: number } | 'explore' | 'liveness';
-  /** The message types of each role whose code is in another file. `*` matches all types. */
-  readonly foreignRoles?: readonly (readonly [role: string, types: readonly string[]])[];
+  readonly foreignRoles?: readonly ForeignRole[];
+}
+
+/** A role whose code is in another file. It has these nodes, whatever this file declares. */
+export interface ForeignRole {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  /** The message types that it can receive. `*` matches all types. */
+  readonly types: readonly string[];
 }
 
 /** A protocol with one variant and one setting of its parameters. */
@@ -111,12 +120,16 @@ export interface ClaimSource {
   getChange(): readonly [NodeView, NodeView];
 }
 
+export const MAX_SENTENCE_LENGTH = 500;
+
 export type Evaluation =
   | {
       readonly type: 'value';
       readonly value: boolean;
       /** If requested: the fields that the claim read, including `$up` and `$traitor`. */
       readonly reads?: readonly (readonly [node: string, field: string])[];
+      /** If requested: the claim's own sentence for its violation. */
+      readonly sentence?: string;
       /** The marks for which a `forAllPairs` claim is false. */
       readonly pair?: readonly (readonly [node: string, index: number])[];
     }

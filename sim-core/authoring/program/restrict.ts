@@ -1,48 +1,33 @@
 /**
- * Limits a submission to answering messages. The checks run outside its sandbox, on each step's
+ * Holds a submission to an assignment's rules. The checks run outside its sandbox, on each step's
  * reply, so they hold whatever the submission's code does.
  */
-import { formatList } from '../../base/format.ts';
+import { describeForbidden, describeSends } from '../../base/assignment.ts';
+import type { Assignment, Feature } from '../../base/assignment.ts';
+import { getFields } from '../../base/fields.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
-import type { RoleDeclaration } from './declaration.ts';
-import { failStep, GHOST_FIELD, type Build, type Program } from './program.ts';
+import type { Declaration, RoleDeclaration } from './declaration.ts';
+import { PAST_FIELD } from './payload.ts';
+import { failStep, GHOST_FIELD } from './program.ts';
+import type { Build, Program, StepReply, StepRequest } from './program.ts';
 
-export interface Restriction {
-  /** The role under test. */
-  readonly role: string;
-  /** The message types that it may send, and only to nodes of other roles. */
-  readonly sends: readonly string[];
-}
-
-export function restrictSubmission(
-  assignment: Program,
-  submission: Program,
-  { role: name, sends }: Restriction,
-): Program {
-  const findRole = ({ declaration }: Build): RoleDeclaration | undefined =>
-    declaration.roles.find((role) => role.name === name);
+/** @param given the assignment's own declaration */
+export function restrictSubmission(given: Declaration, submission: Program): Program {
+  const rules = given.assignment;
+  if (!rules || (rules.sends === null && rules.forbids.length === 0)) return submission;
   return {
-    title: submission.title,
+    ...submission,
     build(setup) {
-      const given = assignment.build({ variant: null, parameters: {} });
-      if (!given.ok) return given;
       const own = submission.build(setup);
       if (!own.ok) return own;
-      const [expected, role] = [findRole(given.value), findRole(own.value)];
-      // `combinePrograms` reports a missing role.
-      if (!expected || !role) return own;
-      if (role.machine) return err(`“${name}” should be declared with sim.role.`);
-      if (role.durable.toSorted().join() !== expected.durable.toSorted().join()) {
-        return err(`The durable fields of “${name}” should be those of the starter file.`);
-      }
+      const roles = own.value.declaration.roles.filter(({ name }) => rules.roles.includes(name));
+      const [misfit] = roles.flatMap((role) => findMisfit(role, given, rules) ?? []);
+      if (misfit) return err(misfit);
+      const nodes = roles.flatMap((role) => role.nodes);
       const step: Build['step'] = (request) => {
         const reply = own.value.step(request);
-        // This field survives a crash. Only the runtime's count of calls may be in it.
-        const kept = Object.keys(reply.changes?.[GHOST_FIELD] ?? {});
-        if (kept.some((key) => key !== 'calls')) return failStep(NO_RECORDS);
-        const problems = reply.effects.map((effect) => findProblem(effect, role, sends));
-        const problem = problems.find((one) => one !== null);
+        const problem = findProblem(request, reply, nodes, rules);
         return problem ? failStep(problem) : reply;
       };
       return ok({ ...own.value, step });
@@ -50,28 +35,52 @@ export function restrictSubmission(
   };
 }
 
-const NO_RECORDS = 'Your code may not record marks or operations in this assignment.';
-const NO_INPUTS = 'Your code may not use clocks, timers, choices or randomness in this assignment.';
+function findMisfit(role: RoleDeclaration, given: Declaration, rules: Assignment): string | null {
+  // A machine's timers and messages do not pass through `step`.
+  if (role.machine) return `“${role.name}” should be declared with sim.role.`;
+  const expected = given.roles.find(({ name }) => name === role.name)?.durable ?? [];
+  const isSame = role.durable.toSorted().join() === expected.toSorted().join();
+  if (isSame || !rules.forbids.includes('durable')) return null;
+  return `The durable fields of “${role.name}” should be those of the starter file.`;
+}
 
-/** Anything that is not listed here is refused. */
 function findProblem(
-  effect: Effect,
-  role: RoleDeclaration,
-  sends: readonly string[],
+  { input, context }: StepRequest,
+  { changes, effects }: StepReply,
+  nodes: readonly string[],
+  { sends, forbids }: Assignment,
 ): string | null {
-  if (effect.type === 'persist' || effect.type === 'note' || effect.type === 'exit') return null;
-  if (effect.type === 'fact') {
-    const isHarmless = effect.params.every(({ fact }) => fact === 'failed' || fact === 'drawn');
-    return isHarmless ? null : NO_RECORDS;
+  const messages = effects.flatMap((one) =>
+    one.type === 'send' || one.type === 'reply' ? one.params : [],
+  );
+  const used = effects.map(findFeature);
+  if (messages.some(({ to }) => to === undefined || nodes.includes(to.replace(/[/#].*/s, ''))))
+    used.push('peers');
+  // This field survives a crash. It has the runtime's count of calls, and the marks of other nodes.
+  const hasPast = PAST_FIELD in input || 'past' in getFields(context[GHOST_FIELD] ?? null);
+  const isKnown = (key: string): boolean => key === 'calls' || (key === 'past' && hasPast);
+  if (!Object.keys(changes?.[GHOST_FIELD] ?? {}).every(isKnown)) used.push('marks');
+  const forbidden = forbids.find((feature) => used.includes(feature));
+  if (forbidden) return describeForbidden([forbidden]);
+  return sends && messages.some(({ type }) => !sends.includes(type)) ? describeSends(sends) : null;
+}
+
+function findFeature(effect: Effect): Feature | null {
+  switch (effect.type) {
+    case 'setTimer':
+      return 'timers';
+    case 'request':
+      return effect.params.for === 'choice' || effect.params.for === 'random'
+        ? 'choices'
+        : 'clocks';
+    case 'fact':
+      return effect.params.every(({ fact }) => fact === 'failed' || fact === 'drawn')
+        ? null
+        : 'marks';
+    case 'begin':
+    case 'end':
+      return 'marks';
+    default:
+      return null;
   }
-  if (effect.type === 'begin' || effect.type === 'end') return NO_RECORDS;
-  if (effect.type !== 'send' && effect.type !== 'reply') return NO_INPUTS;
-  const messages = [effect.params].flat();
-  if (
-    messages.some(({ to }) => to === undefined || role.nodes.includes(to.replace(/[/#].*/s, '')))
-  ) {
-    return `The nodes of “${role.name}” may not send messages to each other in this assignment.`;
-  }
-  if (messages.every(({ type }) => sends.includes(type))) return null;
-  return `Your code may send only ${formatList(sends.map((type) => `“${type}”`))}.`;
 }

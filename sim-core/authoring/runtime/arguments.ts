@@ -78,6 +78,18 @@ export function toTitle(value: unknown, what: string): string {
   return value;
 }
 
+/** Validates prose. Each run of white space becomes one space, so the text may span lines. */
+export function toText(value: unknown, what: string, maxLength: number): string {
+  const text = typeof value === 'string' ? toOneLine(value) : '';
+  if (text !== '' && text.length <= maxLength) return text;
+  const expected = `a text of up to ${maxLength} characters`;
+  throw new UsageError(`${what} should be ${expected}, not ${show(value)}.`);
+}
+
+export function toOneLine(text: string): string {
+  return text.replace(/[\s\p{Cc}\p{Cs}]+/gu, ' ').trim();
+}
+
 export function toFunction(value: unknown, what: string): (...args: unknown[]) => unknown {
   if (typeof value === 'function' && Reflect.get(value, Symbol.toStringTag) === 'GeneratorFunction')
     throw new UsageError(`${what} cannot be a generator. A script waits without “yield”.`);

@@ -97,11 +97,15 @@ export function toClaim(
   const titled = toNamed(definition, 'claim', name, earlier);
   const nodes = kind === 'everyStep' ? resolveNodes(definition, args.shift()) : [];
   const condition = toFunction(args[0], 'The condition of a claim');
-  const options = toOptions(args[1], `sim.${kind}`, ['timed', 'id']);
+  const names = kind === 'possible' ? ['timed', 'id'] : ['timed', 'id', 'explain'];
+  const options = toOptions(args[1], `sim.${kind}`, names);
+  const explain =
+    options['explain'] === undefined ? null : toFunction(options['explain'], '“explain”');
   const named = { ...titled, id: toNamed(definition, 'claim', options['id'] ?? name, earlier).id };
   const isTimed = options['timed'] === true;
-  const usesHistory = kind === 'forAllPairs' || (kind !== 'everyStep' && condition.length > 0);
-  return { ...named, kind, nodes, condition, isTimed, usesHistory };
+  const hasParameter = condition.length > 0 || (explain?.length ?? 0) > 0;
+  const usesHistory = kind === 'forAllPairs' || (kind !== 'everyStep' && hasParameter);
+  return { ...named, kind, nodes, condition, isTimed, usesHistory, ...(explain && { explain }) };
 }
 
 export function toConstraint(

@@ -110,10 +110,12 @@ export function listShownFields(state: Fields): string[] {
 
 /** Nodes get the role's initial, or its whole name if an earlier role has that initial. */
 export function nameNodes(
-  { roleByNode }: Definition,
+  { roleByNode, foreignRoles }: Definition,
   role: string,
   { names, count }: Options,
 ): string[] {
+  const foreign = foreignRoles.get(role);
+  if (foreign) return [...foreign.nodes];
   if (names !== undefined) {
     const listed = toList(names).map((name) => toName(name, 'A node’s name'));
     if (listed.length > 0 && (count ?? listed.length) === listed.length) return listed;

@@ -10,7 +10,7 @@ import type {
 } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { MachineDeclaration } from '../program/machine.ts';
-import type { ClaimSource } from '../program/program.ts';
+import type { ClaimSource, ForeignRole } from '../program/program.ts';
 import { show, toList, type Options } from './arguments.ts';
 
 export interface UserFunction extends Located {
@@ -61,6 +61,7 @@ export interface MachineFunction {
 
 export interface ClaimDefinition extends ClaimDeclaration {
   readonly condition: UserFunction['call'];
+  readonly explain?: UserFunction['call'];
 }
 
 export interface ByzantineDefinition extends ByzantineDeclaration {
@@ -84,8 +85,8 @@ export interface Definition {
   readonly file: string;
   readonly roles: RoleDefinition[];
   readonly roleByNode: Map<string, RoleDefinition>;
-  /** The message types of each role whose code is in another file. */
-  readonly foreignRoles: ReadonlyMap<string, readonly string[]>;
+  /** By name. */
+  readonly foreignRoles: ReadonlyMap<string, ForeignRole>;
   readonly claims: ClaimDefinition[];
   /** A constraint is evaluated like a claim. */
   readonly constraints: ClaimDefinition[];

@@ -9,13 +9,14 @@ import type { ClaimDeclaration, Declaration, RoleDeclaration } from '../program/
 import { UsageError } from '../program/errors.ts';
 import { SLEEP_TIMER, WAIT_TIMER, type Setup } from '../program/program.ts';
 import { toOptions, toRange } from './arguments.ts';
+import { declareAssignment } from './declare-assignment.ts';
 import { checkLies, declareByzantine } from './declare-byzantine.ts';
 import { checkBudgets, toBreaks, toBudgets, toClaim } from './declare-checks.ts';
 import { toConstraint, toHistoryModel, toNamed, toParameter } from './declare-checks.ts';
 import { checkEnvironment, declareClock, declareFault, declareLinks } from './declare-faults.ts';
 import { declareDownLimit, getDefaultDuration } from './declare-faults.ts';
 import { declareMachine } from './declare-machine.ts';
-import { declareRole } from './declare-role.ts';
+import { addRole, declareRole } from './declare-role.ts';
 import { requireDescribing } from './definition.ts';
 import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
 import { API_OBJECTS } from './snapshot.ts';
@@ -33,7 +34,7 @@ export function describeProtocol({ describe, file }: Protocol, setup: Setup): De
     file,
     roles: [],
     roleByNode: new Map(),
-    foreignRoles: new Map(setup.foreignRoles),
+    foreignRoles: new Map(setup.foreignRoles?.map((role) => [role.name, role])),
     claims: [],
     constraints: [],
     model: null,
@@ -44,6 +45,10 @@ export function describeProtocol({ describe, file }: Protocol, setup: Setup): De
   const draft = createDraft();
   // The methods accept any value, and validate it themselves.
   describe(createSim(definition, draft, setup) as never);
+  for (const { name, nodes } of definition.foreignRoles.values()) {
+    if (!definition.roles.some((one) => one.name === name))
+      addRole(definition, name, { names: nodes }, {});
+  }
   definition.isDescribing = false;
   if (definition.roles.length === 0) {
     throw new UsageError('The protocol has no nodes. Declare a role with sim.role.');
@@ -57,7 +62,7 @@ export function describeProtocol({ describe, file }: Protocol, setup: Setup): De
     ...(constraints.length > 0 && { constraints }),
     duration: draft.duration ?? getDefaultDuration({ faults: draft.faults, downLimits }),
     roles: definition.roles.map(toRoleDeclaration),
-    claims: definition.claims.map(({ condition: _, ...claim }) => claim),
+    claims: definition.claims.map(({ condition: _, explain: __, ...claim }) => claim),
   };
   checkEnvironment(definition, declaration);
   checkLies(definition);
@@ -69,7 +74,9 @@ export function describeProtocol({ describe, file }: Protocol, setup: Setup): De
 
 type Derived = 'roles' | 'claims' | 'constraints' | 'duration' | 'downLimits';
 
-type Draft = { -readonly [Field in Exclude<keyof Declaration, Derived>]: Declaration[Field] } & {
+type Writable<Type> = { -readonly [Field in keyof Type]: Type[Field] };
+
+type Draft = Writable<Omit<Declaration, Derived>> & {
   duration: number | null;
   readonly downLimits: (() => DownLimit)[];
 };
@@ -202,6 +209,10 @@ function createDeclarers(definition: Definition, draft: Draft, setup: Setup): De
     explore: (budgets) => void (draft.budgets = toBudgets(definition, draft.budgets, budgets)),
     constraint: (name, condition) =>
       void definition.constraints.push(toConstraint(definition, name, condition)),
+    assignment(options) {
+      if (draft.assignment) throw new UsageError('A protocol can call sim.assignment only once.');
+      draft.assignment = declareAssignment(definition, options);
+    },
   };
 }
 

@@ -1,8 +1,8 @@
 /** Evaluation of one claim's condition. */
 import type { History } from '../api/history.ts';
 import { describeError, UsageError } from '../program/errors.ts';
-import type { ClaimSource, Evaluation } from '../program/program.ts';
-import { show } from './arguments.ts';
+import { MAX_SENTENCE_LENGTH, type ClaimSource, type Evaluation } from '../program/program.ts';
+import { show, toOneLine } from './arguments.ts';
 import type { ClaimDefinition, Definition, Reading } from './definition.ts';
 import { guards } from './guards.ts';
 import { findPosition, readHistory } from './read-history.ts';
@@ -33,11 +33,14 @@ function runCondition(
   definition.reading = reading;
   guards.iterations = 0;
   try {
-    if (claim.kind === 'forAllPairs') return evaluatePairs(claim, readHistory(source));
+    if (claim.kind === 'forAllPairs') return evaluatePairs(claim, readHistory(source), explains);
     const value = toBoolean(claim.condition(...listArguments(definition, claim, reading)));
-    return reading.reads
-      ? { type: 'value', value, reads: reading.reads }
-      : { type: 'value', value };
+    if (!reading.reads) return { type: 'value', value };
+    const reads = [...reading.reads];
+    if (value || !claim.explain) return { type: 'value', value, reads };
+    // The condition may have changed its arguments.
+    const explained = explainViolation(claim, listArguments(definition, claim, reading));
+    return { type: 'value', value, reads, ...explained };
   } catch (error) {
     return { type: 'error', ...describeError(error, definition.file, claim.line) };
   } finally {
@@ -71,16 +74,32 @@ function listArguments(
   });
 }
 
-function evaluatePairs({ condition }: ClaimDefinition, { marks }: History): Evaluation {
+function evaluatePairs(claim: ClaimDefinition, { marks }: History, explains: boolean): Evaluation {
+  const { condition } = claim;
   for (const a of marks) {
     for (const b of marks) {
       guards.iterations = 0;
       if (a === b || toBoolean(condition(a, b))) continue;
       const pair = [a, b].map((mark) => [mark.node, findPosition(mark)?.index ?? 0] as const);
-      return { type: 'value', value: false, pair };
+      return {
+        type: 'value',
+        value: false,
+        pair,
+        ...(explains && explainViolation(claim, [a, b])),
+      };
     }
   }
   return { type: 'value', value: true };
+}
+
+function explainViolation({ explain }: ClaimDefinition, args: unknown[]): { sentence?: string } {
+  guards.iterations = 0;
+  const text = explain?.(...args) ?? '';
+  if (typeof text !== 'string') {
+    throw new UsageError(`“explain” should return a sentence, not ${show(text)}.`);
+  }
+  const sentence = toOneLine(text.slice(0, MAX_SENTENCE_LENGTH));
+  return sentence === '' ? {} : { sentence };
 }
 
 function toBoolean(value: unknown): boolean {

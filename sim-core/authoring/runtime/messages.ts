@@ -32,7 +32,7 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
   );
   for (const name of resolveNodes(definition, who)) {
     const role = definition.roleByNode.get(name);
-    const foreign = role && definition.foreignRoles.get(role.name);
+    const foreign = role && definition.foreignRoles.get(role.name)?.types;
     if (!role || !(foreign ? matchesType(foreign, type) : canReceive(role, type))) {
       const hint = suggestName(type, foreign ?? [...(role?.messages.keys() ?? [])]);
       throw new UsageError(`${name} has no handler for “${type}”. ${hint}`);

@@ -77,7 +77,8 @@ export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): 
   const nodes = run.changes.flatMap((changes) => changes.at(-1)?.view ?? []);
   const scripts = claim.kind === 'atEnd' ? describeWaitingScripts(nodes) : '';
   const sentence = `“${claim.title}” ${RESULTS[claim.kind]}${because}.${scripts}`;
-  return violated(sentence, toWitness(events));
+  const own = evaluation.sentence?.replace(/[.?!]?$/, (end) => end || '.');
+  return violated(own ?? sentence, toWitness(events));
 }
 
 /**

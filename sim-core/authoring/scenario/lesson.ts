@@ -35,8 +35,10 @@ export function createLesson(
 ): Lesson {
   const claims = built.flatMap((one) => one.claims);
   const holds = built.flatMap(({ declaration }) => declaration.roles.flatMap(listHeldValues));
+  const assignment = built[0]?.declaration.assignment;
   return {
     id: PROTOCOL_ID,
+    ...(assignment && { assignment }),
     ...(code !== null && { code }),
     title,
     theme: 'playground',

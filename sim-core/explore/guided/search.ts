@@ -27,6 +27,8 @@ export interface GuidedOptions extends Targets {
   readonly searchSeed: number;
   /** At this estimate of live data, the search starts again with an empty state space. */
   readonly mostBytes?: number;
+  /** Gets the work so far after each run. True ends the search. */
+  readonly isOver?: (work: number) => boolean;
 }
 
 const MAX_BYTES = 160 * MEGABYTE;
@@ -43,8 +45,8 @@ export function* searchGuided(
   const found: GuidedViolation[] = [];
   const listFound = (): string[] => found.map(({ claim }) => claim);
   const done = { work: 0, steps: 0, depth: 0 };
-  let [isFinal, isFull] = [false, true];
-  while (isFull && !isFinal && done.work < work) {
+  let [isFinal, isFull, isOver] = [false, true, false];
+  while (isFull && !isFinal && !isOver && done.work < work) {
     const claims = options.claims.filter((claim) => !listFound().includes(claim));
     const violations = new Violations(config, claims, seed, (violation) => {
       found.push({ ...violation, search });
@@ -62,7 +64,8 @@ export function* searchGuided(
       }
       explorer.takeRun();
       isFull = explorer.bytes > mostBytes;
-    } while (!isFull && !isFinal && !explorer.isExhausted && result() < 1);
+      isOver = options.isOver?.(done.work + explorer.work) ?? false;
+    } while (!isFull && !isFinal && !isOver && !explorer.isExhausted && result() < 1);
     done.work += explorer.work;
     done.steps += walk.steps;
     done.depth = Math.max(done.depth, walk.maxDepth);

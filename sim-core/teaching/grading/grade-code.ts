@@ -1,76 +1,156 @@
-/** Grades one submission of code. The page and `grade` both use this. */
+/**
+ * Grades one submission of code: random runs of the assignment's workload, a model check of its
+ * small workload, more random runs, and guided searches. The first violation ends the checks.
+ */
 import { combinePrograms } from '../../authoring/program/combine.ts';
 import type { Program } from '../../authoring/program/program.ts';
-import { restrictSubmission, type Restriction } from '../../authoring/program/restrict.ts';
+import { restrictSubmission } from '../../authoring/program/restrict.ts';
 import { createScenario } from '../../authoring/scenario/create-scenario.ts';
+import { CALLS_RETURN } from '../../base/calls-return.ts';
 import type { Computation } from '../../base/computation.ts';
-import type { Result } from '../../base/result.ts';
+import { count } from '../../base/format.ts';
+import { canonical } from '../../base/json.ts';
+import type { Problem, Result } from '../../base/result.ts';
+import { getModel } from '../../explore/search-protocol.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
-import type { MinimizeReport } from '../../reports/search.ts';
-import { findFailure, type Effort, type Failure } from './find-failure.ts';
-import { shrinkProtocol } from '../../explore/shrink-protocol.ts';
-import { replayExample } from '../../run/example.ts';
+import { toSeedSpec } from '../../run/example.ts';
+import { describeChecked, type CodeGrade, type Failure, type GradeOptions } from '../code-grade.ts';
+import { Budget, SECOND } from './budget.ts';
+import { Checks, type Violation } from './checks.ts';
+import { explainFailure, listSteps, type Counterexample } from './explain-failure.ts';
 
-export interface CodeTask extends Effort {
+export interface LoadedAssignment {
   readonly program: Program;
+  /** The roles under test. */
   readonly roles: readonly string[];
-  /** A built-in assignment has one. It also requires a complete search, and shrinks failures. */
-  readonly restriction?: Restriction;
 }
 
-export interface CodeGrade {
-  /** Null if the submission passes. */
-  readonly failure: Failure | null;
-  readonly counterexample?: { readonly scenario: Scenario; readonly report: MinimizeReport };
+export interface ExplainedGrade extends CodeGrade {
+  readonly counterexample?: Counterexample;
 }
 
-/** A sandbox's fuel for about 500 steps per seed and one per state. */
-export function computeFuel({ seeds, states }: Effort): number {
-  return 2e9 + 1e5 * (500 * seeds + states);
-}
+const FIRST_SEEDS = 100;
+const MAX_SEEDS = 1000;
+const MAX_STATES = 100_000;
+const WORK_PER_SEARCH = 100_000;
+
+/** Code that is too slow for this many runs is not marked. */
+const MIN_SEEDS = 10;
+
+/** A missing possibility fails the code only after `FIRST_SEEDS` runs, or this many states. */
+const STATES_FOR_POSSIBILITY = 20_000;
 
 /** @param code the submission's packed source, for the links of its runs */
 export function* gradeCode(
-  task: CodeTask,
+  assignment: LoadedAssignment,
   submission: Result<Program>,
   code: string,
-): Computation<CodeGrade> {
-  if (!submission.ok) return reject(submission.error);
-  const { program, roles, restriction } = task;
-  const own = restriction
-    ? restrictSubmission(program, submission.value, restriction)
-    : submission.value;
+  options: GradeOptions = {},
+): Computation<ExplainedGrade> {
+  if (!submission.ok) return reject(submission);
+  const budget = new Budget();
+  const given = budget.watch(assignment.program);
+  const build = given.build({ variant: null, parameters: {} });
+  if (!build.ok) return leaveUnmarked(`The assignment has an error. ${build.error}`);
+  const own = restrictSubmission(build.value.declaration, budget.watch(submission.value));
+  const program = combinePrograms(given, own, assignment.roles);
   try {
-    const scenario = createScenario(combinePrograms(program, own, roles), code);
-    if (!scenario.ok) return reject(scenario.error);
-    const failure = yield* findFailure(scenario.value, task, restriction !== undefined);
-    return failure && restriction
-      ? yield* shrinkFailure(scenario.value, failure, task)
-      : { failure };
+    const scenario = createScenario(program, code);
+    if (!scenario.ok) return reject(scenario);
+    const checks = new Checks(scenario.value, budget);
+    const violation =
+      (yield* checkRunsAndStates(checks, budget, options)) ??
+      (yield* checkDeeply({ program, scenario: scenario.value }, checks, budget, options));
+    if (!violation) return conclude(scenario.value, checks, budget, options);
+    const { failure, ...rest } = yield* explainFailure(scenario.value, violation, budget, options);
+    return { ...fail(failure), ...rest };
   } catch (error) {
     // The rest of the class must still be graded.
-    return reject(`Lightcone could not finish this check, so check it by hand. ${String(error)}`);
+    return leaveUnmarked(`Lightcone could not finish this check. ${String(error)}`);
   }
 }
 
-function reject(sentence: string): CodeGrade {
-  return { failure: { claim: null, sentence, seed: null } };
+/** A limit that the user has set brings its own share of the budget. */
+function* checkRunsAndStates(
+  checks: Checks,
+  budget: Budget,
+  { seeds, states }: GradeOptions,
+): Computation<Violation | null> {
+  budget.grant(4 * SECOND + (seeds ?? 0) * SECOND);
+  const seeded = yield* checks.runSeeds(seeds ?? FIRST_SEEDS);
+  if (seeded) return seeded;
+  budget.grant(3 * SECOND + (states ?? 0) * 1000);
+  const searched = yield* checks.searchSmall(states ?? MAX_STATES);
+  if (searched || seeds !== undefined) return searched;
+  budget.grant(2 * SECOND);
+  return yield* checks.runSeeds(MAX_SEEDS);
 }
 
-function* shrinkFailure(
+/** The guided searches get the parameters of the random runs. */
+function* checkDeeply(
+  { program, scenario }: { readonly program: Program; readonly scenario: Scenario },
+  checks: Checks,
+  budget: Budget,
+  { states }: GradeOptions,
+): Computation<Violation | null> {
+  if (states === 0) return null;
+  const { search, variant } = checks;
+  const small = getModel(scenario, variant).derived?.parameters ?? {};
+  const usual = Object.fromEntries(scenario.lesson.parameters.map((one) => [one.name, one.usual]));
+  const isCovered = search?.reach === 'all' && !search.isCutOff;
+  if (isCovered && canonical(small) === canonical(usual)) return null;
+  const build: Program['build'] = (setup) => program.build({ ...setup, parameters: {} });
+  const large = createScenario({ ...program, build }, null);
+  if (!large.ok) return null;
+  // The first search has no faults, and the second has many.
+  for (const number of [1, 2]) {
+    budget.grant(SECOND);
+    const violation = yield* checks.searchLarge(large.value, number, WORK_PER_SEARCH);
+    if (violation) return violation;
+  }
+  return null;
+}
+
+function conclude(
   scenario: Scenario,
-  failure: Failure,
-  { states }: Effort,
-): Computation<CodeGrade> {
-  const { claim } = failure;
-  if (claim === null || failure.isMissing) return { failure };
-  const shrunk = yield* shrinkProtocol(scenario, { claim, states, seeds: 3 });
-  if (!shrunk.ok || shrunk.value === null) return { failure };
-  const report = shrunk.value;
-  const { verdict, sentences: steps } = replayExample(scenario, report, report.steps.length);
-  const { sentence } = verdict.outcome === 'violated' ? verdict : failure;
-  return {
-    failure: { ...failure, sentence, steps, shorter: report.shorter },
-    counterexample: { scenario, report },
-  };
+  checks: Checks,
+  budget: Budget,
+  options: GradeOptions,
+): CodeGrade {
+  const { seeds, search, guidedSteps, unknown, missing, variant } = checks;
+  const [states, isComplete] = [search?.states ?? 0, search?.reach === 'all'];
+  const tooSlow = `The grader’s budget was used up after ${count(seeds, 'random run')}.`;
+  const advice = 'The code is very slow. In the terminal, --seeds and --states raise the budget.';
+  if (seeds < (options.seeds ?? MIN_SEEDS)) return leaveUnmarked(`${tooSlow} ${advice}`);
+  if (unknown) return leaveUnmarked(`“${unknown.claim}” is not decided. ${unknown.sentence}`);
+  const guide = scenario.family?.guide;
+  const [claim] = missing;
+  if (claim === undefined) {
+    const claims = scenario.lesson.claims.map(({ name }) => guide?.claims?.[name] ?? name);
+    const checked = { claims, seeds, states, isComplete, guidedSteps };
+    return { mark: 'right', sentence: describeChecked(checked), failure: null, checked };
+  }
+  const sentence =
+    claim === CALLS_RETURN
+      ? 'In every run, an operation never returns.'
+      : `${guide?.didNotHappen?.[claim]} in any run.`;
+  const isSearched = isComplete || states >= (options.states ?? STATES_FOR_POSSIBILITY);
+  if (!isSearched && seeds < (options.seeds ?? FIRST_SEEDS)) {
+    return leaveUnmarked(`${sentence} ${tooSlow} ${advice}`);
+  }
+  budget.grant(Infinity);
+  const steps = listSteps(scenario, toSeedSpec(scenario, variant, 1), options);
+  return fail({ claim, sentence, seed: null, isMissing: true, ...steps });
+}
+
+function reject({ error: sentence, line, file }: Problem): CodeGrade {
+  return fail({ claim: null, sentence, seed: null, ...(line && !file ? { line } : {}) });
+}
+
+function fail(failure: Failure): CodeGrade {
+  return { mark: 'wrong', sentence: failure.sentence, failure, checked: null };
+}
+
+export function leaveUnmarked(sentence: string): CodeGrade {
+  return { mark: 'unread', sentence, failure: null, checked: null };
 }

@@ -1,5 +1,6 @@
 /** Validation of a protocol's lesson and runs. They have none of a lesson's links or questions. */
 import * as z from 'zod/mini';
+import { FEATURES, type Assignment } from '../../../../sim-core/base/assignment.ts';
 import { canonical, type LooseJson } from '../../../../sim-core/base/json.ts';
 import {
   type ClaimInfo,
@@ -95,13 +96,22 @@ const heldValue = objectOf<Omit<HeldValue, 'fact' | 'nodes'>>({
   path: texts,
 });
 
+const assignment = objectOf<Assignment>({
+  roles: texts,
+  task: text,
+  source: text,
+  sends: z.nullable(texts),
+  forbids: listOf(z.enum(FEATURES), FEATURES.length),
+});
+
 /** The fields that every lesson must have. */
 type BareLesson = {
   [Key in keyof Lesson as undefined extends Lesson[Key] ? never : Key]: Lesson[Key];
 };
 
 export function createLessonSchema(code: string | undefined): z.ZodMiniType<Lesson> {
-  return objectOf<BareLesson & Pick<Lesson, 'code' | 'picture'>>({
+  return objectOf<BareLesson & Pick<Lesson, 'code' | 'picture' | 'assignment'>>({
+    assignment: z.exactOptional(assignment),
     id: z.literal(PROTOCOL_ID),
     code: z.literal(code, 'expected the requested code'),
     title: text,

@@ -1,0 +1,25 @@
+/** The request to grade one source. It is plain data, so any thread or worker can run it. */
+import type { CodeGrade, GradeOptions } from '../sim-core/teaching/code-grade.ts';
+
+export type AssignmentOrigin =
+  /** A built-in assignment, which must exist. */
+  | { readonly id: string }
+  | {
+      readonly source: string;
+      /** True runs the assignment outside the sandbox. A pack's code is never trusted. */
+      readonly isTrusted: boolean;
+      /** Replaces the roles under test. */
+      readonly roles?: readonly string[];
+    };
+
+export interface GradeTask {
+  readonly assignment: AssignmentOrigin;
+  /** The student's code. */
+  readonly source: string;
+  /** True runs the student's code outside the sandbox. */
+  readonly isTrusted?: boolean;
+  readonly options?: GradeOptions;
+}
+
+/** An executor. It returns the grades in the order of the tasks. */
+export type GradeAll = (tasks: readonly GradeTask[]) => Promise<readonly CodeGrade[]>;

@@ -1,0 +1,110 @@
+/**
+ * Assignment: causal-broadcast. Only the code of the role `buffer` is graded. It may add fields to
+ * its state, but it may not use timers, clocks or choices.
+ */
+import { protocol } from '#lightcone';
+
+/**
+ * `clock[sender]` numbers the sender's posts from 1. Any other `clock[i]` counts the posts of
+ * process i that the sender had delivered.
+ */
+type Post = { id: string; sender: number; clock: number[] };
+type Messages = { post: Post; arrived: Post; deliver: { ids: string[] } };
+
+export default protocol<Messages>('Causal broadcast', (sim) => {
+  // A process hands every post to its buffer, including its own posts.
+  const buffer = sim.role('buffer', { count: 3, state: { counts: [0, 0, 0], held: [] as Post[] } });
+
+  buffer.on('arrived', (me, post) => {
+    // BEGIN SOLUTION: reply with the ids of all posts that can be delivered now, in order, or none.
+    const { counts, held } = me.state;
+    const isReady = ({ sender, clock }: Post) =>
+      counts.every((count, i) => Number(clock[i]) <= (i === sender ? count + 1 : count));
+    const ids = [];
+    held.push(post);
+    for (let next = held.find(isReady); next; next = held.find(isReady)) {
+      held.splice(held.indexOf(next), 1);
+      counts[next.sender] = Number(next.clock[next.sender]);
+      ids.push(next.id);
+    }
+    me.reply('deliver', { ids });
+    // STARTER: me.reply('deliver', { ids: [post.id] });
+    // END SOLUTION
+  });
+
+  // The grader uses its own copy of everything below.
+  sim.assignment({
+    role: buffer,
+    task: `Write the hold-back rule. Every process must deliver every post once, as soon as it has
+      delivered all the posts that happen before it.`,
+    source: 'Birman, Schiper and Stephenson (1991)',
+    sends: ['deliver'],
+    forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
+  });
+  const posts = sim.parameter('posts', 4, { min: 1, max: 12, explore: 1 });
+  const member = sim.role('process', {
+    count: 3,
+    mayWaitForever: true,
+    state: { arrived: new Set(), delivered: [], sent: [] } as View,
+  });
+
+  member.repeat((me) => {
+    const isDone = me.state.sent.length === posts;
+    let post = (isDone ? me.receive('post') : me.receive('post', { timeout: [1, 40] }))?.body;
+    if (!post) {
+      const { delivered, sent } = me.state;
+      const clock = member.names.map((name) =>
+        name === me.name ? sent.length + 1 : delivered.filter((id) => id.startsWith(name)).length,
+      );
+      post = { id: `${me.name}.${sent.length + 1}`, sender: me.index, clock };
+      sent.push({ id: post.id, past: new Set([...delivered, ...sent.map(({ id }) => id)]) });
+      me.broadcast('post', post);
+    }
+    const { ids } = me.call(`B${me.index + 1}`, 'arrived', post, { reply: 'deliver' }).body;
+    me.state.arrived.add(post.id);
+    me.state.delivered.push(...ids);
+    if (ids.length > 0) me.draw.flag(`delivers ${ids.join(', ')}`);
+  });
+
+  sim.network({ latency: 1 });
+  const tailLatency = { probability: 0.2, latency: [50, 200] } as const;
+  sim.network({ from: member, to: member, latency: [1, 20], tailLatency });
+  sim.explore({ maxTimeouts: posts });
+
+  for (const [claim, find] of Object.entries(RULES)) {
+    const explain = () => {
+      const { nodes } = member;
+      const sent = nodes.flatMap(({ state }) => state.sent);
+      return nodes.flatMap(({ name, state }) => find(name, state, sent)).at(0);
+    };
+    sim.always(claim, () => !explain(), { explain });
+  }
+  const isComplete = ({ arrived }: View) => arrived.size === 3 * posts;
+  sim.atEnd('every request is answered', () => member.states.every(isComplete), {
+    explain: () => 'A process waits forever, because its buffer does not reply.',
+  });
+});
+
+type Sent = { id: string; past: Set<string> };
+type View = { arrived: Set<string>; delivered: string[]; sent: Sent[] };
+
+/** Each rule lists its violations at one process. */
+const RULES: Record<string, (name: string, view: View, posts: Sent[]) => string[]> = {
+  'causes are delivered first': (name, { delivered }, posts) =>
+    posts.flatMap(({ id, past }) => {
+      const position = delivered.indexOf(id);
+      const earlier = delivered.slice(0, position);
+      const cause = position >= 0 && [...past].find((one) => !earlier.includes(one));
+      return cause ? `${name} delivered ${id} before ${cause}, which happened before it.` : [];
+    }),
+  'only arrived posts are delivered, once': (name, { arrived, delivered }) =>
+    delivered.flatMap((id, position) => {
+      if (!arrived.has(id)) return `${name} delivered ${id}, but no post with that id has arrived.`;
+      return delivered.indexOf(id) < position ? `${name} delivered ${id} twice.` : [];
+    }),
+  'every post is delivered': (name, { arrived, delivered }, posts) =>
+    posts
+      .filter(({ id }) => arrived.has(id) && !delivered.includes(id))
+      .filter(({ past }) => [...past].every((cause) => delivered.includes(cause)))
+      .map(({ id }) => `${name} still holds ${id} back, although no earlier post is missing.`),
+};

@@ -1,0 +1,102 @@
+/**
+ * Assignment: crdts. Only the code of the role `replica` is graded. It may add fields to
+ * its state, but it may not use timers, clocks or choices.
+ */
+import { protocol } from '#lightcone';
+
+/** Names the `count`th add at the replica with the index `origin`. */
+type Tag = { origin: number; count: number };
+/** The set has one possible element, which is present if it has a tag. `seen` counts the adds. */
+type OrSet = { tags: Tag[]; seen: number[] };
+type Messages = { add: object; remove: object; merge: OrSet; state: OrSet; gossip: View };
+
+export default protocol<Messages>('Merging an OR-set', (sim) => {
+  const replica = sim.role('replica', { count: 2, state: { tags: [], seen: [0, 0] } as OrSet });
+
+  replica.on('add', (me) => {
+    const count = (me.state.seen[me.index] ?? 0) + 1;
+    me.state.seen[me.index] = count;
+    me.state.tags = [{ origin: me.index, count }];
+    me.reply('state', me.state);
+  });
+  replica.on('remove', (me) => {
+    me.state.tags = [];
+    me.reply('state', me.state);
+  });
+  // `other` has the two fields of the other replica's state. It may be old, and may come again.
+  replica.on('merge', (me, other) => {
+    // BEGIN SOLUTION: a union brings back what a replica has removed.
+    const has = ({ tags }: OrSet, tag: Tag) =>
+      tags.some(({ origin, count }) => origin === tag.origin && count === tag.count);
+    const isNew = ({ seen }: OrSet, tag: Tag) => tag.count > Number(seen[tag.origin]);
+    me.state.tags = [
+      ...me.state.tags.filter((tag) => has(other, tag) || isNew(other, tag)),
+      ...other.tags.filter((tag) => isNew(me.state, tag)),
+    ];
+    me.state.seen = me.state.seen.map((own, i) => Math.max(own, Number(other.seen[i])));
+    // STARTER: me.state.tags.push(...other.tags);
+    // END SOLUTION
+    me.reply('state', me.state);
+  });
+
+  // The grader uses its own copy of everything below.
+  sim.assignment({
+    role: replica,
+    task: `Write the merge of an observed-remove set that keeps no tombstones. A remove must cancel
+      the adds that its replica had seen, and no others.`,
+    source: 'Bieniusa and others (2012)',
+    sends: ['state'],
+    forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
+  });
+  const steps = sim.parameter('steps', 10, { min: 1, max: 30, explore: 2 });
+  const view: View = { set: { tags: [], seen: [0, 0] }, adds: new Set(), removed: new Set() };
+  const user = sim.role('user', {
+    count: 2,
+    mayWaitForever: true,
+    state: { step: 0, isWaiting: false, view },
+    show: [],
+  });
+
+  user.repeat((me) => {
+    const isDone = me.state.step === steps;
+    const other = (isDone ? me.receive('gossip') : me.receive('gossip', { timeout: [1, 30] }))
+      ?.body;
+    if (!other) me.state.step++;
+    const action = other ? 'merge' : me.choose(ACTIONS, { weights: [1, 1, 2] });
+    if (action === 'gossip') return me.broadcast('gossip', me.state.view);
+    const own = `R${me.index + 1}`;
+    me.state.isWaiting = true;
+    const { tags, seen } = me.call(own, action, other?.set ?? {}, { reply: 'state' }).body;
+    const { adds, removed } = me.state.view;
+    const count = [...adds].filter((id) => id.endsWith(own)).length;
+    if (action === 'add') adds.add(`add ${count + 1} at ${own}`);
+    for (const id of other?.adds ?? []) adds.add(id);
+    for (const id of action === 'remove' ? adds : (other?.removed ?? [])) removed.add(id);
+    me.state.view.set = { tags, seen };
+    me.state.isWaiting = false;
+    me.draw.flag(`${action}: ${tags.length > 0 ? 'present' : 'absent'}`);
+  });
+
+  sim.network({ latency: 1 });
+  const tailLatency = { probability: 0.4, latency: [30, 150] } as const;
+  sim.network({ from: user, to: user, latency: [1, 10], tailLatency });
+  sim.explore({ maxTimeouts: steps });
+
+  const explain = () => user.states.flatMap((one, i) => judge(`R${i + 1}`, one.view)).at(0);
+  sim.always('a remove cancels exactly the adds it saw', () => !explain(), { explain });
+  sim.atEnd('every request is answered', () => user.states.every(({ isWaiting }) => !isWaiting), {
+    explain: () => 'A user waits forever, because its replica does not reply.',
+  });
+});
+
+const ACTIONS = ['add', 'remove', 'gossip'] as const;
+
+/** A replica's state, the adds that the replica should know of, and those that were removed. */
+type View = { set: OrSet; adds: Set<string>; removed: Set<string> };
+
+function judge(name: string, { set, adds, removed }: View): string[] {
+  const kept = [...adds].findLast((id) => !removed.has(id));
+  if (set.tags.length > 0 === (kept !== undefined)) return [];
+  if (kept) return [`${name} lacks the element, although no remove that it knows of saw ${kept}.`];
+  return [`${name} has the element, although it knows of no add that was not removed.`];
+}

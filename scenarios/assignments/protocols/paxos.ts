@@ -1,0 +1,121 @@
+/**
+ * Assignment: paxos. Only the code of the role `acceptor` is graded. It may add fields to
+ * its state, but it may not use timers, clocks or choices.
+ */
+import { protocol } from '#lightcone';
+
+type Proposal = { ballot: number; value: number };
+type Messages = {
+  prepare: { ballot: number };
+  promise: { accepted: Proposal | null };
+  accept: Proposal;
+  accepted: object;
+};
+
+export default protocol<Messages>('The Paxos acceptor', (sim) => {
+  const acceptor = sim.role('acceptor', {
+    count: 3,
+    state: { promised: 0, accepted: null as Proposal | null },
+  });
+
+  // No acceptor crashes here. One that can restart must keep both fields on stable storage.
+  // BEGIN SOLUTION: this acceptor agrees to everything. To refuse a request, do not reply.
+  acceptor.on('prepare', (me, { ballot }) => {
+    if (ballot <= me.state.promised) return;
+    me.state.promised = ballot;
+    me.reply('promise', { accepted: me.state.accepted });
+  });
+  acceptor.on('accept', (me, proposal) => {
+    if (proposal.ballot < me.state.promised) return;
+    me.state.promised = proposal.ballot;
+    me.state.accepted = proposal;
+    me.reply('accepted');
+  });
+  // STARTER: acceptor.on('prepare', (me, _request) => {
+  // STARTER:   me.reply('promise', { accepted: null });
+  // STARTER: });
+  // STARTER: acceptor.on('accept', (me, _proposal) => {
+  // STARTER:   me.reply('accepted');
+  // STARTER: });
+  // END SOLUTION
+
+  // The grader uses its own copy of everything below.
+  sim.assignment({
+    role: acceptor,
+    task: `Write the acceptor’s two handlers. Two proposers must never decide different values, and
+      the one with the highest ballot must decide. Messages can arrive in any order.`,
+    source: 'Lamport (2001)',
+    sends: ['promise', 'accepted'],
+    forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
+  });
+  const ballots = sim.parameter('ballots', 5, { min: 2, max: VALUES.length, explore: 2 });
+  const proposer = sim.role('proposer', {
+    count: ballots,
+    state: { reports: new Map(), value: null, votes: new Set() } as Ballot,
+    show: ['value'],
+  });
+
+  // Proposer n has ballot n.
+  proposer.onStart((me) => me.setTimer('start', [20 * me.index, 20 * me.index + 60]));
+  proposer.onTimer('start', (me) => me.send(acceptor, 'prepare', { ballot: me.index + 1 }));
+  proposer.on('promise', (me, { accepted }, { from }) => {
+    const { reports } = me.state;
+    const { ballot = 0, value = null } = accepted ?? {};
+    reports.set(from, value === null ? null : { ballot, value });
+    if (me.state.value !== null || reports.size < acceptor.majority) return;
+    const reported = [...reports.values()].flatMap((one) => one ?? []);
+    const [latest] = reported.toSorted((a, b) => b.ballot - a.ballot);
+    me.state.value = latest?.value ?? Number(VALUES[me.index]);
+    me.send(acceptor, 'accept', { ballot: me.index + 1, value: me.state.value });
+  });
+  proposer.on('accepted', (me, _, { from }) => {
+    const { votes, value } = me.state;
+    if (value === null || votes.has(from)) return;
+    if (votes.add(from).size === acceptor.majority) me.draw.flag(`decides ${value}`);
+  });
+
+  sim.network({ latency: [1, 10], tailLatency: { probability: 0.25, latency: [20, 120] } });
+
+  for (const [claim, find] of Object.entries(RULES)) {
+    const explain = () => find(proposer.states).at(0);
+    sim.always(claim, () => !explain(), { explain });
+  }
+  sim.atEnd('the highest ballot decides', () => proposer.states.slice(-1).every(hasDecided), {
+    explain: () => `Ballot ${ballots} is the highest, but no majority accepts its proposal.`,
+  });
+  sim.possible('two proposers decide', () => proposer.states.filter(hasDecided).length > 1, {
+    id: 'both-proposers-decide',
+  });
+});
+
+/** The proposers' own values. */
+const VALUES = [30, 10, 50, 0, 40, 20];
+
+/** A proposer's state: the promises by acceptor, its proposal, and who has accepted that. */
+type Ballot = { reports: Map<string, Proposal | null>; value: number | null; votes: Set<string> };
+
+const hasDecided = ({ votes }: Ballot) => votes.size >= 2;
+
+const listPromises = (all: readonly Ballot[]) =>
+  all.flatMap(({ reports }, i) => [...reports].map(([by, report]) => ({ by, report, to: i + 1 })));
+
+/** Each rule lists its violations. */
+const RULES: Record<string, (all: readonly Ballot[]) => string[]> = {
+  agreement(all) {
+    const [a, b] = new Set(all.filter(hasDecided).map(({ value }) => value));
+    return b === undefined ? [] : [`One proposer decided ${a}, and another decided ${b}.`];
+  },
+  validity: (all) =>
+    listPromises(all).flatMap(({ by, report }) => {
+      if (!report || all[report.ballot - 1]?.value === report.value) return [];
+      return `${by} reported ${report.value} for ballot ${report.ballot}, which nobody proposed.`;
+    }),
+  'a promise reports the latest proposal': (all) =>
+    listPromises(all).flatMap(({ by, report, to }) => {
+      const latest = 1 + all.slice(0, to - 1).findLastIndex(({ votes }) => votes.has(by));
+      if (latest <= (report?.ballot ?? 0)) return [];
+      const reported = report ? `only ballot ${report.ballot}` : 'no proposal';
+      const promise = `its promise for ballot ${to} reported ${reported}`;
+      return `${by} accepted ballot ${latest}, but ${promise}. Two values could be chosen.`;
+    }),
+};

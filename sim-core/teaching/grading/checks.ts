@@ -1,0 +1,153 @@
+/**
+ * The three checks of a submission. Each goes on until it finds a violation, reaches its limit, or
+ * has used its share of the budget.
+ */
+import { CALLS_RETURN } from '../../base/calls-return.ts';
+import type { Computation } from '../../base/computation.ts';
+import { formatNumber } from '../../base/format.ts';
+import { NO_ERRORS } from '../../base/no-errors.ts';
+import type { Verdict } from '../../checkers/claim.ts';
+import { searchGuided } from '../../explore/guided/search.ts';
+import { listTargets } from '../../explore/guided/targets.ts';
+import { getModel, toModelSpec } from '../../explore/search-protocol.ts';
+import { searchStates } from '../../explore/states/search.ts';
+import { isObservation } from '../../lesson/observation.ts';
+import type { Scenario } from '../../lesson/scenario.ts';
+import type { SearchReport } from '../../reports/search.ts';
+import { toSeedSpec } from '../../run/example.ts';
+import { createSeedRunner, getExceededBound, run } from '../../run/run.ts';
+import { withSteps } from '../../run/steps.ts';
+import type { RunSpec } from '../../spec/spec.ts';
+import type { Budget } from './budget.ts';
+
+/** A run that fails. */
+export interface Violation {
+  /** Null for a flood of messages. */
+  readonly verdict: Verdict | null;
+  readonly spec: RunSpec;
+  /** Present if the model checker found the run, which is then a shortest one. */
+  readonly search?: SearchReport;
+}
+
+const STATES_PER_ADVANCE = 50;
+
+export class Checks {
+  readonly variant: string;
+  /**
+   * Doing nothing violates no safety claim. So each possibility must occur, and in at least one run
+   * every operation must return. These have not occurred yet.
+   */
+  readonly missing: Set<string>;
+  /** The first verdict that neither holds nor is violated. */
+  unknown: Verdict | null = null;
+  seeds = 0;
+  search: SearchReport | null = null;
+  guidedSteps = 0;
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly budget: Budget,
+  ) {
+    const { variants, claims } = scenario.lesson;
+    this.variant = variants[0]?.id ?? '';
+    this.missing = new Set(claims.map(({ name }) => name).filter((one) => !this.isRequired(one)));
+  }
+
+  /** Continues with the next seed. */
+  *runSeeds(last: number): Computation<Violation | null> {
+    const { scenario, budget } = this;
+    const spec = toSeedSpec(scenario, this.variant, 1);
+    const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
+    while (this.seeds < last && !budget.isSpent) {
+      yield { text: () => `Random run ${formatNumber(this.seeds + 1)}` };
+      const result = runSeed(this.seeds + 1);
+      budget.charge('event', result.events);
+      const failed = result.verdicts.find(
+        ({ claim, outcome, code }) => outcome === 'violated' && this.isRequired(claim, code),
+      );
+      if (budget.isExhausted && !(budget.hasError && failed?.claim === NO_ERRORS)) break;
+      this.seeds++;
+      if (getExceededBound(result) !== null) return { verdict: null, spec: result.spec };
+      if (failed) return { verdict: failed, spec: result.spec };
+      for (const verdict of result.verdicts) this.note(verdict);
+    }
+    return null;
+  }
+
+  /** Searches the small workload, breadth first. */
+  *searchSmall(states: number, claims?: readonly string[]): Computation<Violation | null> {
+    const { scenario, variant, budget } = this;
+    const options = { seed: scenario.lesson.seed, symmetry: true, endsAtViolation: true };
+    const search = searchStates(getModel(scenario, variant), {
+      ...options,
+      ...(claims && { claims }),
+    });
+    for (let [seen, isUnderWay] = [0, true]; isUnderWay && seen < states && !budget.isSpent;) {
+      yield { text: () => `Model checking: ${formatNumber(seen)} states` };
+      isUnderWay = search.advance(Math.min(states, STATES_PER_ADVANCE), states);
+      if (budget.isExhausted) break;
+      const report = (this.search = search.report());
+      budget.charge('state', Math.abs(report.states - seen));
+      seen = search.drawCost >= states ? states : report.states;
+      for (const finding of report.findings) {
+        if (finding.outcome !== 'violated' || !this.isFailure(finding.claim)) continue;
+        const violation = this.replay(toModelSpec(scenario, variant, finding), finding.claim);
+        if (violation) return { ...violation, search: report };
+      }
+    }
+    return null;
+  }
+
+  /**
+   * @param large the same scenario, with a model that has the parameters of the random runs
+   * @param search the search's number, which selects its style
+   */
+  *searchLarge(large: Scenario, search: number, work: number): Computation<Violation | null> {
+    const { scenario, variant, budget } = this;
+    if (budget.isSpent) return null;
+    const wanted = scenario.lesson.claims
+      .map(({ name }) => name)
+      .filter((name) => name !== CALLS_RETURN && (this.isRequired(name) || this.missing.has(name)));
+    let charged = 0;
+    const isOver = (done: number): boolean => {
+      budget.charge('guidedWork', done - charged);
+      charged = done;
+      return budget.isSpent;
+    };
+    const { seed } = scenario.lesson;
+    const options = { ...listTargets(large, variant, wanted), seed, searchSeed: 1, isOver };
+    const searching = searchGuided(getModel(large, variant), options, { search, work });
+    let next = searching.next();
+    for (; !next.done; next = searching.next()) yield { text: () => `Guided search ${search}` };
+    if (budget.isExhausted) return null;
+    this.guidedSteps += next.value.steps;
+    const found = next.value.violations.filter(({ claim }) => this.isFailure(claim));
+    const spec = toSeedSpec(scenario, variant, seed);
+    return (
+      found.map(({ claim, steps }) => this.replay(withSteps(spec, steps), claim)).find(Boolean) ??
+      null
+    );
+  }
+
+  private isRequired(claim: string, code?: Verdict['code']): boolean {
+    return !isObservation(this.scenario.lesson, this.variant, claim, code);
+  }
+
+  /** A search reports a possibility that occurs as a violation. */
+  private isFailure(claim: string): boolean {
+    if (claim !== CALLS_RETURN) this.missing.delete(claim);
+    return this.isRequired(claim);
+  }
+
+  private note(verdict: Verdict): void {
+    const { claim, outcome } = verdict;
+    if (outcome === (claim === CALLS_RETURN ? 'holds' : 'violated')) this.missing.delete(claim);
+    if (outcome === 'unknown' && this.isRequired(claim)) this.unknown ??= verdict;
+  }
+
+  private replay(spec: RunSpec, claim: string): Violation | null {
+    const { verdicts } = run(this.scenario, spec, { skipFingerprint: true });
+    const verdict = verdicts.find((one) => one.claim === claim && one.outcome === 'violated');
+    return verdict && !this.budget.isExhausted ? { verdict, spec } : null;
+  }
+}
