@@ -2,7 +2,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { AssignmentCard } from '../../../scenarios/assignments/all.ts';
-import { assert } from '../../../sim-core/base/assert.ts';
 import { packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ShortRunView } from '../explore/counterexample/ShortRunView.tsx';
@@ -13,14 +12,14 @@ import { CodeEditor } from '../playground/editor/code-editor.ts';
 import { startLanguageService } from '../playground/language/client.ts';
 import type { Grading, GradingRequest } from '../../worker/assignment-messages.ts';
 import styles from './assignments.module.css';
-import { DRAFTS, getStarter } from './drafts.ts';
+import { getDraft } from './drafts.ts';
+import { getStarter } from './starters.ts';
 import { useGrading } from './use-grading.ts';
 
 export function Assignment({ card }: { readonly card: AssignmentCard }) {
   const { id, title, task, roles } = card;
-  const draft = DRAFTS.get(id);
-  assert(draft !== undefined, 'every assignment has a draft');
-  const source = useStore(draft);
+  const draft = getDraft(id);
+  const source = useStore(draft) ?? getStarter(id);
   const { problem } = useStore(draft.status);
   const [request, setRequest] = useState<GradingRequest | null>(null);
   const grading = useGrading(request);
@@ -29,7 +28,7 @@ export function Assignment({ card }: { readonly card: AssignmentCard }) {
     () =>
       new CodeEditor({
         onEdit: (text) => draft.update(() => text),
-        onRun: () => setRequest({ assignment: { id }, source: draft.getState() }),
+        onRun: () => setRequest({ assignment: { id }, source: draft.getState() ?? getStarter(id) }),
         onFocus: startLanguageService,
         onDropFile: (file) => void trackWork(file.text()).then((text) => draft.update(() => text)),
       }),

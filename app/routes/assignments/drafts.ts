@@ -1,27 +1,23 @@
-/** The starter files, and the student's draft of each assignment in `localStorage`. */
-import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
+/** The student's draft of each assignment, in `localStorage`. */
 import { StoredValue } from '../../ui/page/storage.ts';
 
-/** The build removes their solutions (`scripts/remove-solutions.ts`). */
-const SOURCES = import.meta.glob<string>('/scenarios/assignments/protocols/*.ts', {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
+const drafts = new Map<string, StoredValue<string | null>>();
 
-export function getStarter(id: string): string {
-  return SOURCES[`/scenarios/assignments/protocols/${id}.ts`] ?? '';
-}
-
-/** By assignment id. If two tabs edit one draft, the later edit wins. */
-export const DRAFTS: ReadonlyMap<string, StoredValue<string>> = new Map(
-  ASSIGNMENTS.map(({ id }) => [
-    id,
-    new StoredValue<string>({
-      key: `lightcone.assignment.${id}`,
-      empty: () => getStarter(id),
+/**
+ * Returns a store whose value is null until the first edit. `getState` reads the draft, `subscribe`
+ * or `useStore` watches it, and `update` restores it. If two tabs edit it, the later edit wins.
+ * @param name the `open` field of the page's link: a built-in id, or `<pack id>/<step name>`
+ */
+export function getDraft(name: string): StoredValue<string | null> {
+  const draft =
+    drafts.get(name) ??
+    new StoredValue<string | null>({
+      key: `lightcone.assignment.${name}`,
+      empty: () => null,
       parse: (text) => text,
-      serialise: (source) => source,
-    }),
-  ]),
-);
+      // Null is never written, and must differ from an empty draft.
+      serialise: (source) => source ?? '\0',
+    });
+  drafts.set(name, draft);
+  return draft;
+}

@@ -1,0 +1,12 @@
+/** The starter files of the built-in assignments. */
+
+/** The build removes their solutions (`scripts/remove-solutions.ts`). */
+const SOURCES = import.meta.glob<string>('/scenarios/assignments/protocols/*.ts', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+export function getStarter(id: string): string {
+  return SOURCES[`/scenarios/assignments/protocols/${id}.ts`] ?? '';
+}
