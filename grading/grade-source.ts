@@ -8,7 +8,8 @@ import { createScenario } from '../sim-core/authoring/scenario/create-scenario.t
 import { finish, type ProgressListener } from '../sim-core/base/computation.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
-import { gradeCode, leaveUnmarked } from '../sim-core/teaching/grading/grade-code.ts';
+import { leaveUnmarked } from '../sim-core/teaching/code-grade.ts';
+import { gradeCode } from '../sim-core/teaching/grading/grade-code.ts';
 import type { ExplainedGrade, LoadedAssignment } from '../sim-core/teaching/grading/grade-code.ts';
 import type { AssignmentOrigin, GradeTask } from './task.ts';
 

@@ -21,5 +21,15 @@ export interface GradeTask {
   readonly options?: GradeOptions;
 }
 
+export interface GradeProgress {
+  /** For each task, whether it has its grade. */
+  readonly isGraded: readonly boolean[];
+  /** What the grader is doing, if there is only one task; otherwise ''. */
+  readonly text: string;
+}
+
 /** An executor. It returns the grades in the order of the tasks. */
-export type GradeAll = (tasks: readonly GradeTask[]) => Promise<readonly CodeGrade[]>;
+export type GradeAll = (
+  tasks: readonly GradeTask[],
+  onProgress?: (progress: GradeProgress) => void,
+) => Promise<readonly CodeGrade[]>;

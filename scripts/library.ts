@@ -28,6 +28,7 @@ export default defineConfig({
         ...ENTRY_POINTS,
         command: 'cli/main.ts',
         'job-worker': 'cli/threads/job-worker.ts',
+        'grade-worker': 'cli/threads/grade-worker.ts',
       },
       // Keep function names, because they are shown as rule names. Keep all output files in one
       // folder, because some of them locate others by path.

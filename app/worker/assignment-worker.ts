@@ -21,6 +21,7 @@ async function grade(task: GradingRequest): Promise<void> {
     reportedAt = performance.now();
     report({ status: 'working', text: text() });
   });
-  const short = found ? buildCounterexample(found.scenario, found.spec, found.claim) : null;
+  const short =
+    found && !task.omitsRun ? buildCounterexample(found.scenario, found.spec, found.claim) : null;
   report({ status: 'done', ...graded, short });
 }

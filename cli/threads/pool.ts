@@ -1,6 +1,6 @@
 /** The thread executor. It runs the tasks of any job on worker threads. */
 import { extname } from 'node:path';
-import { Worker } from 'node:worker_threads';
+import { Worker, type WorkerOptions } from 'node:worker_threads';
 import { finish } from '../../sim-core/base/computation.ts';
 import type { OpenJob } from '../../sim-core/jobs/execute.ts';
 import { runTask, TaskQueue, type Shard, type TaskResult } from '../../sim-core/jobs/job.ts';
@@ -130,9 +130,9 @@ export class ThreadPool {
  * In Node 20, worker threads do not inherit the TypeScript loader, so a checkout starts each worker
  * with a script that registers it. The URLs are absolute, so any working directory will do.
  */
-function startWorker(worker: URL): Worker {
-  if (extname(worker.pathname) !== '.ts') return new Worker(worker);
+export function startWorker(worker: URL, options?: WorkerOptions): Worker {
+  if (extname(worker.pathname) !== '.ts') return new Worker(worker, options);
   const loader = JSON.stringify(import.meta.resolve('tsx/esm/api'));
   const start = `import { register } from ${loader}; register(); await import("${worker.href}");`;
-  return new Worker(new URL(`data:text/javascript,${encodeURIComponent(start)}`));
+  return new Worker(new URL(`data:text/javascript,${encodeURIComponent(start)}`), options);
 }

@@ -82,6 +82,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     ...PANELS,
     'app/panels',
     'app/worker/assignment-messages.ts',
+    'app/worker/grade-in-workers.ts',
     'grading/task.ts',
     'scenarios/assignments/all.ts',
     'scenarios/assignments/all.ts?data',

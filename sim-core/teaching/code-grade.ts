@@ -60,3 +60,7 @@ export function describeChecked({ seeds, states, isComplete, guidedSteps }: Chec
   ];
   return `No claim is violated in ${formatList(checks)}.`;
 }
+
+export function leaveUnmarked(sentence: string): CodeGrade {
+  return { mark: 'unread', sentence, failure: null, checked: null };
+}

@@ -14,7 +14,8 @@ import type { Problem, Result } from '../../base/result.ts';
 import { getModel } from '../../explore/search-protocol.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import { toSeedSpec } from '../../run/example.ts';
-import { describeChecked, type CodeGrade, type Failure, type GradeOptions } from '../code-grade.ts';
+import { describeChecked, leaveUnmarked } from '../code-grade.ts';
+import type { CodeGrade, Failure, GradeOptions } from '../code-grade.ts';
 import { Budget, SECOND } from './budget.ts';
 import { Checks, type Violation } from './checks.ts';
 import { explainFailure, listSteps, type Counterexample } from './explain-failure.ts';
@@ -149,8 +150,4 @@ function reject({ error: sentence, line, file }: Problem): CodeGrade {
 
 function fail(failure: Failure): CodeGrade {
   return { mark: 'wrong', sentence: failure.sentence, failure, checked: null };
-}
-
-export function leaveUnmarked(sentence: string): CodeGrade {
-  return { mark: 'unread', sentence, failure: null, checked: null };
 }

@@ -1,0 +1,41 @@
+/** The terminal's executor for grading. A single task runs inline, and several run on threads. */
+import { extname } from 'node:path';
+import { shareTasks, type Grader } from '../../grading/share-tasks.ts';
+import type { GradeAll } from '../../grading/task.ts';
+import type { CodeGrade } from '../../sim-core/teaching/code-grade.ts';
+import { startWorker } from './pool.ts';
+
+/** A thread that needs more ends by itself, before the system has to end the whole process. */
+const MAX_HEAP_MB = 1024;
+
+/** One core also gets a thread, so that a crash costs one answer on any machine. */
+export function gradeOnThreads(cores: number): GradeAll {
+  return shareTasks(cores, (isOnlyTask) => (isOnlyTask ? INLINE : startThread()));
+}
+
+const INLINE: Grader = {
+  grade: async (task, onText) => (await import('./grade-inline.ts')).gradeInline(task, onText),
+  close: () => undefined,
+};
+
+function startThread(): Grader {
+  const name = `grade-worker${extname(import.meta.url)}`;
+  const resourceLimits = { maxOldGenerationSizeMb: MAX_HEAP_MB };
+  const worker = startWorker(new URL(name, import.meta.url), { resourceLimits });
+  const crash = new Promise<never>((_, reject) => {
+    worker.on('error', reject);
+    worker.on('exit', (code) => reject(new Error(`Its thread ended with exit code ${code}.`)));
+  });
+  return {
+    grade(task, onText) {
+      const graded = new Promise<CodeGrade>((resolve) => {
+        worker.removeAllListeners('message').on('message', (reply: CodeGrade | string) => {
+          return typeof reply === 'string' ? onText(reply) : resolve(reply);
+        });
+      });
+      worker.postMessage(task);
+      return Promise.race([graded, crash]);
+    },
+    close: () => void worker.terminate(),
+  };
+}
