@@ -13,7 +13,7 @@ function createGraders() {
     const grade = async ({ source }, onText) => {
       seen.sources.push(source);
       onText(`Checking ${source}`);
-      for (const _ of source) await null;
+      for (const _ of source) await Promise.resolve();
       if (source === 'endless') await new Promise(() => {});
       if ((hasCrashed ||= source === 'crash')) throw new Error('Out of memory.');
       return { mark: 'right', sentence: source };
