@@ -45,7 +45,8 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
   const member = sim.role('process', {
     count: 3,
     mayWaitForever: true,
-    state: { arrived: new Set(), delivered: [], sent: [] } as View,
+    state: { arrived: new Set(), delivered: [], sent: [], isWaiting: false } as View,
+    show: [],
   });
 
   member.repeat((me) => {
@@ -60,7 +61,9 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
       sent.push({ id: post.id, past: new Set([...delivered, ...sent.map(({ id }) => id)]) });
       me.broadcast('post', post);
     }
+    me.state.isWaiting = true;
     const { ids } = me.call(`B${me.index + 1}`, 'arrived', post, { reply: 'deliver' }).body;
+    me.state.isWaiting = false;
     me.state.arrived.add(post.id);
     me.state.delivered.push(...ids);
     if (ids.length > 0) me.draw.flag(`delivers ${ids.join(', ')}`);
@@ -70,6 +73,9 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
   const tailLatency = { probability: 0.2, latency: [50, 200] } as const;
   sim.network({ from: member, to: member, latency: [1, 20], tailLatency });
   sim.explore({ maxTimeouts: posts });
+  // The buffers are independent, so a search need not interleave their steps.
+  const countWaiting = () => member.states.filter(({ isWaiting }) => isWaiting).length;
+  sim.constraint('one request at a time', () => countWaiting() <= 1);
 
   for (const [claim, find] of Object.entries(RULES)) {
     const explain = () => {
@@ -79,14 +85,13 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
     };
     sim.always(claim, () => !explain(), { explain });
   }
-  const isComplete = ({ arrived }: View) => arrived.size === 3 * posts;
-  sim.atEnd('every request is answered', () => member.states.every(isComplete), {
+  sim.atEnd('every request is answered', () => countWaiting() === 0, {
     explain: () => 'A process waits forever, because its buffer does not reply.',
   });
 });
 
 type Sent = { id: string; past: Set<string> };
-type View = { arrived: Set<string>; delivered: string[]; sent: Sent[] };
+type View = { arrived: Set<string>; delivered: string[]; sent: Sent[]; isWaiting: boolean };
 
 /** Each rule lists its violations at one process. */
 const RULES: Record<string, (name: string, view: View, posts: Sent[]) => string[]> = {

@@ -48,16 +48,21 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
     sends: ['promise', 'accepted'],
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
   });
-  const ballots = sim.parameter('ballots', 5, { min: 2, max: VALUES.length, explore: 2 });
+  const ballots = sim.parameter('ballots', 5, { min: 2, max: VALUES.length, explore: 3 });
+  const contacts = sim.parameter('contacts', 3, { min: 2, max: 3, explore: 2 });
   const proposer = sim.role('proposer', {
     count: ballots,
     state: { reports: new Map(), value: null, votes: new Set() } as Ballot,
     show: ['value'],
   });
 
-  // Proposer n has ballot n.
+  // Proposer n has ballot n. With two contacts, it leaves out one acceptor.
+  const listContacts = (index: number) =>
+    acceptor.names.filter((_, i) => contacts === 3 || i !== index % 3);
   proposer.onStart((me) => me.setTimer('start', [20 * me.index, 20 * me.index + 60]));
-  proposer.onTimer('start', (me) => me.send(acceptor, 'prepare', { ballot: me.index + 1 }));
+  proposer.onTimer('start', (me) =>
+    me.send(listContacts(me.index), 'prepare', { ballot: me.index + 1 }),
+  );
   proposer.on('promise', (me, { accepted }, { from }) => {
     const { reports } = me.state;
     const { ballot = 0, value = null } = accepted ?? {};
@@ -66,7 +71,7 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
     const reported = [...reports.values()].flatMap((one) => one ?? []);
     const [latest] = reported.toSorted((a, b) => b.ballot - a.ballot);
     me.state.value = latest?.value ?? Number(VALUES[me.index]);
-    me.send(acceptor, 'accept', { ballot: me.index + 1, value: me.state.value });
+    me.send(listContacts(me.index), 'accept', { ballot: me.index + 1, value: me.state.value });
   });
   proposer.on('accepted', (me, _, { from }) => {
     const { votes, value } = me.state;

@@ -12,6 +12,7 @@ type Messages = {
   copy: Copy;
   store: Copy;
   stored: object;
+  start: object;
 };
 
 export default protocol<Messages>('The ABD read', (sim) => {
@@ -53,7 +54,7 @@ export default protocol<Messages>('The ABD read', (sim) => {
   const writes = sim.parameter('writes', 4, { min: 1, max: 9, explore: 1 });
   const reads = sim.parameter('reads', 8, { min: 1, max: 20, explore: 2 });
   const client = sim.role('client', { state: { writes: 0 }, show: [] });
-  const reader = sim.role('reader', { state: { reads: 0 }, show: [] });
+  const reader = sim.role('reader', { state: { reads: 0, isReading: false }, show: [] });
 
   client.repeat(
     (me) => {
@@ -62,12 +63,14 @@ export default protocol<Messages>('The ABD read', (sim) => {
       const value = version === 1 ? 5 : me.choose([0, 5, 7]);
       me.invoke(register.write, { value });
       if (me.chance(0.5, 'the write is interrupted')) {
-        me.send(me.choose(replica.names), 'store', { version, value });
+        me.send(version === 1 ? 'R1' : me.choose(replica.names), 'store', { version, value });
         me.unknown();
       } else {
-        me.callMany(replica, 'store', { version, value }, { reply: 'stored', count: 2 });
+        const reached = version === 1 ? ['R1', 'R2'] : replica;
+        me.callMany(reached, 'store', { version, value }, { reply: 'stored', count: 2 });
         me.ok();
       }
+      if (version === 1) me.send(reader, 'start');
       if (version < writes) me.sleep([0, 120]);
     },
     { until: (state) => state.writes === writes },
@@ -76,20 +79,26 @@ export default protocol<Messages>('The ABD read', (sim) => {
 
   reader.repeat(
     (me) => {
+      if (me.state.reads === 0) me.receive('start');
       // The second read goes to the other gateway, and a later one to either.
       const name = gateway.names[me.state.reads] ?? me.choose(gateway.names);
+      me.state.isReading = true;
       me.invoke(register.read);
       me.ok(me.call(name, 'read', {}, { reply: 'result' }).body.value);
-      me.state.reads++;
+      me.state = { reads: me.state.reads + 1, isReading: false };
     },
     { until: (state) => state.reads === reads },
   );
 
   sim.network({ link: 'fifo', latency: [1, 5] });
   sim.network({ to: replica, tailLatency: { probability: 0.2, latency: [20, 100] } });
-  sim.crash(replica, { count: 1, at: [0, 300], probability: 0.3 });
+  sim.crash(replica, { count: 1, at: [10, 200], probability: 0.3 });
+  sim.explore({ maxCrashes: sim.parameter('crashes', 1, { min: 0, max: 1, explore: 0 }) });
+  // The random runs also have slow replies.
+  const listReplies = () => sim.inFlight.filter(({ from }) => replica.names.includes(from));
+  sim.constraint('one reply at a time', () => listReplies().length <= 1);
   sim.duration(10_000);
-  sim.atEnd('every read returns', () => reader.state.reads === reads, {
+  sim.atEnd('every read returns', () => !reader.state.isReading, {
     id: 'both-reads-return',
     explain() {
       const down = replica.nodes.find(({ isUp }) => !isUp);

@@ -12,13 +12,21 @@ import { listTargets } from '../../explore/guided/targets.ts';
 import { getModel, toModelSpec } from '../../explore/search-protocol.ts';
 import { searchStates } from '../../explore/states/search.ts';
 import { isObservation } from '../../lesson/observation.ts';
-import type { Scenario } from '../../lesson/scenario.ts';
-import type { SearchReport } from '../../reports/search.ts';
+import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
+import type { SearchOptions, SearchReport } from '../../reports/search.ts';
 import { toSeedSpec } from '../../run/example.ts';
 import { createSeedRunner, getExceededBound, run } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Budget } from './budget.ts';
+
+/** An assignment together with one submission. */
+export interface Subject {
+  readonly scenario: Scenario;
+  /** Returns the model with the parameters of the random runs. */
+  getLargeModel(): MinimalModel;
+  readonly budget: Budget;
+}
 
 /** A run that fails. */
 export interface Violation {
@@ -44,27 +52,26 @@ export class Checks {
   search: SearchReport | null = null;
   guidedSteps = 0;
 
-  constructor(
-    private readonly scenario: Scenario,
-    private readonly budget: Budget,
-  ) {
-    const { variants, claims } = scenario.lesson;
+  constructor(private readonly subject: Subject) {
+    const { variants, claims } = subject.scenario.lesson;
     this.variant = variants[0]?.id ?? '';
     this.missing = new Set(claims.map(({ name }) => name).filter((one) => !this.isRequired(one)));
   }
 
   /** Continues with the next seed. */
   *runSeeds(last: number): Computation<Violation | null> {
-    const { scenario, budget } = this;
+    const { scenario, budget } = this.subject;
     const spec = toSeedSpec(scenario, this.variant, 1);
     const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
     while (this.seeds < last && !budget.isSpent) {
       yield { text: () => `Random run ${formatNumber(this.seeds + 1)}` };
       const result = runSeed(this.seeds + 1);
       budget.charge('event', result.events);
-      const failed = result.verdicts.find(
+      const violated = result.verdicts.filter(
         ({ claim, outcome, code }) => outcome === 'violated' && this.isRequired(claim, code),
       );
+      // An error, or else the earliest violation, is the likely cause of the others.
+      const [failed] = violated.toSorted((a, b) => rankViolation(a) - rankViolation(b));
       if (budget.isExhausted && !(budget.hasError && failed?.claim === NO_ERRORS)) break;
       this.seeds++;
       if (getExceededBound(result) !== null) return { verdict: null, spec: result.spec };
@@ -75,12 +82,15 @@ export class Checks {
   }
 
   /** Searches the small workload, breadth first. */
-  *searchSmall(states: number, claims?: readonly string[]): Computation<Violation | null> {
-    const { scenario, variant, budget } = this;
+  *searchSmall(
+    states: number,
+    only: Pick<SearchOptions, 'claims' | 'budgets'> = {},
+  ): Computation<Violation | null> {
+    const [{ scenario, budget }, variant] = [this.subject, this.variant];
     const options = { seed: scenario.lesson.seed, symmetry: true, endsAtViolation: true };
     const search = searchStates(getModel(scenario, variant), {
       ...options,
-      ...(claims && { claims }),
+      ...only,
     });
     for (let [seen, isUnderWay] = [0, true]; isUnderWay && seen < states && !budget.isSpent;) {
       yield { text: () => `Model checking: ${formatNumber(seen)} states` };
@@ -98,12 +108,9 @@ export class Checks {
     return null;
   }
 
-  /**
-   * @param large the same scenario, with a model that has the parameters of the random runs
-   * @param search the search's number, which selects its style
-   */
-  *searchLarge(large: Scenario, search: number, work: number): Computation<Violation | null> {
-    const { scenario, variant, budget } = this;
+  /** A guided search of the large workload. Its number selects its style. */
+  *searchLarge(search: number, work: number): Computation<Violation | null> {
+    const [{ scenario, budget }, variant] = [this.subject, this.variant];
     if (budget.isSpent) return null;
     const wanted = scenario.lesson.claims
       .map(({ name }) => name)
@@ -115,8 +122,8 @@ export class Checks {
       return budget.isSpent;
     };
     const { seed } = scenario.lesson;
-    const options = { ...listTargets(large, variant, wanted), seed, searchSeed: 1, isOver };
-    const searching = searchGuided(getModel(large, variant), options, { search, work });
+    const options = { ...listTargets(scenario, variant, wanted), seed, searchSeed: 1, isOver };
+    const searching = searchGuided(this.subject.getLargeModel(), options, { search, work });
     let next = searching.next();
     for (; !next.done; next = searching.next()) yield { text: () => `Guided search ${search}` };
     if (budget.isExhausted) return null;
@@ -130,7 +137,7 @@ export class Checks {
   }
 
   private isRequired(claim: string, code?: Verdict['code']): boolean {
-    return !isObservation(this.scenario.lesson, this.variant, claim, code);
+    return !isObservation(this.subject.scenario.lesson, this.variant, claim, code);
   }
 
   /** A search reports a possibility that occurs as a violation. */
@@ -146,8 +153,12 @@ export class Checks {
   }
 
   private replay(spec: RunSpec, claim: string): Violation | null {
-    const { verdicts } = run(this.scenario, spec, { skipFingerprint: true });
+    const { verdicts } = run(this.subject.scenario, spec, { skipFingerprint: true });
     const verdict = verdicts.find((one) => one.claim === claim && one.outcome === 'violated');
-    return verdict && !this.budget.isExhausted ? { verdict, spec } : null;
+    return verdict && !this.subject.budget.isExhausted ? { verdict, spec } : null;
   }
+}
+
+function rankViolation({ claim, witness }: Verdict): number {
+  return claim === NO_ERRORS ? -1 : (witness.at(-1) ?? Number.MAX_SAFE_INTEGER);
 }

@@ -32,11 +32,11 @@ const UNFINISHED = 'There may be a shorter run. The grader stopped looking for o
 const STATES = 30_000;
 
 export function* explainFailure(
-  scenario: Scenario,
+  subject: Subject,
   violation: Violation,
-  budget: Budget,
   options: GradeOptions,
 ): Computation<ExplainedFailure> {
+  const { scenario, budget } = subject;
   const { verdict, spec } = violation;
   const seed = findSteps(spec) ? null : spec.seed;
   if (!verdict) return { failure: { claim: null, sentence: FLOOD, seed } };
