@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { edit, readStarter, solve } from '../scenarios/testing/assignment-answers.ts';
 import { grade } from './commands/grade.ts';
-import { write } from './commands/grade/testing/submissions.ts';
+import { write } from './commands/grade/testing/folder.ts';
 import { init } from './commands/init.ts';
 import { openTerminal } from './terminal.ts';
 

@@ -1,7 +1,7 @@
 /** Grading a class from files and links. `sim-core` tests the file format. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
@@ -220,7 +220,7 @@ describe('the report', () => {
     });
     writeFileSync(join(folder, 'd.json'), '');
     const { out, errors, exit } = await runGrade('--csv', folder);
-    expect(`${out}\n`.replaceAll(join(folder, '/'), '').split('\r\n')).toEqual([
+    expect(`${out}\n`.replaceAll(`${basename(folder)}/`, '').split('\r\n')).toEqual([
       '\ufeffName,ID,Email,Right,Out of,1. Put versus update (both-update),' +
         'Typed name,Other engine,Source',
       "'-5,,,0,1,,'-5,,c.json",
@@ -236,10 +236,10 @@ describe('the report', () => {
     const file = join(writeClass({}), 'class.csv');
     writeFileSync(file, `Name,Link\nAda,${writeAnswersLink({ answers: [answerWith(1)] })}\nBob,\n`);
     const { out, errors, exit } = await runGrade('--json', file);
-    expect(errors).toEqual([`In ${file}, line 3 (Bob): There is no submission link.`]);
+    expect(errors).toEqual(['In class.csv, line 3 (Bob): There is no submission link.']);
     expect(JSON.parse(out)).toMatchObject({
       students: [{ name: 'Ada', right: 1 }],
-      unreadable: [{ from: `${file}, line 3`, name: 'Bob' }],
+      unreadable: [{ from: 'class.csv, line 3', name: 'Bob' }],
     });
     expect(exit).toBe(1);
   });

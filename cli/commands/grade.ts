@@ -2,7 +2,11 @@
  * `lightcone grade files…`: grades students' submissions and prints a class table. Every answer is
  * marked by replaying its run.
  */
-import { resolve } from 'node:path';
+import type { Student } from '../../grading/downloads/list-students.ts';
+import { readDownload, type Download } from '../../grading/downloads/read-download.ts';
+import { decodeFile, MAX_FILE_BYTES, TOO_LARGE } from '../../grading/downloads/read-file.ts';
+import type { UnreadableEntry } from '../../grading/downloads/submissions.ts';
+import { describeUnreadable, listWarnings } from '../../grading/downloads/warnings.ts';
 import { COURSES } from '../../scenarios/courses/all.ts';
 import { suggest } from '../../sim-core/base/nearest.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
@@ -21,23 +25,13 @@ import {
   listQuestions,
   findMisconceptions,
   gradeStudent,
-  listStudents,
   type Catalogue,
   type GradedStudent,
   type MarkAnswer,
-  type Student,
 } from './grade/class.ts';
-import { findCode } from './grade/code.ts';
 import { writeGradebook } from './grade/gradebook.ts';
-import { describeOwner } from './grade/owner.ts';
-import { readText } from './grade/read-file.ts';
-import { describeUnreadable, listWarnings } from './grade/warnings.ts';
-import {
-  collectSubmissions,
-  type CollectedSubmissions,
-  type Submission,
-  type UnreadableEntry,
-} from './grade/submissions.ts';
+import { listDownload } from './grade/list-download.ts';
+import { readBytes } from '../input.ts';
 import type { Terminal } from '../terminal.ts';
 
 /** The catalogue, with loaders. A lesson is loaded only if a student has answered it. */
@@ -58,17 +52,18 @@ export async function grade(
   if (names.length === 0) return inputError('Name the files or links to grade, such as *.json.');
   if (switches.has('json') && switches.has('csv'))
     return inputError('Choose either --json or --csv.');
-  const gathered = selectSubmissions(collectSubmissions(names), values);
-  const grader = await chooseGrader(read.value, gathered, library, terminal);
+  const { items, base } = listDownload(names, [values.get('protocol') ?? '']);
+  const gathered = selectStudents(await readDownload(items), values);
+  const grader = await chooseGrader(read.value, gathered, base, library, terminal);
   if (!grader.ok) return inputError(grader);
-  const { unreadable, notices, handed } = gathered;
+  const { unreadable, notices, students } = gathered;
   const broken = unreadable.map(describeUnreadable).map(printable);
-  if (handed.length === 0) {
+  if (students.length === 0) {
     const none = broken.length > 0 ? broken : ['There are no answers in these files.'];
     return { ...getDetails(unreadable.at(-1)), out: '', errors: none, exit: 2 };
   }
   const warnings = new Set<string>();
-  const whole = await grader.value(listStudents(handed), warnings);
+  const whole = await grader.value(students, warnings);
   const write = (): string => {
     if (switches.has('csv')) return writeGradebook(whole);
     return switches.has('json')
@@ -91,30 +86,25 @@ const NEEDS_PROTOCOL =
 const HAS_NO_CODE = 'These are answers, not code. Grade them without --protocol or --assignment.';
 
 /** Keeps the code if there is an assignment, and otherwise the answers. The rest is reported. */
-function selectSubmissions(
-  all: CollectedSubmissions,
-  values: Arguments['values'],
-): CollectedSubmissions {
-  const assignment = values.get('protocol');
-  const needsCode = assignment !== undefined || values.has('assignment');
-  const fits = ({ answers }: Submission) => (findCode(answers) !== null) === needsCode;
-  const others = all.handed.filter(
-    ({ file }) => assignment === undefined || file !== resolve(assignment),
-  );
-  const misfits = others
+function selectStudents(all: Download, values: Arguments['values']): Download {
+  const needsCode = values.has('protocol') || values.has('assignment');
+  const fits = ({ hasCode, answers }: Student) =>
+    needsCode ? hasCode || answers.length === 0 : !hasCode || answers.length > 0;
+  const misfits = all.students
     .filter((one) => !fits(one))
-    .map(({ from, owner, typedName }) => {
-      const name = describeOwner(owner) ?? typedName ?? null;
-      return { from, name, error: needsCode ? HAS_NO_CODE : NEEDS_PROTOCOL };
+    .flatMap(({ files, name }) => {
+      return files.map((from) => ({ from, name, error: needsCode ? HAS_NO_CODE : NEEDS_PROTOCOL }));
     });
-  return { ...all, handed: others.filter(fits), unreadable: [...all.unreadable, ...misfits] };
+  const unreadable = [...all.unreadable, ...misfits];
+  return { ...all, students: all.students.filter(fits), unreadable };
 }
 
 type Grader = (students: readonly Student[], warnings: Set<string>) => Promise<GradedClass>;
 
 async function chooseGrader(
   args: Arguments,
-  gathered: CollectedSubmissions,
+  gathered: Download,
+  base: string,
   library: GradingLibrary,
   terminal: Terminal,
 ): Promise<Result<Grader>> {
@@ -125,7 +115,7 @@ async function chooseGrader(
     const { gradeAssignment, readAssignment } = await import('./grade/assignment.ts');
     const assignment = await readAssignment(args);
     if (!assignment.ok) return assignment;
-    return ok((students) => gradeAssignment(assignment.value, students, terminal));
+    return ok((students) => gradeAssignment(assignment.value, students, base, terminal));
   }
   const given = [...switches, ...values.keys(), ...lists.keys()];
   const stray = given.find((option) => !['json', 'csv', 'pack'].includes(option));
@@ -150,17 +140,16 @@ async function chooseGrader(
 /**
  * Picks the named pack, or else a pack among the files, or else the course that all answers name.
  */
-function choosePack(
-  named: string | undefined,
-  { packs, handed }: CollectedSubmissions,
-): Result<Pack | null> {
+function choosePack(named: string | undefined, { packs, students }: Download): Result<Pack | null> {
   if (named === undefined) {
     const solved = packs.find(({ solutions }) => solutions) ?? packs[0];
+    const handed = students.flatMap(({ submissions }) => submissions);
     const theirs = new Set(handed.map(({ pack }) => pack));
     const known = COURSES.find(({ id }) => theirs.size === 1 && theirs.has(id));
     return ok(solved ?? known ?? null);
   }
-  const text = readText(named);
+  const bytes = readBytes(named, MAX_FILE_BYTES, TOO_LARGE);
+  const text = bytes.ok ? decodeFile(bytes.value) : bytes;
   const course = COURSES.find(({ id }) => id === named);
   if (!text.ok && course) return ok(course);
   if (!text.ok && /^[\w-]+$/.test(named)) {

@@ -188,17 +188,24 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // The QuickJS sandbox. It starts asynchronously, and runs in Node and in browsers.
   quickjs: ['sim-core/*', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
   // Grading of a class. It is asynchronous, and runs in Node and in browsers.
-  grading: [...FRONT_END, 'quickjs', 'scenarios', 'scenarios/assignments', '@lezer/javascript'],
+  grading: [
+    ...FRONT_END,
+    'grading/downloads',
+    'quickjs',
+    'scenarios',
+    'scenarios/assignments',
+    '@lezer/javascript',
+  ],
+  'grading/downloads': [...FRONT_END, 'csv-parse', 'entities', 'fflate'],
   cli: [
     ...FRONT_END,
     'grading',
+    'grading/downloads',
     'quickjs',
     'scenarios',
     'scenarios/assignments',
     'node:',
     'package.json',
-    'csv-parse',
-    'entities',
     'cli/bundler',
   ],
   // The library loads it too, so it imports none of Node's modules.

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { packCode } from '../../../sim-core/spec/protocol-code.ts';
 import { grade } from '../grade.ts';
 import { openTerminal } from '../../terminal.ts';
-import { ADA, PAGE, write } from './testing/submissions.ts';
+import { ADA, PAGE } from '../../../grading/downloads/testing/submissions.ts';
+import { write } from './testing/folder.ts';
 
 const SOLUTION = `import { protocol } from 'lightcone';
 export default protocol('A durable register', (sim) => {

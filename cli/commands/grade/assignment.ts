@@ -1,18 +1,20 @@
 /** `grade --protocol` and `--assignment`: checks each student's handlers against given claims. */
+import { resolve } from 'node:path';
+import { chooseCode, type WantedAssignment } from '../../../grading/downloads/choose-code.ts';
+import type { Student } from '../../../grading/downloads/list-students.ts';
 import { gradeSource, loadAssignment } from '../../../grading/grade-source.ts';
 import type { AssignmentOrigin, GradeTask } from '../../../grading/task.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
-import { PROTOCOL_ID, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import { packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import type { MarkedAnswer } from '../../../sim-core/teaching/mark.ts';
 import { readCount, readStateLimit, type Arguments } from '../../arguments.ts';
 import { findAssignment } from '../../assignments.ts';
 import type { GradedClass } from './class-table.ts';
-import type { GradedStudent, Student } from './class.ts';
+import type { GradedStudent } from './class.ts';
 import { formatCommand } from '../../protocol/format-command.ts';
 import { readSource } from '../../protocol/load.ts';
 import type { Terminal } from '../../terminal.ts';
-import { findCode } from './code.ts';
 
 export interface Assignment {
   readonly title: string;
@@ -63,20 +65,19 @@ function readFile(file: string, roles: readonly string[]): Result<AssignmentOrig
 export async function gradeAssignment(
   assignment: Assignment,
   students: readonly Student[],
+  base: string,
   terminal: Terminal,
 ): Promise<GradedClass> {
   const { title } = assignment;
+  const wanted: WantedAssignment = { id: '', title, roles: [], starter: '' };
   const graded: GradedStudent[] = [];
   for (const student of students) {
     terminal.progress(`${graded.length} of ${students.length} students`);
-    const code = findCode(student.answers) ?? '';
-    const unpacked = unpackCode(code);
-    const source = unpacked.ok ? unpacked.value : '';
+    const { source = '', file = null } = chooseCode(student, wanted).chosen ?? {};
     const { mark, sentence, failure } = await gradeSource({ ...assignment.task, source });
     const said = mark === 'right' ? '' : sentence;
     const marked: MarkedAnswer = { mark, ask: title, said, right: '', key: '', link: null };
-    const { file = '', isLink = true } = student.submissions.at(-1) ?? {};
-    const submission = isLink ? `#/${PROTOCOL_ID}?code=${code}` : file;
+    const submission = file ? resolve(base, file) : `#/${PROTOCOL_ID}?code=${packCode(source)}`;
     const reproduce = formatCommand('grade', submission, ...assignment.options, '--steps');
     graded.push({ ...student, marks: [marked], failure: failure && { ...failure, reproduce } });
   }

@@ -4,7 +4,7 @@ import { printable } from '../../../sim-core/base/quoted.ts';
 import type { MarkedAnswer } from '../../../sim-core/teaching/mark.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
 import type { GradedQuestion, GradedStudent, Misconception } from './class.ts';
-import { isSimilarName } from './owner.ts';
+import { isSimilarName } from '../../../grading/downloads/owner.ts';
 import { formatBlock, indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
 
 export interface GradedClass {

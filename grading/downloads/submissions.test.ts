@@ -3,7 +3,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { ADA, BOB, file, link, NAMELESS, PAGE, read } from './testing/submissions.ts';
-import { collectSubmissions } from './submissions.ts';
+import { readDownload } from './read-download.ts';
 
 const COURSE = `${PAGE}#/teach?course=semester`;
 const NO_LINK = 'There is no submission link.';
@@ -45,13 +45,13 @@ describe('a rewritten link is graded once', () => {
     'as target and text': (url) => `<a href="${safeLink(url)}">${wrap(url, 50, '<wbr>')}</a>`,
   };
 
-  test.each(Object.entries(REWRITES))('%s', (_, rewrite) => {
+  test.each(Object.entries(REWRITES))('%s', async (_, rewrite) => {
     const both = { called: ['Ada', 'Bob'], errors: [] };
-    expect(read({ 'a.txt': `Mine is ${ADA}\nAnd this ${rewrite(BOB)}\n` })).toEqual(both);
+    expect(await read({ 'a.txt': `Mine is ${ADA}\nAnd this ${rewrite(BOB)}\n` })).toEqual(both);
     const cell = `"${rewrite(NAMELESS).replaceAll('"', '""')}"`;
-    expect(read({ 'a.csv': `Name,Link\nAda,${NAMELESS}\nBob,${cell}\n` })).toEqual(both);
-    expect(collectSubmissions([rewrite(BOB)])).toMatchObject({
-      handed: [{ name: 'Bob' }],
+    expect(await read({ 'a.csv': `Name,Link\nAda,${NAMELESS}\nBob,${cell}\n` })).toEqual(both);
+    expect(await readDownload([{ link: rewrite(BOB) }])).toMatchObject({
+      students: [{ name: 'Bob' }],
       unreadable: [],
     });
   });
@@ -85,9 +85,9 @@ describe('a table', () => {
     ['UTF-16 BE without a mark', utf16(csv('\t')).swap16()],
     ['Windows-1252', Buffer.from(csv(';').replace('Š', '\x8a'), 'latin1')],
     ['Markdown', `| Name | Link |\n|---|---|\n| Šárka | ${NAMELESS} |\n| Zoë | ${NAMELESS} |`],
-  ])('is read with %s', (_, content) => {
+  ])('is read with %s', async (_, content) => {
     for (const name of ['a.csv', 'a.txt']) {
-      expect(read({ [name]: content })).toEqual({ called: ['Šárka', 'Zoë'], errors: [] });
+      expect(await read({ [name]: content })).toEqual({ called: ['Šárka', 'Zoë'], errors: [] });
     }
   });
 
@@ -99,9 +99,9 @@ describe('a table', () => {
     ['File name,What is your name?', 'a.txt,Ada', 'Ada'],
     ['Timestamp,Email Address', '2027-03-01,ada@example.org', 'ada@example.org'],
     ['姓名', '王芳', '王芳'],
-  ])('takes the name from %s', (headings, cells, name) => {
+  ])('takes the name from %s', async (headings, cells, name) => {
     const table = `${headings},Link\n${cells},${NAMELESS}`;
-    expect(read({ 'a.csv': table })).toEqual({ called: [name], errors: [] });
+    expect(await read({ 'a.csv': table })).toEqual({ called: [name], errors: [] });
   });
 
   test.each([
@@ -110,14 +110,14 @@ describe('a table', () => {
     ['Name,Author', 'Raft,'],
     ['Name,Wer', 'Homework 1,'],
     ['Kurs,Wer', 'DB,'],
-  ])('with the columns %s does not name students after the task', (headings, task) => {
+  ])('with the columns %s does not name students after the task', async (headings, task) => {
     const table = `${headings},Link\n${task}Ada,${NAMELESS}\n${task}Bob,${NAMELESS}`;
-    expect(read({ 'a.csv': table })).toEqual({ called: ['Ada', 'Bob'], errors: [] });
+    expect(await read({ 'a.csv': table })).toEqual({ called: ['Ada', 'Bob'], errors: [] });
   });
 
-  test.each([' ', ':', '~'])('without a header has names before “%s”', (separator) => {
+  test.each([' ', ':', '~'])('without a header has names before “%s”', async (separator) => {
     const table = ['Ada Roe', 'Bob'].map((name) => name + separator + NAMELESS).join('\n');
-    expect(read({ 'a.csv': table })).toEqual({ called: ['Ada Roe', 'Bob'], errors: [] });
+    expect(await read({ 'a.csv': table })).toEqual({ called: ['Ada Roe', 'Bob'], errors: [] });
   });
 
   test.each([
@@ -133,8 +133,8 @@ describe('a table', () => {
         { name: 'Bob', week1: BOB, week2: 'https://example.org/drive/1' },
       ]),
     ],
-  ])('%# (%s) reports an unreadable link beside a submission', (name, content) => {
-    expect(read({ [name]: content })).toEqual({
+  ])('%# (%s) reports an unreadable link beside a submission', async (name, content) => {
+    expect(await read({ [name]: content })).toEqual({
       called: ['Ada', 'Bob'],
       errors: [expect.stringMatching(/\(Bob\): .* is not a submission/)],
     });
@@ -142,15 +142,15 @@ describe('a table', () => {
 
   test.each(['Will send tomorrow', 'Ill', 'No link'])(
     'does not take “%s” for a heading',
-    (text) => {
-      expect(read({ 'a.csv': `Bob Ray,${text}\nAda,${NAMELESS}` })).toEqual({
+    async (text) => {
+      expect(await read({ 'a.csv': `Bob Ray,${text}\nAda,${NAMELESS}` })).toEqual({
         called: ['Ada'],
         errors: [`In a.csv, line 1 (Bob Ray): ${NO_LINK}`],
       });
     },
   );
 
-  test('names every row that it cannot grade', () => {
+  test('names every row that it cannot grade', async () => {
     const lines = [
       'Name,Link',
       `Ada,"Hello,\n${ADA}"`,
@@ -160,7 +160,7 @@ describe('a table', () => {
       'Eve,https://example.org/drive/1',
       `Fay,${link('Fay')} ${COURSE}`,
     ];
-    expect(read({ 'a.csv': lines.join('\n') })).toEqual({
+    expect(await read({ 'a.csv': lines.join('\n') })).toEqual({
       called: ['Ada', 'Fay'],
       errors: [
         `In a.csv, line 4 (row 3) (Bob): ${NO_LINK}`,
@@ -172,12 +172,14 @@ describe('a table', () => {
     });
   });
 
-  test('loses no row to a missing header or an unbalanced quote', () => {
-    expect(read({ 'a.csv': `Bob,forgot it\nAda,${NAMELESS}` })).toEqual({
+  test('loses no row to a missing header or an unbalanced quote', async () => {
+    expect(await read({ 'a.csv': `Bob,forgot it\nAda,${NAMELESS}` })).toEqual({
       called: ['Ada'],
       errors: [`In a.csv, line 1 (Bob): ${NO_LINK}`],
     });
-    expect(read({ 'a.csv': `Name,Link\n"Ada,${NAMELESS}\nBob,\n"Cleo",${NAMELESS}` })).toEqual({
+    expect(
+      await read({ 'a.csv': `Name,Link\n"Ada,${NAMELESS}\nBob,\n"Cleo",${NAMELESS}` }),
+    ).toEqual({
       called: ['Ada', 'Cleo'],
       errors: [`In a.csv, line 3 (Bob): ${NO_LINK}`],
     });
@@ -209,8 +211,8 @@ describe('an export', () => {
     ['a.html', `<a href="${PAGE}">Home</a><table><tr><th>Name<th>Link${cells.join('')}</table>`],
     ['a.html', `<ul>${records.map((one) => `<li>${one.name}: ${one.link}</li>`).join('')}</ul>`],
     ['a.txt', records.map((one) => `${one.name}: ${one.link}`).join('\n')],
-  ])('%# (%s) has names, and reports the record without a link', (name, content) => {
-    expect(read({ [name]: content })).toEqual({
+  ])('%# (%s) has names, and reports the record without a link', async (name, content) => {
+    expect(await read({ [name]: content })).toEqual({
       called: ['Ada', 'Zoë'],
       errors: [expect.stringContaining(`(Bob): ${NO_LINK}`)],
     });
@@ -230,7 +232,7 @@ describe('an export', () => {
     (name, text) => `${name}  10:15 AM\n${text}`,
     (name, text) => `From: ${name} <a@example.org>\nSubject: Week 1\n\n${text}`,
     (name, text) => toJson({ ts: '1', user: 'U1', user_profile: { real_name: name }, text }),
-  ])('%# of a chat has its authors, and may have conversation', (say) => {
+  ])('%# of a chat has its authors, and may have conversation', async (say) => {
     const log = [
       say('Teacher', 'Links, please'),
       say('Ada', NAMELESS),
@@ -238,7 +240,7 @@ describe('an export', () => {
       say('Ada', `Again, ${NAMELESS}`),
       say('Cleo', COURSE),
     ];
-    expect(read({ 'chat.log': log.join('\n') })).toEqual({
+    expect(await read({ 'chat.log': log.join('\n') })).toEqual({
       called: ['Ada', 'Bob'],
       errors: [expect.stringMatching(/\(Cleo\): .* is not a submission/)],
     });
@@ -250,35 +252,38 @@ describe('an export', () => {
     ['From: =?UTF-8?Q?J=C3=BCrgen_M=C3=BCller?=\n <j@example.org>\n\n', 'Jürgen Müller'],
     ['From: =?iso-8859-1?q?Zo=EB?= <z@example.org>\n\n', 'Zoë'],
     ['From: =?UTF-8?B?5p2O?=\n =?UTF-8?B?5piO?= <l@example.org>\n\n', '李明'],
-  ])('has the sender in %j', (header, name) => {
-    expect(read({ 'a.txt': `${header} ${NAMELESS}` })).toEqual({ called: [name], errors: [] });
+  ])('has the sender in %j', async (header, name) => {
+    expect(await read({ 'a.txt': `${header} ${NAMELESS}` })).toEqual({
+      called: [name],
+      errors: [],
+    });
   });
 
-  test('may contain whole files of answers, or hide a link in a script', () => {
+  test('may contain whole files of answers, or hide a link in a script', async () => {
     const lines = ['Ada', 'Bob'].map((name) => toJson(JSON.parse(file(name))));
     const page = `<html><script>open(${toJson(link('Cleo'))})</script></html>`;
-    expect(read({ 'a.jsonl': lines.join('\n'), 'b.html': page })).toEqual({
+    expect(await read({ 'a.jsonl': lines.join('\n'), 'b.html': page })).toEqual({
       called: ['Ada', 'Bob', 'Cleo'],
       errors: [],
     });
   });
 });
 
-test('answers in a part of an e-mail that cannot be read are reported', () => {
+test('answers in a part of an e-mail that cannot be read are reported', async () => {
   const mail = [ADA, 'Content-Transfer-Encoding: base64', file('Bob')].join('\n');
-  expect(read({ 'a.eml': mail })).toEqual({
+  expect(await read({ 'a.eml': mail })).toEqual({
     called: ['Ada'],
     errors: [expect.stringMatching(/line 2: .*encoded/), expect.stringMatching(/line 4: .*pasted/)],
   });
 });
 
-test('an answers file may mention a pack and another submission', () => {
+test('an answers file may mention a pack and another submission', async () => {
   const text = `See "format": "lightcone-pack" and ${BOB}`;
-  expect(read({ 'a.json': file('Ada', text) })).toEqual({ called: ['Ada'], errors: [] });
+  expect(await read({ 'a.json': file('Ada', text) })).toEqual({ called: ['Ada'], errors: [] });
 });
 
-test('an unreadable file is named with its cause, and system files are skipped', () => {
-  const { errors } = read({
+test('an unreadable file is named with its cause, and system files are skipped', async () => {
+  const { errors } = await read({
     '.DS_Store': '\0',
     'Ada/.hidden': '',
     'a.xlsx': 'PK\u0003\u0004',
@@ -288,7 +293,6 @@ test('an unreadable file is named with its cause, and system files are skipped',
     'e.json': file('Eve', 'x'.repeat(4_100_000)),
   });
   expect(errors).toEqual([
-    expect.stringMatching(/^In Ada.*folder is empty/),
     expect.stringMatching(/^In a\.xlsx: .*save it as CSV/),
     expect.stringMatching(/^In b\.pdf: This is not a text file/),
     `In c.txt: ${NO_LINK}`,

@@ -1,4 +1,5 @@
 /** E-mail input: decodes senders' names and quoted-printable text. Line numbers do not change. */
+import { strFromU8, strToU8 } from 'fflate';
 
 export function decodeMail(text: string): string {
   const decoded = text.replaceAll(/^From:.*(?:\n[ \t]+(?:=\?|<\S+@).*)*/gm, (header) => {
@@ -13,16 +14,20 @@ export function decodeMail(text: string): string {
 const ENCODED_WORD = /=\?([\w-]+)\?([BQ])\?([^?\s]*)\?=/gi;
 
 function decodeWord(word: string, charset: string, encoding: string, data: string): string {
-  const unquoted = data.replaceAll('_', ' ').replaceAll(/=([\da-f]{2})/gi, (_, hex: string) => {
-    return String.fromCharCode(Number.parseInt(hex, 16));
-  });
-  const bytes = /b/i.test(encoding) ? Buffer.from(data, 'base64') : Buffer.from(unquoted, 'latin1');
   try {
-    return new TextDecoder(charset).decode(bytes).replaceAll('\n', ' ');
+    const binary = /b/i.test(encoding) ? atob(data) : unquote(data.replaceAll('_', ' '));
+    return new TextDecoder(charset).decode(strToU8(binary, true)).replaceAll('\n', ' ');
   } catch {
-    // The character set is unknown.
+    // The character set is unknown, or the data is damaged.
     return word;
   }
+}
+
+/** Returns a character for each byte. */
+function unquote(text: string): string {
+  return text.replaceAll(/=([\da-f]{2})/gi, (_, hex: string) => {
+    return String.fromCharCode(Number.parseInt(hex, 16));
+  });
 }
 
 /** Joins soft line breaks (RFC 2045). Empty lines are added so that line numbers stay right. */
@@ -35,6 +40,6 @@ function decodeQuotedPrintable(text: string): string {
       return pieces.join('') + '\n'.repeat(pieces.length - 1);
     })
     .replaceAll(/(?:=[2-9A-F][\dA-F])+/g, (bytes) => {
-      return Buffer.from(bytes.replaceAll('=', ''), 'hex').toString();
+      return strFromU8(strToU8(unquote(bytes), true));
     });
 }

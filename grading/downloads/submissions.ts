@@ -2,18 +2,16 @@
  * Collection of submissions from files, folders and links. Every row and link becomes either a
  * submission or an unreadable entry. An unreadable entry does not stop the others.
  */
-import { existsSync } from 'node:fs';
-import { dirname, parse, resolve } from 'node:path';
-import { printable } from '../../../sim-core/base/quoted.ts';
-import { err, toProblem, type Problem } from '../../../sim-core/base/result.ts';
-import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
-import { PACK_FORMAT, type Pack } from '../../../sim-core/teaching/pack.ts';
-import { findPackedAnswers } from '../../../sim-core/teaching/read-answers.ts';
-import { readPack } from '../../../sim-core/teaching/read-pack.ts';
-import { detectFormat } from '../../../sim-core/teaching/parse-helpers.ts';
+import { printable } from '../../sim-core/base/quoted.ts';
+import { err, toProblem, type Problem } from '../../sim-core/base/result.ts';
+import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
+import { PACK_FORMAT, type Pack } from '../../sim-core/teaching/pack.ts';
+import { readPack } from '../../sim-core/teaching/read-pack.ts';
+import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
 import { readCells, type Entry } from './entry.ts';
-import { indexPaths, listFiles, MAX_COPIES, type PathOwner } from './folders.ts';
-import { hasAddress, hasSubmissionLink, type SubmissionResult } from './links.ts';
+import { indexPaths, MAX_COPIES, type PathOwner } from './folders.ts';
+import { isSkipped, type DownloadFile, type DownloadItem } from './input.ts';
+import type { SubmissionResult } from './links.ts';
 import {
   describeOwner,
   isGenericLabel,
@@ -23,11 +21,10 @@ import {
   tidyName,
   type Owner,
 } from './owner.ts';
-import { isOwnFormat, readEntries, readText } from './read-file.ts';
-import { isFolder } from '../../input.ts';
-import { matchPaths } from '../../wildcard.ts';
+import { getFolder, getName, getStem } from './paths.ts';
+import { decodeFile, isOwnFormat, MAX_FILE_BYTES, readEntries, TOO_LARGE } from './read-file.ts';
 
-export interface CollectedSubmissions {
+interface CollectedSubmissions {
   readonly handed: readonly Submission[];
   /** Packs that were among the files. */
   readonly packs: readonly Pack[];
@@ -40,7 +37,7 @@ export interface Submission extends StudentAnswers {
   readonly from: string;
   /** A short form of `from`, which labels a student who has no name. */
   readonly label: string;
-  /** The absolute path; '' for a link on the command line. */
+  /** The path; '' for a link that is an item of its own. */
   readonly file: string;
   readonly isLink: boolean;
   /** The position among all submissions. The later one counts if the times are equal. */
@@ -61,22 +58,18 @@ export interface UnreadableEntry extends Problem {
   readonly name: string | null;
 }
 
-/** @param names command-line arguments: files, folders, links and wildcards */
-export function collectSubmissions(names: readonly string[]): CollectedSubmissions {
+export async function collectSubmissions(
+  items: readonly DownloadItem[],
+): Promise<CollectedSubmissions> {
   const [packs, notices, unreadable]: [Pack[], string[], UnreadableEntry[]] = [[], [], []];
-  const seen = new Set<string>();
-  const sources = names.flatMap((name, index): readonly Source[] => {
-    if (isLink(name)) return [readLinkArgument(name, index + 1)];
-    const paths = matchPaths(name);
-    if (paths.length === 0)
-      return [fail(name, { error: `There is no file ${printable(name)}.`, code: 'missing-file' })];
-    return paths
-      .flatMap((path) => listFiles(path, seen))
-      .flatMap((file) => {
-        return readSource(file, packs, notices);
-      });
-  });
-  const findPathOwner = indexOwners(sources, names);
+  const sources: Source[] = [];
+  for (const [index, item] of items.entries()) {
+    if ('link' in item) sources.push(readLinkArgument(item.link, index + 1));
+    else if ('error' in item) sources.push(fail(item.path, item));
+    else if (item.path.split('/').slice(1).some(isSkipped)) continue;
+    else sources.push(...(await readSource(item, packs, notices)));
+  }
+  const findPathOwner = indexOwners(sources);
   const handed: Submission[] = [];
   for (const source of sources) {
     const path = findPathOwner(source);
@@ -105,11 +98,6 @@ interface Source {
   readonly entries: readonly Entry[];
 }
 
-function isLink(name: string): boolean {
-  if (findPackedAnswers(name) !== null) return true;
-  return !existsSync(name) && (hasSubmissionLink(name) || hasAddress(name));
-}
-
 function readLinkArgument(link: string, position: number): Source {
   const label = `link ${position}`;
   const entries = [{ where: '', owner: {}, handIns: readCells([link]) }];
@@ -117,9 +105,14 @@ function readLinkArgument(link: string, position: number): Source {
 }
 
 /** A pack is added to `packs`, and is not a source of answers. */
-function readSource(file: string, packs: Pack[], notices: string[]): readonly Source[] {
-  if (isFolder(file)) return [fail(file, 'This folder is empty or cannot be read.')];
-  const text = readText(file);
+async function readSource(
+  item: DownloadFile,
+  packs: Pack[],
+  notices: string[],
+): Promise<readonly Source[]> {
+  const { path: file, size } = item;
+  if (size > MAX_FILE_BYTES) return [fail(file, TOO_LARGE)];
+  const text = await item.read(0, size).then(decodeFile, (error: Error) => err(error.message));
   if (!text.ok) return [fail(file, text.error)];
   if (detectFormat(text.value) !== PACK_FORMAT || !isOwnFormat(text.value)) {
     return [toSource(file, readEntries(text.value, file))];
@@ -136,8 +129,8 @@ function fail(file: string, error: string | Problem): Source {
 }
 
 function toSource(file: string, entries: readonly Entry[]): Source {
-  const label = printable(parse(file).base.replace(/\.json$/i, ''));
-  return { from: printable(file), label, file: resolve(file), entries };
+  const label = printable(getName(file).replace(/\.json$/i, ''));
+  return { from: printable(file), label, file, entries };
 }
 
 interface SourceOwner extends PathOwner {
@@ -148,15 +141,9 @@ interface SourceOwner extends PathOwner {
  * Returns a function that finds a source's owner from its path. A path identifies a student only if
  * the file or folder holds no work of other students.
  */
-function indexOwners(
-  sources: readonly Source[],
-  roots: readonly string[],
-): (source: Source) => SourceOwner {
-  const files = sources.filter(({ file }) => file !== '' && existsSync(file));
-  const findOwner = indexPaths(
-    files.map(({ file }) => file),
-    roots,
-  );
+function indexOwners(sources: readonly Source[]): (source: Source) => SourceOwner {
+  const files = sources.filter(({ file }) => file !== '');
+  const findOwner = indexPaths(files.map(({ file }) => file));
   const owners = new Map(files.map((source) => [source, findOwner(source.file)]));
   const listNamesIn = (source: Source) =>
     listTypedNames(source.entries.flatMap((one) => one.handIns));
@@ -213,7 +200,7 @@ function toSubmission(
  * from many.
  */
 function isCopy({ file }: Source): boolean {
-  return /\(\d+\)$|^(?:answers?)?[ _-]?\d+$/i.test(parse(file).name);
+  return /\(\d+\)$|^(?:answers?)?[ _-]?\d+$/i.test(getStem(file));
 }
 
 /**
@@ -223,8 +210,8 @@ function isCopy({ file }: Source): boolean {
 function findSeries({ file }: Source, { owner, folder }: PathOwner): string | undefined {
   const aliasWords = splitWords(owner.alias ?? '');
   const isOwn = (word: string) => isGenericLabel(word) || aliasWords.includes(word);
-  if (folder === '' || !splitWords(parse(file).name).every(isOwn)) return undefined;
-  const parents = dirname(folder).split(/[\\/]/);
+  if (folder === '' || !splitWords(getStem(file)).every(isOwn)) return undefined;
+  const parents = getFolder(folder).split('/');
   // Class A and class B may each have a folder “Alex”. Week 1 and week 2 have the same Alex.
   const isWeek = (name: string) =>
     isGenericLabel(name) && !/class|group|section|course/i.test(name);

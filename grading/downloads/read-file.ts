@@ -1,12 +1,12 @@
 /** File input for `grade`: decodes a file, detects its kind, and returns its entries. */
-import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
-import { ok, err, type Result } from '../../../sim-core/base/result.ts';
-import { findPackingError, packCode } from '../../../sim-core/spec/protocol-code.ts';
-import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
-import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';
-import { readAnswers } from '../../../sim-core/teaching/read-answers.ts';
-import { detectFormat } from '../../../sim-core/teaching/parse-helpers.ts';
-import { readBytes } from '../../input.ts';
+import { strFromU8, strToU8 } from 'fflate';
+import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
+import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { findPackingError, packCode } from '../../sim-core/spec/protocol-code.ts';
+import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
+import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
+import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
+import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
 import { readCode } from './code.ts';
 import { readCsv } from './csv.ts';
 import { NO_LINK, type Entry } from './entry.ts';
@@ -17,24 +17,22 @@ import { decodeMail } from './mail.ts';
 import { readLines, splitLines } from './text.ts';
 
 /** In bytes. A table may have the links of a whole class. */
-const MAX_FILE_BYTES = 20_000_000;
+export const MAX_FILE_BYTES = 20_000_000;
 
 /** More zero bytes than this at the start of a file mean UTF-16 or binary data. */
 const FEW_ZEROS = 8;
 
-const TOO_LARGE =
+export const TOO_LARGE =
   `This file is larger than ${MAX_FILE_BYTES / 1_000_000} MB, the limit for a table or a log. ` +
   `An answers file has at most ${MAX_SUBMISSION_SIZE} characters, and a pack ${MAX_PACK_SIZE}.`;
 
 /** Reads UTF-8, UTF-16 or Windows-1252. Every line of the result ends with `\n`. */
-export function readText(file: string): Result<string> {
-  const bytes = readBytes(file, MAX_FILE_BYTES, TOO_LARGE);
-  if (!bytes.ok) return bytes;
-  const start = bytes.value.toString('latin1', 0, 4);
+export function decodeFile(bytes: Uint8Array): Result<string> {
+  const start = strFromU8(bytes.subarray(0, 4), true);
   if (start === 'PK\u0003\u0004') {
     return err('This is a ZIP archive or an Office file. Unpack it, or save it as CSV or text.');
   }
-  const text = decodeText(bytes.value).replace(/^\ufeff/, '');
+  const text = decodeText(bytes).replace(/^\ufeff/, '');
   if (start === '%PDF' || text.slice(0, 1000).split('\0').length > FEW_ZEROS) {
     return err('This is not a text file. Ask for the file or the link under “Submit”.');
   }
@@ -101,12 +99,15 @@ function findOverlooked(text: string, entries: readonly Entry[]): readonly Entry
 }
 
 /** Decodes line by line, so that one Windows-1252 row does not garble the UTF-8 names of others. */
-function decodeText(bytes: Buffer): string {
+function decodeText(bytes: Uint8Array): string {
   const encoding = detectEncoding(bytes);
   if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes);
-  return bytes.toString('latin1').replaceAll(/[^\r\n]+/g, (line) => {
-    const decoded = Buffer.from(line, 'latin1').toString();
-    if (Buffer.from(decoded).toString('latin1') === line) return decoded;
+  const decoder = new TextDecoder();
+  const whole = decoder.decode(bytes);
+  if (!whole.includes('\ufffd')) return whole;
+  return strFromU8(bytes, true).replaceAll(/[^\r\n]+/g, (line) => {
+    const decoded = decoder.decode(strToU8(line, true));
+    if (!decoded.includes('\ufffd') || line.includes('\xef\xbf\xbd')) return decoded;
     return line.replaceAll(/[\x80-\x9f]/g, (byte) => WINDOWS_1252[byte.charCodeAt(0) - 0x80]!);
   });
 }
@@ -118,7 +119,7 @@ const WINDOWS_1252 = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd
  * Detects UTF-16 by its byte order mark or by counting zero bytes. The first letter is not enough,
  * because a letter outside ASCII may have no zero byte.
  */
-function detectEncoding(bytes: Buffer): string {
+function detectEncoding(bytes: Uint8Array): string {
   const stated = detectBomEncoding(bytes);
   if (stated !== 'utf-8') return stated;
   const countZeros = (parity: number) => {

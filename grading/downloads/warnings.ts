@@ -1,8 +1,10 @@
 /** Warnings of `grade`: unreadable entries, and results that the teacher should check. */
-import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
-import type { GradedStudent } from './class.ts';
+import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import type { Student } from './list-students.ts';
 import type { UnreadableEntry } from './submissions.ts';
 import { isSameName, nameKey } from './owner.ts';
+
+type GradedStudent = Student & { readonly marks: readonly unknown[] };
 
 export function describeUnreadable({ from, name, error, code }: UnreadableEntry): string {
   if (code === 'missing-file') return error;

@@ -2,8 +2,8 @@
  * Grouping of submissions by student. If the evidence conflicts, submissions stay separate, because
  * a teacher will notice a duplicate row but not a missing one.
  */
-import { dirname, parse } from 'node:path';
-import { compareNames } from '../../../sim-core/base/names.ts';
+import { compareNames } from '../../sim-core/base/names.ts';
+import { getFolder, getStem } from './paths.ts';
 import type { Submission } from './submissions.ts';
 import { describeOwner, isOnePerson, isSameName, nameKey, stripGenericWords } from './owner.ts';
 
@@ -119,12 +119,12 @@ function isCopy(a: Submission, b: Submission): boolean {
   // Only the time of saving shows that these are not the equal answers of two students.
   if (a.saved === undefined) return false;
   if (a.isLink) return true;
-  return dirname(a.file) === dirname(b.file) && stripCopyMark(a.file) === stripCopyMark(b.file);
+  return getFolder(a.file) === getFolder(b.file) && stripCopyMark(a.file) === stripCopyMark(b.file);
 }
 
 /** A browser saves a second download of `answers.json` as `answers (1).json`. */
 function stripCopyMark(file: string): string {
-  return parse(file).name.replace(/ ?\(\d+\)$|(?: -)? copy(?: \d+)?$/i, '');
+  return getStem(file).replace(/ ?\(\d+\)$|(?: -)? copy(?: \d+)?$/i, '');
 }
 
 function differ(a: string | undefined, b: string | undefined): boolean {

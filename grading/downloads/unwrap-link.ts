@@ -3,6 +3,8 @@
  * link. It only decodes text, and never fetches an address.
  */
 import { decodeHTMLStrict } from 'entities/decode';
+import { decodeBase64url } from '../../sim-core/base/base64url.ts';
+import { decodeUtf8 } from '../../sim-core/base/utf8.ts';
 
 /** A forwarded link collects one layer per filter. */
 const MAX_LAYERS = 8;
@@ -59,7 +61,7 @@ const RUN_LENGTHS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456
  */
 function decodeProofpointV3(text: string): string {
   return text.replaceAll(/\/v3\/__(\S+?)__;([\w-]*)/g, (_, link: string, suffix: string) => {
-    const moved = [...Buffer.from(suffix, 'base64url').toString()];
+    const moved = [...decodeUtf8(decodeBase64url(suffix) ?? new Uint8Array())];
     const restored = link.replaceAll(/\*(?:\*([\w-]))?/g, (star: string, run?: string) => {
       const length = run === undefined ? 1 : RUN_LENGTHS.indexOf(run) + 2;
       return moved.splice(0, length).join('') || star;

@@ -1,30 +1,6 @@
-/** Folder input: lists the files in a folder, and finds the student that a path names. */
-import { readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, parse, resolve, sep } from 'node:path';
-import { compareNames } from '../../../sim-core/base/names.ts';
+/** The student that a path names. */
 import { isFullName, isGenericLabel, isStudentNumber, tidyName, type Owner } from './owner.ts';
-
-/**
- * Lists the files at any depth, each once. An empty or unreadable folder is listed itself, so that
- * it is reported.
- *
- * @param seen the real paths that were listed before; this function adds to it
- */
-export function listFiles(path: string, seen: Set<string>): readonly string[] {
-  try {
-    const real = realpathSync(path);
-    if (seen.has(real)) return [];
-    seen.add(real);
-    if (!statSync(path).isDirectory()) return [path];
-    const names = readdirSync(path).filter((name) => !SYSTEM_FILE.test(name));
-    if (names.length === 0) return [path];
-    return names.toSorted(compareNames).flatMap((name) => listFiles(join(path, name), seen));
-  } catch {
-    return [path];
-  }
-}
-
-const SYSTEM_FILE = /^(?:\.|~\$|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i;
+import { countShared, getFolder, getName, getStem, listFolders } from './paths.ts';
 
 export interface PathOwner {
   readonly owner: Owner;
@@ -51,28 +27,19 @@ const PLATFORMS = [
 /** More copies of `answers.json` than this in one folder are probably from several students. */
 export const MAX_COPIES = 3;
 
-/**
- * Returns a function that finds the owner of any of these files.
- *
- * @param roots the paths on the command line
- */
-export function indexPaths(
-  files: readonly string[],
-  roots: readonly string[],
-): (file: string) => PathOwner {
-  const folders = files.map((file) => dirname(resolve(file)).split(sep));
+/** Returns a function that finds the owner of any of these files. */
+export function indexPaths(files: readonly string[]): (file: string) => PathOwner {
+  const folders = files.map(listFolders);
   const [first = []] = folders;
-  const differing = first.findIndex((name, depth) => folders.some((one) => one[depth] !== name));
-  const shared = differing < 0 ? first.length : differing;
+  const shared = countShared(folders);
   const uses = new Map<string, number>();
   for (const name of folders.flat()) uses.set(name, (uses.get(name) ?? 0) + 1);
-  const sole = findSoleOwner(files, first.slice(0, shared).join(sep), roots);
-  return (file) => {
-    const path = resolve(file);
+  const sole = findSoleOwner(files, first.slice(0, shared).join('/'));
+  return (path) => {
     const named = matchPlatform(path);
     if (named) return named;
     // The folders that all files share say nothing about any one student.
-    const names = dirname(path).split(sep);
+    const names = listFolders(path);
     // Among the remaining folders, the student's has the rarest name. The deepest wins a tie.
     const [depth] = [...names.keys()]
       .filter((index) => index >= shared && !isGenericLabel(names[index]!))
@@ -80,7 +47,7 @@ export function indexPaths(
     if (depth === undefined) return { owner: sole, scope: path, folder: '' };
     const alias = tidyName(names[depth]!);
     const owner = isStudentNumber(alias) ? { alias, id: alias } : { alias };
-    return { owner, scope: path, folder: names.slice(0, depth + 1).join(sep) };
+    return { owner, scope: path, folder: names.slice(0, depth + 1).join('/') };
   };
 }
 
@@ -88,22 +55,22 @@ export function indexPaths(
  * Returns the student that the folder shared by all files belongs to, if any. Normally that folder
  * belongs to the class.
  */
-function findSoleOwner(files: readonly string[], folder: string, roots: readonly string[]): Owner {
-  const alias = tidyName(basename(folder));
-  const isFew = files.length <= MAX_COPIES && files.every((one) => isGenericLabel(parse(one).name));
-  const isSubfolder = roots.some((root) => folder.startsWith(resolve(root) + sep));
+function findSoleOwner(files: readonly string[], folder: string): Owner {
+  const alias = tidyName(getName(folder));
+  const isFew = files.length <= MAX_COPIES && files.every((one) => isGenericLabel(getStem(one)));
+  const isSubfolder = folder.includes('/');
   const isStudent = isSubfolder || isFullName(alias) || /^\d{5,}$/.test(alias);
   return isFew && isStudent && !isGenericLabel(alias) ? { alias } : {};
 }
 
 function matchPlatform(path: string): PathOwner | null {
-  for (let part = path; part !== parse(part).root; part = dirname(part)) {
+  for (let part = path; part !== ''; part = getFolder(part)) {
     for (const pattern of PLATFORMS) {
-      const groups = pattern.exec(tidyName(basename(part)))?.groups;
+      const groups = pattern.exec(tidyName(getName(part)))?.groups;
       const { alias, id = '' } = groups ?? {};
       // `answers_2027_0301_final.json` only resembles a file from Canvas.
       const isDated = alias !== undefined && (isGenericLabel(alias) || /^20[2-9]\d$/.test(id));
-      if (groups && !isDated) return { owner: { ...groups }, scope: dirname(part), folder: '' };
+      if (groups && !isDated) return { owner: { ...groups }, scope: getFolder(part), folder: '' };
     }
   }
   return null;

@@ -1,8 +1,16 @@
 /** Grouping of submissions by student. */
 import { describe, expect, test } from 'vitest';
-import { listStudents } from './class.ts';
-import { collectSubmissions } from './submissions.ts';
-import { ADA, BOB, file, link, NAMELESS, read, write, type Files } from './testing/submissions.ts';
+import { readDownload } from './read-download.ts';
+import {
+  ADA,
+  BOB,
+  file,
+  link,
+  NAMELESS,
+  read,
+  toItems,
+  type Files,
+} from './testing/submissions.ts';
 import { listWarnings } from './warnings.ts';
 
 describe('students', () => {
@@ -55,8 +63,8 @@ describe('students', () => {
       { 'a.csv': `ID,Email,Link\n1,a@example.org,${NAMELESS}\n2,A@example.org,${link('', '2')}` },
       ['a@example.org'],
     ],
-  ])('count once with %s', (_, files, called) => {
-    expect(read(files)).toEqual({ called, errors: [] });
+  ])('count once with %s', async (_, files, called) => {
+    expect(await read(files)).toEqual({ called, errors: [] });
   });
 
   test.each<[string, Files, string[]]>([
@@ -151,16 +159,15 @@ describe('students', () => {
       { 'a.csv': `Name,Link\nanonymous,${ADA}\nanonymous,${BOB}` },
       ['Ada', 'Bob'],
     ],
-  ])('stay separate %s', (_, files, called) => {
-    expect(read(files)).toEqual({ called, errors: [] });
+  ])('stay separate %s', async (_, files, called) => {
+    expect(await read(files)).toEqual({ called, errors: [] });
   });
 });
 
-test('two rows with one name get a warning', () => {
-  const { handed } = collectSubmissions([
-    write({ 'akim/a.json': file('Al'), 'aroe/a.json': file('Al', '2') }),
-  ]);
-  expect(listWarnings(listStudents(handed).map((one) => ({ ...one, marks: [] })))).toContain(
+test('two rows with one name get a warning', async () => {
+  const files = { 'akim/a.json': file('Al'), 'aroe/a.json': file('Al', '2') };
+  const { students } = await readDownload(toItems(files));
+  expect(listWarnings(students.map((one) => ({ ...one, marks: [] })))).toContain(
     'Al (akim) and Al (aroe) have the same name but may be different students. Each is graded.',
   );
 });

@@ -1,7 +1,7 @@
 /** A protocol's code as a submission. It is matched to a student like any other answer. */
-import { ok } from '../../../sim-core/base/result.ts';
-import { PROTOCOL_ID, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
-import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { ok } from '../../sim-core/base/result.ts';
+import { PROTOCOL_ID, unpackCode } from '../../sim-core/spec/protocol-code.ts';
+import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import type { SubmissionResult } from './links.ts';
 
 /** @param code packed source */

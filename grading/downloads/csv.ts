@@ -1,5 +1,5 @@
 /** CSV input: detects the separator, and splits a text into rows. */
-import { CsvError, parse } from 'csv-parse/sync';
+import { CsvError, parse } from 'csv-parse/browser/esm/sync';
 import { classifyHeading } from './columns.ts';
 import type { Entry } from './entry.ts';
 import { hasSubmissionLink } from './links.ts';

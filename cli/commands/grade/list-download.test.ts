@@ -1,0 +1,20 @@
+/** Files on disk as the items of a download. */
+import { basename, join, relative } from 'node:path';
+import { expect, test } from 'vitest';
+import { EMPTY_FOLDER } from '../../../grading/downloads/input.ts';
+import { listDownload } from './list-download.ts';
+import { write } from './testing/folder.ts';
+
+test('paths start at the named folder, however it is named', async () => {
+  const folder = write({ 'Ada/.hidden': '', 'Bob/a.ts': 'abcd', 'Bob/node_modules/b.js': '' });
+  const top = basename(folder);
+  for (const name of [folder, relative('.', folder), `${folder}/Bob/..`]) {
+    expect(listDownload([name]).items).toMatchObject([
+      { path: `${top}/Ada`, error: EMPTY_FOLDER },
+      { path: `${top}/Bob/a.ts`, size: 4 },
+    ]);
+  }
+  const [item] = listDownload([join(folder, 'Bob', '*.ts')]).items;
+  expect(item.path).toBe('a.ts');
+  expect(new TextDecoder().decode(await item.read(1, 3))).toBe('bc');
+});

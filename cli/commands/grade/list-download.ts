@@ -1,0 +1,82 @@
+/** The files, folders, wildcards and links on the command line, as the items of a download. */
+import { closeSync, existsSync, openSync, readdirSync } from 'node:fs';
+import { readSync, realpathSync, statSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
+import { EMPTY_FOLDER, isSkipped, type DownloadItem } from '../../../grading/downloads/input.ts';
+import { hasAddress, hasSubmissionLink } from '../../../grading/downloads/links.ts';
+import { countShared } from '../../../grading/downloads/paths.ts';
+import { printable } from '../../../sim-core/base/quoted.ts';
+import { findPackedAnswers } from '../../../sim-core/teaching/read-answers.ts';
+import { describeReadError } from '../../input.ts';
+import { matchPaths } from '../../wildcard.ts';
+
+export interface ListedDownload {
+  readonly items: readonly DownloadItem[];
+  /** The absolute path of the folder in which the items' paths start. */
+  readonly base: string;
+}
+
+/** @param except files to leave out, such as the lecturer's own assignment */
+export function listDownload(
+  names: readonly string[],
+  except: readonly string[] = [],
+): ListedDownload {
+  const matches = names.map((name) => (isLink(name) ? null : matchPaths(name)));
+  const found = matches.flatMap((paths) => paths ?? []).filter(existsSync);
+  const parents = found.map((path) => resolve(path).split(sep).slice(0, -1));
+  const shared = parents[0]?.slice(0, countShared(parents)) ?? [];
+  const seen = new Set(except.filter(existsSync).map((path) => realpathSync(path)));
+  const items = names.flatMap((name, index): readonly DownloadItem[] => {
+    const paths = matches[index];
+    if (!paths) return [{ link: name }];
+    if (paths.length === 0) {
+      return [{ path: name, error: `There is no file ${printable(name)}.`, code: 'missing-file' }];
+    }
+    return paths.flatMap((path) => {
+      const shown = resolve(path).split(sep).slice(shared.length).join('/');
+      return listFiles(path, existsSync(path) ? shown : path, seen);
+    });
+  });
+  return { items, base: shared.join(sep) + sep };
+}
+
+function isLink(name: string): boolean {
+  if (findPackedAnswers(name) !== null) return true;
+  return !existsSync(name) && (hasSubmissionLink(name) || hasAddress(name));
+}
+
+/**
+ * Lists the files at any depth, each once.
+ *
+ * @param seen the real paths that were listed before; this function adds to it
+ */
+function listFiles(file: string, path: string, seen: Set<string>): readonly DownloadItem[] {
+  try {
+    const real = realpathSync(file);
+    if (seen.has(real)) return [];
+    seen.add(real);
+    const stats = statSync(file);
+    if (stats.isFile()) {
+      return [{ path, size: stats.size, read: async (start, end) => readRange(file, start, end) }];
+    }
+    if (!stats.isDirectory()) return [{ path, error: 'This is neither a file nor a folder.' }];
+    const names = readdirSync(file).filter((name) => !isSkipped(name));
+    if (names.length === 0) return [{ path, error: EMPTY_FOLDER }];
+    return names.toSorted().flatMap((name) => listFiles(join(file, name), `${path}/${name}`, seen));
+  } catch (error) {
+    return [{ path, error: describeReadError(error) }];
+  }
+}
+
+function readRange(file: string, start: number, end: number): Uint8Array {
+  let descriptor: number | undefined;
+  try {
+    descriptor = openSync(file, 'r');
+    const bytes = new Uint8Array(end - start);
+    return bytes.subarray(0, readSync(descriptor, bytes, 0, bytes.length, start));
+  } catch (error) {
+    throw new Error(describeReadError(error), { cause: error });
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
+  }
+}

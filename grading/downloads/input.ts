@@ -1,0 +1,31 @@
+/** A download as a front end supplies it: the terminal from disk, and the page from a drop. */
+import type { Problem } from '../../sim-core/base/result.ts';
+
+export type DownloadItem = DownloadFile | UnreadablePath | { readonly link: string };
+
+export interface DownloadFile {
+  /**
+   * Has forward slashes, and starts with the name of the file or folder that the user chose, as in
+   * `handed-in/Ada/answers.json`. No result depends on where that folder is.
+   */
+  readonly path: string;
+  /** In bytes. */
+  readonly size: number;
+  /** Reads a range, like `Blob.slice`. If it rejects, the error's message is shown to the user. */
+  read(start: number, end: number): Promise<Uint8Array>;
+}
+
+/** Such as a missing file or an empty folder. */
+export interface UnreadablePath extends Problem {
+  readonly path: string;
+}
+
+export const EMPTY_FOLDER = 'This folder is empty or cannot be read.';
+
+/**
+ * True for the name of a hidden file, a system file or a folder of dependencies. A front end need
+ * not list these, nor anything in them.
+ */
+export function isSkipped(name: string): boolean {
+  return /^(?:\.(?!\.?$)|~\$|(?:__MACOSX|node_modules|Thumbs\.db|desktop\.ini)$)/i.test(name);
+}

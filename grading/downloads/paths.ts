@@ -1,0 +1,26 @@
+/** Parts of a path that has forward slashes. An archive counts as a folder. */
+
+/** Returns '' for a file at the top. */
+export function getFolder(path: string): string {
+  return path.slice(0, Math.max(0, path.lastIndexOf('/')));
+}
+
+export function getName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+/** The name without its extension. */
+export function getStem(path: string): string {
+  return getName(path).replace(/(?<=.)\.[^.]*$/, '');
+}
+
+export function listFolders(path: string): readonly string[] {
+  return path.split('/').slice(0, -1);
+}
+
+/** Counts the names at the start that all lists have in common. */
+export function countShared(lists: readonly (readonly string[])[]): number {
+  const [first = []] = lists;
+  const differing = first.findIndex((name, depth) => lists.some((one) => one[depth] !== name));
+  return differing < 0 ? first.length : differing;
+}

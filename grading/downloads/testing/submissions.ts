@@ -1,0 +1,42 @@
+/** Sample submissions, and downloads in memory. */
+import {
+  writeAnswersLink,
+  writeAnswers,
+  type StudentAnswers,
+} from '../../../sim-core/teaching/submission.ts';
+import type { DownloadFile } from '../input.ts';
+import { readDownload } from '../read-download.ts';
+import { describeUnreadable } from '../warnings.ts';
+
+export const PAGE = 'https://example.org/lightcone/';
+
+function createSubmission(
+  name?: string,
+  text = 'Why not? ¿Qué? The reply was lost.',
+): StudentAnswers {
+  return { ...(name && { name }), answers: [{ question: 'mine/why', text }] };
+}
+export const link = (name?: string, text?: string) =>
+  PAGE + writeAnswersLink(createSubmission(name, text));
+export const file = (name?: string, text?: string) => writeAnswers(createSubmission(name, text));
+
+export const [ADA, BOB, NAMELESS] = [link('Ada'), link('Bob'), link()];
+
+export type Files = Readonly<Record<string, string | Uint8Array>>;
+
+/** Lists the files as the contents of the folder `handed-in`. */
+export function toItems(files: Files): readonly DownloadFile[] {
+  return Object.entries(files).map(([name, content]) => {
+    const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
+    const readRange = async (start: number, end: number) => bytes.subarray(start, end);
+    return { path: `handed-in/${name}`, size: bytes.length, read: readRange };
+  });
+}
+
+export async function read(files: Files): Promise<{ called: string[]; errors: string[] }> {
+  const { students, unreadable } = await readDownload(toItems(files));
+  return {
+    called: students.map(({ called }) => called),
+    errors: unreadable.map((one) => describeUnreadable(one).replace('handed-in/', '')),
+  };
+}
