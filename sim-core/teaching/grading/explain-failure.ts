@@ -4,15 +4,15 @@ import { startMinimizing } from '../../explore/minimize.ts';
 import { EVENTS_PER_ADVANCE } from '../../explore/shrink.ts';
 import { describeShortest } from '../../explore/shrink-protocol.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
-import type { MinimizeReport } from '../../reports/search.ts';
+import type { MinimizeReport, SearchOptions } from '../../reports/search.ts';
 import { describeSteps, openGuidedTrace } from '../../run/describe-steps.ts';
 import { replayExample } from '../../run/example.ts';
 import { run } from '../../run/run.ts';
 import { findSteps } from '../../run/steps.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Failure, GradeOptions } from '../code-grade.ts';
-import { SECOND, type Budget } from './budget.ts';
-import { Checks, type Violation } from './checks.ts';
+import { SECOND } from './budget.ts';
+import { Checks, type Subject, type Violation } from './checks.ts';
 
 /** The scenario combines the assignment with the submission, so no link has this run. */
 export interface Counterexample {
@@ -29,7 +29,8 @@ export interface ExplainedFailure {
 const FLOOD = 'The run was cut off, because it has too many or too large messages and timers.';
 const UNFINISHED = 'There may be a shorter run. The grader stopped looking for one.';
 
-const STATES = 30_000;
+/** The limits of the searches for a shorter run, in the small and in the large workload. */
+const [SMALL_STATES, LARGE_STATES] = [30_000, 3000];
 
 export function* explainFailure(
   subject: Subject,
@@ -43,10 +44,7 @@ export function* explainFailure(
   const { claim, sentence } = verdict;
   const failure = { claim, sentence, seed };
   if (options.skipsShrinking) return { failure };
-  const short = yield* shorten(scenario, violation, claim, {
-    budget,
-    states: options.states ?? STATES,
-  });
+  const short = yield* shorten(subject, violation, claim, options.states ?? SMALL_STATES);
   budget.grant(Infinity);
   if (!short) return { failure: { ...failure, ...listSteps(scenario, spec, options) } };
   const length = findSteps(short.spec)?.steps.length;
@@ -73,21 +71,22 @@ type ShortRun = Pick<MinimizeReport, 'spec' | 'shorter'>;
 
 /** The small workload comes first, because its runs are the easiest to read. */
 function* shorten(
-  scenario: Scenario,
+  subject: Subject,
   violation: Violation,
   claim: string,
-  { budget, states }: { readonly budget: Budget; readonly states: number },
+  states: number,
 ): Computation<ShortRun | null> {
-  budget.grant(SECOND);
-  const isSeeded = !findSteps(violation.spec);
-  const small = isSeeded ? yield* new Checks(scenario, budget).searchSmall(states, [claim]) : null;
+  const { scenario, budget } = subject;
+  budget.grant(budget.spent < 5 * SECOND ? 2 * SECOND : SECOND);
+  const only = { claims: [claim], ...raiseBudgets(subject, claim) };
+  const small = violation.search ? null : yield* new Checks(subject).searchSmall(states, only);
   const { spec, search } = small ?? violation;
   if (search) return { spec, shorter: describeShortest(scenario, spec.variant, search) };
-  budget.grant(3 * SECOND);
+  budget.grant(Math.max(2 * SECOND, 7 * SECOND - budget.spent));
   const task = startMinimizing(scenario, spec, {
     claim,
     seeds: 3,
-    states: Math.min(states, STATES),
+    states: Math.min(states, LARGE_STATES),
   });
   if (!task.ok || budget.isExhausted) return null;
   let best = task.value.report();
@@ -101,4 +100,14 @@ function* shorten(
     else budget.charge('event', EVENTS_PER_ADVANCE);
   }
   return best;
+}
+
+/** Shrinking removes no step from a run that fails at its end, so the search gets its faults. */
+function raiseBudgets(
+  { scenario, getLargeModel }: Subject,
+  claim: string,
+): Pick<SearchOptions, 'budgets'> {
+  if (scenario.lesson.claims.find(({ name }) => name === claim)?.kind !== 'eventually') return {};
+  const { crashes = 0, losses = 0, duplicates = 0 } = getLargeModel().budgets ?? {};
+  return { budgets: { crashes, losses, duplicates } };
 }

@@ -6,18 +6,20 @@ import { combinePrograms } from '../../authoring/program/combine.ts';
 import type { Program } from '../../authoring/program/program.ts';
 import { restrictSubmission } from '../../authoring/program/restrict.ts';
 import { createScenario } from '../../authoring/scenario/create-scenario.ts';
+import { createModel } from '../../authoring/scenario/model.ts';
+import { assert } from '../../base/assert.ts';
 import { CALLS_RETURN } from '../../base/calls-return.ts';
 import type { Computation } from '../../base/computation.ts';
 import { count } from '../../base/format.ts';
 import { canonical } from '../../base/json.ts';
 import type { Problem, Result } from '../../base/result.ts';
 import { getModel } from '../../explore/search-protocol.ts';
-import type { Scenario } from '../../lesson/scenario.ts';
+import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
 import { toSeedSpec } from '../../run/example.ts';
 import { describeChecked, leaveUnmarked } from '../code-grade.ts';
 import type { CodeGrade, Failure, GradeOptions } from '../code-grade.ts';
 import { Budget, SECOND } from './budget.ts';
-import { Checks, type Violation } from './checks.ts';
+import { Checks, type Subject, type Violation } from './checks.ts';
 import { explainFailure, listSteps, type Counterexample } from './explain-failure.ts';
 
 export interface LoadedAssignment {
@@ -31,6 +33,8 @@ export interface ExplainedGrade extends CodeGrade {
 }
 
 const FIRST_SEEDS = 100;
+/** With fewer runs in the first share, the second share is larger. */
+const FEW_SEEDS = 30;
 const MAX_SEEDS = 1000;
 const MAX_STATES = 100_000;
 const WORK_PER_SEARCH = 100_000;
@@ -58,17 +62,28 @@ export function* gradeCode(
   try {
     const scenario = createScenario(program, code);
     if (!scenario.ok) return reject(scenario);
-    const checks = new Checks(scenario.value, budget);
+    const subject = toSubject(program, scenario.value, budget);
+    const checks = new Checks(subject);
     const violation =
       (yield* checkRunsAndStates(checks, budget, options)) ??
-      (yield* checkDeeply({ program, scenario: scenario.value }, checks, budget, options));
-    if (!violation) return conclude(scenario.value, checks, budget, options);
-    const { failure, ...rest } = yield* explainFailure(scenario.value, violation, budget, options);
+      (yield* checkDeeply(subject, checks, options));
+    if (!violation) return conclude(subject, checks, options);
+    const { failure, ...rest } = yield* explainFailure(subject, violation, options);
     return { ...fail(failure), ...rest };
   } catch (error) {
     // The rest of the class must still be graded.
     return leaveUnmarked(`Lightcone could not finish this check. ${String(error)}`);
   }
+}
+
+function toSubject(program: Program, scenario: Scenario, budget: Budget): Subject {
+  let model: MinimalModel | undefined;
+  const createLargeModel = (): MinimalModel => {
+    const build = program.build({ variant: null, parameters: {} });
+    assert(build.ok, 'the default variant of a scenario can be built');
+    return createModel(build.value, null);
+  };
+  return { scenario, budget, getLargeModel: () => (model ??= createLargeModel()) };
 }
 
 /** A limit that the user has set brings its own share of the budget. */
@@ -77,21 +92,19 @@ function* checkRunsAndStates(
   budget: Budget,
   { seeds, states }: GradeOptions,
 ): Computation<Violation | null> {
-  budget.grant(4 * SECOND + (seeds ?? 0) * SECOND);
+  budget.grant(2.5 * SECOND + (seeds ?? 0) * SECOND);
   const seeded = yield* checks.runSeeds(seeds ?? FIRST_SEEDS);
   if (seeded) return seeded;
-  budget.grant(3 * SECOND + (states ?? 0) * 1000);
+  budget.grant(2.5 * SECOND + (states ?? 0) * 1000);
   const searched = yield* checks.searchSmall(states ?? MAX_STATES);
   if (searched || seeds !== undefined) return searched;
-  budget.grant(2 * SECOND);
+  budget.grant(checks.seeds < FEW_SEEDS ? 4 * SECOND : SECOND);
   return yield* checks.runSeeds(MAX_SEEDS);
 }
 
-/** The guided searches get the parameters of the random runs. */
 function* checkDeeply(
-  { program, scenario }: { readonly program: Program; readonly scenario: Scenario },
+  { scenario, budget }: Subject,
   checks: Checks,
-  budget: Budget,
   { states }: GradeOptions,
 ): Computation<Violation | null> {
   if (states === 0) return null;
@@ -100,24 +113,16 @@ function* checkDeeply(
   const usual = Object.fromEntries(scenario.lesson.parameters.map((one) => [one.name, one.usual]));
   const isCovered = search?.reach === 'all' && !search.isCutOff;
   if (isCovered && canonical(small) === canonical(usual)) return null;
-  const build: Program['build'] = (setup) => program.build({ ...setup, parameters: {} });
-  const large = createScenario({ ...program, build }, null);
-  if (!large.ok) return null;
   // The first search has no faults, and the second has many.
   for (const number of [1, 2]) {
     budget.grant(SECOND);
-    const violation = yield* checks.searchLarge(large.value, number, WORK_PER_SEARCH);
+    const violation = yield* checks.searchLarge(number, WORK_PER_SEARCH);
     if (violation) return violation;
   }
   return null;
 }
 
-function conclude(
-  scenario: Scenario,
-  checks: Checks,
-  budget: Budget,
-  options: GradeOptions,
-): CodeGrade {
+function conclude({ scenario, budget }: Subject, checks: Checks, options: GradeOptions): CodeGrade {
   const { seeds, search, guidedSteps, unknown, missing, variant } = checks;
   const [states, isComplete] = [search?.states ?? 0, search?.reach === 'all'];
   const tooSlow = `The grader’s budget was used up after ${count(seeds, 'random run')}.`;
