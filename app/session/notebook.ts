@@ -164,6 +164,11 @@ function questionKey(answer: StudentAnswer | LessonRun): string {
     const { lesson, variant, seed, parameters } = answer;
     return canonical({ lesson, variant, seed, parameters });
   }
+  if ('protocol' in answer) {
+    const { protocol, variant, seed, parameters } = answer;
+    return canonical({ protocol, variant, seed, parameters });
+  }
+  if ('assignment' in answer) return `code ${answer.assignment}`;
   return 'challenge' in answer ? answer.challenge : `own ${answer.question}`;
 }
 
@@ -178,8 +183,9 @@ function parseNotebook(text: string): Notebook | undefined {
 function isAnswer(item: unknown): item is StudentAnswer {
   const fields = getFields(item as Json);
   const has = (name: string, type: string) => typeof fields[name] === type;
-  if ('lesson' in fields) {
-    const hasTexts = ['lesson', 'variant', 'sure'].every((name) => has(name, 'string'));
+  if ('lesson' in fields || 'protocol' in fields) {
+    const kind = 'lesson' in fields ? 'lesson' : 'protocol';
+    const hasTexts = [kind, 'variant', 'sure'].every((name) => has(name, 'string'));
     const { possible } = fields;
     const hasChoices =
       'choice' in fields

@@ -199,7 +199,8 @@ function createMarker(
       return graded.ok ? ok(markAttempt(card, given, graded.value)) : graded;
     }
     for (const step of pack?.steps ?? []) {
-      if (!pack || !('question' in step) || fullName(pack, step) !== given.question) continue;
+      if (!pack || !('question' in step) || !('question' in given)) continue;
+      if (fullName(pack, step) !== given.question) continue;
       return ok(markCustom(step, pack.solutions?.[step.question], given));
     }
     return err('The question belongs to a course pack. Name the pack with --pack.');

@@ -105,12 +105,14 @@ function compareStudents(a: Student, b: Student): number {
 
 export function getQuestionId(answer: StudentAnswer): string {
   if ('lesson' in answer) return answer.lesson;
+  if ('protocol' in answer) return answer.protocol;
+  if ('assignment' in answer) return answer.assignment;
   return 'challenge' in answer ? answer.challenge : answer.question;
 }
 
 /** Identifies one run of a lesson, because a course may ask about several. */
 function toRunKey(answer: StudentAnswer): string {
-  if (!('lesson' in answer)) return getQuestionId(answer);
-  const { lesson, variant, seed, parameters } = answer;
-  return canonical({ lesson, variant, seed, parameters });
+  if (!('seed' in answer)) return getQuestionId(answer);
+  const { variant, seed, parameters } = answer;
+  return canonical({ id: getQuestionId(answer), variant, seed, parameters });
 }

@@ -297,6 +297,6 @@ test('an unreadable file is named with its cause, and system files are skipped',
     expect.stringMatching(/^In b\.pdf: This is not a text file/),
     `In c.txt: ${NO_LINK}`,
     expect.stringMatching(/^In d\.json: .*cannot be read as an answers file/),
-    expect.stringMatching(/^In e\.json: .*The maximum for an answers file is 500000/),
+    expect.stringMatching(/^In e\.json: .*The maximum for an answers file is 2000000/),
   ]);
 });

@@ -2,13 +2,39 @@
  * Student answers, as plain data. They are stored on the device, submitted as a file or link, and
  * graded again by the teacher's `lightcone grade`.
  */
+import { PROTOCOL_ID } from '../spec/protocol-code.ts';
 import type { Settings } from '../spec/spec.ts';
 import type { Attempt } from './challenge.ts';
 
-export type StudentAnswer = LessonAnswer | ChallengeAnswer | CustomAnswer;
+export type StudentAnswer =
+  | LessonAnswer
+  | ProtocolAnswer
+  | CodeAnswer
+  | ChallengeAnswer
+  | CustomAnswer;
 
 /** An answer to a lesson's question. */
-export type LessonAnswer = LessonAnswerBase & LessonChoices;
+export type LessonAnswer = RunAnswer & {
+  /** `store/put-versus-update` */
+  readonly lesson: string;
+};
+
+/** An answer to the question of a course's own lesson. */
+export type ProtocolAnswer = RunAnswer & {
+  /** The step's full name: `databases/bank`. */
+  readonly protocol: string;
+  /** The texts of the picked choices, in the order of `listPicked`. */
+  readonly texts?: readonly string[];
+};
+
+export type RunAnswer = AnsweredRun & LessonChoices;
+
+/** The student's code for an assignment. */
+export interface CodeAnswer {
+  /** The id of a built-in assignment, or a step's full name: `databases/bank-code`. */
+  readonly assignment: string;
+  readonly source: string;
+}
 
 /** Choices are indices into the question's own list, not positions on the screen. */
 export type LessonChoices =
@@ -17,9 +43,7 @@ export type LessonChoices =
   /** The outcomes that the student ticked as possible. */
   | { readonly possible: readonly number[] };
 
-interface LessonAnswerBase {
-  /** `store/put-versus-update` */
-  readonly lesson: string;
+interface AnsweredRun {
   readonly variant: string;
   readonly seed: number;
   readonly parameters: Settings;
@@ -30,6 +54,22 @@ interface LessonAnswerBase {
 
 export function listPicked(answer: LessonChoices): readonly number[] {
   return 'choice' in answer ? [answer.choice] : answer.possible;
+}
+
+/**
+ * Converts an answer for the marker of lessons. The teacher may have reordered the choices since,
+ * so a text takes precedence over its index, unless no choice has that text any more.
+ * @param choices the texts of the question's choices
+ */
+export function toLessonAnswer(answer: ProtocolAnswer, choices: readonly string[]): LessonAnswer {
+  const { protocol: _, texts = [], ...run } = answer;
+  const locate = (index: number, position: number): number => {
+    const text = texts[position];
+    return text !== undefined && choices.includes(text) ? choices.indexOf(text) : index;
+  };
+  const picked =
+    'choice' in run ? { choice: locate(run.choice, 0) } : { possible: run.possible.map(locate) };
+  return { ...run, ...picked, lesson: PROTOCOL_ID };
 }
 
 export const CONFIDENCE_LEVELS = ['guess', 'think so', 'sure'] as const;

@@ -97,7 +97,7 @@ describe('a pack', () => {
     ['{"format":"lightcone-answers","version":1}', /contains a student’s answers/],
     ['[]', /does not contain a JSON object/],
     ['{"format":', /Line 1, column 11/],
-    [' '.repeat(MAX_PACK_SIZE + 1), /maximum for a pack is 200000/],
+    [' '.repeat(MAX_PACK_SIZE + 1), /maximum for a pack is 2000000/],
     [withStep({ lesson: 'counter' }), /^Step 1: A lesson should be an id like store\/counter/],
     [withStep({ lesson: 'store/aba', seed: -1 }), /^Step 1: The seed must not be negative/],
     [withStep({ lesson: 'store/aba', variants: 'a' }), /[Dd]id you mean “?variant/],

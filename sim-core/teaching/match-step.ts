@@ -5,8 +5,9 @@
 import { canonical } from '../base/json.ts';
 import type { LessonCard } from '../lesson/lesson.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import type { StudentAnswer, LessonAnswer } from './answer.ts';
-import type { LessonStep, Step } from './pack.ts';
+import type { CodeAnswer, LessonAnswer, ProtocolAnswer, StudentAnswer } from './answer.ts';
+import { fullName, type AssignmentStep, type LessonStep, type Pack } from './pack.ts';
+import type { ProtocolStep, Step } from './pack.ts';
 
 /** The run fields of a step. Omitted fields take the lesson's defaults. */
 export type StepRun = Pick<LessonStep, 'variant' | 'seed' | 'parameters'>;
@@ -49,6 +50,34 @@ export function findStepAnswer(
   });
   const best = Math.max(...candidates.map(({ fit }) => fit));
   return candidates.findLast(({ fit }) => fit === best)?.answer ?? null;
+}
+
+/** An answer about another variant, seed or parameter than the step specifies does not count. */
+export function findProtocolAnswer(
+  pack: Pick<Pack, 'id'>,
+  step: ProtocolStep,
+  answers: readonly StudentAnswer[],
+): ProtocolAnswer | null {
+  const name = fullName(pack, step);
+  const own = answers.filter((one) => 'protocol' in one);
+  return own.findLast((one) => one.protocol === name && matchesProtocolStep(one, step)) ?? null;
+}
+
+/** Only the code knows the defaults, and a run omits the parameters that have them. */
+export function matchesProtocolStep(run: RunIdentity, step: StepRun): boolean {
+  const { variant = run.variant, seed = run.seed, parameters = {} } = step;
+  const differs = ([name, value]: [string, unknown]) => (run.parameters[name] ?? value) !== value;
+  return variant === run.variant && seed === run.seed && !Object.entries(parameters).some(differs);
+}
+
+export function findCodeAnswer(
+  pack: Pick<Pack, 'id'>,
+  step: AssignmentStep,
+  answers: readonly StudentAnswer[],
+): CodeAnswer | null {
+  const name = fullName(pack, step);
+  const code = answers.filter((one) => 'assignment' in one);
+  return code.findLast((one) => one.assignment === name) ?? null;
 }
 
 function resolveRun(

@@ -4,14 +4,17 @@
  *
  * The reader is in `read-pack.ts`, which the page loads only when a pack is opened.
  */
-import { writeLink } from '../spec/link.ts';
+import { isLiveId } from '../lesson/live.ts';
+import { isModelId } from '../lesson/model-id.ts';
+import { writeExploreFields, writeLink, type ExploreFields, type LinkView } from '../spec/link.ts';
 import { pickEnd, type PartialSpec } from '../spec/spec.ts';
 
 export const PACK_FORMAT = 'lightcone-pack';
+/** A new kind of step needs no new version, because a reader skips it with a notice. */
 export const PACK_VERSION = 1;
 
 /** Maximum size in characters. */
-export const MAX_PACK_SIZE = 200_000;
+export const MAX_PACK_SIZE = 2_000_000;
 export const MAX_STEPS = 300;
 export const MAX_CHOICES = 12;
 
@@ -27,11 +30,23 @@ export interface Pack {
    */
   readonly text?: string;
   readonly steps: readonly Step[];
-  /** Solutions by question name. Omitted from the students' copy. */
+  /** Solutions by step name. Omitted from the students' copy. */
   readonly solutions?: Solutions;
 }
 
-export type Step = Heading | LessonStep | ChallengeStep | CustomQuestion;
+export type Step =
+  | Heading
+  | LessonStep
+  | ProtocolStep
+  | AssignmentStep
+  | ChallengeStep
+  | CustomQuestion;
+
+/** A step with the teacher's own code. The code is untrusted, and has no solution. */
+export type CodeStep = ProtocolStep | OwnAssignment;
+
+/** Answers and solutions refer to these steps by a name, which is unique in the pack. */
+export type NamedStep = CodeStep | CustomQuestion;
 
 interface StepBase {
   /** The teacher's text for this step. */
@@ -44,14 +59,44 @@ interface Heading extends StepBase {
   readonly heading: string;
 }
 
-/** A run of a lesson. Omitted fields take the lesson's defaults. */
-export interface LessonStep extends StepBase, Partial<Omit<PartialSpec, 'scenario'>> {
-  /** `store/counter` */
-  readonly lesson: string;
-  readonly hide?: readonly HiddenSection[];
+/** A run, and a view of it. Omitted fields take the lesson's defaults. */
+export interface RunFields extends Partial<Omit<PartialSpec, 'scenario' | 'code'>> {
+  readonly view?: LinkView;
+  /** If present, the step opens Explore with these fields. */
+  readonly explore?: ExploreFields;
   /** Fingerprint of the run that the teacher saw. The page warns if the run has changed since. */
   readonly fingerprint?: string;
   readonly engine?: number;
+}
+
+export interface LessonStep extends StepBase, RunFields {
+  /** A lesson, a model or a live cluster: `store/counter`, `models/paxos`, `live/raft`. */
+  readonly lesson: string;
+  readonly hide?: readonly HiddenSection[];
+}
+
+interface OwnCode extends StepBase {
+  readonly title: string;
+  /** The students' copy (`students-copy.ts`). */
+  readonly source: string;
+}
+
+/** A run of the teacher's own protocol. It is a lesson if `view.ask` is set. */
+export interface ProtocolStep extends OwnCode, RunFields {
+  /** The step's name. */
+  readonly protocol: string;
+}
+
+export type AssignmentStep = BuiltInAssignment | OwnAssignment;
+
+interface BuiltInAssignment extends StepBase {
+  /** `paxos` */
+  readonly assignment: string;
+}
+
+export interface OwnAssignment extends OwnCode {
+  /** The step's name. */
+  readonly assignment: string;
 }
 
 /**
@@ -75,7 +120,7 @@ export interface CustomQuestion extends StepBase {
 }
 
 export interface Solutions {
-  readonly [question: string]: Solution;
+  readonly [name: string]: Solution;
 }
 
 export interface Solution {
@@ -83,6 +128,8 @@ export interface Solution {
   readonly choice?: number;
   /** Explanation of the correct choice, or a model answer to a free-text question. */
   readonly text?: string;
+  /** The whole source of a step with code, including its marked solution. */
+  readonly source?: string;
 }
 
 export function writePack(pack: Pack, solved: 'with solutions' | 'without'): string {
@@ -99,9 +146,21 @@ function asFile({ solutions, ...pack }: Pack, solved: 'with solutions' | 'withou
   return { format: PACK_FORMAT, version: PACK_VERSION, ...pack, ...solutionFields };
 }
 
-/** Returns the name by which answers refer to a question. It includes the pack id to be unique. */
-export function fullName(pack: Pick<Pack, 'id'>, { question }: CustomQuestion): string {
-  return `${pack.id}/${question}`;
+export function isNamed(step: Step): step is NamedStep {
+  return 'question' in step || 'source' in step;
+}
+
+export function getStepName(step: NamedStep): string {
+  if ('question' in step) return step.question;
+  return 'protocol' in step ? step.protocol : step.assignment;
+}
+
+/**
+ * Returns the name by which answers refer to a step. It includes the pack id to be unique, except
+ * for a built-in assignment.
+ */
+export function fullName(pack: Pick<Pack, 'id'>, step: NamedStep | AssignmentStep): string {
+  return isNamed(step) ? `${pack.id}/${getStepName(step)}` : step.assignment;
 }
 
 export function writeChallengeLink({ challenge }: Pick<ChallengeStep, 'challenge'>): string {
@@ -109,26 +168,45 @@ export function writeChallengeLink({ challenge }: Pick<ChallengeStep, 'challenge
 }
 
 /**
- * Returns the URL fragment for a lesson step. The lesson asks its question first, unless the
- * teacher has edited the run.
+ * True if a step opens at its question, provided that its lesson has one. Without a view, a
+ * built-in lesson does so unless the teacher has edited the run.
  */
+export function asksQuestion(step: LessonStep | ProtocolStep): boolean {
+  if (step.explore) return false;
+  if (step.view) return step.view.ask === true || step.view.stage === 'intro';
+  if ('protocol' in step || isModelId(step.lesson) || isLiveId(step.lesson)) return false;
+  return (step.interventions ?? []).length === 0 && step.ends === undefined && !step.open;
+}
+
+/** Returns the URL fragment for a lesson step. */
 export function writeStepLink(step: LessonStep): string {
-  const { lesson: scenario, variant, seed, parameters = {}, interventions = [] } = step;
-  const { fingerprint, engine } = step;
-  const isPlain = variant === undefined && seed === undefined && fingerprint === undefined;
-  const isEdited = interventions.length > 0 || step.ends !== undefined || step.open;
-  const asks = !(isPlain && Object.keys(parameters).length === 0) && !isEdited;
-  return writeLink({
+  const { variant, seed, fingerprint, parameters = {} } = step;
+  const isPlain = [variant, seed, fingerprint, ...Object.values(parameters)].every((one) => {
+    return one === undefined;
+  });
+  const view = !isPlain && asksQuestion(step) ? { ask: true } : {};
+  return writeRunFields({ scenario: step.lesson }, { view, ...step });
+}
+
+export function writeRunFields(
+  subject: Pick<PartialSpec, 'scenario' | 'code'>,
+  run: RunFields,
+): string {
+  const { variant, seed, parameters = {}, interventions = [], fingerprint, engine } = run;
+  const link = writeLink({
     spec: {
-      scenario,
+      ...subject,
       parameters,
       interventions,
-      ...pickEnd(step),
+      ...pickEnd(run),
       ...(variant === undefined ? {} : { variant }),
       ...(seed === undefined ? {} : { seed }),
     },
-    view: asks ? { ask: true } : {},
+    view: run.view ?? {},
     ...(fingerprint === undefined ? {} : { fingerprint }),
     ...(engine === undefined ? {} : { format: engine }),
   });
+  if (!run.explore) return link;
+  const fields = writeExploreFields(run.explore);
+  return `#/explore${link.slice(1)}${link.includes('?') ? fields : fields.replace('&', '?')}`;
 }

@@ -8,13 +8,15 @@ import type { Json } from '../base/json.ts';
 import { MAX_SEED } from '../base/rng.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { oneOf, text, integer, word } from '../spec/field-schemas.ts';
+import { listOf, oneOf, text, integer, word } from '../spec/field-schemas.ts';
+import { PROTOCOL_ID } from '../spec/protocol-code.ts';
 import { parseSpec } from '../spec/schema.ts';
 import {
   CONFIDENCE_LEVELS,
   type ChallengeAnswer,
   type StudentAnswer,
-  type LessonAnswer,
+  type LessonChoices,
+  type RunAnswer,
 } from './answer.ts';
 import {
   ANSWERS_FORMAT,
@@ -26,7 +28,7 @@ import {
   type StudentAnswers,
 } from './submission.ts';
 import { unpackText } from './packed-text.ts';
-import { MAX_CHOICES } from './pack.ts';
+import { MAX_CHOICES, MAX_LENGTHS } from './pack.ts';
 import { parseFields, atItem, readList, Notices, openObject, freeText } from './parse-helpers.ts';
 
 export interface ParsedSubmission {
@@ -87,8 +89,7 @@ const HEADER = z.object({
 
 const NO_OUTCOMES = `The outcomes (“possible”) should be a list of 1 to ${MAX_CHOICES} choices.`;
 
-const LESSON = z.object({
-  lesson: z.string(),
+const RUN = z.object({
   variant: word('The variant'),
   seed: integer('The seed', 0, MAX_SEED),
   choice: z.exactOptional(integer('The choice', 0, MAX_CHOICES - 1)),
@@ -104,29 +105,59 @@ const LESSON = z.object({
   often: z.exactOptional(integer('The guessed rate (“often”)', 0, 100)),
 });
 
+const LESSON = z.extend(RUN, { lesson: z.string() });
+
+const FULL_NAME = /^[a-z0-9-]{1,64}\/[a-z0-9-]{1,64}$/;
+const NO_PROTOCOL = 'The protocol should be an id like my-pack/bank.';
+const NO_ASSIGNMENT = 'The assignment should be an id like paxos or my-pack/bank-code.';
+
+const PROTOCOL = z.extend(RUN, {
+  protocol: z.string(NO_PROTOCOL).check(z.regex(FULL_NAME, NO_PROTOCOL)),
+  texts: z.exactOptional(
+    listOf('The “texts”', freeText('The text of a choice', MAX_LENGTHS.ask), MAX_CHOICES),
+  ),
+});
+
+const CODE = z.object({
+  assignment: z
+    .string(NO_ASSIGNMENT)
+    .check(z.regex(/^[a-z0-9-]{1,64}(?:\/[a-z0-9-]{1,64})?$/, NO_ASSIGNMENT)),
+  source: freeText('The “source”', MAX_SUBMISSION_SIZE),
+});
+
 const NO_QUESTION = 'The question should be an id like my-pack/why-silent.';
 
 const CUSTOM = z.object({
-  question: z.string().check(z.regex(/^[a-z0-9-]{1,64}\/[a-z0-9-]{1,64}$/, { error: NO_QUESTION })),
+  question: z.string().check(z.regex(FULL_NAME, { error: NO_QUESTION })),
   choice: z.exactOptional(integer('The choice', 0, MAX_CHOICES - 1)),
   text: z.exactOptional(freeText('An answer', MAX_ANSWER_LENGTH)),
 });
 
 /** Returns null for a kind of answer that only a later version supports. */
 function parseAnswer(fields: Fields, notices: Notices): Result<StudentAnswer | null> {
-  if ('lesson' in fields) return parseLessonAnswer(fields, notices);
+  if ('lesson' in fields) {
+    const read = parseFields(LESSON, fields, notices, ['parameters']);
+    return read.ok ? completeRunAnswer(read.value, read.value.lesson, fields) : read;
+  }
+  if ('protocol' in fields) {
+    const read = parseFields(PROTOCOL, fields, notices, ['parameters']);
+    return read.ok ? completeRunAnswer(read.value, PROTOCOL_ID, fields) : read;
+  }
+  if ('assignment' in fields) return parseFields(CODE, fields, notices);
   if ('challenge' in fields) return parseAttempt(fields, notices);
   return 'question' in fields ? parseFields(CUSTOM, fields, notices) : ok(null);
 }
 
-function parseLessonAnswer(fields: Fields, notices: Notices): Result<LessonAnswer> {
-  const read = parseFields(LESSON, fields, notices, ['parameters']);
-  if (!read.ok) return read;
-  const { choice, possible, ...run } = read.value;
+function completeRunAnswer<Read extends z.output<typeof RUN>>(
+  read: Read,
+  scenario: string,
+  fields: Fields,
+): Result<Omit<Read, 'choice' | 'possible'> & LessonChoices & Pick<RunAnswer, 'parameters'>> {
+  const { choice, possible, ...run } = read;
   const picked = possible ? { possible } : choice === undefined ? null : { choice };
   if (!picked || (possible && choice !== undefined))
     return err('it should have either a “choice” or a list of “possible” outcomes.');
-  const { lesson: scenario, variant, seed } = run;
+  const { variant, seed } = read;
   const spec = parseSpec({ scenario, variant, seed, parameters: fields['parameters'] ?? {} });
   return spec.ok ? ok({ ...run, ...picked, parameters: spec.value.parameters }) : spec;
 }

@@ -4,11 +4,15 @@ import { coerceInteger, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { listOf, text, integer } from '../spec/field-schemas.ts';
-import { isReserved } from '../spec/link.ts';
-import { parseSpec } from '../spec/schema.ts';
+import { listOf, parseWith, text, integer } from '../spec/field-schemas.ts';
+import { EXPLORE_SECTIONS, isReserved } from '../spec/link.ts';
+import { findPackingError, PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { parseSpec, parseView } from '../spec/schema.ts';
+import { withoutSolution } from './code-step.ts';
 import {
+  getStepName,
   HIDEABLE,
+  isNamed,
   MAX_PACK_SIZE,
   MAX_LENGTHS,
   MAX_CHOICES,
@@ -17,8 +21,10 @@ import {
   PACK_VERSION,
   type HiddenSection,
   type LessonStep,
+  type CodeStep,
   type CustomQuestion,
   type Pack,
+  type RunFields,
   type Solution,
   type Solutions,
   type Step,
@@ -42,10 +48,11 @@ export function readPack(written: string): Result<ParsedPack> {
   if (!list.ok) return list;
   const steps = parseSteps(list.value, notices);
   if (!steps.ok) return steps;
-  const solutions = parseSolutions(fields['solutions'], steps.value, notices);
-  if (!solutions.ok) return solutions;
-  const solved = Object.keys(solutions.value).length > 0 ? { solutions: solutions.value } : {};
-  const pack: Pack = { ...header.value, steps: steps.value, ...solved };
+  const given = parseSolutions(fields['solutions'], steps.value.steps, notices);
+  if (!given.ok) return given;
+  const solutions = { ...('solutions' in fields && steps.value.removed), ...given.value };
+  const solved = Object.keys(solutions).length > 0 ? { solutions } : {};
+  const pack: Pack = { ...header.value, steps: steps.value.steps, ...solved };
   return ok({ pack, notices: notices.sentences() });
 }
 
@@ -56,7 +63,7 @@ const KIND = {
   maxSize: MAX_PACK_SIZE,
 };
 
-/** Syntax of pack and question names, which appear in URLs and as object keys. */
+/** Syntax of pack and step names, which appear in URLs and as object keys. */
 const NAME = /^[a-z0-9]+(?:-[a-z0-9]+)*$/;
 const NAME_HINT = 'lower-case words with hyphens, like week-1';
 /** Syntax of a lesson or challenge id. */
@@ -81,11 +88,29 @@ const CHALLENGE = z.object({
   challenge: text('A challenge', ID, 'an id like make/lost-booking'),
   ...COMMON_FIELDS,
 });
+const RUN = {
+  fingerprint: z.exactOptional(text('The fingerprint', /^[0-9a-f]{16}$/, '16 hexadecimal digits')),
+  engine: z.exactOptional(integer('The engine', 1, 999_999)),
+};
+const OWN_CODE = {
+  title: freeText('The title of a step with code', MAX_LENGTHS.title, 1),
+  source: freeText('The “source”', MAX_PACK_SIZE, 1),
+};
+const PROTOCOL = z.object({
+  protocol: text('The name of a protocol', NAME, NAME_HINT),
+  ...OWN_CODE,
+  ...RUN,
+  ...COMMON_FIELDS,
+});
+const ASSIGNMENT = z.object({
+  assignment: text('The name of an assignment', NAME, NAME_HINT),
+  ...COMMON_FIELDS,
+});
+const OWN_ASSIGNMENT = z.extend(ASSIGNMENT, OWN_CODE);
 const LESSON = z.object({
   lesson: text('A lesson', ID, 'an id like store/counter'),
   hide: z.exactOptional(listOf('The “hide” of a step', z.string(), 20)),
-  fingerprint: z.exactOptional(text('The fingerprint', /^[0-9a-f]{16}$/, '16 hexadecimal digits')),
-  engine: z.exactOptional(integer('The engine', 1, 999_999)),
+  ...RUN,
   ...COMMON_FIELDS,
 });
 const QUESTION = z.object({
@@ -103,10 +128,22 @@ const QUESTION = z.object({
 const SOLUTION = z.object({
   choice: z.exactOptional(integer('The correct choice', 0, MAX_CHOICES - 1)),
   text: z.exactOptional(freeText('The text of a solution', MAX_LENGTHS.text)),
+  source: z.exactOptional(OWN_CODE.source),
 });
 
-function parseSteps(list: readonly Json[], notices: Notices): Result<readonly Step[]> {
+interface ParsedSteps {
+  readonly steps: readonly Step[];
+  /** The whole source of each step that was written with its solution. */
+  readonly removed: Solutions;
+}
+
+const HAS_SOLUTION =
+  'its code has a marked solution. Lightcone leaves that out, but anyone can read it in this ' +
+  'file. Students need the file from “Save for students”.';
+
+function parseSteps(list: readonly Json[], notices: Notices): Result<ParsedSteps> {
   const steps: Step[] = [];
+  const removed: Record<string, Solution> = {};
   const names = new Set<string>();
   for (const [index, one] of list.entries()) {
     const step = parseStep(one, notices);
@@ -121,37 +158,70 @@ function parseSteps(list: readonly Json[], notices: Notices): Result<readonly St
       );
       continue;
     }
-    if ('question' in step.value) {
-      const { question } = step.value;
-      if (names.has(question)) {
-        return err(atItem('Step', index, `the question name ${quoted(question)} is already used.`));
-      }
-      names.add(question);
+    const name = isNamed(step.value) ? getStepName(step.value) : '';
+    if (names.has(name)) {
+      return err(atItem('Step', index, `the name ${quoted(name)} is already used.`));
     }
-    steps.push(step.value);
+    if (name !== '') names.add(name);
+    if (!('source' in step.value)) {
+      steps.push(step.value);
+      continue;
+    }
+    const { source } = step.value;
+    const copy = checkCode(step.value);
+    if (!copy.ok) return err(atItem('Step', index, copy.error));
+    steps.push(copy.value);
+    if (copy.value.source === source) continue;
+    notices.add(atItem('Step', index, HAS_SOLUTION));
+    removed[name] = { source };
   }
-  return ok(steps);
+  return ok({ steps, removed });
+}
+
+/** Returns the step as students get it. It runs none of the code. */
+function checkCode(step: CodeStep): Result<CodeStep> {
+  const error = findPackingError(step.source);
+  return error === null ? withoutSolution(step) : err(error);
 }
 
 /** Returns null for a kind of step that only a later version supports. */
 function parseStep(one: Json, notices: Notices): Result<Step | null> {
   if (!isObject(one))
-    return err('it should be an object with a heading, lesson, challenge or question.');
+    return err(
+      'it should be an object with a heading, lesson, protocol, assignment, challenge or question.',
+    );
   if ('heading' in one) return parseFields(HEADING, one, notices);
   if ('lesson' in one) return parseLessonStep(one, notices);
+  if ('protocol' in one) {
+    const read = parseFields(PROTOCOL, one, notices, [...RUN_FIELDS, ...VIEW_FIELDS]);
+    if (!read.ok) return read;
+    const run = parseRun(one, PROTOCOL_ID);
+    return run.ok ? ok({ ...read.value, ...run.value }) : run;
+  }
+  if ('assignment' in one) {
+    const isOwn = 'source' in one || 'title' in one;
+    return parseFields(isOwn ? OWN_ASSIGNMENT : ASSIGNMENT, one, notices);
+  }
   if ('challenge' in one) return parseFields(CHALLENGE, one, notices);
   return 'question' in one ? parseQuestion(one, notices) : ok(null);
 }
 
 const RUN_FIELDS = ['variant', 'seed', 'parameters', 'interventions', 'ends', 'open'];
+const VIEW_FIELDS = ['view', 'explore'];
 
 function parseLessonStep(fields: Fields, notices: Notices): Result<LessonStep> {
-  const read = parseFields(LESSON, fields, notices, RUN_FIELDS);
+  const read = parseFields(LESSON, fields, notices, [...RUN_FIELDS, ...VIEW_FIELDS]);
   if (!read.ok) return read;
   const { hide, ...step } = read.value;
+  const run = parseRun(fields, step.lesson);
+  if (!run.ok) return run;
+  return ok({ ...step, ...run.value, ...(hide ? { hide: filterHideable(hide, notices) } : {}) });
+}
+
+function parseRun(fields: Fields, scenario: string): Result<RunFields> {
   const given = RUN_FIELDS.filter((name) => Object.hasOwn(fields, name));
   const asked = given.map((name) => [name, coerceInteger(fields[name])] as const);
-  const spec = parseSpec({ ...Object.fromEntries(asked), scenario: step.lesson });
+  const spec = parseSpec({ ...Object.fromEntries(asked), scenario });
   if (!spec.ok) return spec;
   const { scenario: _, ...run } = spec.value;
   const reserved = Object.keys(run.parameters).find(isReserved);
@@ -160,8 +230,23 @@ function parseLessonStep(fields: Fields, notices: Notices): Result<LessonStep> {
   const givenEntries = Object.entries(run).filter(([name]) => given.includes(name));
   // Keeps only the run fields that the pack specifies, without defaults.
   const runFields = Object.fromEntries(givenEntries) as Partial<typeof run>;
-  return ok({ ...step, ...runFields, ...(hide ? { hide: filterHideable(hide, notices) } : {}) });
+  const view = 'view' in fields ? parseView(fields['view']) : null;
+  if (view?.ok === false) return view;
+  const explore = 'explore' in fields ? parseWith(EXPLORE, fields['explore']) : null;
+  if (explore?.ok === false) return explore;
+  return ok({
+    ...runFields,
+    ...(view && { view: view.value }),
+    ...(explore && { explore: explore.value }),
+  });
 }
+
+const NO_EXPLORE = '“explore” should hold the texts of a link’s fields, such as “check.crashes”.';
+const EXPLORE = z.record(
+  z.string().check(z.regex(new RegExp(`^(?:${EXPLORE_SECTIONS.join('|')})\\.`))),
+  z.string(NO_EXPLORE),
+  NO_EXPLORE,
+);
 
 function filterHideable(hide: readonly string[], notices: Notices): readonly HiddenSection[] {
   const isKnown = (one: string): one is HiddenSection =>
@@ -187,12 +272,12 @@ function parseSolutions(
   notices: Notices,
 ): Result<Solutions> {
   if (given === undefined) return ok({});
-  if (!isObject(given)) return err('The solutions should be an object keyed by question name.');
+  if (!isObject(given)) return err('The solutions should be an object keyed by step name.');
   const solutions: Record<string, Solution> = {};
   for (const [name, one] of Object.entries(given)) {
-    const asked = steps.find((step) => 'question' in step && step.question === name);
-    if (!asked || !('question' in asked)) {
-      notices.add(`The solution for ${quoted(name)} is ignored because there is no such question.`);
+    const asked = steps.find((step) => isNamed(step) && getStepName(step) === name);
+    if (!asked) {
+      notices.add(`The solution for ${quoted(name)} is ignored because no step has that name.`);
       continue;
     }
     const read = isObject(one)
@@ -200,7 +285,7 @@ function parseSolutions(
       : err('it should be an object.');
     if (!read.ok) return err(`The solution for ${quoted(name)}: ${read.error}`);
     const { choice } = read.value;
-    if (choice !== undefined && asked.choices?.[choice] === undefined) {
+    if (choice !== undefined && !('question' in asked && asked.choices?.[choice])) {
       return err(
         `The solution for ${quoted(name)}: there is no choice ${choice} (choices count from 0).`,
       );

@@ -10,7 +10,7 @@ export const ANSWERS_FORMAT = 'lightcone-answers';
 export const ANSWERS_VERSION = 1;
 
 /** Maximum size in characters. */
-export const MAX_SUBMISSION_SIZE = 500_000;
+export const MAX_SUBMISSION_SIZE = 2_000_000;
 export const MAX_ANSWERS = 2000;
 export const MAX_NAME_LENGTH = 100;
 /** Maximum length of a free-text answer. */

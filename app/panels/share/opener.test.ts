@@ -18,17 +18,17 @@ test('a file with only a lesson shows its run, and asks only on request', async 
 });
 
 test.each([
-  ['pack', 'a pack may have at most 200000'],
-  ['answers', 'an answers file may have at most 500000'],
+  ['pack', 'a pack may have at most 2000000'],
+  ['answers', 'an answers file may have at most 2000000'],
   ['run', 'a run may have at most 400000'],
-])('a 2 MB file of kind %s is rejected as too large', async (kind, limit) => {
+])('a 6 MB file of kind %s is rejected as too large', async (kind, limit) => {
   const head = { format: `lightcone-${kind}`, version: 1 };
   for (const fields of [
-    { ...head, text: 'a'.repeat(2_000_000) },
-    { text: 'a'.repeat(2_000_000), ...head },
+    { ...head, text: 'a'.repeat(6_000_000) },
+    { text: 'a'.repeat(6_000_000), ...head },
   ]) {
     expect(await opened(JSON.stringify(fields))).toBe('');
-    expect(current.getState().problem?.sentence).toMatch(/too large: it has 20000\d\d bytes, and/);
+    expect(current.getState().problem?.sentence).toMatch(/too large: it has 60000\d\d bytes, and/);
     expect(current.getState().problem?.sentence).toContain(`${limit} characters`);
   }
 });

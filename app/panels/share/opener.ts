@@ -21,7 +21,7 @@ export { prepareImport } from '../../session/recording/import-client.ts';
 export async function openByFormat(files: readonly File[], options: ImportOptions): Promise<void> {
   installRecordingMarks();
   const [first] = files;
-  const isSmall = first !== undefined && files.length === 1 && first.size <= 2 * MAX_READ_BYTES;
+  const isSmall = first !== undefined && files.length === 1 && first.size <= 3 * MAX_PACK_SIZE;
   const file = isSmall ? await toUtf8(first) : first;
   const handler = file && files.length === 1 ? await chooseHandler(file) : null;
   if (!file || !handler) return showRecording(files, options);
@@ -46,7 +46,8 @@ async function chooseHandler(file: File): Promise<Handler | null> {
   const text = await (isLarge ? sliceEnds(file) : file).text();
   const format = /"format"\s*:\s*"\s*lightcone-(\w+)\s*"/i.exec(text)?.[1]?.toLowerCase();
   if (format === 'pack' || format === 'answers' || format === 'run') {
-    if (isLarge) return async () => err(tooLarge(format, file.size));
+    // A character takes at most three bytes.
+    if (file.size > 3 * KINDS[format].max) return async () => err(tooLarge(format, file.size));
     return format === 'run' ? followRun : followCourse;
   }
   // The reader of run files explains a missing or misspelt format.
@@ -54,15 +55,17 @@ async function chooseHandler(file: File): Promise<Handler | null> {
   return isRun && file.size <= MAX_RUN_FILE_SIZE ? followRun : null;
 }
 
-/** Size limit in bytes for files other than recordings, at three bytes per character. */
+/** Only the ends of a larger file are searched for its format. */
 const MAX_READ_BYTES = 1_500_000;
 
-function tooLarge(kind: 'pack' | 'answers' | 'run', bytes: number): string {
-  const [name, max] = {
-    pack: ['a pack', MAX_PACK_SIZE],
-    answers: ['an answers file', MAX_SUBMISSION_SIZE],
-    run: ['a run', MAX_RUN_FILE_SIZE],
-  }[kind];
+const KINDS = {
+  pack: { name: 'a pack', max: MAX_PACK_SIZE },
+  answers: { name: 'an answers file', max: MAX_SUBMISSION_SIZE },
+  run: { name: 'a run', max: MAX_RUN_FILE_SIZE },
+};
+
+function tooLarge(kind: keyof typeof KINDS, bytes: number): string {
+  const { name, max } = KINDS[kind];
   const limit = `${name} may have at most ${max} characters`;
   return `This file is too large: it has ${bytes} bytes, and ${limit}.`;
 }

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { CARDS } from '../../../scenarios/cards.ts';
 import { count } from '../../../sim-core/base/format.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
-import type { LessonChoices, StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { type LessonChoices, type StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import { readAnswersInLink } from '../../../sim-core/teaching/read-answers.ts';
 import { SafeText as Quoting } from '../../ui/controls/SafeText.tsx';
 import { findAnswer, note, notebook } from '../../session/notebook.ts';
@@ -89,6 +89,8 @@ function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
       </>
     );
   }
+  if ('protocol' in answer) return <h3>{answer.protocol}</h3>;
+  if ('assignment' in answer) return <h3>{answer.assignment}</h3>;
   if ('challenge' in answer) return <h3>{getStepTarget(answer)?.title}</h3>;
   return (
     <>

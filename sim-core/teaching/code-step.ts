@@ -1,0 +1,34 @@
+/** Steps with the teacher's own code: their links, and their students' copy. */
+import { ok, type Result } from '../base/result.ts';
+import { packCode, PROTOCOL_ID } from '../spec/protocol-code.ts';
+import {
+  fullName,
+  writeRunFields,
+  type AssignmentStep,
+  type CodeStep,
+  type Pack,
+  type ProtocolStep,
+} from './pack.ts';
+import { toStarter, toStudentsCopy } from './students-copy.ts';
+
+export function writeProtocolLink(step: ProtocolStep): string {
+  return writeRunFields({ scenario: PROTOCOL_ID, code: packCode(step.source) }, step);
+}
+
+export function writeAssignmentLink(pack: Pick<Pack, 'id'>, step: AssignmentStep): string {
+  const code = 'source' in step ? `code=${packCode(step.source)}&` : '';
+  return `#/assignments?${code}open=${fullName(pack, step)}`;
+}
+
+/**
+ * Removes the marked solution from a step's source. The fingerprint goes with it, because the
+ * students' copy runs differently.
+ */
+export function withoutSolution(step: CodeStep): Result<CodeStep> {
+  const copy = 'assignment' in step ? toStarter(step.source) : toStudentsCopy(step.source);
+  if (!copy.ok) return copy;
+  if (copy.value === step.source) return ok(step);
+  if ('assignment' in step) return ok({ ...step, source: copy.value });
+  const { fingerprint: _, engine: __, ...run } = step;
+  return ok({ ...run, source: copy.value });
+}
