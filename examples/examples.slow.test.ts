@@ -13,7 +13,9 @@ describe.each(files)('%s', (file) => {
 
   it('has under 80 lines, a correct default variant and a planted bug', () => {
     expect(source.trimEnd().split('\n').length).toBeLessThan(80);
-    expect(lesson.variants.map(({ ends }) => ends).slice(0, 2)).toEqual(['holds', 'violated']);
+    // A lesson opens on its bug.
+    const expected = lesson.hasQuestion ? ['violated', 'holds'] : ['holds', 'violated'];
+    expect(lesson.variants.map(({ ends }) => ends).slice(0, 2)).toEqual(expected);
   });
 
   it.each(lesson.variants)('$id meets its expectations over seeds and in the search', (variant) => {

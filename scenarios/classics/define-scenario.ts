@@ -1,7 +1,7 @@
 /** The scenario of a classic. It runs the protocol exactly as the playground runs a user's file. */
 import type { Protocol } from '../../sim-core/authoring/api/protocol.ts';
 import { createProgram } from '../../sim-core/authoring/runtime/create-program.ts';
-import { createScenario } from '../../sim-core/authoring/scenario/create-scenario.ts';
+import { assembleScenario } from '../../sim-core/authoring/scenario/assemble-scenario.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { Question } from '../../sim-core/lesson/question.ts';
@@ -25,7 +25,7 @@ export function defineScenario(protocol: Protocol, lesson: Lesson, question: Que
 export function toScenario(protocol: Protocol): Scenario {
   // A bundle's line numbers mean nothing to a reader, so the module has no file.
   const program = createProgram({ file: '', load: () => protocol });
-  const scenario = program.ok ? createScenario(program.value, null) : program;
+  const scenario = program.ok ? assembleScenario(program.value, null) : program;
   assert(scenario.ok, `“${protocol.title}” is valid. ${scenario.ok ? '' : scenario.error}`);
   return scenario.value;
 }

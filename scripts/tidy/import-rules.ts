@@ -107,6 +107,18 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/authoring/program',
     'xstate',
   ],
+  // A lesson's answer key comes from searches.
+  'sim-core/authoring/scenario/teaching': [
+    'sim-core/base',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    ...RUNS,
+    'sim-core/reports',
+    'sim-core/explore',
+    'sim-core/authoring/program',
+    'sim-core/authoring/scenario',
+  ],
   'sim-core/authoring/source': [
     'sim-core/base',
     ...RUNS,

@@ -3,6 +3,7 @@ import type { Computation } from '../base/computation.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import { DEFAULT_CHECK_STATES } from '../lesson/coverage.ts';
 import type { Scenario } from '../lesson/scenario.ts';
+import { getSearchSeed } from '../lesson/search-seed.ts';
 import type { GuidedViolation } from '../reports/guided.ts';
 import type { SearchReport } from '../reports/search.ts';
 import { planSearchesAfter } from './guided/plan.ts';
@@ -32,7 +33,12 @@ export function* findDeepViolation(
     ? open
     : listOpenClaims(scenario, variant, yield* searchProtocol(scenario, variant, limit));
   const { claims } = listTargets(scenario, variant, [...left, ...wanted]);
-  const options = { claims, expectedToHold: wanted, seed: scenario.lesson.seed, searchSeed: 1 };
+  const options = {
+    claims,
+    expectedToHold: wanted,
+    seed: getSearchSeed(scenario.lesson),
+    searchSeed: 1,
+  };
   const total = tasks.reduce((sum, { work }) => sum + work, 0);
   let done = 0;
   for (const task of tasks) {

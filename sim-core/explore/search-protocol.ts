@@ -4,6 +4,7 @@ import { mapInterim, type Computation } from '../base/computation.ts';
 import { formatList, formatNumber } from '../base/format.ts';
 import type { Step } from '../kernel/interventions.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
+import { getSearchSeed } from '../lesson/search-seed.ts';
 import { withSteps } from '../run/steps.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { describeVarying, type SearchOptions, type SearchReport } from '../reports/search.ts';
@@ -62,7 +63,7 @@ export function* searchProtocol(
   variant: string,
   options: SearchLimits & Pick<SearchOptions, 'claims' | 'budgets'>,
 ): Computation<SearchReport, never> {
-  const fixed = { seed: scenario.lesson.seed, symmetry: true, endsAtViolation: true };
+  const fixed = { seed: getSearchSeed(scenario.lesson), symmetry: true, endsAtViolation: true };
   const search = searchStates(getModel(scenario, variant), { ...options, ...fixed });
   return (yield* mapInterim(advanceSearch(search, variant, options))).report;
 }
@@ -85,7 +86,7 @@ export function getModel(scenario: Scenario, variant: string): MinimalModel {
 
 /** Returns the run that takes the steps of a finding. */
 export function toModelSpec(scenario: Scenario, variant: string, found: FoundSteps): RunSpec {
-  const spec = toSeedSpec(scenario, variant, scenario.lesson.seed);
+  const spec = toSeedSpec(scenario, variant, getSearchSeed(scenario.lesson));
   return withModelSteps(spec, getModel(scenario, variant), found);
 }
 

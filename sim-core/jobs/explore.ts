@@ -17,6 +17,7 @@ import { NO_FAULTS } from '../lesson/budgets.ts';
 import { isObservationInSearch } from '../lesson/observation.ts';
 import { findPublished } from '../lesson/published.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
+import { getSearchSeed } from '../lesson/search-seed.ts';
 import type { ModelSummary, SearchOptions } from '../reports/search.ts';
 import { getStoredDoubts, whyNotModelChecked } from '../run/claim-coverage.ts';
 import { getConfiguration } from '../run/prepare.ts';
@@ -40,7 +41,7 @@ export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, { options
     return err(`The search has no claim ${quoted(unknown)}. ${suggest(unknown, known)}`);
   // A depth-bounded search continues after a violation, as every shard does.
   const settings = {
-    seed: scenario.lesson.seed,
+    seed: getSearchSeed(scenario.lesson),
     endsAtViolation: options.depth === undefined,
     ...options,
   };

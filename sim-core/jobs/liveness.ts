@@ -6,13 +6,18 @@ import { findLivenessTarget, toLassoSpec } from '../explore/liveness/target.ts';
 import { MEGABYTE } from '../reports/search.ts';
 import { createSingleTaskJob, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';
+import { getSearchSeed } from '../lesson/search-seed.ts';
 
 export const openLiveness: JobFactory<'liveness'> = ({ scenario, spec }, { options }) => {
   const target = findLivenessTarget(scenario, spec, options.claims);
   if (!target.ok) return target;
   const { model, claims } = target.value;
   return createSingleTaskJob<JobResult<'liveness'>>(function* () {
-    const search = new LivenessSearch(model, { seed: scenario.lesson.seed, ...options, claims });
+    const search = new LivenessSearch(model, {
+      seed: getSearchSeed(scenario.lesson),
+      ...options,
+      claims,
+    });
     const result = () => {
       const report = search.report();
       const examples = report.findings

@@ -28,6 +28,8 @@ export interface Lesson {
   readonly code?: string;
   /** For a user's protocol that calls `sim.assignment`. */
   readonly assignment?: Assignment;
+  /** For a user's protocol that calls `sim.question`. Its first variant and its seed ask it. */
+  readonly hasQuestion?: true;
   readonly title: string;
   /** The standard name of the lesson's subject: "Lost update". Every built-in lesson has one. */
   readonly concept?: string;

@@ -7,6 +7,7 @@
  *     ──●────●─────●──●───●──●──     `tell` sees all of the run
  */
 import { assert } from '../base/assert.ts';
+import type { Computation } from '../base/computation.ts';
 import type { Pattern } from '../kernel/pattern.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Coverage } from './coverage.ts';
@@ -31,12 +32,22 @@ export interface Question {
    * Indices of the choices to offer, in display order. Defaults to all. Stored answers refer to a
    * choice by its index in `ask`, so never reorder or remove choices there.
    */
-  readonly order?: readonly number[] | ((variant: string) => readonly number[]);
+  readonly order?:
+    | readonly number[]
+    | ((variant: string, parameters?: RunHistory['parameters']) => readonly number[]);
   /**
    * The lesson's `outcomes.json`, if the seed decides the outcome in any variant. `ask` must then
    * return the same texts for every seed.
    */
   readonly sampled?: SampledOutcomes;
+  /**
+   * For a user's protocol, in the place of `sampled`: works out which outcomes can happen, or gives
+   * null if the code has an error. That may take seconds, so each result is kept.
+   */
+  readonly findKey?: (
+    variant: string,
+    parameters: RunHistory['parameters'],
+  ) => Computation<AnswerKey | null, never>;
   /** Seeds that every sample includes, to show outcomes that it would otherwise miss. */
   readonly rareSeeds?: readonly number[];
   /** By variant: the answer keys that a correction has changed. Marking still accepts them. */
@@ -69,7 +80,7 @@ export interface OutcomeSample {
 export interface QuestionPrompt {
   /**
    * One or two sentences, ending with the question. With `Question.sampled`, they only describe the
-   * situation, and "Which of these can happen?" is appended.
+   * situation, and "Which of these can happen?" is appended. With `findKey`, they may do either.
    */
   readonly text: string;
   /** Two to five choices. Each should be something that people really believe. */
@@ -91,8 +102,16 @@ export interface Choice {
 
 /** Whether an outcome can happen, with the evidence. */
 export type Possibility =
-  | { readonly isPossible: true; readonly seed: number }
+  | {
+      readonly isPossible: true;
+      readonly seed: number;
+      /** If only a search found the outcome: the steps that a run with this seed must follow. */
+      readonly interventions?: readonly Intervention[];
+    }
   | { readonly isPossible: false; readonly coverage: Coverage };
+
+/** One entry per choice. */
+export type AnswerKey = readonly Possibility[];
 
 export interface Answer {
   /** Index of the one correct choice. */
@@ -182,7 +201,7 @@ export function poseQuestion(question: Question, run: RunHistory): PosedQuestion
   const last = run.events.length - 1;
   assert(stop.index > 0, 'at least one event precedes the question’s stop');
   const { often = null, next = null, order = [...choices.keys()] } = question;
-  const listed = typeof order === 'function' ? order(run.variant) : order;
+  const listed = typeof order === 'function' ? order(run.variant, run.parameters) : order;
   const offered = listed.filter((index) => index < choices.length);
   return {
     text,

@@ -6,7 +6,7 @@ import type { Verdict } from '../checkers/claim.ts';
 import type { Measurement } from '../checkers/measure.ts';
 import { matchesFields, createMatcher, type Pattern } from '../kernel/pattern.ts';
 import type { Recorder } from '../kernel/recorder.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { SystemView, TraceEvent } from '../trace/event.ts';
 import type { Parameters } from './scenario.ts';
 
 export interface RunHistory {
@@ -17,6 +17,8 @@ export interface RunHistory {
   /** Empty while the run is in progress. */
   readonly verdicts: readonly Verdict[];
   readonly measured: readonly Measurement[];
+  /** The nodes and messages when the run has ended. */
+  readonly system?: SystemView | undefined;
   /** Returns the event that matches the pattern, including `nth` and `after`, or null. */
   first(pattern: Pattern): TraceEvent | null;
   /** Returns all matching events in order, ignoring `nth`. */
@@ -41,21 +43,24 @@ export function recordRunHistory(): HistoryRecorder {
   const events: TraceEvent[] = [];
   const entered = new Map<number, readonly string[]>();
   let isLong = false;
+  let system: SystemView | undefined;
   return {
+    changed: (_, view) => void (system = view),
     event(event, states) {
       if (events.length === MAX_EVENTS) isLong = true;
       if (isLong) return;
       events.push(event);
       if (states && states.length > 0) entered.set(event.index, states);
     },
-    played: (summary) => (isLong ? null : createRunHistory(summary, events, entered)),
+    played: (summary) =>
+      isLong ? null : createRunHistory({ ...summary, system }, events, entered),
   };
 }
 
 type EnteredStates = ReadonlyMap<number, readonly string[]>;
 
 function createRunHistory(
-  summary: RunSummary,
+  summary: RunSummary & Pick<RunHistory, 'system'>,
   events: readonly TraceEvent[],
   entered: EnteredStates,
 ): RunHistory {
@@ -78,7 +83,7 @@ function createRunHistory(
     all,
     last: (pattern) => all(pattern).at(-1) ?? null,
     before: ({ index }) => {
-      const soFar = { ...summary, verdicts: [], measured: [] };
+      const soFar = { ...summary, verdicts: [], measured: [], system: undefined };
       return createRunHistory(soFar, events.slice(0, index), entered);
     },
   };

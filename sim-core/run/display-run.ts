@@ -101,6 +101,7 @@ export function runForDisplay(
       reader?.event(event, entered);
       goal?.see(event, entered);
     },
+    changed: reader?.changed,
   };
   const result = runCluster(cluster, spec, {
     record: true,

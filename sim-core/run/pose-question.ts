@@ -2,10 +2,12 @@
  * Choice of a question's form. If a variant's runs end in several ways, no one can reason out which
  * way one seed goes, so the question asks which outcomes can happen.
  */
+import { finish } from '../base/computation.ts';
 import { canonical } from '../base/json.ts';
 import type { Coverage } from '../lesson/coverage.ts';
 import { poseQuestion, withQuestionParameters } from '../lesson/question.ts';
-import type { Choice, OutcomeSample, PosedQuestion, Possibility } from '../lesson/question.ts';
+import type { AnswerKey, Choice, OutcomeSample } from '../lesson/question.ts';
+import type { PosedQuestion, Possibility } from '../lesson/question.ts';
 import type { RunHistory } from '../lesson/run-history.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
@@ -23,6 +25,10 @@ export function poseLessonQuestion(
 ): PosedQuestion | null {
   const { question } = scenario;
   const posed = question ? poseQuestion(question, run) : null;
+  if (posed && question?.findKey) {
+    const key = finish(question.findKey(run.variant, run.parameters));
+    return key && applyKey(posed, key, spec.seed);
+  }
   if (!posed || !question?.sampled) return posed;
   const sample = hasSampledParameters(scenario, spec) ? question.sampled[spec.variant] : undefined;
   if (!sample || sample.seeds.filter((seed) => seed !== null).length < 2)
@@ -34,6 +40,14 @@ export function poseLessonQuestion(
     return { isPossible: false, coverage: findCoverage(scenario, spec.variant, choice, sample) };
   });
   return { ...posed, text: `${posed.text} ${TICK}`, possibilities };
+}
+
+/** An author's own question needs no second one. */
+function applyKey(posed: PosedQuestion, key: AnswerKey, seed: number): PosedQuestion {
+  const possibilities = key.with(posed.answer.right, { isPossible: true, seed });
+  const isOpen = possibilities.filter(({ isPossible }) => isPossible).length > 1;
+  const text = posed.text.endsWith('?') ? posed.text : `${posed.text} ${isOpen ? TICK : PREDICT}`;
+  return { ...posed, text, possibilities: isOpen ? possibilities : null };
 }
 
 /** Returns the question in the form that asks for its own run's outcome. */

@@ -15,6 +15,7 @@ import {
   type Configuration,
 } from '../../../sim-core/run/prepare.ts';
 import type { Scenario, MinimalModel, Parameters } from '../../../sim-core/lesson/scenario.ts';
+import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
 import { parseNumber, type Arguments, type OptionSpec } from '../../arguments.ts';
 
 /** All inputs that determine the result, as plain data. */
@@ -82,7 +83,7 @@ export function parseExploreRequest(
   if (!budgets.ok) return budgets;
   const options: SearchOptions = {
     budgets: budgets.value,
-    seed: scenario.lesson.seed,
+    seed: getSearchSeed(scenario.lesson),
     // A depth-bounded search skips symmetry reduction, so that its shards count the same states.
     symmetry: depth === undefined && !switches.has('no-symmetry'),
     ...(claims.length > 0 ? { claims } : {}),

@@ -16,6 +16,7 @@ import {
 import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
 import { isObservationInSearch } from '../../../sim-core/lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
 import { parseNumber, readArguments, readCount, type Arguments } from '../../arguments.ts';
 import { countAvailableCores } from '../../available-cores.ts';
 import { formatResult, inputError, type CommandResult } from '../../command-result.ts';
@@ -141,7 +142,7 @@ function parseSwarmRequest(read: Arguments, scenarios: readonly Scenario[]): Res
     .filter((name) => !isObservationInSearch(scenario.lesson, target.variant, name));
   const options: SwarmOptions = {
     swarmSeed,
-    seed: scenario.lesson.seed,
+    seed: getSearchSeed(scenario.lesson),
     claims: typed.claims ?? guarantees,
     budgets: { ...typed.budgets, timeouts: extendTimeouts(timeouts.value, config) },
     ...(typed.depth !== undefined && { depth: typed.depth }),

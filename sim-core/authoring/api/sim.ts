@@ -1,6 +1,7 @@
 /** The declarations of a protocol. All times are in milliseconds. */
 import type { AssignmentOptions } from './assignment.ts';
 import type { History, HistoryOperation, Mark } from './history.ts';
+import type { LessonOptions, Outcomes, QuestionOptions, StepOptions } from './lesson.ts';
 import type { Machine, MachineOptions, MachineState } from './machine.ts';
 import type { MessageType, Time, Who } from './node.ts';
 import type { Database, SequentialObjects } from './operations.ts';
@@ -94,6 +95,16 @@ export interface Sim<M> {
   /** Keeps every search within the states in which a condition is true. Seeded runs ignore it. */
   constraint(name: string, condition: () => boolean): void;
 
+  /** Makes the file a lesson. Its links then open on the run that the question is about. */
+  lesson(options: LessonOptions): void;
+  /** Asks students which outcomes can happen. Lightcone works out the answer. */
+  question<Data = unknown>(
+    text: string,
+    outcomes: Outcomes<M, Data>,
+    options?: QuestionOptions<M>,
+  ): void;
+  /** Tells an event in each run that has it. `{node}`, `{peer}` and `{field}` are filled in. */
+  step(text: string, event: StepOptions<M>): void;
   /** Makes the file an assignment. Put the solution between the two comments that mark it. */
   assignment(options: AssignmentOptions<M>): void;
 

@@ -13,8 +13,10 @@ import type * as Declared from '../program/declaration.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { describeError } from '../program/errors.ts';
 import { MAX_ROUNDS } from '../program/fault-rounds.ts';
+import { MAX_STORY_STEPS } from '../program/lesson.ts';
 import { checkBudgets } from '../runtime/declare-checks.ts';
 import { findConflict } from '../runtime/declare-faults.ts';
+import { LESSON, QUESTION, STEP } from './parse-lesson.ts';
 import { canCreateMachine, MACHINE } from './parse-machine.ts';
 import {
   CHANCE,
@@ -227,6 +229,9 @@ const DECLARATION: Schema<Declaration> = object<Declaration>({
     longTimers: list(NAME, MAX_ITEMS),
   }),
   assignment: z.optional(ASSIGNMENT),
+  lesson: z.optional(LESSON),
+  question: z.optional(QUESTION),
+  steps: z.optional(list(STEP, MAX_STORY_STEPS, 1)),
 });
 
 /** Checks that names are distinct, and that each node which is named exists. */

@@ -67,7 +67,7 @@ function listForeignRoles(
 const FORGED_OPERATION = 'Only the assignment’s clients may record operations. Remove me.invoke.';
 
 function combineBuilds(given: Build, own: Build, tested: readonly string[]): Build {
-  const { declaration } = given;
+  const { lesson: _, question: __, steps: ___, ...declaration } = given.declaration;
   const ownRoles = own.declaration.roles.filter(({ name }) => tested.includes(name));
   const ownNodes = new Set(ownRoles.flatMap(({ nodes }) => nodes));
   const clients = new Set(listTestedClients(declaration, tested).flatMap(({ nodes }) => nodes));

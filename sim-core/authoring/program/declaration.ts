@@ -8,6 +8,7 @@ import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { ArgumentSpec } from '../../kernel/command-spec.ts';
+import type { LessonDeclaration, QuestionDeclaration, StepDeclaration } from './lesson.ts';
 import type { MachineDeclaration } from './machine.ts';
 
 export interface Declaration {
@@ -32,6 +33,9 @@ export interface Declaration {
   readonly consistency: readonly ConsistencyDeclaration[];
   readonly budgets: BudgetDeclaration;
   readonly assignment?: Assignment;
+  readonly lesson?: LessonDeclaration;
+  readonly question?: QuestionDeclaration;
+  readonly steps?: readonly StepDeclaration[];
 }
 
 /** A source line, from 1. Zero means that it is unknown. */

@@ -122,8 +122,8 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   });
 }
 
-function getClaim({ definition: { claims, constraints } }: Instance, index: number) {
-  const claim = claims[index] ?? constraints[index - claims.length];
+function getClaim({ definition: { claims, constraints, outcomes } }: Instance, index: number) {
+  const claim = claims[index] ?? [...constraints, ...outcomes][index - claims.length];
   assert(claim !== undefined, 'only a declared claim is evaluated');
   return claim;
 }

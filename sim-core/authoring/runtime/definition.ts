@@ -62,6 +62,8 @@ export interface MachineFunction {
 export interface ClaimDefinition extends ClaimDeclaration {
   readonly condition: UserFunction['call'];
   readonly explain?: UserFunction['call'];
+  /** The condition of a question's outcome may also return a mark. */
+  readonly isOutcome?: true;
 }
 
 export interface ByzantineDefinition extends ByzantineDeclaration {
@@ -90,6 +92,8 @@ export interface Definition {
   readonly claims: ClaimDefinition[];
   /** A constraint is evaluated like a claim. */
   readonly constraints: ClaimDefinition[];
+  /** So is the condition of each outcome of the question. */
+  readonly outcomes: ClaimDefinition[];
   model: AnyModel | null;
   byzantine: ByzantineDefinition | null;
   isDescribing: boolean;

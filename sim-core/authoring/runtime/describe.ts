@@ -7,6 +7,7 @@ import { findConsistencyProblem } from '../program/consistency.ts';
 import type { ConsistencyDeclaration, FaultDeclaration } from '../program/declaration.ts';
 import type { ClaimDeclaration, Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { UsageError } from '../program/errors.ts';
+import { MAX_STORY_STEPS } from '../program/lesson.ts';
 import { SLEEP_TIMER, WAIT_TIMER, type Setup } from '../program/program.ts';
 import { toOptions, toRange } from './arguments.ts';
 import { declareAssignment } from './declare-assignment.ts';
@@ -15,6 +16,7 @@ import { checkBudgets, toBreaks, toBudgets, toClaim } from './declare-checks.ts'
 import { toConstraint, toHistoryModel, toNamed, toParameter } from './declare-checks.ts';
 import { checkEnvironment, declareClock, declareFault, declareLinks } from './declare-faults.ts';
 import { declareDownLimit, getDefaultDuration } from './declare-faults.ts';
+import { declareLesson, declareQuestion, declareStep } from './declare-lesson.ts';
 import { declareMachine } from './declare-machine.ts';
 import { addRole, declareRole } from './declare-role.ts';
 import { requireDescribing } from './definition.ts';
@@ -37,6 +39,7 @@ export function describeProtocol({ describe, file }: Protocol, setup: Setup): De
     foreignRoles: new Map(setup.foreignRoles?.map((role) => [role.name, role])),
     claims: [],
     constraints: [],
+    outcomes: [],
     model: null,
     byzantine: null,
     isDescribing: true,
@@ -209,8 +212,33 @@ function createDeclarers(definition: Definition, draft: Draft, setup: Setup): De
     explore: (budgets) => void (draft.budgets = toBudgets(definition, draft.budgets, budgets)),
     constraint: (name, condition) =>
       void definition.constraints.push(toConstraint(definition, name, condition)),
+    ...createTeachingDeclarers(definition, draft),
+  };
+}
+
+function createTeachingDeclarers(
+  definition: Definition,
+  draft: Draft,
+): Pick<Declarers, 'lesson' | 'question' | 'step' | 'assignment'> {
+  const requireFirst = (name: 'lesson' | 'question' | 'assignment'): void => {
+    if (draft[name]) throw new UsageError(`A protocol can call sim.${name} only once.`);
+  };
+  return {
+    lesson(options) {
+      requireFirst('lesson');
+      draft.lesson = declareLesson(definition, options);
+    },
+    question(...args) {
+      requireFirst('question');
+      draft.question = declareQuestion(definition, args);
+    },
+    step(text, event) {
+      draft.steps = [...(draft.steps ?? []), declareStep(definition, text, event)];
+      if (draft.steps.length > MAX_STORY_STEPS)
+        throw new UsageError(`A lesson can have at most ${MAX_STORY_STEPS} steps.`);
+    },
     assignment(options) {
-      if (draft.assignment) throw new UsageError('A protocol can call sim.assignment only once.');
+      requireFirst('assignment');
       draft.assignment = declareAssignment(definition, options);
     },
   };

@@ -34,7 +34,9 @@ function runCondition(
   guards.iterations = 0;
   try {
     if (claim.kind === 'forAllPairs') return evaluatePairs(claim, readHistory(source), explains);
-    const value = toBoolean(claim.condition(...listArguments(definition, claim, reading)));
+    const result = claim.condition(...listArguments(definition, claim, reading));
+    if (claim.isOutcome) return toOutcome(claim, result);
+    const value = toBoolean(result);
     if (!reading.reads) return { type: 'value', value };
     const reads = [...reading.reads];
     if (value || !claim.explain) return { type: 'value', value, reads };
@@ -100,6 +102,16 @@ function explainViolation({ explain }: ClaimDefinition, args: unknown[]): { sent
   }
   const sentence = toOneLine(text.slice(0, MAX_SENTENCE_LENGTH));
   return sentence === '' ? {} : { sentence };
+}
+
+/** `marks.find` gives a mark or nothing. */
+function toOutcome({ title, usesHistory }: ClaimDefinition, result: unknown): Evaluation {
+  const mark = findPosition(result);
+  if (mark && 'label' in Object(result))
+    return { type: 'value', value: true, pair: [[mark.node, mark.index]] };
+  if (typeof result === 'boolean' || (usesHistory && result === undefined))
+    return { type: 'value', value: result === true };
+  throw new UsageError(`The outcome “${title}” should return true or false, not ${show(result)}.`);
 }
 
 function toBoolean(value: unknown): boolean {

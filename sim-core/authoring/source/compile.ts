@@ -9,6 +9,7 @@ import { UsageError } from '../program/errors.ts';
 import { GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
 import { addEngineGuards } from './engine-guards.ts';
 import { instrumentClasses } from './instrument-classes.ts';
+import { keepOutcomeOrder } from './outcome-order.ts';
 import { describeAsync, parseSource } from './parse.ts';
 import { insert, isNode, listChildren, listNames, type Insertion } from './tree.ts';
 
@@ -58,6 +59,7 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   if (body) insertions.push([body.start, `{${GUARDS}.countIteration(${args});`]);
   const [before, after] = 'params' in node && !isPackage ? watchParameters(node, line) : [];
   if (before) insertions.push(before);
+  if (!isPackage) insertions.push(...keepOutcomeOrder(node));
   const [opening, closing] = instrumentClasses(node, parent);
   insertions.push(...opening);
   for (const child of listChildren(node)) instrument(child, node, file);

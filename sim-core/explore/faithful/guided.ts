@@ -1,6 +1,7 @@
 /** A guided search of a user's protocol, and a faithful one if its steps lose information. */
 import type { Computation } from '../../base/computation.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
+import { getSearchSeed } from '../../lesson/search-seed.ts';
 import type { GuidedSearchResult, GuidedViolation } from '../../reports/guided.ts';
 import type { GuidedTask } from '../guided/plan.ts';
 import { searchGuided } from '../guided/search.ts';
@@ -46,7 +47,7 @@ function* search(
   { place, seeProgress }: { place: string; seeProgress?: (share: number) => void },
 ): Computation<GuidedSearchResult, never> {
   const targets = listTargets(scenario, variant, task.claims);
-  const options = { ...targets, seed: scenario.lesson.seed, searchSeed: 1 };
+  const options = { ...targets, seed: getSearchSeed(scenario.lesson), searchSeed: 1 };
   const searching = searchGuided(getModel(scenario, variant), options, task);
   for (let next = searching.next(); ; next = searching.next()) {
     if (next.done) return next.value;

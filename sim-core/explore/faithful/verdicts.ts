@@ -5,6 +5,7 @@ import type { Step } from '../../kernel/interventions.ts';
 import { isObservationInSearch } from '../../lesson/observation.ts';
 import { DEADLOCK, type Scenario } from '../../lesson/scenario.ts';
 import type { Cause } from '../../lesson/semantics.ts';
+import { getSearchSeed } from '../../lesson/search-seed.ts';
 import type { Finding, SearchReport } from '../../reports/search.ts';
 import { startVerdictWarning } from '../../reports/verdict-warning.ts';
 import { toSeedSpec } from '../../run/example.ts';
@@ -114,7 +115,7 @@ function findDifference(
   const seedSpecs = seeds
     .slice(0, MAX_SEEDS)
     .map(({ seed }) => toSeedSpec(scenario, variant, seed));
-  const start = toSeedSpec(scenario, variant, search?.seed ?? scenario.lesson.seed);
+  const start = toSeedSpec(scenario, variant, search?.seed ?? getSearchSeed(scenario.lesson));
   // The other run may have work left after the same steps, which matters to a claim about the end.
   const specs = path
     ? [

@@ -21,12 +21,13 @@ export function tellStory(source: StorySource): LocatedBeat[] {
   const { scenario, spec, run } = source;
   const verdicts = rankVerdicts(run, scenario.lesson, spec.variant);
   const steps = findSteps(spec);
-  const isLesson = scenario.lesson.id !== PROTOCOL_ID && !isModelId(scenario.lesson.id);
+  const isBuiltIn = scenario.lesson.id !== PROTOCOL_ID && !isModelId(scenario.lesson.id);
   const story = scenario.lesson.variants.find(({ id }) => id === spec.variant)?.story ?? [];
+  const isLesson = isBuiltIn || story.length > 0;
   const draft = new StoryDraft(run.trace);
   const telling = { ...source, trace: run.trace, verdicts, isLesson, story, draft };
   const beats = (steps ? tellSteps(run.trace, steps, verdicts) : tellRun(telling)).map(toOneLine);
-  return isLesson && !isLiveId(spec.scenario) ? beats.map(disarm) : beats;
+  return isBuiltIn && !isLiveId(spec.scenario) ? beats.map(disarm) : beats;
 }
 
 function tellRun(telling: Telling): LocatedBeat[] {

@@ -1,0 +1,185 @@
+/** The scenario of a program. It needs no search, so a classic lesson loads none. */
+import { canonical } from '../../base/json.ts';
+import { err, ok, ProblemError, type Result } from '../../base/result.ts';
+import type { Lesson } from '../../lesson/lesson.ts';
+import { withoutRestClaims, type Scenario } from '../../lesson/scenario.ts';
+import { buildCluster, getParameters } from '../../run/run.ts';
+import { findSteps } from '../../run/steps.ts';
+import { mayMatch } from '../../spec/protocol-code.ts';
+import { describeError, UsageError } from '../program/errors.ts';
+import type { Build, Program, Setup } from '../program/program.ts';
+import { createClaims } from './claims.ts';
+import { createCluster, type LineTracer } from './cluster.ts';
+import { watchDeadlocks } from './deadlock.ts';
+import { createFamily, createLesson, type BuiltVariant } from './lesson.ts';
+import { createModel } from './model.ts';
+import { createSemantics } from './faithful/semantics.ts';
+import { findSourceLines } from './source-lines.ts';
+import { findStall } from './stalls.ts';
+import { cacheKeys, createQuestion } from './teaching/question.ts';
+import type { BuildSource, KeyFinder } from './teaching/question.ts';
+import { chooseSeed } from './teaching/sample.ts';
+import { addTexts, findDeclaredLesson, listAsked } from './teaching/texts.ts';
+import { checkTiming } from './timing/check-timing.ts';
+import { findUndoneChanges } from './undone-changes.ts';
+import { findWarnings } from './warnings.ts';
+
+const ONLY_IN_MODEL = 'This happens when the parameters have their “explore” values.';
+
+const ONLY_FOR_LIVENESS = 'This happens when the parameters have their “liveness” values.';
+
+const MAX_VARIANTS = 32;
+
+/** The cache of builds is emptied at this size. It holds two builds of each variant. */
+const MAX_CACHED_BUILDS = 100;
+
+/**
+ * @param code the packed source for links, or null if the source is not known
+ * @param findKey works out which outcomes of the question can happen
+ */
+export function assembleScenario(
+  program: Program,
+  code: string | null,
+  findKey?: KeyFinder,
+): Result<Scenario> {
+  try {
+    return ok(assemble(program, code, findKey));
+  } catch (error) {
+    if (error instanceof ProblemError) return error.result;
+    if (!(error instanceof UsageError)) throw error;
+    return err(describeError(error, ''));
+  }
+}
+
+type BuildFinder = (variant: string, parameters: Setup['parameters']) => Result<Build>;
+
+function buildVariants(program: Program): { built: BuiltVariant[]; find: BuildFinder } {
+  const builds = new Map<string, Result<Build>>();
+  const tryBuild = (setup: Setup): Result<Build> => {
+    const key = canonical([setup.variant, setup.parameters]);
+    if (builds.size >= MAX_CACHED_BUILDS) builds.clear();
+    const build = builds.get(key) ?? program.build(setup);
+    builds.set(key, build);
+    return build;
+  };
+  const { variants } = unwrap(tryBuild({ variant: null, parameters: {} })).declaration;
+  if (variants.length > MAX_VARIANTS) {
+    throw new UsageError(
+      `A protocol can have at most ${MAX_VARIANTS} variants.`,
+      variants.at(-1)?.line,
+    );
+  }
+  const find: BuildFinder = (id, parameters) =>
+    tryBuild({ variant: id === variants[0]?.id ? null : id, parameters });
+  const built = variants.map((variant): BuiltVariant => {
+    const build = unwrap(find(variant.id, {}));
+    const model = find(variant.id, 'explore');
+    if (!model.ok) throw new ProblemError(`${model.error} ${ONLY_IN_MODEL}`, model);
+    return { variant, declaration: build.declaration, claims: createClaims(build) };
+  });
+  return { built, find };
+}
+
+/** Returns the lesson with its texts, and the question if the protocol has one. */
+function addTeaching(
+  bare: Lesson,
+  built: readonly BuiltVariant[],
+  getBuild: BuildSource,
+  findKey?: KeyFinder,
+): Pick<Scenario, 'lesson' | 'question'> {
+  const [described, asked] = [addTexts(bare, built), listAsked(built)];
+  if (asked[0] === undefined) return { lesson: described };
+  const seed = chooseSeed(described, getBuild(asked[0], {}), findDeclaredLesson(built)?.seed);
+  const keys = findKey && { findKey: cacheKeys(findKey, getBuild, seed) };
+  return {
+    lesson: { ...described, seed },
+    question: { ...createQuestion(asked, getBuild), ...keys },
+  };
+}
+
+function assemble(program: Program, code: string | null, findKey?: KeyFinder): Scenario {
+  const { built, find } = buildVariants(program);
+  const getBuild: BuildSource = (...setup) => unwrap(find(...setup));
+  const bare = createLesson(program.title, built, code);
+  const { lesson, question } = addTeaching(bare, built, getBuild, findKey);
+  const withTracer = (tracer: LineTracer | null, wrap = (build: Build) => build): Scenario => ({
+    lesson,
+    build: (variant, parameters) => createCluster(wrap(unwrap(find(variant, parameters))), tracer),
+    smallest: (variant) => ({
+      ...createModel(wrap(unwrap(find(variant, 'explore'))), tracer),
+      forLiveness() {
+        const build = find(variant, 'liveness');
+        if (!build.ok) return err(`${build.error} ${ONLY_FOR_LIVENESS}`, build);
+        return ok(withoutRestClaims(createModel(withoutTiming(build.value), tracer)));
+      },
+    }),
+  });
+  const scenario: Scenario = {
+    ...withTracer(null),
+    ...(question && { question }),
+    family: createFamily(lesson, built),
+    findError(variant, parameters) {
+      const build = find(variant, parameters);
+      return build.ok ? null : build;
+    },
+    findWarnings: (variant, seeds) => findWarnings(unwrap(find(variant, {})), seeds),
+    findUndoneChanges: (variant, seeds) => findUndoneChanges(unwrap(find(variant, {})), seeds),
+    findStall: (variant, seeds) =>
+      findStall(unwrap(find(variant, {})), seeds, listBroken(scenario, variant)),
+    ...(program.withoutTotal && { withoutTotal: program.withoutTotal }),
+    semantics: createSemantics((wrap) => withTracer(null, wrap), code),
+    findSourceLines: (spec) =>
+      findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
+    checkTiming(spec, claim) {
+      const isModel = findSteps(spec)?.smallest;
+      const build = find(spec.variant, isModel ? 'explore' : getParameters(withTracer(null), spec));
+      const toCluster = (tracer: LineTracer) => buildCluster(withTracer(tracer), spec);
+      return checkTiming(unwrap(build).declaration, toCluster, { spec, claim });
+    },
+  };
+  const watch = (one: Scenario) => withDeadlockClaim(one, (...setup) => unwrap(find(...setup)));
+  const semantics = createSemantics((wrap) => watch(withTracer(null, wrap)), code);
+  const watched = { ...watch(scenario), semantics };
+  return { ...scenario, watchDeadlocks: () => watched };
+}
+
+function withDeadlockClaim(
+  scenario: Scenario,
+  getBuild: (variant: string, parameters: Setup['parameters']) => Build,
+): Scenario {
+  let mayInvoke: boolean | undefined;
+  const getOptions = (variant: string) => ({
+    broken: listBroken(scenario, variant),
+    mayInvoke: (mayInvoke ??= mayMatch(scenario.lesson.code ?? null, [/\binvoke\b/])),
+  });
+  return {
+    ...scenario,
+    build(variant, parameters, texts) {
+      const cluster = scenario.build(variant, parameters, texts);
+      return watchDeadlocks(cluster, getBuild(variant, parameters), getOptions(variant));
+    },
+    smallest(variant) {
+      const model = scenario.smallest?.(variant) ?? null;
+      return model && watchDeadlocks(model, getBuild(variant, 'explore'), getOptions(variant));
+    },
+  };
+}
+
+function listBroken({ lesson }: Scenario, variant: string): string[] {
+  return Object.entries(lesson.variants.find(({ id }) => id === variant)?.expect ?? {})
+    .filter(([, one]) => one.is !== 'holds' && !one.isObservation)
+    .map(([claim]) => claim);
+}
+
+/** The liveness search asks whether a claim is ever met, so it also takes those with a deadline. */
+function withoutTiming(build: Build): Build {
+  const claims = build.declaration.claims.map((claim) =>
+    claim.kind === 'atEnd' ? { ...claim, isTimed: false } : claim,
+  );
+  return { ...build, declaration: { ...build.declaration, claims } };
+}
+
+function unwrap(build: Result<Build>): Build {
+  if (build.ok) return build.value;
+  throw new ProblemError(build.error, build);
+}

@@ -1,0 +1,172 @@
+/**
+ * Searches for the outcomes that no seed has. The searches ignore time, so a run that they find
+ * counts only if it fits the declared times and faults, and has the outcome when it is repeated.
+ */
+import type { Computation } from '../../../base/computation.ts';
+import { count } from '../../../base/format.ts';
+import { searchGuided } from '../../../explore/guided/search.ts';
+import { isModelCheckable } from '../../../explore/states/findings.ts';
+import { searchStates } from '../../../explore/states/search.ts';
+import type { Step } from '../../../kernel/interventions.ts';
+import type { Timing } from '../../../lesson/check-row.ts';
+import type { Coverage } from '../../../lesson/coverage.ts';
+import type { Possibility } from '../../../lesson/question.ts';
+import type { MinimalModel } from '../../../lesson/scenario.ts';
+import type { SearchReport } from '../../../reports/search.ts';
+import { withSteps } from '../../../run/steps.ts';
+import { inLine } from '../../program/errors.ts';
+import type { Build } from '../../program/program.ts';
+import { createCluster, type LineTracer } from '../cluster.ts';
+import { createModel } from '../model.ts';
+import { checkTiming } from '../timing/check-timing.ts';
+import { countCertainCrashes, findTarget } from './outcome-model.ts';
+import { requireEvents, withOutcomeClaims } from './outcome-model.ts';
+import { getQuestion } from './outcomes.ts';
+import { BARE_SPEC, playRun } from './sample.ts';
+
+/** The limits of the model checker, and of each guided search. A call enters the user's code. */
+const MAX_STATES = 20_000;
+const MAX_CALLS = { states: 3000, guided: 750 };
+const GUIDED_WORK = 20_000;
+const GUIDED_SEARCHES = [1, 2];
+const STATES_PER_YIELD = 50;
+
+interface Seeds {
+  readonly runs: number;
+  readonly isCutOff: boolean;
+}
+
+/** Returns an entry for each of the wanted outcomes. */
+export function* searchOutcomes(
+  build: Build,
+  wanted: readonly number[],
+  seeds: Seeds,
+): Computation<ReadonlyMap<number, Possibility>> {
+  if (wanted.length === 0) return new Map();
+  const search = new OutcomeSearch(build, wanted, seeds);
+  const report = yield* search.checkStates();
+  for (const number of GUIDED_SEARCHES) yield* search.searchDeeply(number);
+  return new Map(wanted.map((outcome) => [outcome, search.conclude(outcome, report)]));
+}
+
+class OutcomeSearch {
+  private readonly settled = new Map<number, Possibility>();
+  /** By outcome, why the first run that a search found does not count. */
+  private readonly doubts = new Map<number, string>();
+  private readonly searched: Build;
+  private readonly model: MinimalModel;
+  private calls = 0;
+
+  constructor(
+    private readonly build: Build,
+    private readonly wanted: readonly number[],
+    private readonly seeds: Seeds,
+  ) {
+    this.searched = withOutcomeClaims({
+      ...build,
+      step: (request) => (this.calls++, build.step(request)),
+      callMachine: (request) => (this.calls++, build.callMachine(request)),
+      evaluate: (...args) => (this.calls++, build.evaluate(...args)),
+    });
+    this.model = requireEvents(build, createModel(this.searched, null));
+  }
+
+  *checkStates(): Computation<SearchReport> {
+    // An event may name a node, which no check of the symmetry would notice.
+    const symmetry = getQuestion(this.build).outcomes.every(({ event }) => !event);
+    const options = { claims: this.listTargets(), seed: 1, symmetry, endsAtViolation: true };
+    const search = searchStates(this.model, options);
+    const isAffordable = () => search.rows.count < MAX_STATES && this.calls < MAX_CALLS.states;
+    while (search.advance(STATES_PER_YIELD, MAX_STATES) && isAffordable()) {
+      if (search.drawCost >= MAX_STATES) break;
+      yield { text: () => `Working out the answers: ${count(search.rows.count, 'state')}` };
+    }
+    const report = search.report();
+    for (const finding of report.findings) {
+      if (finding.outcome === 'violated') this.consider(finding.claim, finding.steps);
+      if (finding.outcome !== 'holds' || report.reach !== 'all' || this.seeds.isCutOff) continue;
+      const { states, budgets } = report;
+      const besides = finding.limit === undefined ? {} : { besides: [finding.limit] };
+      const coverage: Coverage = { on: 'all states', states, budgets, ...besides };
+      for (const outcome of this.listOpen(finding.claim))
+        this.settled.set(outcome, { isPossible: false, coverage });
+    }
+    return report;
+  }
+
+  *searchDeeply(search: number): Computation<void> {
+    const claims = this.listTargets().filter((name) =>
+      this.model.claims.some((one) => one.name === name && isModelCheckable(one)),
+    );
+    if (claims.length === 0) return;
+    const limit = this.calls + MAX_CALLS.guided;
+    const isOver = (): boolean => this.calls >= limit;
+    const options = { claims, expectedToHold: [], seed: 1, searchSeed: 1, isOver };
+    const found = yield* searchGuided(this.model, options, { search, work: GUIDED_WORK });
+    for (const { claim, steps } of found.violations) this.consider(claim, steps);
+  }
+
+  conclude(outcome: number, report: SearchReport): Possibility {
+    const states = count(report.states, 'state');
+    const finding = report.findings.find(({ claim }) => claim === findTarget(this.build, outcome));
+    const unproved = this.seeds.isCutOff
+      ? 'Some runs end while they are busy, and the model checker judges only runs at rest.'
+      : finding?.outcome === 'not judged' && report.reach === 'all'
+        ? finding.why
+        : `A search of ${states} did not find it either, but that search is incomplete.`;
+    const why = this.doubts.get(outcome) ?? unproved;
+    const coverage: Coverage = { on: 'seeds', seeds: this.seeds.runs, why };
+    return this.settled.get(outcome) ?? { isPossible: false, coverage };
+  }
+
+  private listOpen(claim?: string): number[] {
+    return this.wanted
+      .filter((outcome) => !this.settled.has(outcome))
+      .filter((outcome) => claim === undefined || claim === findTarget(this.build, outcome));
+  }
+
+  /** A variant may lack the claim that an outcome names. */
+  private listTargets(): string[] {
+    const targets = this.listOpen().map((outcome) => findTarget(this.build, outcome));
+    return this.model.claims.map(({ name }) => name).filter((name) => targets.includes(name));
+  }
+
+  private consider(claim: string, steps: readonly Step[]): void {
+    const { build, searched } = this;
+    const spec = withSteps(BARE_SPEC, steps, { goesOn: true });
+    const { history, matches } = playRun(build, createCluster(build, null), spec);
+    const crashes = history?.all({ kind: 'crash' }).length ?? 0;
+    const toCluster = (tracer: LineTracer) => requireEvents(build, createCluster(searched, tracer));
+    const example = { spec: withSteps(BARE_SPEC, steps), claim };
+    const doubt =
+      findIgnoredFault(build, crashes) ??
+      describeTiming(checkTiming(build.declaration, toCluster, example));
+    for (const outcome of this.listOpen(claim)) {
+      const isShown = matches.ok && matches.value.some((one) => one.outcome === outcome);
+      if (isShown && doubt === null) {
+        const { seed, interventions } = spec;
+        this.settled.set(outcome, { isPossible: true, seed, interventions });
+      } else if (!this.doubts.has(outcome)) {
+        this.doubts.set(outcome, isShown && doubt ? doubt : UNDECIDED);
+      }
+    }
+  }
+}
+
+const UNDECIDED = 'The model checker could not decide whether it can happen.';
+
+function findIgnoredFault({ declaration }: Build, crashes: number): string | null {
+  const lacksCrash = crashes < countCertainCrashes(declaration);
+  const fault = declaration.faults.find(({ type, chance }) => {
+    return chance.num === chance.of && (type !== 'crash' || lacksCrash);
+  });
+  if (!fault) return null;
+  const name = fault.type === 'clockJump' ? 'clock jump' : fault.type;
+  return `The model checker found it only in a run without the ${name}${inLine(fault.line)}.`;
+}
+
+function describeTiming(timing: Timing | null): string | null {
+  if (!timing) return UNDECIDED;
+  if (timing.isPossible) return null;
+  return `The model checker found it only by ignoring time. ${timing.sentence}`;
+}
