@@ -1,44 +1,34 @@
 /** The playground while it has no run: before the first one, or while a link waits for a click. */
-import { useEffect, type CSSProperties } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { Breadcrumb } from '../../ui/controls/Breadcrumb.tsx';
 import { PlayIcon } from '../../ui/controls/icons.tsx';
-import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import { panels } from '../lab/keys/panels.ts';
-import { Banners } from '../../panels/notices/Banners.tsx';
 import { protocolStore, type ProtocolState } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { EditorPanel } from './EditorPanel.tsx';
+import { PlaygroundLayout } from './PlaygroundLayout.tsx';
 import { runWatchedFile } from './watch.ts';
 import { openLatest, runText } from './workspace.ts';
 import styles from './playground.module.css';
 
 export function Playground() {
   const status = useStore(protocolStore, (state) => state.status);
-  const width = useStore(panels, ({ editor }) => editor.size);
   // The editor stays on the screen when the run arrives, even if it was collapsed earlier.
   useEffect(() => panels.update((all) => ({ ...all, editor: { ...all.editor, open: null } })), []);
   useEffect(() => {
     if (status === 'none') (IS_WATCHING ? runWatchedFile : openLatest)();
   }, [status]);
   return (
-    <div className={styles['page']} style={{ '--editor': width && `${width}px` } as CSSProperties}>
-      <header>
-        <Breadcrumb>
-          <a href="#/">Lessons</a>
-        </Breadcrumb>
-        <h1>Playground</h1>
-        <ThemeSwitch />
-      </header>
-      <Banners />
-      <main>
-        <EditorPanel run={null} />
-        <section className={styles['message']} aria-label="Run">
-          <Message status={status} />
-        </section>
-      </main>
-    </div>
+    <PlaygroundLayout
+      parent={<a href="#/">Lessons</a>}
+      title="Playground"
+      editor={<EditorPanel run={null} />}
+    >
+      <section className={styles['message']} aria-label="Run">
+        <Message status={status} />
+      </section>
+    </PlaygroundLayout>
   );
 }
 

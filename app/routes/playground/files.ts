@@ -1,9 +1,7 @@
 /** Opens and downloads a protocol as a TypeScript file. */
-import { findSizeError, MAX_BUNDLE_BYTES } from '../../../sim-core/spec/protocol-source.ts';
-import { trackWork } from '../../ui/page/loads.ts';
 import { fileName, save } from '../../ui/page/save.ts';
-import { current } from '../../session/current.ts';
 import { findTitle } from './examples.ts';
+import { readSourceFile } from './source-file.ts';
 import { openText, workspace } from './workspace.ts';
 
 export function downloadText(): void {
@@ -12,14 +10,6 @@ export function downloadText(): void {
 }
 
 export async function openSourceFile(file: File): Promise<void> {
-  const refuse = (reason: string): void => {
-    current.setState({ problem: { sentence: `“${file.name}” ${reason}`, links: [] } });
-  };
-  if (!/\.m?[jt]s$/i.test(file.name)) return refuse('is not a protocol. Choose a .ts file.');
-  const tooLarge = 'is larger than the limit of 100 kB.';
-  if (file.size > MAX_BUNDLE_BYTES) return refuse(tooLarge);
-  const text = await trackWork(file.text()).catch(() => null);
-  if (text === null) return refuse('could not be read. Choose the file again.');
-  if (findSizeError(text) !== null) return refuse(tooLarge);
-  openText(text, 'without steps');
+  const text = await readSourceFile(file);
+  if (text !== null) openText(text, 'without steps');
 }

@@ -52,6 +52,16 @@ export function ShortRunView({ short, caption, control, children }: ShortRunView
   );
 }
 
+/** The steps alone, for a counterexample that no link can reproduce. */
+export function StepList({ short }: Pick<ShortRunViewProps, 'short'>) {
+  const witness = short.run.verdicts.find(({ claim }) => claim === short.claim)?.witness ?? [];
+  return (
+    <div className={styles['told']}>
+      <Sentences steps={short.steps} witness={findWitnessSteps(short, witness)} />
+    </div>
+  );
+}
+
 /** Returns the zero-based indices of the steps that contain a witness event. */
 function findWitnessSteps({ steps, until }: CounterexampleRun, witness: readonly number[]) {
   const found = witness

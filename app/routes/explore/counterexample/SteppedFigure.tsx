@@ -30,7 +30,12 @@ export function useCounterexample(payload: RunPayload, claim: string): OpenRun {
   }, [payload, claim]);
 }
 
-export function SteppedFigure({ run, step, onStep }: StepControl & { readonly run: OpenRun }) {
+interface SteppedFigureProps extends StepControl {
+  readonly run: OpenRun;
+  readonly onSelect?: (event: number | null) => void;
+}
+
+export function SteppedFigure({ run, step, onStep, onSelect }: SteppedFigureProps) {
   const found = step === null ? undefined : findFrame(run, step);
   const frame = found && openFrame(run, found);
   const { trace } = frame ?? run;
@@ -39,7 +44,10 @@ export function SteppedFigure({ run, step, onStep }: StepControl & { readonly ru
   const fresh = { trace, view: opening, selected: null };
   const [last, setLook] = useState<Look>(fresh);
   const look = last.trace === trace ? last : fresh;
-  const select = (selected: number | null): void => setLook({ ...look, selected });
+  const select = (selected: number | null): void => {
+    setLook({ ...look, selected });
+    onSelect?.(selected);
+  };
   const [verdict] = run.verdicts;
   const box = useRef<HTMLDivElement>(null);
   const goTo = (next: number | null): void => {

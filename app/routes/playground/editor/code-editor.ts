@@ -3,9 +3,9 @@
  * In a shadow root it uses a constructed style sheet instead.
  */
 import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
-import { bracketMatching, indentOnInput } from '@codemirror/language';
+import { bracketMatching, foldEffect, indentOnInput } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
 import { Compartment, EditorState, type Extension } from '@codemirror/state';
@@ -20,6 +20,7 @@ export interface EditorHandlers {
   readonly onRun: () => void;
   readonly onFocus: () => void;
   readonly onDropFile: (file: File) => void;
+  readonly extension?: Extension;
 }
 
 export interface LineError {
@@ -35,10 +36,11 @@ export class CodeEditor {
   private readonly handlers: EditorHandlers;
   private readonly view: EditorView;
   private isReadOnly = false;
+  private isFocusOffered = false;
   private restore: (() => void) | null = null;
 
   constructor(handlers: EditorHandlers) {
-    this.handlers = handlers;
+    this.handlers = { ...handlers, onFocus: () => this.isFocusOffered || handlers.onFocus() };
     const root = this.host.attachShadow({ mode: 'open' });
     this.view = new EditorView({ root, parent: root });
   }
@@ -67,6 +69,37 @@ export class CodeEditor {
     const readOnly = this.readOnly.of(EditorState.readOnly.of(this.isReadOnly));
     const extensions = [createExtensions(this.handlers), readOnly];
     this.view.setState(EditorState.create({ doc: text, extensions }));
+  }
+
+  /** Replaces the whole text by an edit, which the user can undo. */
+  replaceText(insert: string): void {
+    const changes = { from: 0, to: this.view.state.doc.length, insert };
+    this.view.dispatch({ changes, annotations: isolateHistory.of('full') });
+  }
+
+  /** Puts the cursor at the end of a line, and that line near the top. It takes no focus. */
+  startAt(line: number): void {
+    const { view } = this;
+    const { to } = view.state.doc.lineAt(this.findLineStart(line));
+    view.dispatch({ selection: { anchor: to } });
+    view.requestMeasure({
+      read: () => view.lineBlockAt(Math.min(to, view.state.doc.length)).top,
+      write: (top) => (view.scrollDOM.scrollTop = top - view.scrollDOM.clientHeight / 3),
+    });
+  }
+
+  /** Hides the text after a line. The handlers' `extension` must provide folding. */
+  foldAfter(line: number): void {
+    const { doc } = this.view.state;
+    const [from, to] = [doc.line(line).to, doc.length];
+    if (from < to) this.view.dispatch({ effects: foldEffect.of({ from, to }) });
+  }
+
+  /** Takes the focus without `onFocus`, because the user has not asked for it. */
+  offerFocus(): void {
+    this.isFocusOffered = true;
+    this.view.focus();
+    this.isFocusOffered = false;
   }
 
   getText(): string {
@@ -119,7 +152,8 @@ export class CodeEditor {
 }
 
 /** Tab is not bound, so it moves the focus as it does elsewhere. */
-function createExtensions({ onEdit, onRun, onFocus, onDropFile }: EditorHandlers): Extension {
+function createExtensions(handlers: EditorHandlers): Extension {
+  const { onEdit, onRun, onFocus, onDropFile, extension = [] } = handlers;
   return [
     keymap.of([
       { key: 'Mod-Enter', run: () => (onRun(), true) },
@@ -132,7 +166,7 @@ function createExtensions({ onEdit, onRun, onFocus, onDropFile }: EditorHandlers
       if (docChanged) onEdit(state.doc.toString());
     }),
     EditorView.domEventHandlers({
-      focus: () => onFocus(),
+      focus: () => void onFocus(),
       beforeinput: typeOverSelection,
       drop({ dataTransfer }) {
         const file = dataTransfer?.files[0];
@@ -146,7 +180,7 @@ function createExtensions({ onEdit, onRun, onFocus, onDropFile }: EditorHandlers
     javascript({ typescript: true }),
     [lineNumbers(), highlightActiveLineGutter(), history()],
     [indentOnInput(), bracketMatching(), closeBrackets()],
-    [assistance, decorations, theme],
+    [assistance, decorations, theme, extension],
   ];
 }
 

@@ -33,6 +33,9 @@ const STYLES = EditorView.theme({
   '&.cm-focused .cm-activeLineGutter': { color: 'var(--ink)', fontWeight: '700' },
   '&.cm-focused .cm-matchingBracket, .cm-searchMatch': { backgroundColor: 'var(--changed)' },
   '.cm-searchMatch-selected': { outline: '1px solid var(--ink)' },
+  '.cm-line[data-gap]': { backgroundColor: 'var(--changed)' },
+  '.cm-line[data-gap] span': { color: 'var(--ink)' },
+  '.cm-line .cm-button': { marginLeft: '1ch', padding: '2px 8px', cursor: 'pointer' },
   '.cm-line[data-selected]': {
     backgroundColor: 'var(--accent-soft)',
     boxShadow: 'inset 3px 0 var(--accent)',

@@ -1,0 +1,39 @@
+/** The screen of the playground without a run, and of an assignment: an editor beside a panel. */
+import type { CSSProperties, ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { Breadcrumb } from '../../ui/controls/Breadcrumb.tsx';
+import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
+import { Banners } from '../../panels/notices/Banners.tsx';
+import { panels } from '../lab/keys/panels.ts';
+import { EditorSide } from '../lab/Side.tsx';
+import styles from './playground.module.css';
+
+export interface PlaygroundLayoutProps {
+  /** The link before the title. */
+  readonly parent: ReactNode;
+  readonly title: ReactNode;
+  /** Controls after the title. */
+  readonly actions?: ReactNode;
+  readonly editor: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function PlaygroundLayout(props: PlaygroundLayoutProps) {
+  const { parent, title, actions, editor, children } = props;
+  const width = useStore(panels, (all) => all.editor.size);
+  return (
+    <div className={styles['page']} style={{ '--editor': width && `${width}px` } as CSSProperties}>
+      <header>
+        <Breadcrumb>{parent}</Breadcrumb>
+        <h1>{title}</h1>
+        {actions}
+        <ThemeSwitch />
+      </header>
+      <Banners />
+      <main>
+        <EditorSide>{editor}</EditorSide>
+        {children}
+      </main>
+    </div>
+  );
+}
