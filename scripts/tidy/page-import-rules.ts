@@ -84,6 +84,8 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/worker/assignment-messages.ts',
     'app/worker/grade-in-workers.ts',
     'grading/task.ts',
+    'grading/mutants/report.ts',
+    'grading/mutants/test-grader.ts',
     'scenarios/assignments/all.ts',
     'scenarios/assignments/all.ts?data',
     'scenarios/challenges/all.ts',

@@ -1,7 +1,7 @@
 /** The student's draft of each assignment, in `localStorage`. */
 import { StoredValue } from '../../ui/page/storage.ts';
 
-const drafts = new Map<string, StoredValue<string | null>>();
+const texts = new Map<string, StoredValue<string | null>>();
 
 /**
  * Returns a store whose value is null until the first edit. `getState` reads the draft, `subscribe`
@@ -9,15 +9,24 @@ const drafts = new Map<string, StoredValue<string | null>>();
  * @param name the `open` field of the page's link: a built-in id, or `<pack id>/<step name>`
  */
 export function getDraft(name: string): StoredValue<string | null> {
-  const draft =
-    drafts.get(name) ??
+  return getText(`lightcone.assignment.${name}`);
+}
+
+/** Returns the starter from which a draft began. It is null if that is not known. */
+export function getDraftBase(name: string): StoredValue<string | null> {
+  return getText(`lightcone.assignment-starter.${name}`);
+}
+
+function getText(key: string): StoredValue<string | null> {
+  const stored =
+    texts.get(key) ??
     new StoredValue<string | null>({
-      key: `lightcone.assignment.${name}`,
+      key,
       empty: () => null,
       parse: (text) => text,
-      // Null is never written, and must differ from an empty draft.
-      serialise: (source) => source ?? '\0',
+      // Null is never written, and must differ from an empty text.
+      serialise: (text) => text ?? '\0',
     });
-  drafts.set(name, draft);
-  return draft;
+  texts.set(key, stored);
+  return stored;
 }

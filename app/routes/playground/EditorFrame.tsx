@@ -26,6 +26,8 @@ export interface EditorFrameProps {
   readonly status: string;
   /** A control in the status line. */
   readonly action?: ReactNode;
+  /** A panel below the code. */
+  readonly below?: ReactNode;
   /** The toolbar and notices. */
   readonly children: ReactNode;
 }
@@ -47,6 +49,7 @@ export function EditorFrame(props: EditorFrameProps) {
       {children}
       <div className={styles['code']} ref={host} />
       <CarriedCode source={source} />
+      {props.below}
       <Errors {...props} />
       <StatusLine {...props} />
     </section>

@@ -2,6 +2,9 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
+import { listSolutionRegions } from '../../../sim-core/teaching/students-copy.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { SaveButton, StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import type { OpenRun } from '../../model/run/open-run.ts';
@@ -34,6 +37,7 @@ export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
   const errors = useMemo(() => {
     return loadError ? [toLineError(loadError)] : listRunErrors(run?.verdicts ?? []);
   }, [loadError, run]);
+  const isAssignment = run?.lesson.assignment && status !== 'unconfirmed' && hasSolution(text);
   const editable =
     draftId !== null && canSave ? 'Saved in this browser.' : 'Edits run as you type.';
   return (
@@ -46,6 +50,7 @@ export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
       selected={selected}
       line={(selected !== null && freshRun?.lines?.[selected]) || 0}
       status={status === 'unconfirmed' || IS_WATCHING ? 'Read-only.' : editable}
+      below={isAssignment && <GraderTest source={text} onLine={(line) => editor.focusLine(line)} />}
       action={
         status === 'loading' && (
           <Button look="link" onClick={stop}>
@@ -61,6 +66,17 @@ export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
     </EditorFrame>
   );
 }
+
+/** A faulty marker counts too, so that the test can report it. */
+function hasSolution(source: string): boolean {
+  const regions = listSolutionRegions(splitSource(source).main);
+  return !regions.ok || regions.value.length > 0;
+}
+
+const GraderTest = lazyComponent(
+  async () => (await import('./grader-test/GraderTest.tsx')).GraderTest,
+  null,
+);
 
 function WatchBar() {
   const { name, isLost } = useStore(watchedFile);

@@ -1,0 +1,127 @@
+/** The student's file in its editor. Each edit is saved as the assignment's draft at once. */
+import { createStore } from 'zustand/vanilla';
+import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
+import { CheckedEditor } from '../playground/editor/checked-editor.ts';
+import { showGaps } from '../playground/editor/gaps.ts';
+import { readSourceFile } from '../playground/source-file.ts';
+import { getDraft, getDraftBase } from './drafts.ts';
+import type { LinkedAssignment } from './find-assignment.ts';
+import { findGap, findGraderPart } from './find-gap.ts';
+
+interface Replacement {
+  /** Says what has replaced the code. */
+  readonly sentence: string;
+  readonly before: string | null;
+  readonly baseBefore: string | null;
+}
+
+export class StudentFile {
+  readonly editor: CheckedEditor;
+  readonly draft: ReturnType<typeof getDraft>;
+  readonly base: ReturnType<typeof getDraftBase>;
+  /** The last replacement of the whole file, until the next edit. */
+  readonly replacement = createStore<Replacement | null>(() => null);
+  readonly grade: () => void;
+  private readonly starter: string;
+
+  constructor(
+    { name, starter }: LinkedAssignment,
+    task: string,
+    onGrade: (source: string) => void,
+  ) {
+    this.starter = starter;
+    this.draft = getDraft(name);
+    this.base = getDraftBase(name);
+    this.grade = () => onGrade(this.getSource());
+    this.editor = new CheckedEditor({
+      onEdit: (typed) => this.save(this.addImports(typed)),
+      onRun: this.grade,
+      onDropFile: (file) => void this.openFile(file),
+      hasImports: () => splitSource(this.getSource()).rest !== '',
+      extension: showGaps(task),
+    });
+  }
+
+  getSource(): string {
+    return this.draft.getState() ?? this.starter;
+  }
+
+  /** Shows the draft, and follows other tabs' edits. Returns a function that stops this. */
+  start(): () => void {
+    const show = (): void => {
+      const { main } = splitSource(this.getSource());
+      if (toEditorText(main) === this.editor.getText()) return;
+      this.editor.open(main);
+      this.replacement.setState(null, true);
+      this.showGap();
+    };
+    show();
+    const unsubscribe = this.draft.subscribe(show);
+    return () => {
+      unsubscribe();
+      this.editor.cancelTypeCheck();
+    };
+  }
+
+  startAgain(): void {
+    this.replace(this.starter, 'The starter has replaced your code.');
+    this.acceptStarter();
+  }
+
+  /** Ends the notice that the starter has changed. */
+  acceptStarter(): void {
+    this.base.update(() => this.starter);
+  }
+
+  async openFile(file: File): Promise<void> {
+    const text = await readSourceFile(file);
+    if (text !== null)
+      this.replace(this.addImports(text), `“${file.name}” has replaced your code.`);
+  }
+
+  undoReplacement(): void {
+    const last = this.replacement.getState();
+    if (!last) return;
+    this.setSource(last.before ?? this.starter);
+    this.base.update((base) => last.baseBefore ?? base);
+  }
+
+  private replace(source: string, sentence: string): void {
+    // A second click on “Start again” must not lose what the first has replaced.
+    if (toEditorText(source) === toEditorText(this.getSource())) return this.showGap();
+    const [before, baseBefore] = [this.draft.getState(), this.base.getState()];
+    this.setSource(source);
+    this.replacement.setState({ sentence, before, baseBefore }, true);
+  }
+
+  private setSource(source: string): void {
+    this.editor.replaceText(splitSource(source).main);
+    this.save(source);
+    this.showGap();
+  }
+
+  private save(source: string): void {
+    this.draft.update(() => source);
+    // The draft comes first, in case storage is nearly full.
+    if (this.base.getState() === null) this.acceptStarter();
+    this.replacement.setState(null, true);
+    this.editor.startTypeChecks();
+  }
+
+  /** The editor shows only the protocol's own file. */
+  private addImports(text: string): string {
+    return splitSource(text).rest === '' ? text + splitSource(this.getSource()).rest : text;
+  }
+
+  private showGap(): void {
+    const text = this.editor.getText();
+    const gap = findGap(text, this.starter);
+    const graderPart = findGraderPart(text, gap);
+    if (graderPart !== null) this.editor.foldAfter(graderPart);
+    this.editor.startAt(gap);
+  }
+}
+
+function toEditorText(text: string): string {
+  return text.replaceAll(/\r\n?/g, '\n');
+}
