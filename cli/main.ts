@@ -91,7 +91,9 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
       const { gradeSubmission } = await import('../scenarios/challenges/load.ts');
       const catalogue = { lessons: await loadKnownLessons(), challenges };
       const library = { ...catalogue, load: loadMatchingScenarios, grade: gradeSubmission };
-      return (await import('./commands/grade.ts')).grade(args, library, terminal);
+      const isCode = args.some((arg) => /^--(?:assignment|protocol)\b/.test(arg));
+      const { grade } = await import('./commands/grade.ts');
+      return grade(args, library, isCode ? openLoggingTerminal() : terminal, countAvailableCores());
     }
     case 'merge': {
       const { loadMatchingScenarios: load } = await import('./library.ts');

@@ -13,9 +13,11 @@ import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import {
   listPicked,
+  toLessonAnswer,
   type ChallengeAnswer,
   type LessonAnswer,
   type CustomAnswer,
+  type ProtocolAnswer,
 } from './answer.ts';
 import type { ChallengeCard, AttemptResult } from './challenge.ts';
 import { writeChallengeLink, type CustomQuestion, type Solution } from './pack.ts';
@@ -34,7 +36,10 @@ export interface MarkedAnswer {
   readonly link: string | null;
 }
 
-export type LessonMarker = (scenario: Scenario, answer: LessonAnswer) => Result<MarkedAnswer>;
+type LessonMarker = (
+  scenario: Scenario,
+  answer: LessonAnswer | ProtocolAnswer,
+) => Result<MarkedAnswer>;
 
 export function createLessonMarker(): LessonMarker {
   const posed = new Map<string, PosedQuestion | null>();
@@ -46,12 +51,20 @@ export function createLessonMarker(): LessonMarker {
     posed.set(key, question);
     return question;
   };
-  return (scenario, answer) => {
-    const { variant, seed, parameters } = answer;
-    const requested = { scenario: answer.lesson, variant, seed, parameters, interventions: [] };
+  return (scenario, given) => {
+    const { variant, seed, parameters } = given;
+    const requested = {
+      scenario: scenario.lesson.id,
+      variant,
+      seed,
+      parameters,
+      interventions: [],
+    };
     const spec = resolveSpec(requested, scenario.lesson);
     if (!spec.ok) return spec;
     const question = getQuestion(scenario, spec.value);
+    const texts = question?.choices.map(({ text }) => text) ?? [];
+    const answer = 'lesson' in given ? given : toLessonAnswer(given, texts);
     const marked = question && markChoices(question, answer);
     if (!marked) return err('This answer matches no question in this version of Lightcone.');
     const mark = wasCorrect(scenario, question, answer) ? 'right' : marked.mark;

@@ -1,48 +1,45 @@
 /** The class table: a symbol for each answer, followed by the answers worth discussing. */
-import { count } from '../../../sim-core/base/format.ts';
+import type { GradedClass, GradedCode } from '../../../grading/class/graded-class.ts';
+import type { GradedStudent } from '../../../grading/class/graded-class.ts';
+import {
+  describeColumn,
+  describeFailure,
+  describeMisconception,
+  describePasses,
+  describeQuestion,
+  describeScore,
+  describeSize,
+  describeUnsolved,
+  findOtherName,
+  labelMark,
+  listFreeText,
+  listReasons,
+  SYMBOLS,
+  type MarkLabel,
+} from '../../../grading/class/summary.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
-import type { MarkedAnswer } from '../../../sim-core/teaching/mark.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
-import type { GradedQuestion, GradedStudent, Misconception } from './class.ts';
-import { isSimilarName } from '../../../grading/downloads/owner.ts';
 import { formatBlock, indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
 
-export interface GradedClass {
-  readonly title: string | null;
-  readonly asked: readonly GradedQuestion[];
-  readonly students: readonly GradedStudent[];
-  readonly commonest: readonly Misconception[];
-}
-
 export function formatClassTable(graded: GradedClass, terminal: Terminal): string {
-  const { title, students, asked } = graded;
-  const head = `${count(students.length, 'student')}, ${count(asked.length, 'question')}`;
+  const { title, students, unsolved } = graded;
+  const { ink, width } = terminal;
+  const legend = Object.entries(SYMBOLS).map(([label, sign]) => {
+    return `${ink[INKS[label as MarkLabel]](sign)} ${label}`;
+  });
+  const isFlagged = students.some(({ flags }) => flags.length > 0);
   return [
-    title === null ? head : `${printable(title)}: ${head}`,
+    title === null ? describeSize(graded) : `${printable(title)}: ${describeSize(graded)}`,
     ...formatMarks(graded, terminal),
-    SYMBOLS.map(([mark, sign]) => `${terminal.ink[INKS[mark]](sign)} ${mark}`).join('   '),
+    [...legend, ...(isFlagged ? ['! check this row'] : [])].join('   '),
     ...listOtherEngines(graded, terminal),
     formatQuestions(graded, terminal),
+    ...(unsolved.length > 0 ? [formatTable([[printable(describeUnsolved(unsolved))]], width)] : []),
     ...formatMisconceptions(graded, terminal),
     ...formatFreeText(graded, terminal),
-    ...graded.students.flatMap((student) => formatFailure(student, terminal)),
+    ...students.flatMap((student) => formatFailures(student, graded, terminal)),
   ].join('\n\n');
 }
-
-/** Counts right answers and possible points, excluding answers that a person has to mark. */
-export function computeScore({ marks }: GradedStudent) {
-  const right = marks.filter((marked) => marked?.mark === 'right').length;
-  return { right, of: marks.filter((marked) => marked?.mark !== 'unread').length };
-}
-
-const SYMBOLS = [
-  ['right', '✓'],
-  ['wrong', '✕'],
-  ['not marked', '?'],
-  ['not answered', '·'],
-] as const;
-
-type MarkLabel = (typeof SYMBOLS)[number][0];
 
 const INKS: Readonly<Record<MarkLabel, keyof Ink>> = {
   right: 'good',
@@ -51,125 +48,106 @@ const INKS: Readonly<Record<MarkLabel, keyof Ink>> = {
   'not answered': 'soft',
 };
 
-function labelMark(marked: MarkedAnswer | null): MarkLabel {
-  if (marked === null) return 'not answered';
-  return marked.mark === 'unread' ? 'not marked' : marked.mark;
-}
-
 const MAX_NAME_LENGTH = 28;
+const MIN_REMARKS_WIDTH = 32;
 
-/** Formats the marks in blocks of as many columns as fit. Each block repeats the names. */
+/**
+ * Formats the marks in blocks of as many columns as fit. Each block repeats the names, and the last
+ * one has the flags and the reasons.
+ */
 function formatMarks(
   { asked, students }: GradedClass,
   { ink, width }: Terminal,
 ): readonly string[] {
   const names = labelStudents(students);
-  const scores = students.map((student) => {
-    const { right, of } = computeScore(student);
-    return `${right} of ${of}`;
-  });
+  const scores = students.map(describeScore);
+  const remarks = students.map((student) =>
+    printable([...student.flags.map((flag) => `! ${flag}`), ...listReasons(student)].join(' ')),
+  );
   const cell = String(asked.length).length + 1;
   const labelWidth =
     Math.max(...names.map(countCharacters)) + Math.max(...scores.map(countCharacters)) + 6;
-  const columnsPerBlock = Math.max(5, Math.floor((width - labelWidth) / cell));
+  const room = width - labelWidth - (remarks.some(Boolean) ? MIN_REMARKS_WIDTH : 0);
+  const columnsPerBlock = Math.max(5, Math.floor(room / cell));
   const starts = Array.from(
-    { length: Math.ceil(asked.length / columnsPerBlock) },
+    { length: Math.ceil(asked.length / columnsPerBlock) || Number(remarks.some(Boolean)) },
     (_, block) => block * columnsPerBlock,
   );
   return starts.map((start) => {
     const shown = asked.slice(start, start + columnsPerBlock);
     const numbers = shown.map((_, index) => String(start + index + 1).padStart(cell));
     const rows = students.map(({ marks }, index) => {
-      const symbols = marks.slice(start, start + columnsPerBlock).map((marked) => {
-        const sign = labelMark(marked);
-        const written = SYMBOLS.find(([one]) => one === sign)?.[1] ?? '';
-        return ink[INKS[sign]](written.padStart(cell));
-      });
-      return [names[index] ?? '', scores[index] ?? '', symbols.join('')];
+      const labels = marks.slice(start, start + columnsPerBlock).map(labelMark);
+      const symbols = labels.map((label) => ink[INKS[label]](SYMBOLS[label].padStart(cell)));
+      const remark = start === starts.at(-1) ? remarks[index] : '';
+      return [names[index] ?? '', scores[index] ?? '', symbols.join(''), remark ?? ''];
     });
-    // `formatTable` wraps its last column at spaces, so the marks use non-breaking spaces.
-    const heads = ['', 'right', ink.soft(numbers.join(''))];
-    return formatTable([heads, ...rows].map(protectSpaces), Infinity).replaceAll(
-      NO_BREAK_SPACE,
-      ' ',
-    );
+    return formatTable([['', 'right', ink.soft(numbers.join('')), ''], ...rows], width);
   });
 }
 
-const NO_BREAK_SPACE = '\u00a0';
-
-function protectSpaces(row: readonly string[]): readonly string[] {
-  return row.map((cell, index) => (index === 2 ? cell.replaceAll(' ', NO_BREAK_SPACE) : cell));
-}
-
-function formatQuestions({ asked, students }: GradedClass, { ink, width }: Terminal): string {
-  const rows = asked.map(({ id, variant, title }, index) => {
-    const marks = students.map((student) => student.marks[index] ?? null);
-    const answered = marks.filter((marked) => marked !== null);
-    const judged = answered.filter(({ mark }) => mark !== 'unread');
-    const right = judged.filter(({ mark }) => mark === 'right').length;
-    const named = variant === null ? title : `${title} (${variant})`;
-    const none = answered.length === 0 ? 'not answered' : count(answered.length, 'answer');
-    const score = judged.length === 0 ? none : `${right} of ${judged.length} right`;
-    return [String(index + 1).padStart(3), score, ink.soft(printable(id)), printable(named)];
+function formatQuestions(graded: GradedClass, { ink, width }: Terminal): string {
+  const rows = graded.asked.flatMap((question, index) => {
+    // A single assignment has the id of every user's protocol, which tells a reader nothing.
+    const id = graded.isOneAssignment ? [] : [ink.soft(printable(question.id))];
+    const start = [String(index + 1).padStart(3), describeColumn(graded, index), ...id];
+    const passes = describePasses(graded, index);
+    return [
+      [...start, printable(describeQuestion(question))],
+      ...(passes === null ? [] : [[...start.map(() => ''), printable(passes)]]),
+    ];
   });
   return formatTable(rows, width);
 }
 
 function formatMisconceptions({ commonest }: GradedClass, { width }: Terminal): readonly string[] {
   if (commonest.length === 0) return [];
-  const rows = commonest.map(({ marked, students, sure }) => {
-    const who = `${count(students, 'student')}${sure > 0 ? `, ${sure} sure` : ''}`;
-    const instead = marked.right === '' ? '' : `, instead of “${marked.right}”`;
-    const words = `“${marked.said}”${instead}: ${marked.ask}`;
-    return [who, printable(stripMarkup(words)), marked.link ?? ''];
-  });
-  const formatted = rows.map(([who = '', words = '', link = '']) => {
-    const row = formatTable([[who, words]], width - 2);
-    return link === '' ? row : `${row}\n${indent(link, who.length + 2)}`;
+  const formatted = commonest.map((misconception) => {
+    const { who, words } = describeMisconception(misconception);
+    const { link } = misconception.marked;
+    const row = formatTable([[who, printable(words)]], width - 2);
+    return link === null ? row : `${row}\n${indent(printable(link), who.length + 2)}`;
   });
   return [`Most common wrong answers:\n${indent(formatted.join('\n'), 2)}`];
 }
 
-function formatFailure({ called, failure }: GradedStudent, { width }: Terminal): readonly string[] {
-  if (!failure) return [];
-  const { claim, sentence, seed, steps, shorter, reproduce } = failure;
-  const title = `${called} fails${claim ? ` ${claim}` : ''}${seed ? ` with seed ${seed}` : ''}:`;
-  const rows = (steps ?? []).map((step, index) => [String(index + 1), printable(step)]);
-  const why = formatTable([['', printable(sentence)]], width);
-  const details = steps ? formatTable(rows, width - 2) : printable(reproduce);
-  const more =
-    shorter === undefined ? [] : [formatTable([[shorter]], width - 2), printable(reproduce)];
-  return [`${printable(title)}\n${why}\n${indent([details, ...more].join('\n'), 2)}`];
-}
-
-/** Formats the free-text answers to each question. */
-function formatFreeText({ asked, students }: GradedClass, { width }: Terminal): readonly string[] {
-  const names = labelStudents(students);
-  return asked.flatMap((_, questionIndex) => {
-    const texts = students.flatMap((student, index) => {
-      const marked = student.marks[questionIndex];
-      const isText = marked?.mark === 'unread' && marked.said !== '';
-      return isText ? [{ marked, name: names[index] ?? '' }] : [];
-    });
-    const first = texts[0]?.marked;
-    if (!first) return [];
-    const model = first.right === '' ? [] : [['', `Model answer: ${first.right}`]];
-    const rows = [...model, ...texts.map(({ marked, name }) => [name, marked.said])];
-    const formatted = formatTable(
-      rows.map((row) => row.map((cell) => printable(cell.replaceAll(/\s+/g, ' ')))),
-      width - 2,
-    );
-    return [
-      `Free-text answers to question ${questionIndex + 1}: ` +
-        `${printable(first.ask)}\n${indent(formatted, 2)}`,
+function formatFailures(
+  { called, marks }: GradedStudent,
+  { isOneAssignment }: GradedClass,
+  { width }: Terminal,
+): readonly string[] {
+  return marks.flatMap((marked, index) => {
+    if (!marked?.code?.failure) return [];
+    const { failure } = marked.code;
+    const where = isOneAssignment ? '' : ` in question ${index + 1}`;
+    const title = printable(`${called} ${describeFailure(failure)}${where}:`);
+    const steps = failure.steps?.map((step, number) => [String(number + 1), printable(step)]);
+    const details = [
+      formatTable([[printable(failure.sentence)]], width - 2),
+      ...(steps ? [formatTable(steps, width - 2)] : []),
+      ...(failure.shorter === undefined ? [] : [formatTable([[failure.shorter]], width - 2)]),
+      ...(steps && failure.shorter === undefined ? [] : suggestCommand(marked.code)),
     ];
+    return `${title}\n${indent(details.join('\n'), 2)}`;
   });
 }
 
-/** Removes the markup for identifiers and values. */
-function stripMarkup(text: string): string {
-  return text.replaceAll(/[`*]/g, '');
+/** A command that contains the student's code would fill the screen. */
+function suggestCommand({ reproduce, failure }: GradedCode): readonly string[] {
+  if (reproduce !== null && !reproduce.includes('?code=')) return [printable(reproduce)];
+  return failure?.claim && !failure.steps ? ['--steps prints the steps of this run.'] : [];
+}
+
+function formatFreeText(graded: GradedClass, { width }: Terminal): readonly string[] {
+  const names = labelStudents(graded.students);
+  return listFreeText(graded).map(({ heading, model, texts }) => {
+    const rows = [
+      ...(model === '' ? [] : [['', `Model answer: ${model}`]]),
+      ...texts.map(({ row, text }) => [names[row] ?? '', text]),
+    ];
+    const cells = rows.map((row) => row.map((cell) => printable(cell.replaceAll(/\s+/g, ' '))));
+    return `${printable(heading)}\n${formatBlock(cells, width)}`;
+  });
 }
 
 function listOtherEngines({ students }: GradedClass, { width }: Terminal): readonly string[] {
@@ -181,17 +159,14 @@ function listOtherEngines({ students }: GradedClass, { width }: Terminal): reado
   return [`${title}\n${formatBlock(rows, width)}`];
 }
 
-/**
- * Shortens long names, unless two would become the same text. The name that the student typed
- * follows in brackets if it has nothing in common with the listed name.
- */
+/** Shortens long names, unless two would become the same text. Another typed name follows. */
 function labelStudents(students: readonly GradedStudent[]): readonly string[] {
   const short = students.map(({ called }) => shorten(called));
-  return students.map(({ called, typedName }, index) => {
+  return students.map((student, index) => {
     const label = short[index]!;
-    const name = short.indexOf(label) === short.lastIndexOf(label) ? label : called;
-    const isOther = typedName !== null && !isSimilarName(called, typedName);
-    return isOther && !called.startsWith(typedName) ? `${name} [${shorten(typedName)}]` : name;
+    const name = short.indexOf(label) === short.lastIndexOf(label) ? label : student.called;
+    const typed = findOtherName(student);
+    return typed === null ? name : `${name} [${shorten(typed)}]`;
   });
 }
 

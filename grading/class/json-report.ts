@@ -1,0 +1,43 @@
+/** The class as the JSON of `grade --json`. */
+import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import type { GradedClass, GradedCode, GradedStudent } from './graded-class.ts';
+import { computeScore } from './summary.ts';
+
+export function toJsonReport(graded: GradedClass): object {
+  const { title, asked, students, commonest, unreadable, isOneAssignment } = graded;
+  return {
+    title,
+    engine: ENGINE_FORMAT,
+    questions: asked,
+    students: students.map((student) => toJsonStudent(student, isOneAssignment)),
+    commonest: commonest.map(({ question: { id, variant }, marked, students, sure }) => {
+      const { ask, said, right, link } = marked;
+      return { id, variant, ask, said, right, link, students, sure };
+    }),
+    unreadable,
+  };
+}
+
+function toJsonStudent(student: GradedStudent, isOneAssignment: boolean): object {
+  const { name, called, id, email, files, otherEngines, marks, flags } = student;
+  const code = marks.map((marked) => (marked?.code ? toJsonCode(marked.code) : null));
+  return {
+    name,
+    called,
+    id,
+    email,
+    files,
+    otherEngines,
+    ...computeScore(student),
+    marks: marks.map((marked) => marked?.mark ?? null),
+    said: marks.map((marked) => marked?.said ?? null),
+    ...(isOneAssignment && { failure: code[0]?.failure ?? null }),
+    flags,
+    reasons: marks.map((marked) => marked?.reason ?? null),
+    code,
+  };
+}
+
+function toJsonCode({ from, sentence, failure, checked, reproduce }: GradedCode) {
+  return { from, sentence, failure: failure && { ...failure, reproduce }, checked };
+}

@@ -1,0 +1,99 @@
+/** Marking of every answer other than code. A lesson is loaded once for the whole class. */
+import { loadProtocolSource } from '../../quickjs/load-source.ts';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { ChallengeAnswer, ProtocolAnswer } from '../../sim-core/teaching/answer.ts';
+import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
+import { createLessonMarker, markAttempt, markCustom } from '../../sim-core/teaching/mark.ts';
+import type { MarkedAnswer } from '../../sim-core/teaching/mark.ts';
+import { fullName, isNamed, type Pack, type ProtocolStep } from '../../sim-core/teaching/pack.ts';
+import { getQuestionId } from '../downloads/list-students.ts';
+import type { Mark } from './graded-class.ts';
+import type { FrontEnd, GradingLibrary } from './request.ts';
+
+type Marker<Answer> = (answer: Answer) => Promise<Result<MarkedAnswer>>;
+
+export function createMarker(
+  pack: Pack | null,
+  { library, advice }: FrontEnd,
+): (answer: StudentAnswer) => Promise<Mark> {
+  const markLesson = createLessonMarker();
+  const findScenario = memoize((id: string) => loadScenario(id, library));
+  const getProtocolMarker = memoize(createProtocolMarker);
+  const steps = new Map(pack?.steps.filter(isNamed).map((one) => [fullName(pack, one), one]));
+  const mark: Marker<StudentAnswer> = async (given) => {
+    if ('lesson' in given) {
+      const scenario = await findScenario(given.lesson);
+      return scenario
+        ? markLesson(scenario, given)
+        : err('The lesson does not exist in this version of Lightcone.');
+    }
+    if ('challenge' in given) return markChallenge(given, library);
+    const step = steps.get(getQuestionId(given));
+    if (step && 'protocol' in step && 'protocol' in given) return getProtocolMarker(step)(given);
+    if (step && 'question' in step && 'question' in given) {
+      return ok(markCustom(step, pack?.solutions?.[step.question], given));
+    }
+    return err(pack ? OTHER_KIND : `The question belongs to a course pack. ${advice.forPack}`);
+  };
+  return async (given) => {
+    const marked = await mark(given);
+    if (!marked.ok) return { ...NOT_MARKED, reason: marked.error };
+    return { ...marked.value, ...('sure' in given && given.sure === 'sure' && { isSure: true }) };
+  };
+}
+
+const OTHER_KIND = 'The answer is for another kind of question than this copy of the course has.';
+
+const NOT_MARKED: Mark = { mark: 'unread', ask: '', said: '', right: '', key: '', link: null };
+
+async function loadScenario(id: string, library: GradingLibrary): Promise<Scenario | undefined> {
+  if (!library.lessons.some((lesson) => lesson.id === id)) return undefined;
+  return (await library.load(id)).find(({ lesson }) => lesson.id === id);
+}
+
+async function markChallenge(
+  given: ChallengeAnswer,
+  library: GradingLibrary,
+): Promise<Result<MarkedAnswer>> {
+  const { hints: _, ...attempt } = given;
+  const card = library.challenges.find(({ id }) => id === given.challenge);
+  if (!card) return err('The challenge does not exist in this version of Lightcone.');
+  const graded = await library.grade(attempt);
+  return graded.ok ? ok(markAttempt(card, given, graded.value)) : graded;
+}
+
+/**
+ * The students' copy runs in QuickJS, with the limits of a link. Earlier answers may have used
+ * those up, so an answer that cannot be marked gets one more try in a new sandbox.
+ */
+function createProtocolMarker({ source }: ProtocolStep): Marker<ProtocolAnswer> {
+  const open = async () => {
+    const scenario = await loadProtocolSource(source, undefined, false);
+    const markLesson = createLessonMarker();
+    return (answer: ProtocolAnswer) =>
+      scenario.ok
+        ? markLesson(scenario.value, answer)
+        : err(`The lesson has an error. ${scenario.error}`);
+  };
+  let current: Awaited<ReturnType<typeof open>> | undefined;
+  const failures = new Map<string, Result<MarkedAnswer>>();
+  return async (answer) => {
+    const key = JSON.stringify({ ...answer, sure: null, often: null });
+    const first = failures.get(key) ?? current?.(answer);
+    if (first && (first.ok || failures.has(key))) return first;
+    current = await open();
+    const marked = current(answer);
+    if (!marked.ok) failures.set(key, marked);
+    return marked;
+  };
+}
+
+function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const values = new Map<Key, Value>();
+  return (key) => {
+    const value = values.get(key) ?? compute(key);
+    values.set(key, value);
+    return value;
+  };
+}

@@ -1,0 +1,140 @@
+/** The scores and the wording of a graded class, for the terminal, the page and the CSV. */
+import { count, formatList } from '../../sim-core/base/format.ts';
+import { describeChecked, type Failure } from '../../sim-core/teaching/code-grade.ts';
+import type { Pack } from '../../sim-core/teaching/pack.ts';
+import { isSimilarName } from '../downloads/owner.ts';
+import type { GradedClass, GradedQuestion, GradedStudent } from './graded-class.ts';
+import type { Mark, Misconception } from './graded-class.ts';
+
+export const SYMBOLS = {
+  right: '✓',
+  wrong: '✕',
+  'not marked': '?',
+  'not answered': '·',
+} as const;
+
+export type MarkLabel = keyof typeof SYMBOLS;
+
+export function labelMark(marked: Mark | null): MarkLabel {
+  if (marked === null) return 'not answered';
+  return marked.mark === 'unread' ? 'not marked' : marked.mark;
+}
+
+/** Counts right answers and possible points, excluding answers that a person has to mark. */
+export function computeScore({ marks }: GradedStudent): { right: number; of: number } {
+  const right = marks.filter((marked) => marked?.mark === 'right').length;
+  return { right, of: marks.filter((marked) => marked?.mark !== 'unread').length };
+}
+
+export function describeScore(student: GradedStudent): string {
+  const { right, of } = computeScore(student);
+  return `${right} of ${of}`;
+}
+
+export function describeSize({ students, asked }: GradedClass): string {
+  return `${count(students.length, 'student')}, ${count(asked.length, 'question')}`;
+}
+
+/** Returns the name that the student typed, if it has nothing in common with the listed name. */
+export function findOtherName({ called, typedName }: GradedStudent): string | null {
+  const isSame = typedName === null || isSimilarName(called, typedName);
+  return isSame || called.startsWith(typedName) ? null : typedName;
+}
+
+export function describeQuestion({ title, variant }: GradedQuestion): string {
+  return variant === null ? title : `${title} (${variant})`;
+}
+
+/** Says how the class did on one question. */
+export function describeColumn({ students }: GradedClass, column: number): string {
+  const answered = students.flatMap(({ marks }) => marks[column] ?? []);
+  const judged = answered.filter(({ mark }) => mark !== 'unread');
+  const right = judged.filter(({ mark }) => mark === 'right').length;
+  if (judged.length > 0) return `${right} of ${judged.length} right`;
+  return answered.length === 0 ? 'not answered' : count(answered.length, 'answer');
+}
+
+/** Says why each of a student's answers is not marked. */
+export function listReasons({ marks }: GradedStudent): readonly string[] {
+  return marks.flatMap((marked, column) => {
+    const subject = marks.length === 1 ? 'Not marked' : `Question ${column + 1} is not marked`;
+    return marked?.reason === undefined ? [] : `${subject}: ${marked.reason}`;
+  });
+}
+
+/** Completes a sentence whose subject is a student or a question. */
+export function describeFailure({ claim, seed }: Failure): string {
+  return `fails${claim ? ` ${claim}` : ''}${seed ? ` with seed ${seed}` : ''}`;
+}
+
+/** Says what every pass of an assignment has checked. Returns null if no code passes. */
+export function describePasses({ students }: GradedClass, column: number): string | null {
+  const all = students.flatMap(({ marks }) => marks[column]?.code?.checked ?? []);
+  const [first] = all;
+  if (!first) return null;
+  const findLeast = (field: 'seeds' | 'states' | 'guidedSteps') =>
+    Math.min(...all.map((one) => one[field]));
+  const least = describeChecked({
+    ...first,
+    seeds: findLeast('seeds'),
+    states: findLeast('states'),
+    guidedSteps: findLeast('guidedSteps'),
+    isComplete: all.every(({ isComplete }) => isComplete),
+  });
+  const claims = formatList(first.claims.map((claim) => `“${claim}”`));
+  const isSame = all.every((one) => describeChecked(one) === least);
+  return `A pass checks ${claims}. ${least}${isSame ? '' : ' Some passes checked more.'}`;
+}
+
+export function describeMisconception({ marked, students, sure }: Misconception): {
+  readonly who: string;
+  readonly words: string;
+} {
+  const instead = marked.right === '' ? '' : `, instead of “${marked.right}”`;
+  return {
+    who: `${count(students, 'student')}${sure > 0 ? `, ${sure} sure` : ''}`,
+    words: stripMarkup(`“${marked.said}”${instead}: ${marked.ask}`),
+  };
+}
+
+/** Removes the markup for identifiers and values. */
+export function stripMarkup(text: string): string {
+  return text.replaceAll(/[`*]/g, '');
+}
+
+interface FreeText {
+  readonly heading: string;
+  /** '' if the pack has none. */
+  readonly model: string;
+  /** `row` is the index of the student. */
+  readonly texts: readonly { readonly row: number; readonly text: string }[];
+}
+
+/** Lists the answers that a person has to mark, by question. */
+export function listFreeText({ asked, students }: GradedClass): readonly FreeText[] {
+  return asked.flatMap((_, column) => {
+    const found = students.flatMap(({ marks }, row) => {
+      const marked = marks[column];
+      return marked?.mark === 'unread' && marked.said !== '' && !marked.code ? { row, marked } : [];
+    });
+    const first = found[0]?.marked;
+    if (!first) return [];
+    const heading = `Free-text answers to question ${column + 1}: ${first.ask}`;
+    const texts = found.map(({ row, marked }) => ({ row, text: marked.said }));
+    return { heading, model: first.right, texts };
+  });
+}
+
+/** Lists the multiple-choice questions that this copy of a pack cannot mark. */
+export function listUnsolved({ steps, solutions }: Pack): readonly string[] {
+  return steps.flatMap((step) => {
+    const isChoice = 'question' in step && step.choices !== undefined;
+    return isChoice && solutions?.[step.question]?.choice === undefined ? step.ask : [];
+  });
+}
+
+export function describeUnsolved(unsolved: readonly string[]): string {
+  const questions = formatList(unsolved.map((ask) => `“${ask}”`));
+  const advice = 'Use the copy that you saved with solutions.';
+  return `This copy of the course lacks solutions, so it cannot mark ${questions}. ${advice}`;
+}
