@@ -11,7 +11,7 @@ import { getActiveTab } from './tabs.ts';
 import { current } from './current.ts';
 import type { OpenRun } from '../model/run/open-run.ts';
 import type { QuestionState } from '../model/run/question-state.ts';
-import { isOutcomeSecret, writeStage } from '../model/run/stage.ts';
+import { isOutcomeSecret, LAB_STAGE, writeStage } from '../model/run/stage.ts';
 import { toExploreHash } from './routes.ts';
 import { presenting, writeSlide } from './presenting.ts';
 import { IS_WATCHING } from './watching.ts';
@@ -20,7 +20,7 @@ import { isDefaultArrangement, writeArrangement } from '../model/run/arrangement
 
 /** In a lesson, the link names the question's run and the stage, whichever run is on the screen. */
 export function buildLink(run: OpenRun, state: Player, embed = false): Link {
-  const { asking } = current.getState();
+  const { asking, forStudents } = current.getState();
   const { spec, fingerprint, trace } = asking?.whole ?? run;
   const { selected, cone, all, claim, speed, axis, lanes, show, find, order } = state;
   const display = displayFields(embed);
@@ -31,6 +31,7 @@ export function buildLink(run: OpenRun, state: Player, embed = false): Link {
     view: {
       // A live cluster's link would otherwise open the live screen.
       ...(isLiveId(spec.scenario) && { screen: 'lab' }),
+      ...(forStudents && { stage: LAB_STAGE }),
       ...positionFields(state, trace),
       ...(selected === null ? {} : { selected }),
       ...tabField(state, trace),
@@ -123,9 +124,9 @@ function findOutdatedLink({ spec }: OpenRun): Link | null {
 
 /** Omits the default variant and seed, because a variant's name may reveal the outcome. */
 function withoutAnswer({ spec, view }: Link, { lesson }: OpenRun): ParsedLink {
-  const { scenario, parameters, interventions, variant, seed } = spec;
+  const { scenario, code, parameters, interventions, variant, seed } = spec;
   const isDefaultRun = variant === lesson.variants[0]?.id && seed === lesson.seed;
-  const named = isDefaultRun ? {} : { variant, seed };
+  const named = { ...(code !== undefined && { code }), ...(!isDefaultRun && { variant, seed }) };
   return { spec: { scenario, parameters, interventions, ...named, ...pickEnd(spec) }, view };
 }
 

@@ -83,6 +83,8 @@ export interface SessionState {
   readonly comparedSpec: ComparedSpec | null;
   /** True in an embed, which shows only the view, playback controls and a link. */
   readonly embed: boolean;
+  /** True if a user's protocol is open as a lesson. Its code is isolated, and has no editor. */
+  readonly forStudents: boolean;
   /** The lesson's question and its stage. Null in the lab. */
   readonly asking: QuestionState | null;
   /** Id of the active challenge, such as `make/lost-booking`. */
@@ -106,6 +108,7 @@ export const current = createStore<SessionState>(() => ({
   against: null,
   comparedSpec: null,
   embed: false,
+  forStudents: false,
   asking: null,
   challenge: null,
 }));
@@ -123,6 +126,7 @@ export function enterPage({ place, query }: PageRoute): Partial<SessionState> {
     problem: null,
     notices: [],
     embed: false,
+    forStudents: false,
     asking: null,
     challenge: null,
   };

@@ -22,6 +22,8 @@ export const protocolStore = createStore<ProtocolState>(() => NO_PROTOCOL);
 export interface ProtocolLink {
   readonly spec: PartialSpec;
   readonly isEmbed: boolean;
+  /** True if the link opens the student's view. */
+  readonly isLesson: boolean;
   /** Opens the link as it would open that of a lesson. The user's consent starts a new visit. */
   open(lessons: readonly LessonCard[], visit: AbortSignal): Promise<void>;
 }

@@ -5,7 +5,6 @@
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
-import { startsWithQuestion } from '../../sim-core/spec/link.ts';
 import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
@@ -49,7 +48,7 @@ import {
 import { NO_HISTORY } from './undo/history.ts';
 import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
 import type { ExampleRun, QuestionState } from '../model/run/question-state.ts';
-import { readStage } from '../model/run/stage.ts';
+import { isStudentsLink, LAB_STAGE, needsQuestion, readStage } from '../model/run/stage.ts';
 import { loadLinkParser, tryParseLink } from '../model/run/link-parser.ts';
 import { onReset } from '../ui/page/state.ts';
 
@@ -96,7 +95,8 @@ export async function follow(hash: string): Promise<void> {
       return visit.aborted ? undefined : await open(cards);
     }
     const isEmbed = place === 'lab' && parsed.value.view.embed === true;
-    await followProtocol({ spec: parsed.value.spec, isEmbed, open }, visit);
+    const isLesson = place === 'lab' && isStudentsLink(parsed.value);
+    await followProtocol({ spec: parsed.value.spec, isEmbed, isLesson, open }, visit);
   } catch (error) {
     reportRunFailure(error);
   }
@@ -185,7 +185,7 @@ async function followLink(
   const { link } = resolved.value;
   const latest = { spec: link.spec, history: NO_HISTORY };
   if (link.view.ask) skipsQuestions.set(false);
-  const hasQuestion = place === 'lab' && parsed.ok && startsWithQuestion(parsed.value);
+  const hasQuestion = place === 'lab' && parsed.ok && needsQuestion(parsed.value);
   const asks = hasQuestion && (link.view.stage !== undefined || !skipsQuestions.isSet());
   // Only a link that names its seed or its fingerprint can be from an earlier release.
   const mayBeOutdated =
@@ -232,7 +232,8 @@ async function loadStage(
   arrive: (linked: LinkedRun) => void,
 ): Promise<void> {
   const [whole, { question }] = [openRun(shown), shown];
-  if (!question) return arrive({ whole, asking: null, notice: view.stage && NO_STAGES });
+  const stage = view.stage === LAB_STAGE ? undefined : view.stage;
+  if (!question) return arrive({ whole, asking: null, notice: stage && NO_STAGES });
   const { isRevealed, example: wanted, notice } = readStage(whole, view);
   const given = isRevealed ? readEntryAnswer(whole) : null;
   const show = (example: ExampleRun | null): void =>
@@ -378,6 +379,7 @@ function showLinkedRun({ whole, asking, notice }: LinkedRun, link: Link, place: 
     linkView: link.view,
     exploreFields: link.explore ?? {},
     embed: link.view.embed === true,
+    forStudents: place === 'lab' && isStudentsLink(link),
     challenge: link.view.challenge ?? null,
   });
   theme.setState(fixTheme(link.view.embed ? link.view.theme : undefined));

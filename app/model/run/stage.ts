@@ -1,7 +1,7 @@
 /** Stages of a lesson, and the fields by which a link names a stage and its run. */
 import { INTRODUCTIONS } from '../../../scenarios/cards.ts';
 import { findIntroduction } from '../../../sim-core/lesson/introduction.ts';
-import type { LinkView } from '../../../sim-core/spec/link.ts';
+import { startsWithQuestion, type LinkView, type ParsedLink } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { OpenRun } from './open-run.ts';
 import type { ExampleRun, QuestionState } from './question-state.ts';
@@ -10,6 +10,19 @@ import { findFix } from './race.ts';
 export type Stage = 'intro' | 'question' | 'answer' | 'fix';
 
 const STAGE_OF_EXAMPLE = { introduction: 'intro', outcome: 'answer', variant: 'fix' } as const;
+
+/** In a link with code: the run in the lab, with the lesson's story in place of the editor. */
+export const LAB_STAGE = 'lab';
+
+/** True if a link opens its code as a lesson, and not in the playground. */
+export function isStudentsLink(link: ParsedLink): boolean {
+  return link.spec.code !== undefined && startsWithQuestion(link);
+}
+
+/** True if a link opens a lesson's question, or a stage that needs the question. */
+export function needsQuestion(link: ParsedLink): boolean {
+  return startsWithQuestion(link) && !(isStudentsLink(link) && link.view.stage === LAB_STAGE);
+}
 
 export function getStage({ isRevealed, example }: QuestionState): Stage {
   if (example) return STAGE_OF_EXAMPLE[example.shows];

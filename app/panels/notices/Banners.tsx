@@ -10,6 +10,8 @@ import {
 } from '../../session/current.ts';
 import { course, findMissedStep, hidesVerdicts } from '../../session/course.ts';
 import { notebook } from '../../session/notebook.ts';
+import { showsPreview } from '../../session/preview.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './banners.module.css';
@@ -24,13 +26,20 @@ import { hasSpec } from '../../model/run/open-run.ts';
 import { isOutcomeSecret } from '../../model/run/stage.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 
+const PreviewBanner = lazyComponent(
+  async () => (await import('./PreviewBanner.tsx')).PreviewBanner,
+  null,
+);
+
 export function Banners() {
   const problem = useStore(current, (state) => state.problem);
   const notices = useStore(current, (state) => state.notices);
   const embed = useStore(current, (state) => state.embed);
   const hasRun = useStore(current, (state) => state.run !== null && state.place === 'lab');
+  const isPreviewing = useStore(current, showsPreview);
   return (
     <div className={styles['banners']}>
+      {isPreviewing && <PreviewBanner />}
       <Failure />
       {problem && (
         <div role="alert" className={styles['problem']}>

@@ -32,10 +32,11 @@ export function Prose({ text, terms = {} }: ProseProps) {
   };
   // Index keys are safe, because a lesson's text never changes.
   return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*)/).map((piece, index) => {
+    // The marked pieces have odd indices. Any other piece may start with a lone asterisk.
+    if (index % 2 === 0) return <span key={index}>{explainTerms(piece)}</span>;
     if (piece.startsWith('`')) return <code key={index}>{explainTerms(piece.slice(1, -1))}</code>;
     if (piece.startsWith('**')) return <strong key={index}>{piece.slice(2, -2)}</strong>;
-    if (piece.startsWith('*')) return <em key={index}>{piece.slice(1, -1)}</em>;
-    return <span key={index}>{explainTerms(piece)}</span>;
+    return <em key={index}>{piece.slice(1, -1)}</em>;
   });
 }
 

@@ -4,6 +4,7 @@ import type { RateQuestion } from '../../../sim-core/lesson/question.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { formatMeasure, type DotLayout, type RunDot } from './dot-layout.ts';
+import { LAB_STAGE } from '../../model/run/stage.ts';
 import { stripMarkup } from '../../model/text/strip-markup.ts';
 import styles from './often.module.css';
 
@@ -67,7 +68,8 @@ export function Dots(props: DotsProps) {
 }
 
 function linkTo(spec: RunSpec, seed: number): string {
-  return writeLink({ spec: { ...spec, seed }, view: { ask: false } });
+  const view = spec.code === undefined ? { ask: false } : { stage: LAB_STAGE };
+  return writeLink({ spec: { ...spec, seed }, view });
 }
 
 function describeDot({ seed, counts, measure }: RunDot, { yes, no, by }: RateQuestion): string {

@@ -60,7 +60,8 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
       <Inspector run={run} />
     </Section>
   );
-  const isProtocol = hasSpec(run) && run.spec.code !== undefined;
+  const forStudents = useStore(current, (state) => state.forStudents);
+  const isProtocol = hasSpec(run) && run.spec.code !== undefined && !forStudents;
   const hasStoryColumn = hasSpec(run) && !isProtocol;
   const inspectorButton = <SideButton side="inspector">{inspector}</SideButton>;
   return (

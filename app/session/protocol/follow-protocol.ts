@@ -1,4 +1,7 @@
-/** Follows a link that carries code. The code is shown first, unless the user has confirmed it. */
+/**
+ * Follows a link that carries code. An embed and a lesson run it in QuickJS. The playground shows
+ * it first, unless the user has confirmed it.
+ */
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
@@ -8,6 +11,7 @@ import { closeIdleSandboxes } from '../client.ts';
 import { current, dismissProblem, enterPage, showProblem } from '../current.ts';
 import { live } from '../live/live.ts';
 import { pause, player } from '../player.ts';
+import { isPreviewOf } from '../preview.ts';
 import { present } from '../presenting.ts';
 import { isConfirmed } from './consent.ts';
 import { getProtocolRun, loadProtocol, markFailed, markRunning } from './load-protocol.ts';
@@ -37,6 +41,7 @@ export async function followProtocol(link: ProtocolLink, visit: AbortSignal): Pr
     return current.setState(showProblem({ sentence: source.error, links }));
   }
   if (link.isEmbed) return openEmbed(link, code, source.value, visit);
+  if (link.isLesson) return openLesson(link, code, visit);
   waiting = { link, hash: location.hash };
   if (isConfirmed(code)) return openProtocolLink(link, code, source.value, visit);
   showSource({ source: source.value, status: 'unconfirmed', error: null });
@@ -69,6 +74,19 @@ async function openEmbed(
   closeIdleSandboxes();
   const links = [{ title: 'Open in Lightcone', href: writeLink({ spec: link.spec, view: {} }) }];
   current.setState(showProblem({ sentence: outcome.error, links }));
+}
+
+/** The editor never gets a lesson's source, so it can neither show the code nor run it natively. */
+async function openLesson(link: ProtocolLink, code: string, visit: AbortSignal): Promise<void> {
+  const outcome = await loadAndOpen(link, code, 'isolated', visit);
+  if (!outcome) return;
+  closeIdleSandboxes(outcome.ok ? code : getProtocolRun()?.spec.code);
+  if (outcome.ok) return protocolStore.setState(NO_PROTOCOL);
+  const subject = isPreviewOf(code) ? 'The students’ copy' : 'This lesson';
+  const sentence = `${subject} could not be opened. ${outcome.error}`;
+  const href = writeLink({ spec: link.spec, view: {} });
+  const links = [{ title: 'Open its code in the playground', href }];
+  current.setState(showProblem({ sentence, links }));
 }
 
 /** Resolves to null if the visit is abandoned. */

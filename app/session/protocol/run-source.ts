@@ -96,7 +96,7 @@ async function runCounterexample(
   if (!payload.ok) return markFailed(payload);
   const run = openRun(payload.value);
   cancelRequests();
-  current.setState({ comparedSpec: null, history: NO_HISTORY, outdated: null });
+  current.setState({ comparedSpec: null, history: NO_HISTORY, outdated: null, forStudents: false });
   showNewRun(run, arriveByLink(run, { claim, axis: 'story' }, true).player);
   markRunning(code);
 }
@@ -184,6 +184,7 @@ function show(payload: RunPayload, editsBefore: number): void {
     comparedSpec: canCompare ? comparedSpec : null,
     history: isSameSetting ? history : NO_HISTORY,
     outdated: null,
+    forStudents: false,
     ...(!previous && { linkView: {} }),
   });
   const arrived = previous
