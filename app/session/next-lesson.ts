@@ -9,6 +9,7 @@ import { CARDS, INTRODUCTIONS, STARTERS } from '../../scenarios/cards.ts';
 import { findIntroduction } from '../../sim-core/lesson/introduction.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
 import { startsWithQuestion, writeLink } from '../../sim-core/spec/link.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import { createTabFlag } from '../ui/page/tab-flag.ts';
 import { hasSpec } from '../model/run/open-run.ts';
 import { skipsQuestions } from './asking.ts';
@@ -79,14 +80,15 @@ function locate(
   list: LessonPosition['list'],
 ): LessonPosition {
   const number = ids.indexOf(lesson) + 1;
-  const next = linkTo(GALLERY_ORDER[GALLERY_ORDER.indexOf(lesson) + 1]);
+  const following = GALLERY_ORDER[GALLERY_ORDER.indexOf(lesson) + 1];
+  const next = lesson === PROTOCOL_ID ? null : linkTo(following);
   return {
     number,
     of: ids.length,
     next,
     text: '',
     list,
-    label: `Lesson ${number} of ${ids.length}`,
+    label: number > 0 ? `Lesson ${number} of ${ids.length}` : '',
   };
 }
 

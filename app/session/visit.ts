@@ -234,7 +234,7 @@ async function loadStage(
   const [whole, { question }] = [openRun(shown), shown];
   const stage = view.stage === LAB_STAGE ? undefined : view.stage;
   if (!question) return arrive({ whole, asking: null, notice: stage && NO_STAGES });
-  const { isRevealed, example: wanted, notice } = readStage(whole, view);
+  const { isRevealed, example: wanted, notice } = readStage(whole, view, question);
   const given = isRevealed ? readEntryAnswer(whole) : null;
   const show = (example: ExampleRun | null): void =>
     arrive({ whole, asking: { question, whole, given, isRevealed, example }, notice });

@@ -153,6 +153,7 @@ function parseViewFields(fields: Fields, schemas: Schemas): Result<LinkView> {
       optionalField('step', asNumber(fields.get(STORY_FIELDS.step))),
       optionalField('shownVariant', fields.get(STORY_FIELDS.shownVariant)),
       optionalField('shownSeed', asNumber(fields.get(STORY_FIELDS.shownSeed))),
+      optionalField('shownOutcome', asNumber(fields.get(STORY_FIELDS.shownOutcome))),
       optionalField('slide', fields.get(STORY_FIELDS.slide)),
       optionalField('screen', fields.get(RUN_FIELDS.screen)),
       optionalField('fixes', fixes.value),

@@ -84,6 +84,8 @@ export interface LinkView {
   /** The variant and the seed of the stage's run. The link's own are those of the question. */
   readonly shownVariant?: string;
   readonly shownSeed?: number;
+  /** The index of the choice whose run is shown, if only a search found that run. */
+  readonly shownOutcome?: number;
   /** Id of a presentation's text slide, such as `concept`. */
   readonly slide?: string;
   /** If the link's run is presented as a fix: the run that it fixes. */
@@ -110,6 +112,7 @@ export const STORY_FIELDS = {
   step: 'story.step',
   shownVariant: 'story.variant',
   shownSeed: 'story.seed',
+  shownOutcome: 'story.outcome',
   slide: 'story.slide',
   fixesVariant: 'story.fixes',
   fixesSeed: 'story.fixes-seed',
@@ -233,6 +236,7 @@ export const RESERVED = [
   STORY_FIELDS.step,
   STORY_FIELDS.shownVariant,
   STORY_FIELDS.shownSeed,
+  STORY_FIELDS.shownOutcome,
   STORY_FIELDS.slide,
   STORY_FIELDS.fixesVariant,
   STORY_FIELDS.fixesSeed,
@@ -309,6 +313,7 @@ function writeView(view: LinkView): string[] {
     writeField(STORY_FIELDS.stage, view.stage),
     writeField(STORY_FIELDS.shownVariant, view.shownVariant),
     writeField(STORY_FIELDS.shownSeed, view.shownSeed),
+    writeField(STORY_FIELDS.shownOutcome, view.shownOutcome),
     ...writeOriginal(view.fixes),
     writeField(STORY_FIELDS.slide, view.slide),
     writeField(STORY_FIELDS.step, view.step),

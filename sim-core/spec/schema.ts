@@ -130,6 +130,7 @@ export const viewSchema = z.strictObject(
     step: z.exactOptional(sequenceNumber('The step')),
     shownVariant: z.exactOptional(word('The shown variant')),
     shownSeed: z.exactOptional(integer('The shown seed', 0, MAX_SEED)),
+    shownOutcome: z.exactOptional(sequenceNumber('The shown outcome')),
     slide: z.exactOptional(word('The slide')),
     fixes: z.exactOptional(fixes),
     against: z.exactOptional(against),
@@ -139,7 +140,8 @@ export const viewSchema = z.strictObject(
     error:
       'A view should be an object with only the fields at, time, selected, from, until, tab, ' +
       'cone, all, claim, speed, embed, theme, axis, lanes, show, find, order, ask, present, ' +
-      'challenge, stage, step, shownVariant, shownSeed, slide, fixes, against and screen.',
+      'challenge, stage, step, shownVariant, shownSeed, shownOutcome, slide, fixes, against ' +
+      'and screen.',
   },
 );
 

@@ -1,8 +1,10 @@
 /** Stages of a lesson, and the fields by which a link names a stage and its run. */
 import { INTRODUCTIONS } from '../../../scenarios/cards.ts';
+import type { PosedQuestion, Possibility } from '../../../sim-core/lesson/question.ts';
 import { findIntroduction } from '../../../sim-core/lesson/introduction.ts';
 import { startsWithQuestion, type LinkView, type ParsedLink } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { isSameData } from '../../ui/page/merge.ts';
 import type { OpenRun } from './open-run.ts';
 import type { ExampleRun, QuestionState } from './question-state.ts';
 import { findFix } from './race.ts';
@@ -36,16 +38,43 @@ export function isOutcomeSecret(asking: QuestionState | null): boolean {
 
 /**
  * Returns the run that the fix stage shows for a variant. By default that is the fix. A lesson
- * without a fixed variant keeps its own run.
+ * without a fixed variant keeps its own run, and so does one that leaves the fix to the student.
  */
 export function getVariantSpec(whole: OpenRun, variant?: string): RunSpec {
+  if (whole.lesson.assignment) return whole.spec;
   const fix = findFix(whole);
   const id = variant ?? (fix?.variant ?? whole.variant).id;
   const { seed } = fix?.variant?.id === id ? fix : whole.spec;
   return { ...whole.spec, variant: id, seed };
 }
 
-type StageFields = Pick<LinkView, 'ask' | 'stage' | 'step' | 'shownVariant' | 'shownSeed'>;
+/** The run that shows a possible outcome. */
+export type Example = Omit<Extract<Possibility, { isPossible: true }>, 'isPossible'>;
+
+export function getExampleSpec({ spec }: OpenRun, { seed, interventions = [] }: Example): RunSpec {
+  return { ...spec, seed, interventions };
+}
+
+export function showsExample(
+  asking: QuestionState,
+  { seed, interventions = [] }: Example,
+): boolean {
+  const { spec } = (asking.example ?? asking).whole;
+  return spec.seed === seed && isSameData(spec.interventions, interventions);
+}
+
+/** Returns the choice whose run is on the screen, if only a search found that run. */
+export function findSearchedOutcome(asking: QuestionState): number | null {
+  const index = (asking.question.possibilities ?? []).findIndex(
+    (one) => one.isPossible && one.interventions !== undefined && showsExample(asking, one),
+  );
+  return index < 0 ? null : index;
+}
+
+type StageFields = Pick<
+  LinkView,
+  'ask' | 'stage' | 'step' | 'shownVariant' | 'shownSeed' | 'shownOutcome'
+>;
 
 /** Omits the variant and the seed that the stage shows by default. */
 export function writeStage(asking: QuestionState, step: number | null): StageFields {
@@ -53,6 +82,8 @@ export function writeStage(asking: QuestionState, step: number | null): StageFie
   if (stage === 'question') return { ask: true };
   const fields = { stage, ...(step !== null && { step }) };
   if (stage === 'intro') return fields;
+  const shownOutcome = findSearchedOutcome(asking);
+  if (shownOutcome !== null) return { ...fields, shownOutcome };
   const { whole } = asking;
   const { variant, seed } = (asking.example ?? asking).whole.spec;
   const usual = stage === 'fix' ? getVariantSpec(whole, variant) : whole.spec;
@@ -72,10 +103,16 @@ export interface LinkedStage {
 }
 
 /** @param whole the question's run */
-export function readStage(whole: OpenRun, view: LinkView): LinkedStage {
+export function readStage(whole: OpenRun, view: LinkView, question?: PosedQuestion): LinkedStage {
   const { stage, shownSeed: seed = whole.spec.seed } = view;
   if (stage === undefined) return { isRevealed: false };
   if (stage === 'fix') return readFix(whole, view);
+  if (stage === 'answer' && view.shownOutcome !== undefined) {
+    const outcome = question?.possibilities?.[view.shownOutcome];
+    return outcome?.isPossible
+      ? { isRevealed: true, example: { shows: 'outcome', spec: getExampleSpec(whole, outcome) } }
+      : { isRevealed: true, notice: 'The link names an outcome that has no run to show.' };
+  }
   if (stage === 'answer') {
     const example = { shows: 'outcome', spec: { ...whole.spec, seed } } as const;
     return { isRevealed: true, ...(seed !== whole.spec.seed && { example }) };

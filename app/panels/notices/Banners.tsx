@@ -10,7 +10,7 @@ import {
 } from '../../session/current.ts';
 import { course, findMissedStep, hidesVerdicts } from '../../session/course.ts';
 import { notebook } from '../../session/notebook.ts';
-import { showsPreview } from '../../session/preview.ts';
+import { showsPreview } from '../../session/protocol/preview.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';

@@ -1,7 +1,7 @@
 /** The banner of “Preview as a student”, with the file's other half and the way back. */
 import { useStore } from 'zustand';
 import { current } from '../../session/current.ts';
-import { getPreview } from '../../session/preview.ts';
+import { getPreview } from '../../session/protocol/preview.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './banners.module.css';
 

@@ -8,6 +8,7 @@ import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { hasStory } from '../../model/run/race.ts';
+import { getStudentsLinks, linkToCode } from '../../model/run/students-links.ts';
 import { useSize } from '../../ui/page/use-size.ts';
 import { Choice } from './Choice.tsx';
 import { CopyField } from './CopyField.tsx';
@@ -48,9 +49,9 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const src = toFullUrl(buildEmbedHash(run, theme, start));
   const step = useStore(player, (state) => state.step);
   const labels = { ...START_LABELS, here: step === null ? START_LABELS.here : `At step ${step}` };
-  // A user's protocol has no question.
   const { asking: _, ...plainStarts } = labels;
-  const starts = hasStory(run.lesson) ? labels : (plainStarts as typeof labels);
+  const starts =
+    hasStory(run.lesson) || run.lesson.hasQuestion ? labels : (plainStarts as typeof labels);
   const title = `Lightcone: ${run.title}`;
   return (
     <>
@@ -97,7 +98,10 @@ function buildEmbedHash(
   const starts = { here: view, beginning: { ...elsewhere, time: 0 }, asking: ASKING };
   const from: LinkView = starts[start];
   const { theme: _fixed, ...unfixed } = from;
-  return writeLink({ ...link, view: theme === 'auto' ? unfixed : { ...from, theme } });
+  const themed = theme === 'auto' ? unfixed : { ...from, theme };
+  const students = start === 'asking' && run.lesson.hasQuestion && getStudentsLinks(run.lesson);
+  if (students && students.ok) return linkToCode(students.value.code, themed);
+  return writeLink({ ...link, view: themed });
 }
 
 /**

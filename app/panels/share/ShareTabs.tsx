@@ -10,6 +10,7 @@ import { CopyField } from './CopyField.tsx';
 import { EmbedTab } from './EmbedTab.tsx';
 import { toFullUrl, buildHash } from '../../session/build-link.ts';
 import { ImageTab } from './ImageTab.tsx';
+import { StudentsLinks } from './StudentsLinks.tsx';
 import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { load } from '../../ui/page/loads.ts';
 import styles from './share.module.css';
@@ -43,7 +44,12 @@ function listShareMethods(run: OpenRecording): readonly ShareMethod[] {
 }
 
 export default function ShareTabs({ run }: RecordingTabProps) {
-  return <ShareMethods methods={listShareMethods(run)} />;
+  return (
+    <>
+      {hasSpec(run) && run.spec.code !== undefined && <StudentsLinks lesson={run.lesson} />}
+      <ShareMethods methods={listShareMethods(run)} />
+    </>
+  );
 }
 
 export function ShareMethods({ methods }: { readonly methods: readonly ShareMethod[] }) {

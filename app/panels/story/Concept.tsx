@@ -4,10 +4,10 @@ import { Prose } from './Prose.tsx';
 
 export function Concept({ lesson }: { readonly lesson: Lesson }) {
   const { concept, explanation, reading } = lesson;
-  if (concept === undefined) return null;
+  if (concept === undefined && explanation === undefined) return null;
   return (
     <p>
-      <strong>{`${concept}.`}</strong> {explanation && <Prose text={explanation} />}{' '}
+      {concept && <strong>{`${concept}.`}</strong>} {explanation && <Prose text={explanation} />}{' '}
       {reading && (
         <span>
           Further reading:{' '}

@@ -4,6 +4,7 @@ import { isLiveId, isLiveSpec } from '../../../sim-core/lesson/live.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { hasRaceOccurred } from '../../model/run/race.ts';
+import { LessonNotes } from './LessonNotes.tsx';
 import { ModelNotes } from './ModelNotes.tsx';
 import { AnotherSeed } from './Next.tsx';
 import controls from '../../ui/style/controls.module.css';
@@ -12,7 +13,15 @@ import styles from './story.module.css';
 export function ProtocolNext({ run }: { readonly run: OpenRun }) {
   if (isModelId(run.lesson.id)) return <ModelNotes run={run} />;
   if (isLiveId(run.lesson.id)) return <LiveNotes run={run} />;
-  if (hasRaceOccurred(run) || isLiveSpec(run.spec)) return null;
+  return (
+    <>
+      <LessonNotes run={run} />
+      {!hasRaceOccurred(run) && !isLiveSpec(run.spec) && <FindViolation run={run} />}
+    </>
+  );
+}
+
+function FindViolation({ run }: { readonly run: OpenRun }) {
   return (
     <>
       <p className={styles['otherwise']}>

@@ -1,4 +1,4 @@
-/** A step's sentence. A user's protocol chooses the names in it, so it then has no markup. */
+/** A step's sentence. A generated one may hold a user's names and values, and then has no markup. */
 import type { Step } from '../../model/figure/steps.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { hasStory } from '../../model/run/race.ts';
@@ -6,10 +6,10 @@ import { Prose } from './Prose.tsx';
 
 interface StepTextProps {
   readonly run: OpenRecording;
-  readonly step: Pick<Step, 'text'>;
+  readonly step: Pick<Step, 'text' | 'authored'>;
 }
 
 export function StepText({ run, step }: StepTextProps) {
-  const hasMarkup = hasSpec(run) && hasStory(run.lesson);
+  const hasMarkup = step.authored !== undefined || (hasSpec(run) && hasStory(run.lesson));
   return <span>{hasMarkup ? <Prose text={step.text} /> : step.text}</span>;
 }

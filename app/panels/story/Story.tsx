@@ -58,6 +58,11 @@ export function Story({ run }: { readonly run: OpenRun }) {
   return (
     <div className={styles['story']}>
       <h2>{run.lesson.title}</h2>
+      {run.lesson.code !== undefined && run.lesson.setting !== undefined && (
+        <p>
+          <Prose text={describeSetting(run.lesson, run.variant)} />
+        </p>
+      )}
       {run.diagnoses && <Diagnoses run={run} />}
       <Beats run={run} />
       <Outcome run={run} />

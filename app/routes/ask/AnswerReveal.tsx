@@ -10,10 +10,11 @@ import { player } from '../../session/player.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ChevronIcon } from '../../ui/controls/icons.tsx';
 import answerStyles from './answer.module.css';
+import { describeOutcome } from './describe-outcome.ts';
 import { MarkedChoices } from './MarkedChoices.tsx';
 import type { StageProps } from './PredictionView.tsx';
 import styles from './stage.module.css';
-import { describeOutcome, Headline } from './StageHeadings.tsx';
+import { Headline } from './StageHeadings.tsx';
 
 export function AnswerReveal({ run, asking, mode }: StageProps) {
   const { question, given, example } = asking;
@@ -36,7 +37,7 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
             {given ? (isCorrect ? 'Correct' : 'Not quite') : 'Answer'}
           </span>{' '}
           <span className={styles['scope']}>In this run:</span>{' '}
-          <Prose text={describeOutcome(example ?? asking)} />
+          <Prose text={describeOutcome(asking)} />
         </Headline>
         <Button aria-expanded={isOpen} onClick={() => setToggled({ run, isOpen: !isOpen })}>
           Choices <ChevronIcon down={!isOpen} />

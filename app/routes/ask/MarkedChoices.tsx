@@ -5,6 +5,7 @@ import { listCorrectChoices } from '../../../sim-core/lesson/question.ts';
 import { CloseIcon, HoldsIcon } from '../../ui/controls/icons.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
+import { showsExample } from '../../model/run/stage.ts';
 import { stripMarkup } from '../../model/text/strip-markup.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
@@ -54,23 +55,24 @@ function Evidence({ asking, choice }: { readonly asking: QuestionState; readonly
   if (!possibility.isPossible) {
     return (
       <>
-        Cannot happen. <Prose text={whyNot} />{' '}
+        {isUnproved(asking, possibility.coverage, whyNot) ? 'Not found.' : 'Cannot happen.'}{' '}
+        <Prose text={whyNot} />{' '}
         <i title={describeCoverageLimits(possibility.coverage)}>
-          {describeCoverage(possibility.coverage)}
+          {describeCoverage(possibility.coverage, asking.whole.spec.code !== undefined)}
         </i>
       </>
     );
   }
-  const isShown = (asking.example ?? asking).whole.spec.seed === possibility.seed;
+  const isShown = showsExample(asking, possibility);
   const label = isShown ? 'Shown below' : 'Show a run';
   return (
     <>
-      Can happen.{' '}
+      Can happen.{possibility.interventions && ' No sampled run has it, but a search found one.'}{' '}
       <Button
         look="link"
         aria-label={`${label}: ${stripMarkup(text)}`}
         aria-pressed={isShown}
-        onClick={() => showOutcome(asking, possibility.seed)}
+        onClick={() => showOutcome(asking, possibility)}
       >
         {label}
       </Button>
@@ -78,11 +80,19 @@ function Evidence({ asking, choice }: { readonly asking: QuestionState; readonly
   );
 }
 
-function describeCoverage(coverage: Coverage): string {
-  if (coverage.on === 'seeds') return `Sampled: 0 of ${formatNumber(coverage.seeds)} runs.`;
+/** A sample alone does not show that an outcome is impossible. It needs its author's reason. */
+function isUnproved({ whole }: QuestionState, coverage: Coverage, whyNot: string): boolean {
+  return whole.spec.code !== undefined && coverage.on !== 'all states' && whyNot === '';
+}
+
+/** No test has checked the key of a user's question, so its limits are part of the text. */
+function describeCoverage(coverage: Coverage, isUsers: boolean): string {
+  const limits = isUsers ? ` ${describeCoverageLimits(coverage)}` : '';
+  if (coverage.on === 'seeds')
+    return `Sampled: 0 of ${formatNumber(coverage.seeds)} runs.${limits}`;
   const extent =
     coverage.on === 'depth'
       ? `to depth ${coverage.depth}`
       : `all ${formatNumber(coverage.states)} states`;
-  return `Model-checked: ${extent} of a minimal model.`;
+  return `Model-checked: ${extent}${isUsers ? '' : ' of a minimal model'}.${limits}`;
 }

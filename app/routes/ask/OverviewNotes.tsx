@@ -7,7 +7,7 @@ import { FaultModel } from '../../panels/story/FaultModel.tsx';
 import { KindBadge } from '../../panels/story/KindBadge.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { getStage } from '../../model/run/stage.ts';
+import { findSearchedOutcome, getStage } from '../../model/run/stage.ts';
 import { intervene } from '../../session/change-run.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { StageProps } from './PredictionView.tsx';
@@ -18,7 +18,8 @@ export function OverviewNotes(props: StageProps) {
   const { run, asking, mode } = props;
   const stage = getStage(asking);
   const { question } = asking.example ?? asking;
-  const text = question?.answer.because;
+  const searched = asking.question.choices[findSearchedOutcome(asking) ?? -1];
+  const text = question?.answer.because ?? searched?.because;
   if (stage === 'intro') return null;
   return (
     // The column may scroll, so the keyboard must reach it.
@@ -44,7 +45,7 @@ function AnswerNotes({ run, asking: { question, example }, mode }: StageProps) {
           Variant: {run.variant.title} <KindBadge kind={run.variant.kind} />
         </p>
       )}
-      {run.lesson.concept && (
+      {(run.lesson.concept ?? run.lesson.explanation) && (
         <section aria-label="Concept">
           <Concept lesson={run.lesson} />
         </section>
@@ -61,6 +62,11 @@ function FixNotes({ run, asking, mode }: StageProps) {
     <>
       <FaultModel run={asking.whole} variant={run.variant.id} isCollapsed />
       {/* A course may omit the challenge. */}
+      {run.lesson.assignment && (
+        <p>
+          <strong>Your turn.</strong> <Prose text={run.lesson.assignment.task} />
+        </p>
+      )}
       {mode === 'whole' && run.lesson.challenge !== '' && (
         <p>
           <strong>Your turn.</strong> <Prose text={run.lesson.challenge} />{' '}

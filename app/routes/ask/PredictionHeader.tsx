@@ -21,7 +21,7 @@ export function PredictionHeader({ run, asking }: Omit<StageProps, 'mode'>) {
       <h1>{lesson.title}</h1>
       {lesson.concept && <p className={styles['concept']}>{lesson.concept}</p>}
       <span className={styles['space']} />
-      <p className={styles['step']}>{label}</p>
+      {label !== '' && <p className={styles['step']}>{label}</p>}
       <Button
         look="icon"
         aria-label="Present"

@@ -15,6 +15,7 @@ import controls from '../../ui/style/controls.module.css';
 import { stripMarkup } from '../../model/text/strip-markup.ts';
 import styles from './ask.module.css';
 import { FullPageLink } from './FullPageLink.tsx';
+import { describeOutcome } from './describe-outcome.ts';
 import { PredictionHeader } from './PredictionHeader.tsx';
 import { Question } from './Question.tsx';
 import { Replay } from './Replay.tsx';
@@ -87,6 +88,7 @@ function getAnnouncement(asking: QuestionState): string {
   if (!asking.isRevealed) return asking.question.text;
   const { question, whole } = asking.example ?? asking;
   if (getStage(asking) === 'intro') return whole.lesson.title;
+  if (!question && whole.spec.code !== undefined) return describeOutcome(asking);
   if (!question) return `This variant’s outcome: ${whole.variant.ends}.`;
   return `${question.answer.happened} ${question.answer.because}`;
 }

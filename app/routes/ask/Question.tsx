@@ -48,7 +48,7 @@ export function Question({ asking, mode }: Omit<StageProps, 'run'>) {
 /** Digits select a choice. Outside a presentation, Page Down scrolls and reveals nothing. */
 function useQuestionKeys({ asking, mode }: Omit<StageProps, 'run'>): void {
   useStageKeys((name, isOnControl) => {
-    if (/^[1-5]$/.test(name)) return () => chooseAt(asking, Number(name) - 1);
+    if (/^[1-9]$/.test(name)) return () => chooseAt(asking, Number(name) - 1);
     if (mode === 'large' && ADVANCE_KEYS.includes(name)) return () => submitAnswer(asking);
     if (isOnControl) return undefined;
     if (name === ' ') return () => playOrReplay(asking);

@@ -1,12 +1,11 @@
 /** The lines above the figures of “How it works” and the fix. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { isBugHidden } from '../../../sim-core/lesson/bug.ts';
-import type { ExampleRun } from '../../model/run/question-state.ts';
 import { findFix } from '../../model/run/race.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { player } from '../../session/player.ts';
 import { takeFocus } from '../../ui/page/take-focus.ts';
+import { describeOutcome } from './describe-outcome.ts';
 import type { StageProps } from './PredictionView.tsx';
 import styles from './stage.module.css';
 import { Variants } from './Variants.tsx';
@@ -34,6 +33,8 @@ export function IntroductionHeading({ run: { lesson } }: StageProps) {
 
 export function FixHeading({ run, asking }: StageProps) {
   const { title, text } = describeVariant({ run, asking });
+  // The students' copy of an assignment has a gap in place of the fix.
+  const isLeft = run.lesson.assignment !== undefined;
   return (
     <>
       <section className={styles['head']} aria-label="What happened">
@@ -42,12 +43,12 @@ export function FixHeading({ run, asking }: StageProps) {
             <span className={styles['mark']} data-is="stage">
               {title}
             </span>{' '}
-            <Prose text={describeOutcome(asking.example ?? asking)} />
+            <Prose text={isLeft ? 'You write it in the assignment.' : describeOutcome(asking)} />
           </Headline>
         </div>
       </section>
       <div className={styles['lead']}>
-        <Variants run={run} asking={asking} />
+        {!isLeft && <Variants run={run} asking={asking} />}
         <p>
           <Prose text={text} />
         </p>
@@ -65,18 +66,11 @@ export function Headline({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Without a question about the run, this is the variant's summary. */
-export function describeOutcome({ question, whole }: Omit<ExampleRun, 'shows'>): string {
-  if (question) return question.answer.happened;
-  const { lesson, variant, verdicts } = whole;
-  return isBugHidden(lesson, variant, verdicts)
-    ? 'This run does not show the bug.'
-    : `This variant’s outcome: ${variant.ends}.`;
-}
-
 function describeVariant({ run: { variant }, asking: { whole } }: Omit<StageProps, 'mode'>) {
   const fix = findFix(whole);
-  if (fix?.variant?.id === variant.id) return { title: 'The fix', text: fix.text };
+  const isLeft = whole.lesson.assignment !== undefined;
+  if (fix && (isLeft || fix.variant?.id === variant.id))
+    return { title: 'The fix', text: fix.text };
   const text = variant.rule ?? '';
   if (variant.id !== whole.variant.id) return { title: 'Another variant', text };
   return fix?.variant === null

@@ -4,6 +4,7 @@ import { findFix } from '../../model/run/race.ts';
 import { getStage } from '../../model/run/stage.ts';
 import type { StepperMove } from '../../panels/stepper/StepperBar.tsx';
 import { describeNextStop } from '../../panels/story/next-stop.ts';
+import { findAssignmentLink } from '../../session/protocol/assignment-link.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { findNextMove } from '../../panels/stepper/slides.ts';
 import { presenting } from '../../session/presenting.ts';
@@ -22,12 +23,17 @@ export function findOnwardMove(asking: QuestionState, mode: DisplayMode): Onward
   const fix = stage === 'answer' ? findFix(asking.whole) : null;
   if (fix) {
     return {
-      label: fix.variant ? 'See the fix' : 'Is there a fix?',
+      label: fix.variant || asking.whole.lesson.assignment ? 'See the fix' : 'Is there a fix?',
       go: () => showVariant(asking),
     };
   }
   if (mode === 'large') return findSlideMove(asking);
   if (mode === 'framed') return null;
+  const href = findAssignmentLink(asking.whole.lesson);
+  if (href !== null) {
+    const label = 'Go to the assignment';
+    return { label, link: { href, text: label }, go: () => location.assign(href) };
+  }
   const { next } = findLessonPosition(asking.whole.lesson.id);
   const link = {
     href: next?.href ?? '#/',

@@ -2,7 +2,7 @@
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { getFrames } from '../../model/figure/frames/frames.ts';
 import type { ExampleRun, QuestionState } from '../../model/run/question-state.ts';
-import { getVariantSpec } from '../../model/run/stage.ts';
+import { getExampleSpec, getVariantSpec, type Example } from '../../model/run/stage.ts';
 import { arriveAtQuestion, arriveAtStep, storeEntryAnswer } from '../../session/asking.ts';
 import type { StageArrival } from '../../session/asking.ts';
 import { current } from '../../session/current.ts';
@@ -27,10 +27,10 @@ export function returnToAnswer(asking: QuestionState): void {
   enter(answer, arriveAtStep(answer, null));
 }
 
-/** Shows the question's variant with another seed. */
-export function showOutcome(asking: QuestionState, seed: number): void {
-  if (seed === asking.whole.spec.seed) showAnswer(asking);
-  else void loadExample(asking, 'outcome', { ...asking.whole.spec, seed });
+/** Shows the question's variant with another seed, or with the steps that a search found. */
+export function showOutcome(asking: QuestionState, example: Example): void {
+  if (example.seed === asking.whole.spec.seed && !example.interventions) showAnswer(asking);
+  else void loadExample(asking, 'outcome', getExampleSpec(asking.whole, example));
 }
 
 /** Shows a variant, by default the fix. */

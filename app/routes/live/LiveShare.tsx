@@ -9,6 +9,7 @@ import { buildSnippet } from '../../panels/share/EmbedTab.tsx';
 import { ImageTab } from '../../panels/share/ImageTab.tsx';
 import { SaveLiveTest } from '../../panels/share/SaveLiveTest.tsx';
 import { ShareMethods } from '../../panels/share/ShareTabs.tsx';
+import { StudentsLinks } from '../../panels/share/StudentsLinks.tsx';
 import { toFullUrl } from '../../session/build-link.ts';
 import { getLiveLink } from '../../session/live/controls.ts';
 import { buildLiveHash, getLiveFields, live } from '../../session/live/live.ts';
@@ -16,7 +17,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { downloadRunFile } from './run-file.ts';
 
 export function LiveShare() {
-  const { spec, view, run } = useStore(live);
+  const { spec, view, run, setup } = useStore(live);
   if (!spec || !view || !run) return null;
   const methods = [
     { title: 'Link', content: <LinkTab link={getLiveLink()} /> },
@@ -34,7 +35,12 @@ export function LiveShare() {
       ),
     },
   ];
-  return <ShareMethods methods={methods} />;
+  return (
+    <>
+      {setup && spec.code !== undefined && <StudentsLinks lesson={setup.lesson} />}
+      <ShareMethods methods={methods} />
+    </>
+  );
 }
 
 function LinkTab({ link }: { readonly link: string }) {

@@ -19,6 +19,7 @@ import { EditorFrame } from './EditorFrame.tsx';
 import { downloadText } from './files.ts';
 import { GoLive } from './GoLive.tsx';
 import { listRunErrors, toLineError } from './line-errors.ts';
+import { listMarkerErrors, PreviewBar } from './PreviewBar.tsx';
 import { Toolbar } from './Toolbar.tsx';
 import { watchedFile } from './watch.ts';
 import { workspace } from './workspace.ts';
@@ -35,7 +36,8 @@ export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
   const freshRun = ran?.ok && ran.value === text ? run : null;
   const loadError = status === 'failed' ? error : null;
   const errors = useMemo(() => {
-    return loadError ? [toLineError(loadError)] : listRunErrors(run?.verdicts ?? []);
+    if (loadError) return [toLineError(loadError)];
+    return [...listRunErrors(run?.verdicts ?? []), ...listMarkerErrors(run)];
   }, [loadError, run]);
   const isAssignment = run?.lesson.assignment && status !== 'unconfirmed' && hasSolution(text);
   const editable =
@@ -60,6 +62,7 @@ export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
       }
     >
       {IS_WATCHING ? <WatchBar /> : <Toolbar />}
+      <PreviewBar run={run} isFresh={freshRun !== null} />
       <StorageNotice stored={drafts} subject="Your drafts">
         <SaveButton onClick={downloadText}>Download this protocol</SaveButton>
       </StorageNotice>

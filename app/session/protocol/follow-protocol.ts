@@ -11,7 +11,7 @@ import { closeIdleSandboxes } from '../client.ts';
 import { current, dismissProblem, enterPage, showProblem } from '../current.ts';
 import { live } from '../live/live.ts';
 import { pause, player } from '../player.ts';
-import { isPreviewOf } from '../preview.ts';
+import { isPreviewOf } from './preview.ts';
 import { present } from '../presenting.ts';
 import { isConfirmed } from './consent.ts';
 import { getProtocolRun, loadProtocol, markFailed, markRunning } from './load-protocol.ts';

@@ -40,7 +40,7 @@ export function readJobUpdate(data: unknown, request: JobMessage): object {
   };
 }
 
-/** Also rejects what a schema allows only for lessons: other code, citations and questions. */
+/** Also rejects what a schema allows only for lessons: other code, citations and measures. */
 function readResult(value: unknown, { job, spec }: JobMessage): JobResult {
   const result = parse<JobResult>(JOB_SCHEMAS[job].result, value);
   if ('examples' in result) for (const example of result.examples) checkCode(example.spec, spec);
@@ -50,7 +50,7 @@ function readResult(value: unknown, { job, spec }: JobMessage): JobResult {
     !('models' in result && result.models.some(({ published }) => published)),
     'no published count',
   );
-  check(!('outcomes' in result || ('by' in result && result.by)), 'no question');
+  check(!('by' in result && result.by), 'no question with a measure');
   return result;
 }
 

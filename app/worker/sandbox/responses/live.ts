@@ -9,8 +9,9 @@ import type * as Live from '../../../../sim-core/run/live/view.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import { parseInterventions } from '../../../../sim-core/spec/schema.ts';
 import { MAX_END, type TimedAction } from '../../../../sim-core/spec/spec.ts';
-import { parse } from './parse.ts';
-import { createLessonSchema, createVerdictSchema, emptyList, fingerprint, links } from './run.ts';
+import { createLessonSchema } from './lesson.ts';
+import { emptyList, parse } from './parse.ts';
+import { createVerdictSchema, fingerprint, links } from './run.ts';
 import { check } from './size.ts';
 import { readTrace } from './trace.ts';
 

@@ -6,6 +6,9 @@ import { flag, listOf, recordOf, text } from '../../../../sim-core/reports/field
 /** Without `abortEarly`, a forged response could fill the page's memory with millions of issues. */
 const CONTEXT = { abortEarly: true, error: describeIssue };
 
+export const absent = z.optional(z.never());
+export const emptyList = listOf(z.never());
+
 export const json: z.ZodMiniType<Json> = z.lazy(() =>
   z.union([text, z.number(), flag, z.null(), listOf(json), recordOf(json)]),
 );

@@ -13,10 +13,11 @@ import { coverageSchema } from '../../../../sim-core/reports/check.ts';
 import { listOf, objectOf, recordOf, text, whole } from '../../../../sim-core/reports/fields.ts';
 import type { WorkerRequest, WorkerResponse } from '../../messages.ts';
 import { partSchema, planSchema, readJobUpdate } from './job.ts';
+import { createLessonSchema } from './lesson.ts';
 import { readLiveView } from './live.ts';
 import { explainedStep, machine } from './machines.ts';
 import { parse } from './parse.ts';
-import { createLessonSchema, readExactRun } from './run.ts';
+import { readExactRun } from './run.ts';
 import { checkSize } from './size.ts';
 
 const MAX_ERROR_LENGTH = 1000;

@@ -2,8 +2,8 @@
  * “Preview as a student”. The tab remembers the preview, so its address is the students' own link.
  * The preview ends when the address holds neither the students' copy nor the lecturer's source.
  */
-import { onReset } from '../ui/page/state.ts';
-import { current, type SessionState } from './current.ts';
+import { onReset } from '../../ui/page/state.ts';
+import { current, type SessionState } from '../current.ts';
 
 export interface Preview {
   /** The packed students' copy. */
