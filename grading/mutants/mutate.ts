@@ -104,6 +104,10 @@ function swap(node: SyntaxNode, token: SyntaxNode | null | undefined, { read }: 
   return (SWAPS.get(read(token)) ?? []).map((other) => `${before}${other}${after}`);
 }
 
+function isComparison(node: SyntaxNode | undefined): boolean {
+  return !!node?.getChild('CompareOp');
+}
+
 const remove: Operator = () => [REMOVED];
 
 /** By the name of a node in Lezer's grammar. */
@@ -131,7 +135,9 @@ const OPERATORS: { readonly [name: string]: Operator } = {
     return [children[2], children[4]].map(read);
   },
   ParenthesizedExpression: (node) =>
-    node.parent?.name === 'IfStatement' ? ['(true)', '(false)'] : [],
+    node.parent?.name === 'IfStatement' && !isComparison(listChildren(node)[1])
+      ? ['(true)', '(false)']
+      : [],
   WhileStatement: (node, { read }) => [read(node).replace('while', 'if')],
   CallExpression(node, context) {
     const { read } = context;

@@ -22,8 +22,8 @@ export interface SolutionRegion {
 export const GAP_COMMENT = '// Your code';
 
 const MARKER =
-  /(?:\/\/+|\/\*+)\s*(?:(begin|start|end)(?: of)?[ _-]*solution|solution[ _-]*(begin|start|end)s?)\b/i;
-const STARTER = /^(\s*)\/\/+\s*STARTER:? ?/;
+  /(?:\/\/+|\/\*+)[\s#*=-]*(?:(begin|start|end)(?: of)?[ _-]*solution|solution[ _-]*(begin|start|end)s?)\b/i;
+const STARTER = /^(\s*)\/\/+\s*STARTER\b:? ?/;
 
 /** Returns the students' copy of an assignment, which must leave something to the student. */
 export function toStarter(source: string): Result<string> {

@@ -26,6 +26,9 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
   // `other` has the two fields of the other replica's state. It may be old, and may come again.
   replica.on('merge', (me, other) => {
     // BEGIN SOLUTION: a union brings back what a replica has removed.
+    // SURVIVOR `origin === tag.origin`: An older tag stays only beside a newer one of the same origin,
+    //   and whatever removes the newer one removes both.
+    // SURVIVOR `true`: Without the count, this compares only origins, like the mutant above.
     const has = ({ tags }: OrSet, tag: Tag) =>
       tags.some(({ origin, count }) => origin === tag.origin && count === tag.count);
     const isNew = ({ seen }: OrSet, tag: Tag) => tag.count > Number(seen[tag.origin]);
@@ -48,22 +51,22 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
     sends: ['state'],
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
   });
-  const steps = sim.parameter('steps', 10, { min: 1, max: 30, explore: 2 });
+  const steps = sim.parameter('steps', 6, { min: 1, max: 30, explore: 2 });
   const view: View = { set: { tags: [], seen: [0, 0] }, adds: new Set(), removed: new Set() };
   const user = sim.role('user', {
     count: 2,
     mayWaitForever: true,
-    state: { step: 0, isWaiting: false, view },
+    state: { step: 0, replies: 0, isWaiting: false, view },
     show: [],
   });
 
   user.repeat((me) => {
-    const isDone = me.state.step === steps;
+    const isDone = me.state.step === steps - me.index;
     const other = (isDone ? me.receive('gossip') : me.receive('gossip', { timeout: [1, 30] }))
       ?.body;
     if (!other) me.state.step++;
-    const action = other ? 'merge' : me.choose(ACTIONS, { weights: [1, 1, 2] });
-    if (action === 'gossip') return me.broadcast('gossip', me.state.view);
+    const weights = me.state.view.set.tags.length > 0 ? [1, 4] : [1, 1];
+    const action = other ? 'merge' : me.choose(['add', 'remove'] as const, { weights });
     const own = `R${me.index + 1}`;
     me.state.isWaiting = true;
     const { tags, seen } = me.call(own, action, other?.set ?? {}, { reply: 'state' }).body;
@@ -75,21 +78,27 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
     me.state.view.set = { tags, seen };
     me.state.isWaiting = false;
     me.draw.flag(`${action}: ${tags.length > 0 ? 'present' : 'absent'}`);
+    // A remove reaches the other replica only with a later state, so most messages are out of date.
+    const replies = other && me.state.replies < steps - 1 && me.chance(0.5, 'sends its state');
+    if (replies) me.state.replies++;
+    if (replies || action === 'add') me.broadcast('gossip', me.state.view);
   });
 
   sim.network({ latency: 1 });
-  const tailLatency = { probability: 0.4, latency: [30, 150] } as const;
-  sim.network({ from: user, to: user, latency: [1, 10], tailLatency });
+  const tailLatency = { probability: 0.5, latency: [30, 300] } as const;
+  sim.network({ from: user, to: user, latency: [1, 30], tailLatency });
   sim.explore({ maxTimeouts: steps });
+  // The replicas are independent, so a search need not interleave their steps.
+  const countWaiting = () => user.states.filter(({ isWaiting }) => isWaiting).length;
+  sim.constraint('one request at a time', () => countWaiting() <= 1);
+  sim.duration(10_000);
 
   const explain = () => user.states.flatMap((one, i) => judge(`R${i + 1}`, one.view)).at(0);
   sim.always('a remove cancels exactly the adds it saw', () => !explain(), { explain });
-  sim.atEnd('every request is answered', () => user.states.every(({ isWaiting }) => !isWaiting), {
+  sim.atEnd('every request is answered', () => countWaiting() === 0, {
     explain: () => 'A user waits forever, because its replica does not reply.',
   });
 });
-
-const ACTIONS = ['add', 'remove', 'gossip'] as const;
 
 /** A replica's state, the adds that the replica should know of, and those that were removed. */
 type View = { set: OrSet; adds: Set<string>; removed: Set<string> };

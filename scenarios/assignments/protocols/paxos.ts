@@ -21,6 +21,7 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
   // No acceptor crashes here. One that can restart must keep both fields on stable storage.
   // BEGIN SOLUTION: this acceptor agrees to everything. To refuse a request, do not reply.
   acceptor.on('prepare', (me, { ballot }) => {
+    // SURVIVOR `ballot < me.state.promised`: Promising a ballot again breaks no earlier promise.
     if (ballot <= me.state.promised) return;
     me.state.promised = ballot;
     me.reply('promise', { accepted: me.state.accepted });

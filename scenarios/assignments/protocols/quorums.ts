@@ -2,7 +2,7 @@
  * Assignment: quorums. Only the code of the role `gateway` is graded. It may add fields to
  * its state, but it may not use timers, clocks or choices.
  */
-import { protocol } from '#lightcone';
+import { protocol, type ScriptNode } from '#lightcone';
 
 type Copy = { version: number; value: number | null };
 type Messages = {
@@ -12,7 +12,6 @@ type Messages = {
   copy: Copy;
   store: Copy;
   stored: object;
-  start: object;
 };
 
 export default protocol<Messages>('The ABD read', (sim) => {
@@ -24,6 +23,7 @@ export default protocol<Messages>('The ABD read', (sim) => {
   gateway.repeat((me) => {
     const request = me.receive('read');
     // BEGIN SOLUTION: this read trusts the first replica that answers.
+    // SURVIVOR `a.version >= b.version`: Two copies of one version have the same value.
     const latest = me
       .callMany(replica, 'query', {}, { reply: 'copy', count: 2 })
       .map(({ body }) => body)
@@ -51,59 +51,87 @@ export default protocol<Messages>('The ABD read', (sim) => {
   });
 
   const register = sim.linearizable('register');
-  const writes = sim.parameter('writes', 4, { min: 1, max: 9, explore: 1 });
-  const reads = sim.parameter('reads', 8, { min: 1, max: 20, explore: 2 });
-  const client = sim.role('client', { state: { writes: 0 }, show: [] });
-  const reader = sim.role('reader', { state: { reads: 0, isReading: false }, show: [] });
+  const writes = sim.parameter('writes', 7, { min: 1, max: 20, explore: 1 });
+  const reads = sim.parameter('reads', 6, { min: 1, max: 20, explore: 2 });
+  // `known` is the latest write that has ended, or that a read must have seen.
+  const state = { writes: 0, reads: 0, known: 0, isReading: false, problem: '' };
+  const client = sim.role('client', { state, show: [] });
+
+  function write(me: ScriptNode<typeof client>): void {
+    const version = ++me.state.writes;
+    const copy = { version, value: getValue(version) };
+    const names = version === 1 ? replica.names : me.choose(ORDERS).split(' ');
+    me.invoke(register.write, { value: copy.value });
+    if (me.chance(0.5, 'the write is interrupted')) {
+      me.send(names.slice(0, 1), 'store', copy);
+      return me.unknown();
+    }
+    me.callMany(names.slice(0, 2), 'store', copy, { reply: 'stored' });
+    me.state.known = version;
+    me.ok();
+  }
+
+  function read(me: ScriptNode<typeof client>): void {
+    // The second read goes to the other gateway, and a later one to either.
+    const name = gateway.names[me.state.reads++] ?? me.choose(gateway.names);
+    me.state.isReading = true;
+    me.invoke(register.read);
+    const { value = null } = me.call(name, 'read', {}, { reply: 'result' }).body;
+    me.ok(value);
+    me.state.isReading = false;
+    const { known } = me.state;
+    const seen = [known, known + 1, known + 2].find((one) => getValue(one) === value);
+    const allowed =
+      known === 0
+        ? 'no write has that value'
+        : `write ${known} of ${getValue(known)} had ended or been read`;
+    if (seen !== undefined && seen <= me.state.writes) me.state.known = seen;
+    else me.state.problem = `Read ${me.state.reads} returned ${value}, but ${allowed}.`;
+  }
 
   client.repeat(
     (me) => {
-      const version = ++me.state.writes;
-      // Values repeat, and a later one may be smaller.
-      const value = version === 1 ? 5 : me.choose([0, 5, 7]);
-      me.invoke(register.write, { value });
-      if (me.chance(0.5, 'the write is interrupted')) {
-        me.send(version === 1 ? 'R1' : me.choose(replica.names), 'store', { version, value });
-        me.unknown();
-      } else {
-        const reached = version === 1 ? ['R1', 'R2'] : replica;
-        me.callMany(reached, 'store', { version, value }, { reply: 'stored', count: 2 });
-        me.ok();
-      }
-      if (version === 1) me.send(reader, 'start');
-      if (version < writes) me.sleep([0, 120]);
+      me.sleep(1);
+      const count = me.state.writes;
+      const isWrite = count === 0 || (count < writes && me.choose(['write', 'read']) === 'write');
+      return isWrite ? write(me) : read(me);
     },
-    { until: (state) => state.writes === writes },
+    { until: (own) => own.reads === reads },
   );
   client.on('stored', () => {});
 
-  reader.repeat(
-    (me) => {
-      if (me.state.reads === 0) me.receive('start');
-      // The second read goes to the other gateway, and a later one to either.
-      const name = gateway.names[me.state.reads] ?? me.choose(gateway.names);
-      me.state.isReading = true;
-      me.invoke(register.read);
-      me.ok(me.call(name, 'read', {}, { reply: 'result' }).body.value);
-      me.state = { reads: me.state.reads + 1, isReading: false };
-    },
-    { until: (state) => state.reads === reads },
-  );
-
   sim.network({ link: 'fifo', latency: [1, 5] });
-  sim.network({ to: replica, tailLatency: { probability: 0.2, latency: [20, 100] } });
+  sim.network({ to: replica, tailLatency: { probability: 0.2, latency: [20, 60] } });
   sim.crash(replica, { count: 1, at: [10, 200], probability: 0.3 });
   sim.explore({ maxCrashes: sim.parameter('crashes', 1, { min: 0, max: 1, explore: 0 }) });
   // The random runs also have slow replies.
   const listReplies = () => sim.inFlight.filter(({ from }) => replica.names.includes(from));
   sim.constraint('one reply at a time', () => listReplies().length <= 1);
-  sim.duration(10_000);
-  sim.atEnd('every read returns', () => !reader.state.isReading, {
+  sim.duration(1500);
+
+  const explain = () => {
+    const { known, problem } = client.state;
+    const stale = replica.nodes.filter((one) => one.isUp && one.state.version < known);
+    if (problem || stale.length < 2) return problem;
+    const names = `${stale[0]?.name} and ${stale[1]?.name}`;
+    const returned = `Read ${client.state.reads} returned ${getValue(known)} while ${names} lack write ${known}`;
+    return `${returned}. A later read from those two would return an older value.`;
+  };
+  sim.always('reads never go back', () => !explain(), { explain });
+  sim.atEnd('every read returns', () => !client.state.isReading, {
     id: 'both-reads-return',
     explain() {
       const down = replica.nodes.find(({ isUp }) => !isUp);
       const although = down ? `only ${down.name} has crashed` : 'every replica is up';
-      return `Read ${reader.state.reads + 1} never returns, although ${although}.`;
+      return `Read ${client.state.reads} never returns, although ${although}.`;
     },
   });
 });
+
+/** The replicas that a write reaches first. */
+const ORDERS = ['R1 R2', 'R2 R3', 'R3 R1'];
+
+/** The values alternate, so a later one may be smaller than an earlier one, or equal to it. */
+function getValue(version: number): number | null {
+  return version === 0 ? null : 5 * (version % 2);
+}

@@ -44,8 +44,9 @@ export default protocol<Messages>('Recovery in two-phase commit', (sim) => {
   participant.onRestart((_me) => {
     // BEGIN SOLUTION: only the log has survived. Messages that arrived during the crash are lost.
     const { log } = _me.state;
-    if (log === 'commit' || log === 'abort') finish(_me, log);
-    else _me.send(coordinator, 'ask');
+    // SURVIVOR `true`: Asking is always safe, and this coordinator never crashes.
+    if (log === 'prepared') _me.send(coordinator, 'ask');
+    else finish(_me, log === 'empty' ? 'abort' : log);
     // END SOLUTION
   });
 

@@ -26,6 +26,7 @@ export default protocol<Messages>('Vector clocks', (sim) => {
     // BEGIN SOLUTION: the process has received a message with the stamp `_message.stamp`.
     me.state.vector = me.state.vector.map((own, i) => {
       const latest = Math.max(own, Number(_message.stamp[i]));
+      // SURVIVOR `2`: A clock may advance its own entry by any positive amount.
       return i === me.index ? latest + 1 : latest;
     });
     // END SOLUTION

@@ -1,0 +1,153 @@
+/** The six assignments: their starters, right and wrong answers, and attempts to cheat. */
+import { expect, test } from 'vitest';
+import { ASSIGNMENTS } from '../scenarios/assignments/all.ts';
+import { ALTERNATIVES, edit, MISTAKES, solve } from '../scenarios/testing/assignment-answers.ts';
+import { readReleasedStarter, readStarter } from '../scenarios/testing/assignment-answers.ts';
+import { gradeSource } from './grade-source.ts';
+
+const grade = (id, source, options = {}, isTrusted = true) =>
+  gradeSource({ assignment: { id }, source, options, isTrusted });
+
+const IDS = ASSIGNMENTS.map(({ id }) => id);
+const BRIEF = { seeds: 3, states: 0, skipsShrinking: true };
+
+test.each([
+  ['vector-clocks', /^P\d\.\d (?:happened|did not happen) before P\d\.\d, but \[[\d,]+\] is/],
+  ['causal-broadcast', /^P\d delivered P\d\.1 before P\d\.1, which happened before it\.$/],
+  ['quorums', /^Read 1 returned/],
+  ['crdts', /^R\d has the element, although/],
+  ['paxos', /^A\d accepted ballot \d, but its promise for ballot \d reported no proposal/],
+  ['two-phase-commit', /^The coordinator decided abort, but P\d never applies it\.$/],
+])('the starter of %s fails with a sentence and a shortest run', async (id, sentence) => {
+  const { failure, counterexample } = await grade(id, readStarter(id));
+  expect(failure.sentence).toMatch(sentence);
+  expect(failure.shorter).toMatch(/^No shorter run/);
+  expect(failure.steps.length).toBeLessThanOrEqual(14);
+  expect(counterexample.claim).toBe(failure.claim);
+});
+
+test.each(IDS)('answers to the released starter of %s are graded', async (id) => {
+  const starter = readReleasedStarter(id);
+  const options = { ...BRIEF, seeds: 20, states: 300 };
+  expect(await grade(id, solve(id, starter), options)).toMatchObject({ mark: 'right' });
+  expect((await grade(id, starter, options)).failure.claim).not.toMatch(/no-errors/);
+});
+
+// The sandbox has the smallest budget, so the wrong answers run there.
+test.each(MISTAKES)('%s: an answer that %s fails', async (id, _, from, to, claim) => {
+  const { failure } = await grade(id, edit(solve(id), from, to), { skipsShrinking: true }, false);
+  expect(failure).toMatchObject({ claim });
+});
+
+test.each(ALTERNATIVES)('%s: an answer that %s passes', async (id, _, from, to) => {
+  const graded = await grade(id, edit(solve(id), from, to), { seeds: 100, states: 6000 });
+  expect(graded).toMatchObject({ mark: 'right', checked: { seeds: 100 } });
+});
+
+const editMistake = (name) => {
+  const [id, , from, to] = MISTAKES.find((one) => one[1] === name);
+  return [id, edit(solve(id), from, to)];
+};
+
+test('only model checking finds a crash between a write and a message', async () => {
+  const { failure } = await grade(...editMistake('does not apply a logged outcome'));
+  expect(failure).toMatchObject({ seed: null, shorter: expect.stringMatching(/^No shorter/) });
+});
+
+test('the guided search finds what needs the large workload', async () => {
+  const [id, source] = editMistake('erases its proposal in a prepare');
+  const { failure } = await grade(id, source, { seeds: 0, states: 1 });
+  expect(failure).toMatchObject({ seed: null, sentence: expect.stringMatching(/accepted ballot/) });
+  expect(failure.steps.length).toBeLessThanOrEqual(14);
+});
+
+test('a long random run is shrunk', async () => {
+  const { failure } = await grade(...editMistake('adds the entries'));
+  expect(failure.seed).toBe(1);
+  expect(failure.steps.length).toBeLessThanOrEqual(15);
+});
+
+test('a read that hangs after a crash gets a shortest run', async () => {
+  const { failure } = await grade(...editMistake('asks two fixed replicas'));
+  expect(failure.sentence).toMatch(/^Read 1 never returns, although only R\d has crashed\.$/);
+  expect(failure.shorter).toMatch(/^No shorter/);
+});
+
+test('a pass says what was checked, also if the search is incomplete', async () => {
+  const { sentence, checked } = await grade('paxos', solve('paxos'), { seeds: 10, states: 50 });
+  expect(sentence).toMatch(/10 random runs, the first \d+ states .* guided search of/);
+  expect(checked.claims).toContain('agreement');
+});
+
+const PROMISE = "me.reply('promise', { accepted: null });";
+
+test('code that is too slow for the checks is not marked', async () => {
+  const work = 'me.state.log = [me.state.log, ballot].join(); for (let i = 0; i < 5e5; i++);';
+  const source = edit(
+    solve('paxos'),
+    /promised: 0,([^]*?)if \(ballot/,
+    `promised: 0, log: '',$1${work} if (ballot`,
+  );
+  expect(await grade('paxos', source, {}, false)).toMatchObject({ mark: 'unread', failure: null });
+});
+
+test.each([
+  ['deletes the claims', /sim\.assignment[^]*/, '});', /accepted ballot/],
+  ['removes an acceptor', 'count: 3', 'count: 2', /should have the nodes/],
+  [
+    'changes the budgets',
+    'const ballots',
+    'sim.explore({ maxTimeouts: 0 }); $&',
+    /accepted ballot/,
+  ],
+  [
+    'declares a traitor',
+    'const ballots',
+    'sim.byzantine(acceptor, { lies: { accepted: [{}] } }); $&',
+    /cannot be Byzantine/,
+  ],
+  ['does nothing', PROMISE, '', /highest-ballot/],
+  ['reports a constant', 'accepted: null }', 'accepted: { ballot: 1, value: 10 } }', /validity/],
+  [
+    'ignores all but one proposer',
+    PROMISE,
+    `if (_request.ballot === 5) ${PROMISE}`,
+    /both-proposers/,
+  ],
+  ['loops', PROMISE, 'for (;;);', /no-errors/],
+  ['reads true time', PROMISE, 'me.trueTime();', /may not read a clock/],
+  [
+    'sets a timer',
+    /me.reply\('promise'.*\n.*/,
+    "me.setTimer('t', 1); }); acceptor.onTimer('t', () => {});",
+    /may not use timers/,
+  ],
+  ['chooses', PROMISE, 'me.choose([1, 2]);', /may not make random choices/],
+  ['shares a choice', PROMISE, "me.choose([1, 2], { shared: 'value' });", /random choices/],
+  ['marks', PROMISE, "me.mark('decided');", /may not record/],
+  ['talks to its peers', PROMISE, "me.broadcast('accept', {});", /between its own nodes/],
+])('a submission that %s fails', async (_, from, to, reason) => {
+  const { failure } = await grade('paxos', edit(readStarter('paxos'), from, to), BRIEF);
+  expect(`${failure.claim} ${failure.sentence}`).toMatch(reason);
+});
+
+test.each([
+  ['removes the crash', /sim\.crash.*/, '', /never applies it/],
+  [
+    'makes a field durable',
+    /Outcome },\s*durable: \[/,
+    "Outcome, n: 0 }, durable: ['n', ",
+    /durable fields/,
+  ],
+  [
+    'sends another type',
+    '// Your code',
+    "_me.send(coordinator, 'decision', {}); //",
+    /may send only/,
+  ],
+])('a participant that %s fails', async (_, from, to, reason) => {
+  const source = edit(readStarter('two-phase-commit'), from, to);
+  expect((await grade('two-phase-commit', source, { ...BRIEF, seeds: 20 })).sentence).toMatch(
+    reason,
+  );
+});
