@@ -21,6 +21,10 @@ const Live = lazyComponent(async () => (await import('./routes/live/Live.tsx')).
 const Challenges = lazyComponent(
   async () => (await import('./routes/challenges/Challenges.tsx')).Challenges,
 );
+const HandIn = lazyComponent(
+  async () => (await import('./routes/teach/SubmitAnswers.tsx')).SubmitAnswers,
+  null,
+);
 const Assignments = lazyComponent(
   async () => (await import('./routes/assignments/Assignments.tsx')).Assignments,
 );
@@ -64,7 +68,8 @@ function Route({ state }: { readonly state: SessionState }) {
   if (run && place === 'explore' && hasSpec(run)) return <Explore run={run} />;
   if (place === 'live') return <Live />;
   if (problem && isEmbedded(location.hash)) return <EmbeddedProblem problem={problem} />;
-  if (place === 'challenges') return <Challenges query={state.query} />;
+  if (place === 'challenges')
+    return <Challenges query={state.query} handIn={<HandIn pack={null} />} />;
   if (place === 'assignments') return <Assignments query={state.query} />;
   if (place === 'teach') return <Teach query={state.query} />;
   if (place === 'playground') return <Playground />;

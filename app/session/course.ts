@@ -6,26 +6,29 @@ import { CARDS } from '../../scenarios/cards.ts';
 import type { LocatedBeat, RunPayload } from '../../sim-core/run/display-run.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
 import { startsWithQuestion } from '../../sim-core/spec/link.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import type { HiddenSection, Pack, Step } from '../../sim-core/teaching/pack.ts';
-import { writeChallengeLink, writeStepLink } from '../../sim-core/teaching/pack.ts';
+import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
+import type { HiddenSection } from '../../sim-core/teaching/pack.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
-import { matchesStep, findNearestStep } from '../../sim-core/teaching/match-step.ts';
-import type { StepRun, RunIdentity } from '../../sim-core/teaching/match-step.ts';
+import { matchesProtocolStep, matchesStep } from '../../sim-core/teaching/match-step.ts';
+import { listNearestSteps, type StepRun } from '../../sim-core/teaching/match-step.ts';
 import { StoredValue } from '../ui/page/storage.ts';
 import { hasSpec } from '../model/run/open-run.ts';
 import { current } from './current.ts';
 import { createStore, onReset } from '../ui/page/state.ts';
 
 /** A course step that has a link. */
-interface CourseStop {
+export interface CourseStop {
   readonly title: string;
   readonly href: string;
-  /** The lesson id, or null if the step is not a lesson. */
+  /** The lesson id, or null if the step is not a run. */
   readonly lesson: string | null;
   readonly hide: readonly HiddenSection[];
   /** The teacher's note on the step. */
   readonly text?: string;
+  /** A `view` is a run that opens without a question. */
+  readonly kind?: 'view' | 'assignment';
+  /** The name by which answers refer to an assignment, or to the course's own lesson. */
+  readonly name?: string;
 }
 
 export interface Course {
@@ -50,7 +53,16 @@ export const course = createStore<{ readonly open: Course | null }>(() => ({
 
 /** The id of the course that the user entered in this tab. Two tabs can be in different courses. */
 let enteredId: string | null = null;
-onReset(() => (enteredId = null));
+/** The link that was followed last. It tells apart steps that show the same run. */
+let followed = '';
+onReset(() => {
+  enteredId = null;
+  followed = '';
+});
+
+export function noteFollowedLink(hash: string): void {
+  followed = hash;
+}
 
 lastCourse.subscribe((last, before) => {
   if ((last ?? before)?.id === enteredId) enteredId = last?.id ?? null;
@@ -58,15 +70,9 @@ lastCourse.subscribe((last, before) => {
   course.setState({ open: last });
 });
 
-/** @param available the steps that this version can open */
-export function enterCourse(pack: Pack, available: readonly Step[] = pack.steps): void {
-  const { id, title, steps } = pack;
-  const stops = steps.flatMap((step, index) => {
-    return available.includes(step) ? (toStop(step, courseStepLink(id, index)) ?? []) : [];
-  });
-  const open = { id, title, stops };
+export function setOpenCourse(open: Course): void {
   lastCourse.update(() => open);
-  enteredId = id;
+  enteredId = open.id;
   course.setState({ open });
 }
 
@@ -86,7 +92,7 @@ export interface CoursePosition {
   readonly number: number;
   readonly of: number;
   /** Null at the end. */
-  readonly next: Pick<CourseStop, 'title' | 'href'> | null;
+  readonly next: Pick<CourseStop, 'title' | 'href' | 'kind'> | null;
   /** The teacher's note on the lesson, or ''. */
   readonly text: string;
 }
@@ -98,13 +104,16 @@ export function findCoursePosition(lesson: string): CoursePosition | null {
   // If the lesson occurs several times, use the step that matches the question or the open run.
   const run = asking?.whole ?? shown;
   const stop = findStop(lesson, stops, run && hasSpec(run) ? run.spec : null);
-  if (!stop) return null;
+  return stop ? locateStop(stop, stops) : null;
+}
+
+export function locateStop(stop: CourseStop, stops: readonly CourseStop[]): CoursePosition {
   // Skip steps with the same link, which would not navigate.
   const next = stops.slice(stops.indexOf(stop)).find(({ href }) => href !== stop.href);
   return {
     number: stops.indexOf(stop) + 1,
     of: stops.length,
-    next: next ? { title: next.title, href: next.href } : null,
+    next: next ?? null,
     text: stop.text ?? '',
   };
 }
@@ -124,8 +133,23 @@ export function listStopsAfter(spec: RunSpec): readonly CourseStop[] | null {
 
 /** True if the open course hides a run's verdicts. */
 export function hidesVerdicts(spec: RunSpec): boolean {
-  const stops = course.getState().open?.stops ?? [];
-  return findStop(spec.scenario, stops, spec)?.hide.includes('verdicts') ?? false;
+  return findRunStop(spec)?.hide.includes('verdicts') ?? false;
+}
+
+export function findRunStop(spec: PartialSpec): CourseStop | undefined {
+  return findStop(spec.scenario, course.getState().open?.stops ?? [], spec);
+}
+
+/** Lists the open course's steps that have this packed code. */
+export function listCodeStops(code: string): readonly CourseStop[] {
+  return course.getState().open?.stops.filter((stop) => hasCode(stop, code)) ?? [];
+}
+
+/** Returns the name of the open course's own lesson that asks about this run, or null. */
+export function findAnswerName(spec: RunSpec): string | null {
+  const stops = spec.code === undefined ? [] : listCodeStops(spec.code);
+  const asking = stops.filter((one) => !one.kind && matchesProtocolStep(spec, parseStopRun(one)));
+  return pickFollowed(asking)?.name ?? null;
 }
 
 /**
@@ -133,6 +157,7 @@ export function hidesVerdicts(spec: RunSpec): boolean {
  * such a step that is still unanswered, or null.
  */
 export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[]): string | null {
+  if (spec.code !== undefined) return findMissedOwnLesson(spec, spec.code, answers);
   const card = CARDS.find(({ id }) => id === spec.scenario);
   const stops = course.getState().open?.stops.filter(({ lesson }) => lesson === card?.id) ?? [];
   if (!card || stops.some((stop) => matchesStep(spec, parseStopRun(stop), card))) return null;
@@ -141,9 +166,20 @@ export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[])
   );
   const missed = stops.find((stop) => {
     const link = decodeLink(stop.href);
-    if (!link.ok || !startsWithQuestion(link.value)) return false;
+    if (stop.kind || !link.ok || !startsWithQuestion(link.value)) return false;
     return !lessonAnswers.some((answer) => matchesStep(answer, link.value.spec, card));
   });
+  return missed?.href ?? null;
+}
+
+function findMissedOwnLesson(
+  spec: RunSpec,
+  code: string,
+  answers: readonly StudentAnswer[],
+): string | null {
+  if (findAnswerName(spec) !== null) return null;
+  const names = answers.flatMap((one) => ('protocol' in one ? [one.protocol] : []));
+  const missed = listCodeStops(code).find(({ kind, name = '' }) => !kind && !names.includes(name));
   return missed?.href ?? null;
 }
 
@@ -190,42 +226,43 @@ const HIDDEN_TEXT = {
   },
 } as const;
 
-/** Returns the link of a step that is not a run: `#/teach?course=databases&step=4`. */
-function courseStepLink(id: string, index: number): string {
-  return `#/teach?course=${id}&step=${index + 1}`;
-}
-
 /**
- * Finds the step for a run. A course may repeat a lesson with another variant, seed or parameters.
+ * Finds the step for a run. A course may repeat a lesson with another variant, seed, parameters or
+ * view.
  */
 function findStop(
   lesson: string,
   stops: readonly CourseStop[],
-  run: RunIdentity | null,
+  run: PartialSpec | null,
 ): CourseStop | undefined {
-  const candidates = stops.filter((stop) => stop.lesson === lesson);
+  const code = run?.code;
+  const candidates = stops.filter((stop) => {
+    return stop.lesson === lesson && (code === undefined || hasCode(stop, code));
+  });
   const card = CARDS.find(({ id }) => id === lesson);
-  if (candidates.length < 2 || !run || !card) return candidates[0];
-  return candidates[findNearestStep(candidates.map(parseStopRun), run, card)];
+  if (candidates.length < 2 || !run || !card) return pickFollowed(candidates);
+  const identity = { variant: '', seed: card.seed, ...run };
+  return pickFollowed(listNearestSteps(candidates, parseStopRun, identity, card));
 }
 
-/** `toStop` wrote the link from a validated course. */
+/** Picks the first of the steps whose link is most like the one that was followed. */
+function pickFollowed(stops: readonly CourseStop[]): CourseStop | undefined {
+  const split = (href: string): string[] => href.split(/[?&]/);
+  const fields = new Set(split(followed));
+  const scores = stops.map(({ href }) => {
+    return split(href).reduce((sum, field) => sum + (fields.has(field) ? 1 : -1), 0);
+  });
+  return stops[scores.indexOf(Math.max(...scores))];
+}
+
+function hasCode({ href }: CourseStop, code: string): boolean {
+  return href.includes(`code=${code}`);
+}
+
+/** The link was written from a validated course. */
 function parseStopRun({ href }: CourseStop): StepRun {
   const link = decodeLink(href);
   return link.ok ? link.value.spec : {};
-}
-
-/** Returns null for a heading, and for a lesson that does not exist yet. */
-function toStop(step: Step, href: string): CourseStop | null {
-  const plain = { href, lesson: null, hide: [] };
-  if ('question' in step) return { ...plain, title: step.ask };
-  if ('challenge' in step)
-    return { ...plain, title: 'A challenge', href: writeChallengeLink(step) };
-  if (!('lesson' in step)) return null;
-  const card = CARDS.find(({ id }) => id === step.lesson);
-  if (!card) return null;
-  const { hide = [], text = '' } = step;
-  return { title: card.title, href: writeStepLink(step), lesson: card.id, hide, text };
 }
 
 function parseCourse(text: string): Course | null | undefined {

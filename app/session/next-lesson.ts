@@ -39,10 +39,14 @@ export function linkToLesson(id: string, list: readonly string[] = ALL_LESSONS):
   return isFirstOfSystem(id, list, (one) => one) ? withIntroduction(`#/${id}`) : `#/${id}`;
 }
 
-/** @param list the links of all the course's steps */
-export function linkToCourseStep(href: string, list: readonly string[]): string {
+/** @param list the links of the course's steps, except its views */
+export function linkToCourseStep(href: string, list = listQuestionLinks()): string {
   const getLesson = (one: string): string => one.slice('#/'.length).split('?')[0] ?? '';
   return isFirstOfSystem(href, list, getLesson) ? withIntroduction(href) : href;
+}
+
+function listQuestionLinks(): readonly string[] {
+  return course.getState().open?.stops.flatMap(({ kind, href }) => (kind ? [] : [href])) ?? [];
 }
 
 function findStarterPosition(lesson: string): LessonPosition | null {
@@ -58,10 +62,9 @@ function findStepPosition(lesson: string): LessonPosition | null {
   const position = findCoursePosition(lesson);
   if (!open || !position) return null;
   const list = { title: open.title, href: `#/teach?course=${open.id}` };
-  const stops = open.stops.map(({ href }) => href);
   const next = position.next && {
     ...position.next,
-    href: linkToCourseStep(position.next.href, stops),
+    href: linkToCourseStep(position.next.href),
   };
   return { ...position, next, list, label: `Step ${position.number} of ${position.of}` };
 }
@@ -111,7 +114,9 @@ function isFirstOfSystem(
 function withIntroduction(href: string): string {
   const link = decodeLink(href);
   if (!link.ok || !startsWithQuestion(link.value) || skipsQuestions.isSet()) return href;
-  return writeLink({ ...link.value, view: { stage: 'intro', step: 1 } });
+  const { ask: _, ...view } = link.value.view;
+  if (view.stage !== undefined) return href;
+  return writeLink({ ...link.value, view: { ...view, stage: 'intro', step: 1 } });
 }
 
 const ALL_LESSONS = CARDS.map(({ id }) => id);

@@ -5,6 +5,7 @@ import type {
   ChallengeAnswer,
   StudentAnswer,
   LessonAnswer,
+  ProtocolAnswer,
 } from '../../sim-core/teaching/answer.ts';
 import { mergeLists, mergeText } from '../ui/page/merge.ts';
 import { StoredValue } from '../ui/page/storage.ts';
@@ -19,7 +20,8 @@ export interface Notebook {
 }
 
 /** The fields that identify the run behind a lesson's question. */
-type LessonRun = Pick<LessonAnswer, 'lesson' | 'variant' | 'seed' | 'parameters'>;
+export type LessonRun = Pick<LessonAnswer, 'variant' | 'seed' | 'parameters'> &
+  (Pick<LessonAnswer, 'lesson'> | Pick<ProtocolAnswer, 'protocol'>);
 
 export const notebook = new StoredValue<Notebook>({
   key: 'lightcone.answers',
@@ -56,7 +58,7 @@ export function notePrediction<Answer extends StudentAnswer>(answer: Answer): An
 }
 
 /** Adds the guessed rate to a lesson's prediction, unless it already has one. */
-export function noteRateGuess(answer: LessonAnswer, often: number): void {
+export function noteRateGuess(answer: LessonAnswer | ProtocolAnswer, often: number): void {
   updateAnswers((answers) => {
     const first = findAnswer(answers, answer) ?? answer;
     return first.often === undefined ? withAnswer(answers, { ...first, often }) : answers;

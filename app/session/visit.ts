@@ -32,7 +32,7 @@ import {
   requestRun,
   type PendingRequest,
 } from './client.ts';
-import { applyCourseHiding } from './course.ts';
+import { applyCourseHiding, noteFollowedLink } from './course.ts';
 import {
   addNotices,
   beginRun,
@@ -56,6 +56,7 @@ import { onReset } from '../ui/page/state.ts';
 export async function follow(hash: string): Promise<void> {
   cancelRequests();
   dismissPageError();
+  noteFollowedLink(hash);
   const visit = startVisit();
   if (isGallery(hash)) {
     present(false);

@@ -59,13 +59,14 @@ it('has nineteen Raft lessons in the semester course', () => {
 
 it('has every classic and every assignment in the fourteen weeks of the syllabus', () => {
   const { steps } = COURSES.find(({ id }) => id === 'syllabus')!;
-  const weeks = steps.filter((step) => 'heading' in step);
+  const weeks = steps.filter((step) => /^\d/.test(step.heading));
   expect(weeks.map(({ text }) => text.startsWith('Goals: '))).toEqual(Array(14).fill(true));
   expect(steps.map((step) => step.lesson)).toEqual(
     expect.arrayContaining(LESSON_IDS.filter((id) => id.startsWith('classics/'))),
   );
   const assigned = weeks.flatMap(({ text }) => text.match(/(?<=open=).+/) ?? []);
   expect(assigned).toEqual(ASSIGNMENTS.map(({ id }) => id));
+  expect(steps.flatMap((step) => step.assignment ?? [])).toEqual(assigned);
 });
 
 it('has ninety minutes of steps in the single lecture', () => {

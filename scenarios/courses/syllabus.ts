@@ -10,8 +10,16 @@ export const SYLLABUS: Pack = {
   text: prose`Fourteen weeks, from failure models to Byzantine faults. Each week has learning goals
     and readings, and six weeks have a coding assignment. Students can read and edit the code of
     every classic algorithm.`,
-  steps: WEEKS.flatMap(listSteps),
+  steps: [...WEEKS.flatMap(listSteps), ...listAssignments()],
 };
+
+/** The assignments come last, because links refer to the released steps by their numbers. */
+function listAssignments(): readonly Step[] {
+  const steps = WEEKS.flatMap(({ title, assignment }, index) => {
+    return assignment ? [{ assignment, text: `For week ${index + 1}: ${title}.` }] : [];
+  });
+  return [{ heading: 'Coding assignments', text: 'Your submission includes your code.' }, ...steps];
+}
 
 function listSteps({ title, goals, lessons, assignment }: Week, index: number): readonly Step[] {
   const steps = lessons.split(' ').map((name): Step => {

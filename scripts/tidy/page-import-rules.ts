@@ -67,7 +67,14 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // The space-time diagram of any run.
   'app/timeline': [...MODEL, 'app/model', 'd3-selection', 'd3-zoom'],
   // The open run: worker, URL, undo and the user's view. Lower layers do not know which is open.
-  'app/session': [...SESSION, 'app/worker/sandbox', 'sim-core/jobs/job.ts'],
+  'app/session': [
+    ...SESSION,
+    'app/worker/sandbox',
+    'sim-core/jobs/job.ts',
+    'scenarios/assignments/all.ts?data',
+    'scenarios/challenges/all.ts',
+    'scenarios/courses/all.ts',
+  ],
   // Views and editors of the open run.
   'app/panels': [
     ...PANELS,

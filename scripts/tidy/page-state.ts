@@ -29,7 +29,7 @@ const EXEMPT = [
   'app/routes/gallery/SearchResults.tsx',
   'app/routes/lab/Drawable.tsx',
   'app/routes/playground/language/service.ts',
-  'app/routes/teach/packs.ts',
+  'app/session/courses/packs.ts',
   // Listeners, and work in progress, which has ended once the page is unmounted and idle.
   'app/main.tsx',
   'app/panels/story/outcome-counts.ts',

@@ -6,27 +6,29 @@ import { canonical } from '../base/json.ts';
 import type { LessonCard } from '../lesson/lesson.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import type { CodeAnswer, LessonAnswer, ProtocolAnswer, StudentAnswer } from './answer.ts';
-import { fullName, type AssignmentStep, type LessonStep, type Pack } from './pack.ts';
+import { fullName, isView, type AssignmentStep, type LessonStep, type Pack } from './pack.ts';
 import type { ProtocolStep, Step } from './pack.ts';
 
 /** The run fields of a step. Omitted fields take the lesson's defaults. */
 export type StepRun = Pick<LessonStep, 'variant' | 'seed' | 'parameters'>;
-export type RunIdentity = Pick<RunSpec, 'variant' | 'seed' | 'parameters'>;
+type RunIdentity = Pick<RunSpec, 'variant' | 'seed' | 'parameters'>;
 
 type LessonDefaults = Pick<LessonCard, 'variants' | 'seed' | 'parameters'>;
 
 /**
- * Returns the index of the step that best matches a run, or -1 if there are no steps. A run that
- * was changed after it was opened still belongs to its step.
+ * Lists the steps that best match a run. A run that was changed after it was opened still belongs
+ * to its step.
  * @param steps steps that all use the same lesson
  */
-export function findNearestStep(
-  steps: readonly StepRun[],
+export function listNearestSteps<One>(
+  steps: readonly One[],
+  getRun: (step: One) => StepRun,
   run: RunIdentity,
   lesson: LessonDefaults,
-): number {
-  const fits = steps.map((step) => scoreMatch(resolveRun(step, lesson), run));
-  return fits.indexOf(Math.max(...fits));
+): One[] {
+  const fits = steps.map((step) => scoreMatch(resolveRun(getRun(step), lesson), run));
+  const best = Math.max(...fits);
+  return steps.filter((_, index) => fits[index] === best);
 }
 
 /** Returns the answer to this step, ignoring answers to other steps with the same lesson. */
@@ -37,13 +39,13 @@ export function findStepAnswer(
   answers: readonly StudentAnswer[],
 ): LessonAnswer | null {
   const lessonSteps = steps.flatMap((one) =>
-    'lesson' in one && one.lesson === step.lesson ? [one] : [],
+    'lesson' in one && one.lesson === step.lesson && (one === step || !isView(one)) ? [one] : [],
   );
   const stepRun = resolveRun(step, lesson);
   const candidates = answers.flatMap((answer) => {
     if (!('lesson' in answer) || answer.lesson !== step.lesson) return [];
     const matchingSteps = lessonSteps.filter((one) => matchesStep(answer, one, lesson));
-    const nearest = matchingSteps[findNearestStep(matchingSteps, answer, lesson)];
+    const [nearest] = listNearestSteps(matchingSteps, (one) => one, answer, lesson);
     // If a course has the same step twice, one answer counts for both.
     const isForThisStep = nearest && canonical(resolveRun(nearest, lesson)) === canonical(stepRun);
     return isForThisStep ? [{ answer, fit: scoreMatch(stepRun, answer) }] : [];
@@ -52,7 +54,7 @@ export function findStepAnswer(
   return candidates.findLast(({ fit }) => fit === best)?.answer ?? null;
 }
 
-/** An answer about another variant, seed or parameter than the step specifies does not count. */
+/** Returns the first answer about a run with the variant, seed and parameters of the step. */
 export function findProtocolAnswer(
   pack: Pick<Pack, 'id'>,
   step: ProtocolStep,
@@ -60,7 +62,7 @@ export function findProtocolAnswer(
 ): ProtocolAnswer | null {
   const name = fullName(pack, step);
   const own = answers.filter((one) => 'protocol' in one);
-  return own.findLast((one) => one.protocol === name && matchesProtocolStep(one, step)) ?? null;
+  return own.find((one) => one.protocol === name && matchesProtocolStep(one, step)) ?? null;
 }
 
 /** Only the code knows the defaults, and a run omits the parameters that have them. */

@@ -178,6 +178,17 @@ export function asksQuestion(step: LessonStep | ProtocolStep): boolean {
   return (step.interventions ?? []).length === 0 && step.ends === undefined && !step.open;
 }
 
+/**
+ * True for a run that is only shown, and has no answer. A lesson's edited run without a view is not
+ * one: the student can still answer the lesson's question.
+ */
+export function isView(step: Step): boolean {
+  if ('protocol' in step) return !asksQuestion(step);
+  if (!('lesson' in step)) return false;
+  if (isModelId(step.lesson) || isLiveId(step.lesson)) return true;
+  return (step.view ?? step.explore) !== undefined && !asksQuestion(step);
+}
+
 /** Returns the URL fragment for a lesson step. */
 export function writeStepLink(step: LessonStep): string {
   const { variant, seed, fingerprint, parameters = {} } = step;
@@ -193,6 +204,7 @@ export function writeRunFields(
   run: RunFields,
 ): string {
   const { variant, seed, parameters = {}, interventions = [], fingerprint, engine } = run;
+  const { view = {} } = run;
   const link = writeLink({
     spec: {
       ...subject,
@@ -202,7 +214,8 @@ export function writeRunFields(
       ...(variant === undefined ? {} : { variant }),
       ...(seed === undefined ? {} : { seed }),
     },
-    view: run.view ?? {},
+    // A question has a view of its own.
+    view: view.ask ? { ask: true, ...(view.present && { present: true }) } : view,
     ...(fingerprint === undefined ? {} : { fingerprint }),
     ...(engine === undefined ? {} : { format: engine }),
   });

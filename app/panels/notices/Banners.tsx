@@ -11,8 +11,8 @@ import {
 import { course, findMissedStep, hidesVerdicts } from '../../session/course.ts';
 import { notebook } from '../../session/notebook.ts';
 import { showsPreview } from '../../session/protocol/preview.ts';
-import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './banners.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -30,8 +30,13 @@ const PreviewBanner = lazyComponent(
   async () => (await import('./PreviewBanner.tsx')).PreviewBanner,
   null,
 );
+const CourseStrip = lazyComponent(
+  async () => (await import('./CourseStrip.tsx')).CourseStrip,
+  null,
+);
 
 export function Banners() {
+  const open = useStore(course, (state) => state.open);
   const problem = useStore(current, (state) => state.problem);
   const notices = useStore(current, (state) => state.notices);
   const embed = useStore(current, (state) => state.embed);
@@ -40,6 +45,7 @@ export function Banners() {
   return (
     <div className={styles['banners']}>
       {isPreviewing && <PreviewBanner />}
+      {open?.stops.some(({ kind }) => kind) && <CourseStrip open={open} />}
       <Failure />
       {problem && (
         <div role="alert" className={styles['problem']}>

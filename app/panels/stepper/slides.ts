@@ -11,7 +11,7 @@ import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
 import { stopComparing } from '../../session/comparison.ts';
-import { course, listStopsAfter } from '../../session/course.ts';
+import { listStopsAfter } from '../../session/course.ts';
 import { addNotices, current } from '../../session/current.ts';
 import { findLessonPosition, linkToCourseStep } from '../../session/next-lesson.ts';
 import { player, START, type Player } from '../../session/player.ts';
@@ -163,8 +163,7 @@ function findNextLesson(spec: RunSpec): { readonly href: string } | null {
   const stops = listStopsAfter(spec);
   if (!stops) return findLessonPosition(spec.scenario).next;
   const next = stops.find(({ lesson }) => lesson !== null);
-  const hrefs = course.getState().open?.stops.map(({ href }) => href) ?? [];
-  return next ? { href: linkToCourseStep(next.href, hrefs) } : null;
+  return next ? { href: linkToCourseStep(next.href) } : null;
 }
 
 function beginSteps(): void {

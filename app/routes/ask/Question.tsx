@@ -18,7 +18,7 @@ import { ADVANCE_KEYS, useStageKeys } from './keys.ts';
 import { playOrReplay } from './Replay.tsx';
 import { showAnswer } from './stages.ts';
 import type { StageProps } from './PredictionView.tsx';
-import { chooseAt, chosen, submitAnswer, toggleConfidence } from './choosing.ts';
+import { chooseAt, chosen, submitAnswer, toggleConfidence, toLessonRun } from './choosing.ts';
 
 export function Question({ asking, mode }: Omit<StageProps, 'run'>) {
   const { question, whole } = asking;
@@ -112,10 +112,8 @@ function Choices({ asking, labelledBy }: ChoicesProps) {
 
 function Submission({ asking }: { readonly asking: QuestionState }) {
   const { picked, sure } = useStore(chosen);
-  const { spec } = asking.whole;
-  const isRepeat = useStore(notebook, (notes) =>
-    hasPredicted(notes, { ...spec, lesson: spec.scenario }),
-  );
+  const run = toLessonRun(asking.whole.spec);
+  const isRepeat = useStore(notebook, (notes) => run !== null && hasPredicted(notes, run));
   return (
     <>
       <Button look="primary" disabled={picked.length === 0} onClick={() => submitAnswer(asking)}>

@@ -1,9 +1,16 @@
 /** Selected choices, and their submission as the user's answer. */
 import { listPicked } from '../../../sim-core/teaching/answer.ts';
-import type { Confidence, LessonAnswer } from '../../../sim-core/teaching/answer.ts';
+import type {
+  Confidence,
+  LessonAnswer,
+  ProtocolAnswer,
+} from '../../../sim-core/teaching/answer.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { GivenChoice, QuestionState } from '../../model/run/question-state.ts';
+import { findAnswerName } from '../../session/course.ts';
 import { current } from '../../session/current.ts';
-import { notePrediction, noteRateGuess } from '../../session/notebook.ts';
+import { notePrediction, noteRateGuess, type LessonRun } from '../../session/notebook.ts';
+import { isPreviewOf } from '../../session/protocol/preview.ts';
 import { createStore } from '../../ui/page/state.ts';
 import { showAnswer } from './stages.ts';
 
@@ -40,7 +47,8 @@ export function submitAnswer(asking: QuestionState): void {
   const { picked, sure } = chosen.getState();
   if (picked.length === 0) return showAnswer(asking);
   const given = { picked, sure: sure ?? USUAL_CONFIDENCE };
-  const earlier = notePrediction(toLessonAnswer(asking, given));
+  const answer = toLessonAnswer(asking, given);
+  const earlier = answer && notePrediction(answer);
   showAnswer({
     ...asking,
     given: earlier ? { ...given, firstPicked: listPicked(earlier) } : given,
@@ -50,14 +58,32 @@ export function submitAnswer(asking: QuestionState): void {
 /** Records the user's guess of how many of 100 runs have this outcome. */
 export function guessRate(often: number): void {
   const { asking } = current.getState();
-  if (asking?.given) noteRateGuess(toLessonAnswer(asking, asking.given), often);
+  const answer = asking?.given && toLessonAnswer(asking, asking.given);
+  if (answer) noteRateGuess(answer, often);
 }
 
-function toLessonAnswer({ whole, question }: QuestionState, given: GivenChoice): LessonAnswer {
-  const { scenario: lesson, variant, seed, parameters } = whole.spec;
+/**
+ * An answer to a lesson with code is stored under the name of its course's step. Returns null if
+ * there is no such step, or in a preview.
+ */
+export function toLessonRun(spec: RunSpec): LessonRun | null {
+  const { scenario: lesson, code, variant, seed, parameters } = spec;
+  if (code === undefined) return { lesson, variant, seed, parameters };
+  const protocol = isPreviewOf(code) ? null : findAnswerName(spec);
+  return protocol === null ? null : { protocol, variant, seed, parameters };
+}
+
+function toLessonAnswer(
+  { whole, question }: QuestionState,
+  given: GivenChoice,
+): LessonAnswer | ProtocolAnswer | null {
+  const run = toLessonRun(whole.spec);
+  if (!run) return null;
   const possible = given.picked.toSorted((a, b) => a - b);
   const choices = question.possibilities ? { possible } : { choice: possible[0]! };
-  return { lesson, variant, seed, parameters, ...choices, sure: given.sure };
+  const answer = { ...run, ...choices, sure: given.sure };
+  if ('lesson' in answer) return answer;
+  return { ...answer, texts: possible.map((index) => question.choices[index]?.text ?? '') };
 }
 
 // Clear the selection when the question changes.

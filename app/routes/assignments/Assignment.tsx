@@ -5,7 +5,7 @@ import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
 import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { closeIdleSandboxes } from '../../session/client.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
-import { packs } from '../teach/packs.ts';
+import { packs } from '../../session/courses/packs.ts';
 import { findAssignment, type LinkedAssignment } from './find-assignment.ts';
 import { useLesson } from './use-sandbox.ts';
 import { Workbench } from './Workbench.tsx';

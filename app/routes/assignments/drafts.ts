@@ -23,8 +23,8 @@ function getText(key: string): StoredValue<string | null> {
     new StoredValue<string | null>({
       key,
       empty: () => null,
-      parse: (text) => text,
-      // Null is never written, and must differ from an empty text.
+      parse: (text) => (text === '\0' ? null : text),
+      // Null must differ from an empty text.
       serialise: (text) => text ?? '\0',
     });
   texts.set(key, stored);

@@ -1,4 +1,5 @@
 /** Challenges page. Shows the list of challenges by level, or the selected challenge. */
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
@@ -13,9 +14,11 @@ import { totalPoints } from './progress.ts';
 export interface ChallengesProps {
   /** Query string of the URL, without the `?`. */
   readonly query: string;
+  /** The form for submitting answers, which follows the list. */
+  readonly handIn: ReactNode;
 }
 
-export function Challenges({ query }: ChallengesProps) {
+export function Challenges({ query, handIn }: ChallengesProps) {
   const requestedId = new URLSearchParams(query).get('play');
   const card = CHALLENGES.find(({ id }) => id === requestedId);
   const points = useStore(notebook, totalPoints);
@@ -28,7 +31,10 @@ export function Challenges({ query }: ChallengesProps) {
         <ThemeSwitch />
       </header>
       <Banners />
-      <main>{card ? <Play key={card.id} card={card} /> : <List missing={requestedId} />}</main>
+      <main>
+        {card ? <Play key={card.id} card={card} /> : <List missing={requestedId} />}
+        {!card && handIn}
+      </main>
     </div>
   );
 }

@@ -4,18 +4,12 @@ import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import type { ChallengeCard } from '../../../sim-core/teaching/challenge.ts';
 import { writeChallengeLink } from '../../../sim-core/teaching/pack.ts';
-import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { HoldsIcon } from '../../ui/controls/icons.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import { notebook } from '../../session/notebook.ts';
 import styles from './challenges.module.css';
 import { KIND_LABELS, LEVEL_LABELS } from './kinds.ts';
 import { getPoints } from './progress.ts';
-
-const HandIn = lazyComponent(
-  async () => (await import('../teach/SubmitAnswers.tsx')).SubmitAnswers,
-  null,
-);
 
 const LEVELS = [1, 2, 3, 4] as const;
 
@@ -46,7 +40,6 @@ export function List({ missing }: ListProps) {
           </ul>
         </section>
       ))}
-      <HandIn pack={null} />
     </>
   );
 }

@@ -2,7 +2,8 @@
 import { beforeEach, expect, test } from 'vitest';
 import { CARDS, STARTERS } from '../../../scenarios/cards.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { enterCourse, leaveCourse } from '../../session/course.ts';
+import { leaveCourse } from '../../session/course.ts';
+import { enterCourse } from '../../session/courses/enter-course.ts';
 import { current } from '../../session/current.ts';
 import { findLessonPosition, followStarters } from '../../session/next-lesson.ts';
 import { groupByTheme } from '../../session/themes.ts';

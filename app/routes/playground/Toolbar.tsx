@@ -11,10 +11,11 @@ import { Button } from '../../ui/controls/Button.tsx';
 import type { RunStart } from '../../session/protocol/run-source.ts';
 import { keepEditorOpen } from '../lab/keys/panels.ts';
 import { drafts, type Draft } from './drafts.ts';
-import { EXAMPLES, findTitle, STARTER } from './examples.ts';
+import { EXAMPLES, STARTER } from './examples.ts';
 import { downloadText, openSourceFile } from './files.ts';
 import { GoLive } from './GoLive.tsx';
 import { loadBugSource, REAL_BUGS } from './real-bugs/real-bugs.ts';
+import { describeSavedAt, findTitle } from './source-text.ts';
 import { discardDraft, openText, workspace } from './workspace.ts';
 import styles from './playground.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -153,8 +154,6 @@ function DraftList({ onChoose }: { readonly onChoose: ChooseSource }) {
   );
 }
 
-const TIME_FORMAT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
-
 function DraftRow({ draft, onChoose }: { readonly draft: Draft; readonly onChoose: ChooseSource }) {
   const { id, source, savedAt } = draft;
   const isOpen = useStore(workspace, ({ draftId }) => draftId === id);
@@ -169,7 +168,7 @@ function DraftRow({ draft, onChoose }: { readonly draft: Draft; readonly onChoos
         aria-current={isOpen}
         onClick={() => onChoose(source)}
       >
-        {title} <small>{`${countLines(source)}, ${TIME_FORMAT.format(savedAt)}`}</small>
+        {title} <small>{`${countLines(source)}, ${describeSavedAt(savedAt)}`}</small>
       </button>
       <Button
         aria-label={`${action} ${title}`}

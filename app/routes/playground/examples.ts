@@ -14,9 +14,3 @@ export const STARTER: string = SOURCES['/examples/starter.ts'] ?? '';
 
 /** The starter comes first. */
 export const EXAMPLES: readonly string[] = [...new Set([STARTER, ...Object.values(SOURCES)])];
-
-/** Reads a protocol's title from its text, which need not compile. */
-export function findTitle(source: string): string {
-  const title = /\bprotocol\b[^()'"`]{0,500}\(\s*(['"`])(.{1,80}?)\1/.exec(source)?.[2];
-  return title ?? 'Untitled protocol';
-}

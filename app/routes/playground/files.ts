@@ -1,7 +1,7 @@
 /** Opens and downloads a protocol as a TypeScript file. */
 import { fileName, save } from '../../ui/page/save.ts';
-import { findTitle } from './examples.ts';
 import { readSourceFile } from './source-file.ts';
+import { findTitle } from './source-text.ts';
 import { openText, workspace } from './workspace.ts';
 
 export function downloadText(): void {

@@ -1,23 +1,20 @@
-/**
- * Form for adding a step to a course: a lesson, a linked run, a challenge, a heading or a question.
- */
+/** Form for adding a step of any kind to a course. */
 import { useId, useState } from 'react';
+import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
 import { CARDS } from '../../../scenarios/cards.ts';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
-import { ok, type Result } from '../../../sim-core/base/result.ts';
+import { LIVE_CARDS } from '../../../scenarios/live/live-cards.ts?data';
+import { MODEL_CARDS } from '../../../scenarios/models/model-cards.ts?data';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
-import { parseLink } from '../../../sim-core/spec/schema.ts';
-import { isLiveId } from '../../../sim-core/lesson/live.ts';
-import { pickEnd } from '../../../sim-core/spec/spec.ts';
-import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
-import type { LessonStep, Step } from '../../../sim-core/teaching/pack.ts';
+import type { Step } from '../../../sim-core/teaching/pack.ts';
 import { search } from '../gallery/search.ts';
 import { groupByTheme } from '../../session/themes.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { addRow, updateDraft, type Draft } from './draft.ts';
 import { newQuestion } from './merge-drafts.ts';
-import { OutdatedRun } from './OutdatedRun.tsx';
-import { ErrorNotice } from './ErrorNotice.tsx';
+import { addCode } from './adding/code-rows.ts';
+import { CodePicker } from './adding/CodePicker.tsx';
+import { LinkForm } from './adding/LinkForm.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
 
@@ -26,6 +23,11 @@ const LEVELS = [1, 2, 3, 4].map((level) => ({
   cards: CHALLENGES.filter((card) => card.level === level),
 }));
 
+const SYSTEMS = [
+  { title: 'Live clusters', cards: LIVE_CARDS },
+  { title: 'Models', cards: MODEL_CARDS },
+];
+
 export function AddStep() {
   const id = useId();
   return (
@@ -33,6 +35,13 @@ export function AddStep() {
       <h2 id={`${id}-title`}>Add a step</h2>
       <LessonPicker />
       <LinkForm />
+      <CodePicker verb="Add" label="Your code" change={(draft, code) => addCode(draft, code, {})} />
+      <Picker
+        name="Assignment"
+        groups={[{ title: 'Built in', cards: ASSIGNMENTS }]}
+        onAdd={(assignment) => add({ assignment })}
+      />
+      <Picker name="System" groups={SYSTEMS} onAdd={(lesson) => add({ lesson })} />
       <Picker name="Challenge" groups={LEVELS} onAdd={(challenge) => add({ challenge })} />
       <p className={styles['ways']}>
         <Button onClick={() => add({ heading: '' })}>Add a heading</Button>
@@ -125,70 +134,6 @@ function Picker({ name, groups, onAdd }: PickerProps) {
       </Button>
     </div>
   );
-}
-
-/** Adds a run that the teacher has prepared, with its seed, parameters and edits. */
-function LinkForm() {
-  const [link, setLink] = useState('');
-  const [error, setError] = useState<string | null>(null);
-  const [lastAdded, setLastAdded] = useState<string | null>(null);
-  const id = useId();
-  const submit = () => {
-    const step = parseStep(link);
-    setError(step.ok ? null : step.error);
-    setLastAdded(step.ok ? link : null);
-    if (!step.ok) return;
-    add(step.value);
-    setLink('');
-  };
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        submit();
-      }}
-    >
-      <div className={styles['choice']}>
-        <label htmlFor={id}>Link to a run</label>
-        <input
-          id={id}
-          className={controls['field']}
-          value={link}
-          placeholder="#/store/counter?seed=7"
-          onChange={({ target }) => setLink(target.value)}
-        />
-        <Button type="submit" disabled={link.trim() === ''}>
-          Add run
-        </Button>
-      </div>
-      {error !== null && <ErrorNotice sentence={error} />}
-      {lastAdded !== null && <OutdatedRun key={lastAdded} link={lastAdded} />}
-    </form>
-  );
-}
-
-function parseStep(text: string): Result<LessonStep> {
-  const parsed = parseLink(text);
-  if (parsed.ok && parsed.value.spec.code !== undefined) {
-    return { ok: false, error: 'A course cannot contain code. Share this link separately.' };
-  }
-  if (parsed.ok && isLiveId(parsed.value.spec.scenario)) {
-    return { ok: false, error: 'A course cannot contain a live run. Share this link separately.' };
-  }
-  const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
-  if (!resolved.ok) return resolved;
-  const { spec, fingerprint, format } = resolved.value.link;
-  const { scenario: lesson, variant, seed, parameters, interventions } = spec;
-  return ok({
-    lesson,
-    variant,
-    seed,
-    ...(Object.keys(parameters).length > 0 ? { parameters } : {}),
-    ...(interventions.length > 0 ? { interventions } : {}),
-    ...pickEnd(spec),
-    ...(fingerprint === undefined ? {} : { fingerprint }),
-    ...(format === undefined ? {} : { engine: format }),
-  });
 }
 
 function add(step: Step): void {

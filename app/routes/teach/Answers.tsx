@@ -4,13 +4,17 @@ import { useStore } from 'zustand';
 import { CARDS } from '../../../scenarios/cards.ts';
 import { count } from '../../../sim-core/base/format.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
+import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
 import { type LessonChoices, type StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { fullName } from '../../../sim-core/teaching/pack.ts';
 import { readAnswersInLink } from '../../../sim-core/teaching/read-answers.ts';
 import { SafeText as Quoting } from '../../ui/controls/SafeText.tsx';
+import { getStepTarget } from '../../session/courses/targets.ts';
 import { findAnswer, note, notebook } from '../../session/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Courses } from './Courses.tsx';
-import { getStepTarget } from './progress.ts';
+import { CodeConflict } from './code/CodeConflict.tsx';
+import { listPacks, packs } from '../../session/courses/packs.ts';
 import { hasConflict } from './restore-answers.ts';
 import { Restore } from './Restore.tsx';
 import controls from '../../ui/style/controls.module.css';
@@ -53,6 +57,7 @@ export function Answers({ packed }: { readonly packed: string }) {
 /** Marks an answer that was not restored. Free text is not a prediction, so it can be replaced. */
 function Conflict({ answer }: { readonly answer: StudentAnswer }) {
   const { answers } = useStore(notebook);
+  if ('assignment' in answer) return <CodeConflict answer={answer} />;
   if (!hasConflict(answers, answer)) return null;
   const isText = 'question' in answer && answer.choice === undefined;
   return (
@@ -75,6 +80,17 @@ function describeChoices(answer: LessonChoices): string {
   return `${length} ${length === 1 ? 'outcome' : 'outcomes'} ticked`;
 }
 
+/** The title of a step with code is known only if its course is on this device. */
+function findTitle(name: string): string {
+  for (const pack of listPacks(packs.getState().opened)) {
+    const step = pack.steps.find((one) => {
+      return ('protocol' in one || 'assignment' in one) && fullName(pack, one) === name;
+    });
+    if (step) return getStepTarget(step, pack.id)?.title ?? name;
+  }
+  return name.replace(/^.*\//, '');
+}
+
 function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
   if ('lesson' in answer) {
     const { lesson: scenario, variant, seed, parameters, sure } = answer;
@@ -89,9 +105,28 @@ function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
       </>
     );
   }
-  if ('protocol' in answer) return <h3>{answer.protocol}</h3>;
-  if ('assignment' in answer) return <h3>{answer.assignment}</h3>;
-  if ('challenge' in answer) return <h3>{getStepTarget(answer)?.title}</h3>;
+  if ('protocol' in answer) {
+    return (
+      <>
+        <h3>{findTitle(answer.protocol)}</h3>
+        <p className={styles['soft']}>
+          {`${answer.texts?.join('; ') ?? describeChoices(answer)}, ${answer.sure}`}
+        </p>
+      </>
+    );
+  }
+  if ('assignment' in answer) {
+    return (
+      <>
+        <h3>{findTitle(answer.assignment)}</h3>
+        <details>
+          <summary>Code</summary>
+          <pre className={styles['code']}>{splitSource(answer.source).main}</pre>
+        </details>
+      </>
+    );
+  }
+  if ('challenge' in answer) return <h3>{getStepTarget(answer, '')?.title}</h3>;
   return (
     <>
       <h3>{answer.question.replace(/^.*\//, '')}</h3>

@@ -3,19 +3,22 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { SEMESTER } from '../../../scenarios/courses/semester.ts';
 import type { Reading } from '../../../sim-core/lesson/lesson.ts';
-import type { Pack, Step } from '../../../sim-core/teaching/pack.ts';
+import { isView, type Pack, type Step } from '../../../sim-core/teaching/pack.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
-import { course, enterCourse, leaveCourse } from '../../session/course.ts';
+import { enterCourse } from '../../session/courses/enter-course.ts';
+import { openedViews } from '../../session/courses/opened-views.ts';
+import { getStepTarget } from '../../session/courses/targets.ts';
+import { course, leaveCourse } from '../../session/course.ts';
 import { linkToCourseStep } from '../../session/next-lesson.ts';
-import { notebook } from '../../session/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useWork } from './code/work.ts';
 import { packToDraft, switchDraft } from './draft.ts';
 import { goTo } from './scrolling.ts';
 import { SubmitAnswers } from './SubmitAnswers.tsx';
 import { OwnQuestion } from './OwnQuestion.tsx';
-import { findSolvedCopy, storePack, packFiles, packs } from './packs.ts';
+import { findSolvedCopy, storePack, packFiles, packs } from '../../session/courses/packs.ts';
 import { PacksNotice } from './PacksNotice.tsx';
-import { getAnswerableSteps, isAnswered, getStepTarget } from './progress.ts';
+import { getAvailableSteps, isAnswered, isOpened } from './progress.ts';
 import { listReadings } from './readings.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
@@ -30,12 +33,15 @@ export interface CourseViewProps {
 }
 
 export function CourseView({ pack, step }: CourseViewProps) {
-  const { answers } = useStore(notebook);
+  const answers = useWork([pack]);
+  const opened = useStore(openedViews);
   // Viewing a course enters it, so that its lessons link to the next step.
-  useEffect(() => enterCourse(pack, getAnswerableSteps(pack)), [pack]);
-  const answerable = getAnswerableSteps(pack);
-  const done = answerable.filter((one) => isAnswered(one, pack, answers)).length;
-  const next = answerable.find((one) => !isAnswered(one, pack, answers));
+  useEffect(() => enterCourse(pack), [pack]);
+  const available = getAvailableSteps(pack);
+  const isDone = (one: Step) => isAnswered(one, pack, answers) || isOpened(one, pack, opened);
+  const done = available.filter(isDone).length;
+  const next = available.find((one) => !isDone(one));
+  const hasViews = available.some(isView);
   return (
     <>
       <PacksNotice />
@@ -44,10 +50,8 @@ export function CourseView({ pack, step }: CourseViewProps) {
       <h1>{pack.title}</h1>
       {pack.text && <p className={styles['own']}>{pack.text}</p>}
       <p className={styles['progress']}>
-        <progress max={answerable.length} value={done} aria-label="Answered" />
-        <span>
-          {done} of {answerable.length} answered
-        </span>
+        <progress max={available.length} value={done} aria-label={hasViews ? 'Done' : 'Answered'} />
+        <span>{`${done} of ${available.length} ${hasViews ? 'done' : 'answered'}`}</span>
         {next && (
           <ContinueButton
             pack={pack}
@@ -65,7 +69,7 @@ export function CourseView({ pack, step }: CourseViewProps) {
             step={one}
             isNext={one === next}
             isNamed={index === step}
-            isDone={isAnswered(one, pack, answers)}
+            isDone={isDone(one)}
           />
         ))}
       </ol>
@@ -108,7 +112,7 @@ interface ContinueButtonProps {
 /** Links to the next step, or scrolls to it if it is a teacher's question on this page. */
 function ContinueButton({ pack, step, index, hasStarted }: ContinueButtonProps) {
   const label = hasStarted ? 'Continue' : 'Start';
-  const href = getStepTarget(step)?.href;
+  const href = getStepTarget(step, pack.id)?.href;
   if (href) {
     return (
       <a href={linkToStep(href, pack)} className={controls['primary']}>
@@ -124,10 +128,10 @@ function ContinueButton({ pack, step, index, hasStarted }: ContinueButtonProps) 
   );
 }
 
-function linkToStep(href: string, { steps }: Pack): string {
+function linkToStep(href: string, { id, steps }: Pack): string {
   return linkToCourseStep(
     href,
-    steps.flatMap((step) => getStepTarget(step)?.href ?? []),
+    steps.flatMap((step) => (isView(step) ? [] : (getStepTarget(step, id)?.href ?? []))),
   );
 }
 
@@ -155,10 +159,10 @@ function StepRow({ pack, step, isNext, isNamed, isDone }: StepProps) {
       </li>
     );
   }
-  const target = getStepTarget(step);
+  const target = getStepTarget(step, pack.id);
   return (
     <li ref={row} id={id} data-done={isDone || undefined} data-next={isNext || undefined}>
-      <StatusMark isDone={isDone} isNext={isNext} />
+      <StatusMark step={step} isDone={isDone} isNext={isNext} />
       <div>
         {target && (
           <h3>
@@ -212,8 +216,9 @@ function TeacherNote({ step: { text, minutes } }: { readonly step: Step }) {
 }
 
 /** Shows the status as a symbol and as text, so that colour is not the only signal. */
-function StatusMark({ isDone, isNext }: { readonly isDone: boolean; readonly isNext: boolean }) {
-  const label = isDone ? 'answered' : isNext ? 'next' : 'not answered';
+function StatusMark({ step, isDone, isNext }: Pick<StepProps, 'step' | 'isDone' | 'isNext'>) {
+  const state = isView(step) ? 'opened' : 'answered';
+  const label = isDone ? state : isNext ? 'next' : `not ${state}`;
   return (
     <span className={styles['sign']} title={label}>
       <span aria-hidden="true">{isDone ? '✓' : isNext ? '→' : ''}</span>

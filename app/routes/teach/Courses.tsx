@@ -5,12 +5,12 @@ import { SEMESTER } from '../../../scenarios/courses/semester.ts';
 import { count } from '../../../sim-core/base/format.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { course, leaveCourse } from '../../session/course.ts';
-import { notebook } from '../../session/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useWork } from './code/work.ts';
 import { SubmitAnswers } from './SubmitAnswers.tsx';
-import { findPack, packs, removePack, undoRemoval } from './packs.ts';
+import { findPack, packs, removePack, undoRemoval } from '../../session/courses/packs.ts';
 import { PacksNotice } from './PacksNotice.tsx';
-import { getAnswerableSteps, isAnswered } from './progress.ts';
+import { getAvailableSteps, isAnswered } from './progress.ts';
 import { ErrorNotice } from './ErrorNotice.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
@@ -46,9 +46,9 @@ export function Courses({ error }: CoursesProps) {
       <section aria-labelledby="for-teachers">
         <h2 id="for-teachers">For teachers</h2>
         <p>
-          To make your own course, pick lessons, put them in order, and add your notes and
-          questions. Students open the course from a file or a link, and submit their answers the
-          same way. You can also teach from{' '}
+          To make your own course, pick lessons and assignments or add your own, put them in order,
+          and add your notes and questions. Students open the course from a file or a link, and
+          submit their answers the same way. You can also teach from{' '}
           <a href={`#/teach?course=${SEMESTER.id}`}>a course built around real systems</a>, which
           has weekly tasks and model answers.
         </p>
@@ -85,8 +85,8 @@ function MissingCourse() {
 }
 
 function CourseCard({ pack }: { readonly pack: Pack }) {
-  const { answers } = useStore(notebook);
-  const steps = getAnswerableSteps(pack);
+  const answers = useWork([pack]);
+  const steps = getAvailableSteps(pack);
   const done = steps.filter((step) => isAnswered(step, pack, answers)).length;
   const minutes = pack.steps.reduce((sum, step) => sum + (step.minutes ?? 0), 0);
   const isOpened = packs.getState().opened.includes(pack);

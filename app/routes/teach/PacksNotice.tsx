@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { count } from '../../../sim-core/base/format.ts';
 import { SaveButton, StorageNotice } from '../../panels/notices/StorageNotice.tsx';
-import { countUnreadable, packFiles, packs, unsavedPacks } from './packs.ts';
+import { countUnreadable, packFiles, packs, unsavedPacks } from '../../session/courses/packs.ts';
 import { savePack } from './save-course.ts';
 import styles from './teach.module.css';
 

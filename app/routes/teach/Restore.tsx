@@ -11,7 +11,8 @@ import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
 import { requestGrade } from '../../session/client.ts';
 import { reportRunFailure } from '../../session/current.ts';
 import { notebook, studentName } from '../../session/notebook.ts';
-import { findPack, packs } from './packs.ts';
+import { listStarters } from './code/work.ts';
+import { findPack, listPacks, packs } from '../../session/courses/packs.ts';
 import { hasConflict, restoreAnswers, type Restoration } from './restore-answers.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
@@ -25,7 +26,11 @@ export function Restore({ handed, onChange }: RestoreProps) {
   const [restoration, setRestoration] = useState<Restoration | null>(null);
   const [graded, setGraded] = useState<Restoration | null>(null);
   const restore = (): void => {
-    const started = restoreAnswers(handed, gradePoints);
+    const started = restoreAnswers(
+      handed,
+      gradePoints,
+      listStarters(listPacks(packs.getState().opened)),
+    );
     setRestoration(started);
     onChange(true);
     started.graded.catch(reportRunFailure).finally(() => setGraded(started));

@@ -3,25 +3,31 @@
  */
 import { useState } from 'react';
 import { CARDS } from '../../../scenarios/cards.ts';
+import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import {
+  asksQuestion,
+  HIDEABLE,
   MAX_LENGTHS,
   writeStepLink,
   MAX_CHOICES,
   type HiddenSection,
   type LessonStep,
+  type ProtocolStep,
   type CustomQuestion,
   type Step,
 } from '../../../sim-core/teaching/pack.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { updateDraft, replaceRow, type Row } from './draft.ts';
-import { getStepTarget } from './progress.ts';
+import { getStepTarget, RUN_CARDS } from '../../session/courses/targets.ts';
+import { CodeFields } from './adding/CodeFields.tsx';
+import { drafts, updateDraft, replaceRow, type Row } from './draft.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
 
 export function getStepTitle(step: Step): string {
   if ('heading' in step) return step.heading || 'A heading';
   if ('question' in step) return step.ask || 'A question';
-  return getStepTarget(step)?.title ?? '';
+  const { title = '', note = '' } = getStepTarget(step, drafts.getState().draft.id) ?? {};
+  return note === '' ? title : `${title} (${note})`;
 }
 
 export function RowFields({ row }: { readonly row: Row }) {
@@ -44,6 +50,8 @@ export function RowFields({ row }: { readonly row: Row }) {
           />
         )}
         {'lesson' in step && <RunFields step={step} set={set} />}
+        {'source' in step && <CodeFields row={row} step={step} />}
+        {('lesson' in step || 'protocol' in step) && <AskField step={step} set={set} />}
         {'question' in step && <QuestionFields row={row} step={step} set={set} />}
         <TextField
           name="Your note"
@@ -98,7 +106,9 @@ const HIDE_LABELS: Readonly<Record<HiddenSection, string>> = {
 };
 
 function RunFields({ step, set }: StepFieldsProps<LessonStep>) {
-  const variants = CARDS.find(({ id }) => id === step.lesson)?.variants ?? [];
+  const variants = RUN_CARDS.find(({ id }) => id === step.lesson)?.variants ?? [];
+  // A live cluster has no text, and always shows its verdicts.
+  const sections = isLiveId(step.lesson) ? [] : HIDEABLE;
   const { hide = [] } = step;
   const toggle = (section: HiddenSection) => {
     const { hide: _, ...bare } = step;
@@ -128,7 +138,7 @@ function RunFields({ step, set }: StepFieldsProps<LessonStep>) {
           ))}
         </select>
       </label>
-      {(['text', 'verdicts'] as const).map((section) => (
+      {sections.map((section) => (
         <label key={section} className={styles['check']}>
           <input
             type="checkbox"
@@ -140,6 +150,27 @@ function RunFields({ step, set }: StepFieldsProps<LessonStep>) {
       ))}
       <a href={writeStepLink(step)}>See the run</a>
     </div>
+  );
+}
+
+/** Switches a lesson between its question and the view of its link, which the step keeps. */
+function AskField({ step, set }: StepFieldsProps<LessonStep | ProtocolStep>) {
+  const { view, explore, interventions = [], ends } = step;
+  // Only the sandbox knows whether other code has a question.
+  const hasQuestion =
+    'lesson' in step ? CARDS.some(({ id }) => id === step.lesson) : view?.ask !== undefined;
+  if (!view || !hasQuestion || explore || interventions.length > 0 || ends !== undefined)
+    return null;
+  const asks = asksQuestion(step);
+  const toggle = () => {
+    const { stage, ...others } = view;
+    set({ ...step, view: { ...(stage === 'intro' ? others : view), ask: !asks } }, 'ask');
+  };
+  return (
+    <label className={styles['check']}>
+      <input type="checkbox" checked={asks} onChange={toggle} /> Ask the lesson’s question instead
+      of showing the run
+    </label>
   );
 }
 

@@ -2,13 +2,18 @@
 import { useMemo } from 'react';
 import type { Result } from '../../../sim-core/base/result.ts';
 import { MAX_PACKED_LENGTH, packText } from '../../../sim-core/teaching/packed-text.ts';
-import { writePack, writePackForLink, type Pack } from '../../../sim-core/teaching/pack.ts';
+import {
+  isNamed,
+  writePack,
+  writePackForLink,
+  type Pack,
+} from '../../../sim-core/teaching/pack.ts';
 import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
 import { fileName, saveJson } from '../../ui/page/save.ts';
 import { CopyField } from '../../panels/share/CopyField.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import { draftToPack, type Draft } from './draft.ts';
-import { storePack } from './packs.ts';
+import { storePack } from '../../session/courses/packs.ts';
 import { goTo } from './scrolling.ts';
 import styles from './teach.module.css';
 
@@ -40,8 +45,8 @@ function ShareOptions({ read }: { readonly read: Result<ParsedPack> }) {
 
 function Files({ pack }: { readonly pack: Pack }) {
   const name = fileName([pack.title.toLowerCase()], 'json');
-  const link = `#/teach?packed=${packText(writePackForLink(pack))}`;
-  const hasQuestions = pack.steps.some((step) => 'question' in step);
+  const link = useMemo(() => `#/teach?packed=${packText(writePackForLink(pack))}`, [pack]);
+  const hasSolutions = pack.steps.some(isNamed);
   const show = () => {
     storePack(pack);
     goTo(`#/teach?course=${pack.id}`);
@@ -52,7 +57,7 @@ function Files({ pack }: { readonly pack: Pack }) {
         <Button look="primary" onClick={() => saveJson(name, writePack(pack, 'without'))}>
           Save for students
         </Button>
-        {hasQuestions && (
+        {hasSolutions && (
           <Button
             onClick={() => {
               saveJson(name.replace('.json', '-answers.json'), writePack(pack, 'with solutions'));
@@ -63,10 +68,10 @@ function Files({ pack }: { readonly pack: Pack }) {
         )}
         <Button onClick={show}>Preview the course</Button>
       </p>
-      {hasQuestions && (
+      {hasSolutions && (
         <p className={styles['soft']}>
-          Only your file has the solutions to your questions. Keep it: you need it to edit the
-          course later, and <code>lightcone grade</code> needs it too.
+          Only your file has the solutions. Keep it: you need it to edit the course later, and to
+          grade your own questions.
         </p>
       )}
       {link.length <= MAX_PACKED_LENGTH ? (

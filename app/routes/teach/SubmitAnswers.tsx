@@ -2,9 +2,9 @@
  * Submission form. A student saves their answers as a file or a link, with an optional name. The
  * page sends nothing.
  */
-import { useEffect, useId, useState } from 'react';
+import { useId, useState } from 'react';
 import { useStore } from 'zustand';
-import { count } from '../../../sim-core/base/format.ts';
+import { count, formatList } from '../../../sim-core/base/format.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import {
   writeAnswersLink,
@@ -18,6 +18,8 @@ import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { mergeAnswers, notebook, studentName, updateAnswers } from '../../session/notebook.ts';
 import { CopyField } from '../../panels/share/CopyField.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
+import { useWork } from './code/work.ts';
+import { listPacks, packs } from '../../session/courses/packs.ts';
 import { getCourseAnswers } from './progress.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './teach.module.css';
@@ -33,7 +35,9 @@ export function SubmitAnswers({ pack }: SubmitAnswersProps) {
   const isSaved = useStore(notebook.status, ({ problem }) => problem === null);
   const isNameSaved = useStore(studentName.status, ({ problem }) => problem === null);
   const id = useId();
-  const mine = pack ? getCourseAnswers(pack, answers) : answers;
+  const { opened } = useStore(packs);
+  const work = useWork(pack ? [pack] : listPacks(opened));
+  const mine = pack ? getCourseAnswers(pack, work) : work;
   const where = isSaved && isNameSaved ? ', stored only on this device' : '';
   return (
     <section aria-labelledby={`${id}-title`} className={styles['hand-in']}>
@@ -55,7 +59,7 @@ export function SubmitAnswers({ pack }: SubmitAnswersProps) {
       ) : (
         <>
           <p className={styles['soft']}>
-            {`${count(mine.length, 'answer')}${where}. Send your teacher a file or a link to ` +
+            {`${describeWork(mine)}${where}. Send your teacher a file or a link to ` +
               'submit. Browsers can clear their storage, so save a file: it also restores your ' +
               'answers.'}
           </p>
@@ -71,14 +75,24 @@ export function SubmitAnswers({ pack }: SubmitAnswersProps) {
           <SubmitOptions handed={createSubmission(name, mine, pack?.id)} />
         </>
       )}
-      <DeleteAnswers answers={answers} />
+      <DeleteAnswers answers={answers} hasCode={work.length > answers.length} />
     </section>
   );
 }
 
+function describeWork(work: readonly StudentAnswer[]): string {
+  const code = work.filter((one) => 'assignment' in one).length;
+  return formatList([
+    ...(work.length > code ? [count(work.length - code, 'answer')] : []),
+    ...(code > 0 ? [`your code for ${count(code, 'assignment')}`] : []),
+  ]).replace(/^y/, 'Y');
+}
+
 function SubmitOptions({ handed }: { readonly handed: StudentAnswers }) {
-  const [saved, setSaved] = useState(currentTime);
-  useEffect(() => notebook.subscribe(() => setSaved(currentTime())), []);
+  // The link's time is that of the last change to its answers.
+  const content = JSON.stringify(handed.answers);
+  const [{ saved, shown }, setStamp] = useState(() => ({ saved: currentTime(), shown: content }));
+  if (shown !== content) setStamp({ saved: currentTime(), shown: content });
   const link = writeAnswersLink({ ...handed, saved });
   return (
     <>
@@ -100,8 +114,13 @@ function SubmitOptions({ handed }: { readonly handed: StudentAnswers }) {
 
 const NO_BACKUP = { answers: [] as readonly StudentAnswer[], name: '' };
 
-/** Deletes all answers, for use on a shared device. */
-function DeleteAnswers({ answers }: { readonly answers: readonly StudentAnswer[] }) {
+interface DeleteAnswersProps {
+  readonly answers: readonly StudentAnswer[];
+  readonly hasCode: boolean;
+}
+
+/** Deletes all answers, for use on a shared device. Code stays, because it takes long to write. */
+function DeleteAnswers({ answers, hasCode }: DeleteAnswersProps) {
   const [deleted, setDeleted] = useState(NO_BACKUP);
   const deleteAll = () => {
     notebook.sync();
@@ -126,6 +145,11 @@ function DeleteAnswers({ answers }: { readonly answers: readonly StudentAnswer[]
         <>
           {count(deleted.answers.length, 'answer')} deleted. <Button onClick={undo}>Undo</Button>
         </>
+      )}
+      {hasCode && answers.length + deleted.answers.length > 0 && (
+        <span className={styles['soft']}>
+          {' Your code is not deleted. “Start again” resets it on an assignment’s page.'}
+        </span>
       )}
     </p>
   );

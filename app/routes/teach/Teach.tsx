@@ -13,7 +13,13 @@ import { Answers } from './Answers.tsx';
 import { CourseView } from './CourseView.tsx';
 import { Courses } from './Courses.tsx';
 import { CourseEditor } from './CourseEditor.tsx';
-import { fetchPack, findPack, storePack, parsePackedLink, packs } from './packs.ts';
+import {
+  fetchPack,
+  findPack,
+  storePack,
+  parsePackedLink,
+  packs,
+} from '../../session/courses/packs.ts';
 import { resetScroll, noteLinkClick } from './scrolling.ts';
 import styles from './teach.module.css';
 

@@ -1,4 +1,5 @@
 /** Course drafts. Every change can be undone, and the draft is stored for the next visit. */
+import { getStepName, isNamed } from '../../../sim-core/teaching/pack.ts';
 import type { Pack, Solution, Step } from '../../../sim-core/teaching/pack.ts';
 import { isSameData } from '../../ui/page/merge.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
@@ -110,15 +111,17 @@ export function packToDraft(
   id = newId(),
 ): Draft {
   const rows = steps.map((step, key) => {
-    const solution = 'question' in step ? solutions[step.question] : undefined;
+    const name = isNamed(step) ? getStepName(step) : '';
+    const solution = Object.hasOwn(solutions, name) ? solutions[name] : undefined;
     return { key, step, ...(solution ? { solution } : {}) };
   });
   return { id, title, text, rows, next: rows.length };
 }
 
 export function draftToPack({ id, title, text, rows }: Draft): Pack {
-  const solved = rows.flatMap(({ step, solution }) =>
-    'question' in step && solution ? [[step.question, solution] as const] : [],
+  // An entry for every step with code marks the author's copy, which can be edited under its id.
+  const solved = rows.flatMap(({ step, solution = 'source' in step ? {} : undefined }) =>
+    isNamed(step) && solution ? [[getStepName(step), solution] as const] : [],
   );
   return {
     id,
@@ -131,7 +134,11 @@ export function draftToPack({ id, title, text, rows }: Draft): Pack {
 
 export function addRow(draft: Draft, step: Step): Draft {
   const { rows, next } = draft;
-  return { ...draft, rows: [...rows, { key: next, step }], next: next + 1 };
+  return {
+    ...draft,
+    rows: [...rows, { key: next, step }],
+    next: next + 1,
+  };
 }
 
 export function removeRow(draft: Draft, key: number): Draft {

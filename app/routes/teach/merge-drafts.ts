@@ -1,4 +1,5 @@
 /** The three-way merge of course drafts, for edits from several tabs and for undo. */
+import { getStepName, isNamed, type Step } from '../../../sim-core/teaching/pack.ts';
 import { isSameData, mergeFields, mergeLists, mergeText } from '../../ui/page/merge.ts';
 import type { Draft, Drafts, Row } from './draft.ts';
 
@@ -38,7 +39,7 @@ export function isBlank({ title, text, rows }: Draft): boolean {
 
 /** Returns a question name that the draft does not use yet. */
 export function newQuestion({ rows, next }: Draft): string {
-  const taken = rows.map(questionName);
+  const taken = rows.map(findName);
   let number = next + 1;
   while (taken.includes(`q${number}`)) number++;
   return `q${number}`;
@@ -59,29 +60,35 @@ function mergeDraft(base: Draft, mine: Draft, theirs: Draft): Draft {
 
 /**
  * Renumbers the new rows of `mine` that collide with `theirs`. Two tabs that each add a row choose
- * the same key, and for a question the same name.
+ * the same key, and may choose the same name.
  */
 function renumberRows(base: Draft, mine: Draft, theirs: Draft): Draft {
   let next = Math.max(mine.next, theirs.next);
   const rows: Row[] = [];
   for (const row of mine.rows) {
     const isNew = !base.rows.some(({ key }) => key === row.key);
-    const name = questionName(row);
+    const name = findName(row);
     const colliding = theirs.rows.find((other) => {
-      return other.key === row.key || (name !== null && questionName(other) === name);
+      return other.key === row.key || (name !== null && findName(other) === name);
     });
     if (!isNew || !colliding || isSameData(colliding, row)) {
       rows.push(row);
       continue;
     }
     const question = newQuestion({ ...mine, rows: [...mine.rows, ...theirs.rows, ...rows], next });
-    rows.push({ ...row, key: next++, step: name === null ? row.step : { ...row.step, question } });
+    rows.push({ ...row, key: next++, step: rename(row.step, question) });
   }
   return { ...mine, rows, next };
 }
 
-function questionName({ step }: Row): string | null {
-  return 'question' in step ? step.question : null;
+export function findName({ step }: Row): string | null {
+  return isNamed(step) ? getStepName(step) : null;
+}
+
+function rename(step: Step, name: string): Step {
+  if (!isNamed(step)) return step;
+  if ('question' in step) return { ...step, question: name };
+  return 'protocol' in step ? { ...step, protocol: name } : { ...step, assignment: name };
 }
 
 const TEXT_FIELDS: readonly unknown[] = ['heading', 'ask', 'text'];

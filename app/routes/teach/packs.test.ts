@@ -2,10 +2,18 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../../sim-core/teaching/answer.ts';
 import { writePack, type Pack } from '../../../sim-core/teaching/pack.ts';
-import { applyCourseHiding, course, enterCourse, leaveCourse } from '../../session/course.ts';
+import { applyCourseHiding, course, leaveCourse } from '../../session/course.ts';
+import { enterCourse } from '../../session/courses/enter-course.ts';
 import { installStorage, type FakeStorage } from '../../testing/fake-storage.ts';
 import { SAMPLE, shownSample } from '../../testing/sample-run.ts';
-import { findSolvedCopy, storePack, packFiles, packs, removePack, undoRemoval } from './packs.ts';
+import {
+  findSolvedCopy,
+  storePack,
+  packFiles,
+  packs,
+  removePack,
+  undoRemoval,
+} from '../../session/courses/packs.ts';
 import { getCourseAnswers, isAnswered } from './progress.ts';
 
 const { scenario: lesson, variant } = SAMPLE;

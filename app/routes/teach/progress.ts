@@ -1,57 +1,27 @@
 /** Course progress. Matches stored answers to the steps of a course. */
 import { CARDS } from '../../../scenarios/cards.ts';
-import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
-import { findStepAnswer } from '../../../sim-core/teaching/match-step.ts';
 import {
-  fullName,
-  writeChallengeLink,
-  writeStepLink,
-  type Pack,
-  type Step,
-} from '../../../sim-core/teaching/pack.ts';
-
-/** The lesson or challenge that a step links to. */
-export interface StepTarget {
-  readonly title: string;
-  /** Null if this version of Lightcone does not have the target. */
-  readonly href: string | null;
-  /** Short note to show if there is no link. */
-  readonly note: string;
-  /** The lesson's question. */
-  readonly question: string;
-}
-
-export function getStepTarget(step: Step): StepTarget | null {
-  if ('challenge' in step) {
-    const card = CHALLENGES.find(({ id }) => id === step.challenge);
-    const plain = { title: card?.title ?? step.challenge, question: '' };
-    return card
-      ? { ...plain, href: writeChallengeLink(step), note: '' }
-      : { ...plain, href: null, note: 'not in this version of Lightcone' };
-  }
-  if (!('lesson' in step)) return null;
-  const card = CARDS.find(({ id }) => id === step.lesson);
-  if (card) {
-    return { title: card.title, href: writeStepLink(step), note: '', question: card.question };
-  }
-  return {
-    title: step.lesson,
-    href: null,
-    note: 'not in this version of Lightcone',
-    question: '',
-  };
-}
+  findCodeAnswer,
+  findProtocolAnswer,
+  findStepAnswer,
+} from '../../../sim-core/teaching/match-step.ts';
+import { fullName, isView, type Pack, type Step } from '../../../sim-core/teaching/pack.ts';
+import { toViewKey } from '../../session/courses/opened-views.ts';
+import { getStepTarget } from '../../session/courses/targets.ts';
 
 export function isAnswered(step: Step, pack: Pack, answers: readonly StudentAnswer[]): boolean {
   return findAnswer(step, pack, answers) !== null;
 }
 
-/** Returns the steps that can be answered in this version. */
-export function getAnswerableSteps(pack: Pack): readonly Step[] {
-  return pack.steps.filter(
-    (step) => 'question' in step || (getStepTarget(step)?.href ?? null) !== null,
-  );
+/** True for a step without a question that the user has opened. */
+export function isOpened(step: Step, { id }: Pack, opened: readonly string[]): boolean {
+  return isView(step) && opened.includes(toViewKey(id, getStepTarget(step, id)?.href ?? ''));
+}
+
+/** Returns the steps that can be opened or answered in this version. */
+export function getAvailableSteps({ id, steps }: Pack): readonly Step[] {
+  return steps.filter((step) => 'question' in step || getStepTarget(step, id)?.href);
 }
 
 /** Returns the answers to a course's steps. A student's other answers are not submitted. */
@@ -68,6 +38,9 @@ function findAnswer(
   pack: Pack,
   answers: readonly StudentAnswer[],
 ): StudentAnswer | null {
+  if (isView(step)) return null;
+  if ('protocol' in step) return findProtocolAnswer(pack, step, answers);
+  if ('assignment' in step) return findCodeAnswer(pack, step, answers);
   if ('lesson' in step) {
     const card = CARDS.find(({ id }) => id === step.lesson);
     return card ? findStepAnswer(step, pack.steps, card, answers) : null;

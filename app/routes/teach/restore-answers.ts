@@ -1,5 +1,9 @@
 /** Restores a student's progress from their saved answers. Answers that are stored already stay. */
-import type { ChallengeAnswer, StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import type {
+  ChallengeAnswer,
+  CodeAnswer,
+  StudentAnswer,
+} from '../../../sim-core/teaching/answer.ts';
 import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
 import { canonical } from '../../../sim-core/base/json.ts';
 import {
@@ -9,6 +13,8 @@ import {
   studentName,
   updateAnswers,
 } from '../../session/notebook.ts';
+import { getDraft } from '../assignments/drafts.ts';
+import { readOwnCode, type Starters } from './code/work.ts';
 
 export interface Restoration {
   /** The number of answers whose questions had no stored answer. */
@@ -28,7 +34,11 @@ type Answers = readonly StudentAnswer[];
 export function restoreAnswers(
   { name, answers }: StudentAnswers,
   grade: PointsGrader,
+  starters: Starters = new Map(),
 ): Restoration {
+  const undoCode = answers.flatMap((one) =>
+    'assignment' in one ? restoreCode(one, starters) : [],
+  );
   const edits: { readonly before: Answers; readonly after: Answers }[] = [];
   const edit = (change: (stored: Answers) => Answers): void => {
     updateAnswers((before) => {
@@ -39,7 +49,7 @@ export function restoreAnswers(
   };
   let added = 0;
   edit((stored) => {
-    const merged = answers.reduce(addAnswer, stored);
+    const merged = answers.filter((one) => !('assignment' in one)).reduce(addAnswer, stored);
     added = merged.length - stored.length;
     return merged;
   });
@@ -58,6 +68,7 @@ export function restoreAnswers(
   };
   const undo = (): void => {
     isUndone = true;
+    for (const undoOne of undoCode) undoOne();
     updateAnswers((stored) => {
       return edits
         .reduce((now, { before, after }) => mergeAnswers(after, before, now), stored)
@@ -65,7 +76,17 @@ export function restoreAnswers(
     });
     if (hasSetName) studentName.update((stored) => (stored === name ? '' : stored));
   };
-  return { added, graded: gradeAll(), undo };
+  return { added: added + undoCode.length, graded: gradeAll(), undo };
+}
+
+/** Never replaces a draft that the student has changed. Returns the undo of a change, if any. */
+function restoreCode({ assignment, source }: CodeAnswer, starters: Starters): (() => void)[] {
+  const draft = getDraft(assignment);
+  draft.sync();
+  const before = draft.getState();
+  if (before === source || readOwnCode(assignment, starters) !== null) return [];
+  draft.update(() => source);
+  return [() => draft.update((now) => (now === source ? before : now))];
 }
 
 /**
@@ -73,9 +94,12 @@ export function restoreAnswers(
  * (`often`).
  */
 export function hasConflict(stored: Answers, answer: StudentAnswer): boolean {
+  if ('assignment' in answer) {
+    return (getDraft(answer.assignment).getState() ?? answer.source) !== answer.source;
+  }
   const other = findAnswer(stored, answer);
   const content = (one: StudentAnswer) =>
-    canonical({ ...one, points: undefined, often: undefined });
+    canonical({ ...one, points: undefined, often: undefined, texts: undefined });
   return other !== null && content(other) !== content(answer);
 }
 

@@ -1,6 +1,7 @@
 /** The language service, against the API's real types. */
 import { expect, it } from 'vitest';
-import { EXAMPLES, findTitle, STARTER } from '../examples.ts';
+import { EXAMPLES, STARTER } from '../examples.ts';
+import { findTitle } from '../source-text.ts';
 import { answer } from './service.ts';
 
 it('reports a misspelt message type with its line', async () => {

@@ -3,11 +3,17 @@ import { COURSES } from '../../../scenarios/courses/all.ts';
 import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
 import { unpackText } from '../../../sim-core/teaching/packed-text.ts';
-import { MAX_PACK_SIZE, writePack, type Pack } from '../../../sim-core/teaching/pack.ts';
+import {
+  getStepName,
+  isNamed,
+  MAX_PACK_SIZE,
+  writePack,
+  type Pack,
+} from '../../../sim-core/teaching/pack.ts';
 import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
 import { mergeLists } from '../../ui/page/merge.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
-import { leaveCourse } from '../../session/course.ts';
+import { leaveCourse } from '../course.ts';
 import { resolveSameOrigin } from './same-origin.ts';
 import { createStore } from '../../ui/page/state.ts';
 
@@ -53,8 +59,12 @@ export const packs = createStore<Packs>(() => ({
 
 packFiles.subscribe((files) => packs.setState({ opened: newestCopies(files) }));
 
+export function listPacks(opened: readonly Pack[]): readonly Pack[] {
+  return [...opened, ...COURSES];
+}
+
 export function findPack(id: string, opened: readonly Pack[]): Pack | null {
-  return [...opened, ...COURSES].find((pack) => pack.id === id) ?? null;
+  return listPacks(opened).find((pack) => pack.id === id) ?? null;
 }
 
 /** Finds a stored copy of this course with solutions that this copy lacks. */
@@ -149,13 +159,13 @@ function withoutCopies(files: Files, pack: Pack): Files {
 }
 
 /**
- * True if `other` has solutions that the pack lacks. If the pack has any solutions, questions that
+ * True if `other` has solutions that the pack lacks. If the pack has any solutions, steps that
  * it has dropped do not count.
  */
 function hasMoreSolutions(other: Pack, { steps, solutions }: Pack): boolean {
   return Object.keys(other.solutions ?? {}).some((name) => {
     if (!solutions) return true;
-    const isAsked = steps.some((step) => 'question' in step && step.question === name);
+    const isAsked = steps.some((step) => isNamed(step) && getStepName(step) === name);
     return isAsked && !Object.hasOwn(solutions, name);
   });
 }
@@ -173,7 +183,7 @@ function parseFile(file: unknown): Pack | null {
   return parsed.get(file) ?? null;
 }
 
-/** Identifies a stored copy by its course id and by the questions that it has solutions for. */
+/** Identifies a stored copy by its course id and by the steps that it has solutions for. */
 function getMergeKey(file: unknown): string {
   const pack = parseFile(file);
   if (!pack) return `unreadable ${JSON.stringify(file)}`;

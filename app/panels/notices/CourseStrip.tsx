@@ -1,0 +1,71 @@
+/** The course's position, note and next step, above a step that has no question to carry them. */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { hasSpec } from '../../model/run/open-run.ts';
+import { noteOpenedView, toViewKey } from '../../session/courses/opened-views.ts';
+import { findRunStop, locateStop, type Course, type CourseStop } from '../../session/course.ts';
+import { current, type SessionState } from '../../session/current.ts';
+import { live } from '../../session/live/live.ts';
+import { linkToCourseStep } from '../../session/next-lesson.ts';
+import { presenting } from '../../session/presenting.ts';
+import { describeNextStop } from '../story/next-stop.ts';
+import styles from './banners.module.css';
+
+export function CourseStrip({ open }: { readonly open: Course }) {
+  const state = useStore(current);
+  useStore(live, ({ spec }) => spec?.code ?? spec?.scenario);
+  const isPresented = useStore(presenting, ({ on }) => on);
+  const stop = findShownStop(state, open);
+  const key = stop?.kind === 'view' ? toViewKey(open.id, stop.href) : null;
+  useEffect(() => {
+    if (key !== null) noteOpenedView(key);
+  }, [key]);
+  // A lesson's stages and a presentation's slides lead to the next step themselves.
+  const hasOwnWay = state.place === 'lab' && (isPresented || state.asking !== null);
+  if (!stop?.kind || hasOwnWay) return null;
+  return <Strip open={open} stop={stop} isPresented={isPresented} />;
+}
+
+interface StripProps {
+  readonly open: Course;
+  readonly stop: CourseStop;
+  readonly isPresented: boolean;
+}
+
+function Strip({ open, stop, isPresented }: StripProps) {
+  const { number, of, next, text } = locateStop(stop, open.stops);
+  const home = `#/teach?course=${open.id}`;
+  const onward = next ? linkToCourseStep(next.href) : home;
+  useEffect(() => {
+    if (!isPresented) return undefined;
+    const advance = (event: KeyboardEvent): void => {
+      if (event.key !== 'PageDown') return;
+      event.preventDefault();
+      location.assign(onward);
+    };
+    addEventListener('keydown', advance);
+    return () => removeEventListener('keydown', advance);
+  }, [isPresented, onward]);
+  return (
+    <nav aria-label="Course" className={styles['course']}>
+      <p>
+        <a href={home}>{open.title}</a>
+        {` · Step ${number} of ${of}`}
+        {text !== '' && ` · ${text}`}
+      </p>
+      <a href={onward}>{next ? describeNextStop(next) : 'Back to the course'}</a>
+    </nav>
+  );
+}
+
+function findShownStop(state: SessionState, { stops }: Course): CourseStop | undefined {
+  const { place, query, embed } = state;
+  if (place === 'assignments') {
+    const name = new URLSearchParams(query).get('open');
+    return stops.find((stop) => stop.kind === 'assignment' && stop.name === name);
+  }
+  const run = state.asking?.whole ?? state.run;
+  const isRun = (place === 'lab' || place === 'explore') && run !== null && hasSpec(run);
+  const spec = isRun ? run.spec : place === 'live' && live.getState().spec;
+  return spec && !embed ? findRunStop(spec) : undefined;
+}
