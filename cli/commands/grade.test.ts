@@ -205,6 +205,14 @@ describe('a submission', () => {
     expect(JSON.parse(out).students).toMatchObject([{ name: 'Ada_1' }, { name: 'Bob_2' }]);
   });
 
+  test('that is only a PDF has a flagged row, although nothing was readable', async () => {
+    const folder = writeClass({});
+    writeFileSync(join(folder, 'Ada_1_assignsubmission_file_a.pdf'), '%PDF');
+    const { out, exit } = await runGrade('--csv', folder);
+    expect(out).toMatch(/^Ada,1,.*Nothing that was handed in can be graded/m);
+    expect(exit).toBe(2);
+  });
+
   test('cannot move the terminal’s cursor', async () => {
     const folder = writeClass({ a: { name: '\u001b[2J\nA', answers: [answerWith(1)] } });
     expect((await runGrade(join(folder, 'a.json'))).out).not.toContain('\u001b');

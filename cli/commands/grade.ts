@@ -58,7 +58,16 @@ export async function grade(
     return { ...getDetails(graded.unreadable.at(-1)), out: '', errors: none, exit: 2 };
   }
   const errors = [...broken, ...graded.warnings.map(printable)];
-  return { ...commandResult(format(graded, read, terminal), broken.length > 0 ? 1 : 0), errors };
+  return { ...commandResult(format(graded, read, terminal)), errors, exit: chooseExit(graded) };
+}
+
+/** A student has a row even if none of their files was readable. */
+function chooseExit({ students, unreadable }: GradedClass): 0 | 1 | 2 {
+  const broken = new Set(unreadable.map(({ from }) => from));
+  const isNothingRead = students.every(({ marks, files }) => {
+    return marks.every((mark) => mark === null) && files.some((file) => broken.has(file));
+  });
+  return isNothingRead ? 2 : broken.size > 0 ? 1 : 0;
 }
 
 const ADVICE: FrontEnd['advice'] = {

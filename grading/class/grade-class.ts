@@ -2,7 +2,6 @@
 import { COURSES } from '../../scenarios/courses/all.ts';
 import { count } from '../../sim-core/base/format.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
-import { findCode } from '../downloads/code.ts';
 import type { DownloadItem } from '../downloads/input.ts';
 import type { Student } from '../downloads/list-students.ts';
 import { readDownload, type Download } from '../downloads/read-download.ts';
@@ -66,8 +65,8 @@ function choosePack(subject: Subject, { packs, students }: Download): Pack | nul
   return solved ?? (theirs.size === 1 ? known : null) ?? null;
 }
 
-function isCodeFile({ answers }: Student['submissions'][number]): boolean {
-  return findCode(answers) !== null;
+function isCodeFile({ source }: Student['submissions'][number]): boolean {
+  return source !== undefined;
 }
 
 /** Code without an assignment is reported, and so is a student who has only answers for one. */
@@ -88,7 +87,12 @@ function selectStudents(
     const code = takes.code ? [] : submissions.filter(isCodeFile).map(({ from }) => from);
     return (fits(student) ? code : files).map((from) => ({ from, name, error }));
   });
-  return { students: all.filter(fits), misfits };
+  // A student whom a platform or a folder names keeps a row.
+  const students = all.flatMap((student) => {
+    if (fits(student)) return student;
+    return student.submissions.some(({ attempt }) => attempt) ? { ...student, flag: error } : [];
+  });
+  return { students, misfits };
 }
 
 /** The column of an assignment stays empty. */

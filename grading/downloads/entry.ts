@@ -2,6 +2,7 @@
 import { err } from '../../sim-core/base/result.ts';
 import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
 import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
+import { extractCode, readCode } from './code.ts';
 import { findLinksInCell, hasSubmissionLink, isOpaque, type SubmissionResult } from './links.ts';
 import type { Owner } from './owner.ts';
 
@@ -12,13 +13,15 @@ export interface Entry {
   /** Equal for rows that repeat each other. Omitted outside tables. */
   readonly row?: string;
   readonly handIns: readonly SubmissionResult[];
+  /** The row's time of submission. */
+  readonly time?: number | undefined;
   readonly notice?: string;
 }
 
 export const NO_LINK: SubmissionResult = err('There is no submission link.');
 
 /**
- * Reads the links and pasted answer files in a row's cells. The result is never empty.
+ * Reads the links, pasted answer files and pasted code in a row's cells. The result is never empty.
  *
  * @param separator restores a link that was split because it contains the separator
  * @param isExpected for each cell, whether its column is one for submissions
@@ -28,8 +31,11 @@ export function readCells(
   separator = ' ',
   isExpected: readonly boolean[] = [],
 ): readonly SubmissionResult[] {
-  const isPasted = (cell: string) => /^\s*\{/.test(cell) && detectFormat(cell) !== null;
-  const pasted = cells.filter(isPasted).map(readAnswers);
+  const isAnswers = (cell: string) => /^\s*\{/.test(cell) && detectFormat(cell) !== null;
+  const isPasted = (cell: string) => isAnswers(cell) || extractCode(cell) !== null;
+  const pasted = cells.filter(isPasted).map((cell): SubmissionResult => {
+    return isAnswers(cell) ? readAnswers(cell) : readCode(extractCode(cell)!);
+  });
   const links = findLinksInCell(cells.filter((cell) => !isPasted(cell)).join(separator));
   const relevant = links.filter(({ isSubmission }) => isSubmission || pasted.length === 0);
   // An unreadable link is reported even if another cell has a submission.

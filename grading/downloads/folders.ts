@@ -1,28 +1,12 @@
-/** The student that a path names. */
+/** The student that a folder names, among files of answers. */
 import { isFullName, isGenericLabel, isStudentNumber, tidyName, type Owner } from './owner.ts';
 import { countShared, getFolder, getName, getStem, listFolders } from './paths.ts';
 
 export interface PathOwner {
   readonly owner: Owner;
-  /** The folder in which `owner.localId` is valid. */
-  readonly scope: string;
   /** The folder that `owner.alias` was taken from; '' if none. */
   readonly folder: string;
 }
-
-/** Names of the folders and files in the bulk downloads of course platforms. */
-const PLATFORMS = [
-  // Moodle: Ada Lovelace_1234_assignsubmission_file_
-  /^(?<name>.+?)_(?<localId>\d+)_assignsubmission_/,
-  // Brightspace: 1234-5678 - Ada Lovelace - Mar 1, 2027 1015 AM
-  /^(?<id>\d+)-\d+ - (?<name>.+?) ?- (?=[^-]*\d)/,
-  // Blackboard: Week 1_alovelace_attempt_2027-03-01-10-15-00_answers.json
-  /_(?<id>[^_]+)_attempt_\d{4}-\d\d-\d\d/,
-  // Canvas: lovelaceada_LATE_1234_5678_answers.json, lovelaceada_1234_link.html
-  /^(?<alias>[\p{L}-]+)_(?:late_)?(?<id>\d{3,})_(?:\d{3,}_|(?:link|text)\.html$)/iu,
-  // Sakai: Lovelace, Ada(alovelace)
-  /^(?<name>[^,()]+, [^()]+?) ?\((?<id>[^()]+)\)$/,
-];
 
 /** More copies of `answers.json` than this in one folder are probably from several students. */
 export const MAX_COPIES = 3;
@@ -36,18 +20,20 @@ export function indexPaths(files: readonly string[]): (file: string) => PathOwne
   for (const name of folders.flat()) uses.set(name, (uses.get(name) ?? 0) + 1);
   const sole = findSoleOwner(files, first.slice(0, shared).join('/'));
   return (path) => {
-    const named = matchPlatform(path);
-    if (named) return named;
     // The folders that all files share say nothing about any one student.
     const names = listFolders(path);
-    // Among the remaining folders, the student's has the rarest name. The deepest wins a tie.
+    // Among the remaining folders, the student's has the rarest name. In a tie, the deepest wins,
+    // and an archive loses.
+    const isZip = (index: number) => Number(/\.zip$/i.test(names[index]!));
     const [depth] = [...names.keys()]
-      .filter((index) => index >= shared && !isGenericLabel(names[index]!))
-      .toSorted((a, b) => uses.get(names[a]!)! - uses.get(names[b]!)! || b - a);
-    if (depth === undefined) return { owner: sole, scope: path, folder: '' };
-    const alias = tidyName(names[depth]!);
+      .filter((index) => index >= shared && !isGenericLabel(nameFolder(names[index]!)))
+      .toSorted(
+        (a, b) => uses.get(names[a]!)! - uses.get(names[b]!)! || isZip(a) - isZip(b) || b - a,
+      );
+    if (depth === undefined) return { owner: sole, folder: '' };
+    const alias = nameFolder(names[depth]!);
     const owner = isStudentNumber(alias) ? { alias, id: alias } : { alias };
-    return { owner, scope: path, folder: names.slice(0, depth + 1).join('/') };
+    return { owner, folder: names.slice(0, depth + 1).join('/') };
   };
 }
 
@@ -56,22 +42,21 @@ export function indexPaths(files: readonly string[]): (file: string) => PathOwne
  * belongs to the class.
  */
 function findSoleOwner(files: readonly string[], folder: string): Owner {
-  const alias = tidyName(getName(folder));
+  const alias = nameFolder(folder);
   const isFew = files.length <= MAX_COPIES && files.every((one) => isGenericLabel(getStem(one)));
   const isSubfolder = folder.includes('/');
   const isStudent = isSubfolder || isFullName(alias) || /^\d{5,}$/.test(alias);
   return isFew && isStudent && !isGenericLabel(alias) ? { alias } : {};
 }
 
-function matchPlatform(path: string): PathOwner | null {
-  for (let part = path; part !== ''; part = getFolder(part)) {
-    for (const pattern of PLATFORMS) {
-      const groups = pattern.exec(tidyName(getName(part)))?.groups;
-      const { alias, id = '' } = groups ?? {};
-      // `answers_2027_0301_final.json` only resembles a file from Canvas.
-      const isDated = alias !== undefined && (isGenericLabel(alias) || /^20[2-9]\d$/.test(id));
-      if (groups && !isDated) return { owner: { ...groups }, scope: getFolder(part), folder: '' };
-    }
-  }
-  return null;
+export function nameFolder(path: string): string {
+  return tidyName(getName(path).replace(/\.zip$/i, ''));
+}
+
+/** Class A and class B may each have a folder “Alex”. Week 1 and week 2 have the same Alex. */
+export function toSeries(folder: string, { alias }: Owner): string {
+  const isWeek = (name: string) =>
+    isGenericLabel(name) && !/class|group|section|course/i.test(name);
+  const parents = getFolder(folder).split('/').map(nameFolder);
+  return [...parents.filter((name) => !isWeek(name)), alias].join('/');
 }

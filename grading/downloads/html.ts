@@ -45,6 +45,12 @@ export function readHtml(html: string): readonly Entry[] {
   return [...entries, ...readLines(lines)];
 }
 
+/** Returns the text of a page, without the targets of its links. */
+export function toPlainText(html: string): string {
+  const bare = html.replaceAll(/<\/?a(?:\s[^<>]*)?>/gi, '');
+  return [...tokenise(bare)].map(({ text }) => text).join('');
+}
+
 interface Fragment {
   readonly line: number;
   readonly text: string;

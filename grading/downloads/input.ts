@@ -1,5 +1,5 @@
 /** A download as a front end supplies it: the terminal from disk, and the page from a drop. */
-import type { Problem } from '../../sim-core/base/result.ts';
+import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 
 export type DownloadItem = DownloadFile | UnreadablePath | { readonly link: string };
 
@@ -16,8 +16,16 @@ export interface DownloadFile {
 }
 
 /** Such as a missing file or an empty folder. */
-export interface UnreadablePath extends Problem {
+interface UnreadablePath extends Problem {
   readonly path: string;
+}
+
+export function readRange(
+  file: DownloadFile,
+  start: number,
+  end: number,
+): Promise<Result<Uint8Array>> {
+  return file.read(start, end).then(ok, (error: Error) => err(error.message));
 }
 
 export const EMPTY_FOLDER = 'This folder is empty or cannot be read.';

@@ -9,6 +9,7 @@ import { hasSubmissionLink } from './links.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
 import { readTable } from './table.ts';
 import { noteSilentSpeakers } from './text.ts';
+import { readTimes } from './times.ts';
 
 /** Returns null if the text is neither JSON nor JSON Lines. */
 export function readJsonExport(text: string): readonly Entry[] | null {
@@ -136,7 +137,8 @@ function readRecord({ where, value }: Item): Entry {
   if (!isMessage) {
     const names = keys.flatMap((key) => collectTexts(value[key] ?? null).map(() => key));
     const handIns = readCells(collectTexts(value), '\t', names.map(isNumberedTask));
-    return { where, owner, row: where, handIns };
+    const [time] = readTimes(keys, [keys.map((key) => toText(value[key] ?? null))]);
+    return { where, owner, row: where, time, handIns };
   }
   // The addresses of avatars are not part of the message.
   const body = keys.filter((key) => MESSAGE_TEXT.test(key)).map((key) => value[key] ?? null);

@@ -2,10 +2,11 @@
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { readAnswersInLink, type ParsedSubmission } from '../../sim-core/teaching/read-answers.ts';
-import { readCode } from './code.ts';
+import { readPackedCode } from './code.ts';
 import { unwrapLinks } from './unwrap-link.ts';
 
-export type SubmissionResult = Result<ParsedSubmission>;
+/** Answers, or else the `source` of a file or link of code. */
+export type SubmissionResult = Result<ParsedSubmission & { readonly source?: string }>;
 
 export interface FoundLink {
   /** Indexes of the link's first and last line. They differ if the link is wrapped. */
@@ -104,7 +105,7 @@ function findSubmissions(text: string): readonly Span[] {
   for (const { 0: whole, 1: labelled, index: start } of text.matchAll(PACKED)) {
     if (start < (spans.at(-1)?.end ?? 0)) continue;
     const packed = labelled ?? whole;
-    const parse = /^.code=/.test(whole) ? readCode : readAnswersInLink;
+    const parse = /^.code=/.test(whole) ? readPackedCode : readAnswersInLink;
     const span = { start, end: start + whole.length, packed, read: readPacked(packed, parse) };
     const best = span.read.ok ? span : (rejoin(span, text, parse) ?? span);
     // Without `answers=` before it, text that cannot be unpacked may be anything.

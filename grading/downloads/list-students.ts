@@ -2,9 +2,10 @@
 import { canonical } from '../../sim-core/base/json.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
-import { findCode } from './code.ts';
+import { compareTimes, describeNothing, describeUnread, findLater } from './attempts.ts';
+import { joinFlags, sortByTime } from './attempts.ts';
 import { describeOwner, nameKey } from './owner.ts';
-import { groupByStudent, sortByTime, type SubmissionGroup } from './students.ts';
+import { groupByStudent, type SubmissionGroup } from './students.ts';
 import type { Submission } from './submissions.ts';
 
 export interface Student {
@@ -21,7 +22,10 @@ export interface Student {
   readonly files: readonly string[];
   /** Engine versions, other than the current one, that produced any of the counted answers. */
   readonly otherEngines: readonly number[];
+  /** From the oldest. Empty if nothing was readable. */
   readonly submissions: SubmissionGroup;
+  /** The student's input that was not readable. */
+  readonly problems: SubmissionGroup;
   /** The newest answer to each question. For code, call `chooseCode`. */
   readonly answers: readonly StudentAnswer[];
   /** True if the student handed in any code. */
@@ -50,29 +54,42 @@ export function listStudents(allSubmissions: readonly Submission[]): readonly St
     const details: readonly ((one: Student) => string | null | undefined)[] = [
       ({ id }) => id,
       ({ email }) => email,
-      ({ submissions }) => submissions[0]?.owner.speaker,
-      ({ submissions }) => submissions[0]?.owner.account,
-      ({ submissions }) => submissions[0]?.owner.alias,
-      ({ submissions }) => submissions[0]?.label,
+      (one) => getFirst(one).owner.speaker,
+      (one) => getFirst(one).owner.account,
+      (one) => getFirst(one).owner.alias,
+      (one) => getFirst(one).label,
       ({ files }) => files[0]?.split(/[\\/]/).slice(-2).join('/'),
       ({ files }) => files[0],
     ];
     const detail = details.find((read) => new Set(namesakes.map(read)).size === namesakes.length);
     const suffix = detail ? detail(student) : `${namesakes.indexOf(student) + 1}`;
     if (!suffix || suffix === student.called) return student;
-    const isPath = student.name === null && suffix.includes(student.submissions[0]!.label);
+    const isPath = student.name === null && suffix.includes(getFirst(student).label);
     return { ...student, called: isPath ? `(${suffix})` : `${student.called} (${suffix})` };
   });
 }
 
+function getFirst({ submissions, problems }: Student): Submission {
+  return submissions[0] ?? problems[0]!;
+}
+
 function mergeSubmissions(group: SubmissionGroup): Student {
-  const submissions = sortByTime(group);
-  const newest = new Map<string, { readonly answer: StudentAnswer; readonly engine: number }>();
-  for (const { answers, engine = ENGINE_FORMAT } of submissions) {
-    for (const answer of findCode(answers) === null ? answers : []) {
+  const submissions = sortByTime(group.filter(({ problem }) => !problem));
+  const problems = group.filter(({ problem }) => problem);
+  const newest = new Map<string, { readonly answer: StudentAnswer; readonly of: Submission }>();
+  const doubts = new Map<string, string>();
+  for (const of of submissions) {
+    for (const answer of of.answers) {
+      const key = toRunKey(answer);
+      const older = newest.get(key);
+      if (older && compareTimes(older.of, of) < 0) doubts.delete(key);
+      else if (older && older.of !== of && differ(older.answer, answer)) {
+        const both = `${older.of.from} and ${of.from} have different answers`;
+        doubts.set(key, `${both}, and neither is known to be newer. The second is graded.`);
+      }
       // Deleting first moves the newest answer to the end of the map.
-      newest.delete(toRunKey(answer));
-      newest.set(toRunKey(answer), { answer, engine });
+      newest.delete(key);
+      newest.set(key, { answer, of });
     }
   }
   const first = (read: (one: Submission) => string | undefined) => {
@@ -81,20 +98,38 @@ function mergeSubmissions(group: SubmissionGroup): Student {
   const typedName = first((one) => one.typedName);
   const listedName = first(({ owner }) => owner.name);
   const name = typedName ?? listedName ?? first(({ owner }) => describeOwner(owner));
-  const engines = new Set([...newest.values()].map(({ engine }) => engine));
+  const engines = new Set([...newest.values()].map(({ of }) => of.engine ?? ENGINE_FORMAT));
+  const shown = submissions.length > 0 ? submissions : problems;
   return {
     name,
-    called: listedName ?? name ?? `(${submissions[0]!.label})`,
+    called: listedName ?? name ?? `(${shown[0]!.label})`,
     typedName,
     id: first(({ owner }) => owner.id) ?? first(({ owner }) => owner.localId),
     email: first(({ owner }) => owner.email),
-    files: [...new Set(submissions.map(({ from }) => from))],
+    files: [...new Set(shown.map(({ from }) => from))],
     otherEngines: [...engines].filter((engine) => engine !== ENGINE_FORMAT),
     submissions,
+    problems,
     answers: [...newest.values()].map(({ answer }) => answer),
-    hasCode: submissions.some(({ answers }) => findCode(answers) !== null),
-    flag: null,
+    hasCode: submissions.some(({ source, answers }) => {
+      return source !== undefined || answers.some((answer) => 'assignment' in answer);
+    }),
+    flag: joinFlags([...new Set(doubts.values()), ...flagProblems(submissions, problems)]),
   };
+}
+
+/** `chooseCode` compares code. */
+function differ(a: StudentAnswer, b: StudentAnswer): boolean {
+  return !('assignment' in a) && JSON.stringify(a) !== JSON.stringify(b);
+}
+
+function flagProblems(submissions: SubmissionGroup, problems: SubmissionGroup): readonly string[] {
+  if (submissions.length === 0) return [describeNothing(problems)];
+  const graded = submissions.findLast(({ answers }) => answers.length > 0);
+  if (!graded) return [];
+  const later = findLater(graded, problems);
+  if (!later) return describeUnread(graded, problems);
+  return [`The latest attempt (${later.from}) has no answers. An earlier one is graded.`];
 }
 
 /** Sorts like a class list: 9 before 10, and students without a name last. */

@@ -2,6 +2,7 @@
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import type { DownloadItem } from './input.ts';
 import { listStudents, type Student } from './list-students.ts';
+import { readSources } from './sources.ts';
 import { collectSubmissions, type UnreadableEntry } from './submissions.ts';
 
 export interface Download {
@@ -14,6 +15,6 @@ export interface Download {
 
 /** The chosen files and folders keep their order. The order within a folder does not matter. */
 export async function readDownload(items: readonly DownloadItem[]): Promise<Download> {
-  const { handed, ...rest } = await collectSubmissions(items);
+  const { handed, ...rest } = collectSubmissions(await readSources(items));
   return { students: listStudents(handed), ...rest };
 }

@@ -1,16 +1,16 @@
-/** File input for `grade`: decodes a file, detects its kind, and returns its entries. */
+/** File input: decodes a file, detects its kind, and returns its entries. */
 import { strFromU8, strToU8 } from 'fflate';
 import { detectBomEncoding } from '../../sim-core/base/encoding.ts';
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import { findPackingError, packCode } from '../../sim-core/spec/protocol-code.ts';
 import { MAX_SUBMISSION_SIZE } from '../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../sim-core/teaching/pack.ts';
 import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
 import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
-import { readCode } from './code.ts';
+import { extractCode, readCode } from './code.ts';
 import { readCsv } from './csv.ts';
 import { NO_LINK, type Entry } from './entry.ts';
-import { isHtml, readHtml } from './html.ts';
+import { classifyFile } from './file-kinds.ts';
+import { isHtml, readHtml, toPlainText } from './html.ts';
 import { readJsonExport } from './json-export.ts';
 import { findLinks, type SubmissionResult } from './links.ts';
 import { decodeMail } from './mail.ts';
@@ -26,15 +26,14 @@ export const TOO_LARGE =
   `This file is larger than ${MAX_FILE_BYTES / 1_000_000} MB, the limit for a table or a log. ` +
   `An answers file has at most ${MAX_SUBMISSION_SIZE} characters, and a pack ${MAX_PACK_SIZE}.`;
 
+export const NOT_TEXT = 'This is not a text file. Ask for the file or the link under “Submit”.';
+
 /** Reads UTF-8, UTF-16 or Windows-1252. Every line of the result ends with `\n`. */
 export function decodeFile(bytes: Uint8Array): Result<string> {
   const start = strFromU8(bytes.subarray(0, 4), true);
-  if (start === 'PK\u0003\u0004') {
-    return err('This is a ZIP archive or an Office file. Unpack it, or save it as CSV or text.');
-  }
   const text = decodeText(bytes).replace(/^\ufeff/, '');
   if (start === '%PDF' || text.slice(0, 1000).split('\0').length > FEW_ZEROS) {
-    return err('This is not a text file. Ask for the file or the link under “Submit”.');
+    return err(NOT_TEXT);
   }
   // Fixed-width exports pad with NUL, and text copied from a chat may be in a Markdown fence.
   const cleaned = text.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
@@ -61,15 +60,21 @@ export function readEntries(text: string, file: string): readonly Entry[] {
     handIns: [submission],
   });
   if (text.trim() === '') return [whole(err('This file is empty.'))];
-  if (/\.m?[jt]s$/i.test(file)) {
-    const isSmall = findPackingError(text) === null;
-    return [whole(isSmall ? readCode(packCode(text)) : err('This code is larger than 100 kB.'))];
-  }
+  if (classifyFile(file) === 'script') return [whole(readCode(text))];
   if (isOwnFormat(text)) return [whole(readAnswers(text))];
+  const pasted = findPastedCode(text, file);
+  if (pasted !== null) return [whole(readCode(pasted)), ...findOverlooked(text, [])];
   const structured = readStructure(text, file);
   const entries = [...structured, ...findOverlooked(text, structured)];
   if (entries.some(({ handIns }) => handIns.length > 0)) return entries;
   return [whole(/^\s*\{/.test(text) || /\.json$/i.test(file) ? readAnswers(text) : NO_LINK)];
+}
+
+/** Finds code in a text file or a page. In a table, it belongs to a row instead. */
+function findPastedCode(text: string, file: string): string | null {
+  if (/\.(?:[ct]sv|jsonl?)$/i.test(file) || /^\s*[{[]|<t[dh][\s>]/i.test(text)) return null;
+  const isPage = /<\/(?:p|div|pre|body)>|<br ?\/?>/i.test(text) && text.includes('.role');
+  return extractCode(isPage ? toPlainText(text) : text);
 }
 
 function readStructure(encoded: string, file: string): readonly Entry[] {
@@ -91,7 +96,8 @@ function readStructure(encoded: string, file: string): readonly Entry[] {
 
 /** Finds submissions in parts of a file that its reader skips, such as a saved page's scripts. */
 function findOverlooked(text: string, entries: readonly Entry[]): readonly Entry[] {
-  const toKey = (read: SubmissionResult) => (read.ok ? JSON.stringify(read.value.handed) : '');
+  const toKey = (read: SubmissionResult) =>
+    read.ok ? JSON.stringify([read.value.handed, read.value.source]) : '';
   const seen = new Set(entries.flatMap(({ handIns }) => handIns.map(toKey)));
   return findLinks(text.split('\n'))
     .filter(({ read }) => read.ok && !seen.has(toKey(read)))

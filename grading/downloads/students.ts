@@ -2,7 +2,6 @@
  * Grouping of submissions by student. If the evidence conflicts, submissions stay separate, because
  * a teacher will notice a duplicate row but not a missing one.
  */
-import { compareNames } from '../../sim-core/base/names.ts';
 import { getFolder, getStem } from './paths.ts';
 import type { Submission } from './submissions.ts';
 import { describeOwner, isOnePerson, isSameName, nameKey, stripGenericWords } from './owner.ts';
@@ -12,9 +11,20 @@ export type SubmissionGroup = readonly Submission[];
 
 export function groupByStudent(submissions: readonly Submission[]): readonly SubmissionGroup[] {
   const groups: Submission[][] = [];
+  const groupsByFolder = new Map<string, Submission[]>();
   const groupsByKey = new Map<string, Set<Submission[]>>();
   // Well-identified submissions go first, so that a vague one cannot merge two students.
-  for (const one of submissions.toSorted((a, b) => rank(a) - rank(b))) {
+  // Unreadable input goes last, so that it changes no other group.
+  const toRank = (one: Submission) => rank(one) + (one.problem ? 10 : 0);
+  for (const one of submissions.toSorted((a, b) => toRank(a) - toRank(b))) {
+    // The unreadable files in a folder join its student, whatever their names.
+    const folderKey = `${one.attempt?.key ?? getFolder(one.file)}\0${describeOwner(one.owner)}`;
+    const home =
+      one.problem?.hasRow || one.attempt?.series ? groupsByFolder.get(folderKey) : undefined;
+    if (home && (one.problem || one.source !== undefined)) {
+      home.push(one);
+      continue;
+    }
     const keys = listKeys(one);
     const candidates = [...new Set(keys.flatMap((key) => [...(groupsByKey.get(key) ?? [])]))];
     const certain = candidates.find((group) => group.some((other) => hasSameId(one, other)));
@@ -22,8 +32,10 @@ export function groupByStudent(submissions: readonly Submission[]): readonly Sub
       .filter((group) => group.some((other) => isLinked(one, other)))
       .filter((group) => !group.some((other) => conflicts(one, other)));
     const group = certain ?? chooseGroup(one, likely) ?? [];
+    if (group.length === 0 && one.problem?.hasRow === false) continue;
     if (group.length === 0) groups.push(group);
     group.push(one);
+    groupsByFolder.set(folderKey, group);
     for (const key of keys) groupsByKey.set(key, (groupsByKey.get(key) ?? new Set()).add(group));
   }
   return groups;
@@ -129,8 +141,4 @@ function stripCopyMark(file: string): string {
 
 function differ(a: string | undefined, b: string | undefined): boolean {
   return a !== undefined && b !== undefined && !isSameName(a, b);
-}
-
-export function sortByTime(group: SubmissionGroup): SubmissionGroup {
-  return group.toSorted((a, b) => compareNames(a.saved ?? '', b.saved ?? '') || a.order - b.order);
 }

@@ -293,7 +293,7 @@ test('an unreadable file is named with its cause, and system files are skipped',
     'e.json': file('Eve', 'x'.repeat(4_100_000)),
   });
   expect(errors).toEqual([
-    expect.stringMatching(/^In a\.xlsx: .*save it as CSV/),
+    expect.stringMatching(/^In a\.xlsx: .*damaged/),
     expect.stringMatching(/^In b\.pdf: This is not a text file/),
     `In c.txt: ${NO_LINK}`,
     expect.stringMatching(/^In d\.json: .*cannot be read as an answers file/),

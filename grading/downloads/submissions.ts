@@ -2,34 +2,28 @@
  * Collection of submissions from files, folders and links. Every row and link becomes either a
  * submission or an unreadable entry. An unreadable entry does not stop the others.
  */
-import { printable } from '../../sim-core/base/quoted.ts';
-import { err, toProblem, type Problem } from '../../sim-core/base/result.ts';
-import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
-import { PACK_FORMAT, type Pack } from '../../sim-core/teaching/pack.ts';
+import { err, ok, toProblem, type Problem } from '../../sim-core/base/result.ts';
+import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { readPack } from '../../sim-core/teaching/read-pack.ts';
-import { detectFormat } from '../../sim-core/teaching/parse-helpers.ts';
-import { readCells, type Entry } from './entry.ts';
-import { indexPaths, MAX_COPIES, type PathOwner } from './folders.ts';
-import { isSkipped, type DownloadFile, type DownloadItem } from './input.ts';
+import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
+import { isProtocol } from './code.ts';
+import type { Entry } from './entry.ts';
+import { isAside } from './file-kinds.ts';
+import { carryImports } from './imports.ts';
 import type { SubmissionResult } from './links.ts';
-import {
-  describeOwner,
-  isGenericLabel,
-  isOnePerson,
-  isSimilarName,
-  splitWords,
-  tidyName,
-  type Owner,
-} from './owner.ts';
-import { getFolder, getName, getStem } from './paths.ts';
-import { decodeFile, isOwnFormat, MAX_FILE_BYTES, readEntries, TOO_LARGE } from './read-file.ts';
+import { describeOwner, isGenericLabel, isOnePerson, isSimilarName } from './owner.ts';
+import { splitWords, tidyName, type Owner } from './owner.ts';
+import { getFolder, getName } from './paths.ts';
+import { findPlaces, getCode, hasWork, listTypedNames, type Place } from './places.ts';
+import type { Attempt } from './platforms.ts';
+import type { Source } from './sources.ts';
 
 interface CollectedSubmissions {
-  readonly handed: readonly Submission[];
+  readonly handed: Submission[];
   /** Packs that were among the files. */
-  readonly packs: readonly Pack[];
-  readonly unreadable: readonly UnreadableEntry[];
-  readonly notices: readonly string[];
+  readonly packs: Pack[];
+  readonly unreadable: UnreadableEntry[];
+  readonly notices: string[];
 }
 
 export interface Submission extends StudentAnswers {
@@ -40,6 +34,19 @@ export interface Submission extends StudentAnswers {
   /** The path; '' for a link that is an item of its own. */
   readonly file: string;
   readonly isLink: boolean;
+  /** The code of a file or a link. `answers` is then empty. */
+  readonly source?: string | undefined;
+  /** True if a supplied file is exactly `source`. */
+  readonly isWholeFile: boolean;
+  readonly attempt: Attempt | undefined;
+  /** The time of submission, from the platform or the row. */
+  readonly time: number | undefined;
+  /** Present if this stands for unreadable input, which its owner's row may have to mention. */
+  readonly problem?: {
+    readonly error: string;
+    readonly weight: Source['weight'];
+    readonly hasRow: boolean;
+  };
   /** The position among all submissions. The later one counts if the times are equal. */
   readonly order: number;
   readonly owner: Owner;
@@ -58,164 +65,133 @@ export interface UnreadableEntry extends Problem {
   readonly name: string | null;
 }
 
-export async function collectSubmissions(
-  items: readonly DownloadItem[],
-): Promise<CollectedSubmissions> {
-  const [packs, notices, unreadable]: [Pack[], string[], UnreadableEntry[]] = [[], [], []];
-  const sources: Source[] = [];
-  for (const [index, item] of items.entries()) {
-    if ('link' in item) sources.push(readLinkArgument(item.link, index + 1));
-    else if ('error' in item) sources.push(fail(item.path, item));
-    else if (item.path.split('/').slice(1).some(isSkipped)) continue;
-    else sources.push(...(await readSource(item, packs, notices)));
-  }
-  const findPathOwner = indexOwners(sources);
-  const handed: Submission[] = [];
-  for (const source of sources) {
-    const path = findPathOwner(source);
-    for (const entry of source.entries) {
-      const from = entry.where === '' ? source.from : `${source.from}, ${entry.where}`;
-      if (entry.notice !== undefined) notices.push(`In ${from}: ${entry.notice}`);
-      for (const read of entry.handIns) {
-        if (!read.ok) {
-          const name = describeOwner({ ...path.owner, ...entry.owner }) ?? null;
-          unreadable.push({ from, name, ...toProblem(read) });
-          continue;
-        }
-        notices.push(...read.value.notices.map((notice) => `In ${from}: ${notice}`));
-        const found = toSubmission(read.value.handed, entry, source, path);
-        handed.push({ ...found, from, order: handed.length });
-      }
+export function collectSubmissions(sources: readonly Source[]): CollectedSubmissions {
+  const all: CollectedSubmissions = { handed: [], packs: [], unreadable: [], notices: [] };
+  const findPlace = findPlaces(sources);
+  const relevant = joinScripts(sources, findPlace);
+  const filled = new Set(relevant.filter(hasWork).map((one) => findPlace(one).attempt?.key));
+  for (const source of relevant) {
+    const place = findPlace(source);
+    const isAccompanied = place.attempt !== undefined && filled.has(place.attempt.key);
+    const isQuiet = place.isIndex === true || (isAccompanied && source.weight !== 'serious');
+    for (const entry of source.isPack ? takePack(source, place, all) : source.entries) {
+      const handIns = entry.handIns.filter((read) => read.ok || !isQuiet);
+      addEntry({ ...entry, handIns }, source, place, all);
     }
   }
-  return { handed, packs, unreadable, notices };
+  return all;
 }
 
-interface Source {
-  readonly from: string;
-  readonly label: string;
-  readonly file: string;
-  readonly entries: readonly Entry[];
-}
-
-function readLinkArgument(link: string, position: number): Source {
-  const label = `link ${position}`;
-  const entries = [{ where: '', owner: {}, handIns: readCells([link]) }];
-  return { from: `${label} (${printable(link.slice(0, 40))}…)`, label, file: '', entries };
-}
-
-/** A pack is added to `packs`, and is not a source of answers. */
-async function readSource(
-  item: DownloadFile,
-  packs: Pack[],
-  notices: string[],
-): Promise<readonly Source[]> {
-  const { path: file, size } = item;
-  if (size > MAX_FILE_BYTES) return [fail(file, TOO_LARGE)];
-  const text = await item.read(0, size).then(decodeFile, (error: Error) => err(error.message));
-  if (!text.ok) return [fail(file, text.error)];
-  if (detectFormat(text.value) !== PACK_FORMAT || !isOwnFormat(text.value)) {
-    return [toSource(file, readEntries(text.value, file))];
-  }
-  const read = readPack(text.value);
-  if (!read.ok) return [fail(file, read.error)];
-  packs.push(read.value.pack);
-  notices.push(...read.value.notices.map((notice) => `In ${printable(file)}: ${notice}`));
+/** A pack is not a source of answers. Returns an entry only if it is unreadable. */
+function takePack(
+  { from, text = '' }: Source,
+  place: Place,
+  all: CollectedSubmissions,
+): readonly Entry[] {
+  const read = readPack(text);
+  if (!read.ok) return [{ where: '', owner: {}, handIns: [err(read.error)] }];
+  const { solutions: _, ...questions } = read.value.pack;
+  // A student's copy of a pack supplies no solutions.
+  all.packs.push(place.attempt ? questions : read.value.pack);
+  all.notices.push(...read.value.notices.map((notice) => `In ${from}: ${notice}`));
   return [];
 }
 
-function fail(file: string, error: string | Problem): Source {
-  return toSource(file, [{ where: '', owner: {}, handIns: [err(error)] }]);
-}
-
-function toSource(file: string, entries: readonly Entry[]): Source {
-  const label = printable(getName(file).replace(/\.json$/i, ''));
-  return { from: printable(file), label, file, entries };
-}
-
-interface SourceOwner extends PathOwner {
-  readonly series?: string | undefined;
-}
-
 /**
- * Returns a function that finds a source's owner from its path. A path identifies a student only if
- * the file or folder holds no work of other students.
+ * Gives each protocol the files that it imports from its own attempt or folder. A script that is
+ * imported, is a test, or lies in a student's attempt beside a protocol is no submission.
  */
-function indexOwners(sources: readonly Source[]): (source: Source) => SourceOwner {
-  const files = sources.filter(({ file }) => file !== '');
-  const findOwner = indexPaths(files.map(({ file }) => file));
-  const owners = new Map(files.map((source) => [source, findOwner(source.file)]));
-  const listNamesIn = (source: Source) =>
-    listTypedNames(source.entries.flatMap((one) => one.handIns));
-  const typedByFolder = new Map<string, string[]>();
-  const copiesByFolder = new Map<string, number>();
-  for (const [source, { folder }] of owners) {
-    copiesByFolder.set(folder, (copiesByFolder.get(folder) ?? 0) + Number(isCopy(source)));
-    typedByFolder.set(folder, [...(typedByFolder.get(folder) ?? []), ...listNamesIn(source)]);
+function joinScripts(sources: readonly Source[], findPlace: (one: Source) => Place): Source[] {
+  const scripts = sources.flatMap((source) => {
+    const code = getCode(source);
+    if (code === null) return [];
+    const { attempt } = findPlace(source);
+    const { key = getFolder(source.file), inner = getName(source.file) } = attempt ?? {};
+    return [{ source, code, key, inner, isOwned: !!attempt, isMain: isProtocol(code) }];
+  });
+  const modules = new Map<string, Map<string, string>>();
+  // Among loose files, another protocol is another student's.
+  for (const { key, inner, code } of scripts.filter(({ isOwned, isMain }) => isOwned || !isMain)) {
+    modules.set(key, (modules.get(key) ?? new Map<string, string>()).set(inner, code));
   }
-  return (source) => {
-    const path = owners.get(source);
-    const unowned = { owner: {}, scope: source.file, folder: '' };
-    if (!path) return unowned;
-    const isList = source.entries.filter(({ row }) => row !== undefined).length > 1;
-    const typed = path.folder === '' ? listNamesIn(source) : (typedByFolder.get(path.folder) ?? []);
-    const hasSeveralLinks = source.entries.filter(({ handIns }) => handIns[0]?.ok).length > 1;
-    const isShared = isList || !isOnePerson(typed) || (path.folder !== '' && hasSeveralLinks);
-    if (isShared) return unowned;
-    const isCrowded = isCopy(source) && copiesByFolder.get(path.folder)! >= MAX_COPIES;
-    return { ...path, series: isCrowded ? undefined : findSeries(source, path) };
-  };
+  const [joined, used] = [new Map<Source, string>(), new Set<string>()];
+  for (const { source, code, key, inner, isOwned } of scripts.filter(({ isMain }) => isMain)) {
+    const carried = carryImports(inner, code, modules.get(key) ?? new Map());
+    if (carried.imported.length > 0) joined.set(source, carried.source);
+    for (const path of isOwned ? [''] : carried.imported) used.add(`${key}\0${path}`);
+  }
+  const extras = new Set(
+    scripts
+      .filter(({ key, inner, isOwned, isMain }) => {
+        return !isMain && (used.has(`${key}\0${isOwned ? '' : inner}`) || isAside(getName(inner)));
+      })
+      .map(({ source }) => source),
+  );
+  return sources.map((source) => {
+    const only = (read: SubmissionResult) => [{ where: '', owner: {}, handIns: [read] }];
+    if (extras.has(source)) return { ...source, weight: 'none', entries: only(NOT_A_PROTOCOL) };
+    const code = joined.get(source);
+    if (code === undefined) return source;
+    const entries = only(ok({ handed: { answers: [] }, source: code, notices: [] }));
+    return { ...source, entries, isDerived: true };
+  });
+}
+
+const NOT_A_PROTOCOL = err('This file is not a protocol.');
+
+function addEntry(entry: Entry, source: Source, place: Place, all: CollectedSubmissions): void {
+  const from = entry.where === '' ? source.from : `${source.from}, ${entry.where}`;
+  if (entry.notice !== undefined && !place.attempt && !place.isIndex) {
+    all.notices.push(`In ${from}: ${entry.notice}`);
+  }
+  for (const read of entry.handIns) {
+    const found = place.owners.map((owner) =>
+      toSubmission(read, entry, source, { ...place, owner }),
+    );
+    if (read.ok) all.notices.push(...read.value.notices.map((one) => `In ${from}: ${one}`));
+    else if (source.weight !== 'none') {
+      const name = describeOwner(found[0]!.owner) ?? null;
+      all.unreadable.push({ from, name, ...toProblem(read) });
+    } else if (!place.attempt) all.notices.push(`In ${from}: ${read.error} It is not graded.`);
+    for (const one of found) all.handed.push({ ...one, from, order: all.handed.length });
+  }
 }
 
 function toSubmission(
-  handed: StudentAnswers,
+  read: SubmissionResult,
   entry: Entry,
   source: Source,
-  path: SourceOwner,
+  { attempt, series, hasRow = false, owner: pathOwner }: Place & { readonly owner: Owner },
 ): Omit<Submission, 'from' | 'order'> {
+  const handed: StudentAnswers = read.ok ? read.value.handed : { answers: [] };
+  const code = read.ok ? read.value.source : undefined;
   const typedName = tidyName(handed.name ?? '') || undefined;
   const listed = entry.owner.name ?? '';
   // If a row has the links of several students, its owner applies only to the student that the row
   // names.
   const isOtherStudent =
     !isOnePerson(listTypedNames(entry.handIns)) && !isSimilarName(listed, typedName ?? listed);
-  const owner = isOtherStudent ? {} : { ...path.owner, ...entry.owner };
+  // A heading or a label in a student's own file does not rename the student.
+  const owner = attempt ? pathOwner : isOtherStudent ? {} : { ...pathOwner, ...entry.owner };
   const { name = '', saved, pack, engine, answers } = handed;
+  const isLink = source.file === '' || entry.where !== '';
   return {
     ...handed,
+    ...(!read.ok && { problem: { error: read.error, weight: source.weight, hasRow } }),
     label: entry.where === '' ? source.label : `${source.label}, ${entry.where}`,
     file: source.file,
-    isLink: source.file === '' || entry.where !== '',
+    isLink,
+    source: code,
+    isWholeFile: code !== undefined && !isLink && !source.isDerived,
+    attempt,
+    time: attempt ? attempt.time : entry.time,
     owner: isFullerName(owner.alias, typedName) ? { name: owner.alias, ...owner } : owner,
     typedName,
-    scope: path.owner.localId === undefined ? source.file : path.scope,
+    scope: attempt?.scope ?? source.file,
     row: entry.row,
-    series: path.series,
-    content: JSON.stringify([name, saved, pack, engine, answers]),
+    series,
+    content: JSON.stringify(read.ok ? [name, saved, pack, engine, answers, code] : source.from),
   };
-}
-
-/**
- * True for a numbered download such as `answers (1).json`. Such files may be from one student or
- * from many.
- */
-function isCopy({ file }: Source): boolean {
-  return /\(\d+\)$|^(?:answers?)?[ _-]?\d+$/i.test(getStem(file));
-}
-
-/**
- * Returns a key shared by the weekly files, attempts and copies in one student's folder. A file
- * with any other name gets none, because it may be another student's.
- */
-function findSeries({ file }: Source, { owner, folder }: PathOwner): string | undefined {
-  const aliasWords = splitWords(owner.alias ?? '');
-  const isOwn = (word: string) => isGenericLabel(word) || aliasWords.includes(word);
-  if (folder === '' || !splitWords(getStem(file)).every(isOwn)) return undefined;
-  const parents = getFolder(folder).split('/');
-  // Class A and class B may each have a folder “Alex”. Week 1 and week 2 have the same Alex.
-  const isWeek = (name: string) =>
-    isGenericLabel(name) && !/class|group|section|course/i.test(name);
-  return [...parents.filter((name) => !isWeek(name)), owner.alias].join('/');
 }
 
 /** “Alex Kim” as a folder or a cell is the full name of a student who typed “Alex”. */
@@ -224,8 +200,4 @@ function isFullerName(alias: string | undefined, typed: string | undefined): ali
   const extra = splitWords(alias).filter((word) => !splitWords(typed).includes(word));
   const isName = /^[\p{L}\p{M}'’]+(?:[ ,._-]+[\p{L}\p{M}'’]+)+\.?$/u.test(alias);
   return isName && isSimilarName(alias, typed) && extra.some((word) => !isGenericLabel(word));
-}
-
-function listTypedNames(handIns: readonly SubmissionResult[]): readonly string[] {
-  return handIns.flatMap((read) => (read.ok && tidyName(read.value.handed.name ?? '')) || []);
 }

@@ -5,6 +5,7 @@ import { readCells, type Entry } from './entry.ts';
 import { hasAddress, hasSubmissionLink } from './links.ts';
 import { isGenericLabel, isStudentNumber, tidyName, type Owner } from './owner.ts';
 import { isName } from './text.ts';
+import { readTimes } from './times.ts';
 
 export interface Row {
   readonly where: string;
@@ -28,7 +29,11 @@ export function readTable(all: readonly Row[], separator = ' '): readonly Entry[
     return isNumberedTask(heading) || values.some(hasSubmissionLink);
   });
   const isIgnored = columns.map((column) => body.length > 1 && describesTask(column, columns));
-  const entries = body.map(({ where, cells }): Entry => {
+  const times = readTimes(
+    headings,
+    body.map(({ cells }) => cells),
+  );
+  const entries = body.map(({ where, cells }, position): Entry => {
     const ownerCells = cells.map((cell, index) => (isIgnored[index] ? '' : cell));
     const owner = findOwner(headings.map((heading, index) => [heading, ownerCells[index] ?? '']));
     const labels = cells.filter((cell) => cell.trim() !== '' && !hasSubmissionLink(cell));
@@ -36,6 +41,7 @@ export function readTable(all: readonly Row[], separator = ' '): readonly Entry[
       where,
       owner: Object.keys(owner).length > 0 ? withStudentNumber(owner) : guessOwner(ownerCells),
       row: labels.length > 0 ? labels.join() : where,
+      time: times[position],
       handIns: readCells(cells, separator, isExpected),
     };
   });

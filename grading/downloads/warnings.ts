@@ -25,7 +25,9 @@ export function listWarnings(students: readonly GradedStudent[]): readonly strin
  * Warns that several submissions count as one student, because they may come from two namesakes.
  */
 function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): readonly string[] {
-  if (files.length === 1) return [];
+  // The files of one attempt need no warning, and `chooseCode` flags an unclear choice among them.
+  const isCertain = submissions.every(({ attempt, source }) => attempt && source !== undefined);
+  if (files.length === 1 || isCertain) return [];
   const sources = files.join(' and ');
   if (new Set(submissions.map(({ content }) => content)).size === 1) {
     return [`The same answers are in ${sources}. They count once, for ${called}.`];

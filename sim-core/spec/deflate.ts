@@ -18,16 +18,20 @@ export function deflate(bytes: Uint8Array): Uint8Array {
 /**
  * Returns `damaged` for invalid or truncated input, and `large` if the output exceeds the limit.
  */
-export function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array | 'damaged' | 'large' {
+export function inflate(
+  bytes: Uint8Array,
+  maxBytes: number,
+  chunkSize = CHUNK_SIZE,
+): Uint8Array | 'damaged' | 'large' {
   const chunks: Uint8Array[] = [];
   let size = 0;
   const inflater = new Inflate((chunk) => {
     chunks.push(chunk);
     size += chunk.length;
   });
-  for (let offset = 0; offset < bytes.length; offset += CHUNK_SIZE) {
-    const piece = bytes.subarray(offset, offset + CHUNK_SIZE);
-    if (!tryPush(inflater, piece, offset + CHUNK_SIZE >= bytes.length)) return 'damaged';
+  for (let offset = 0; offset < bytes.length; offset += chunkSize) {
+    const piece = bytes.subarray(offset, offset + chunkSize);
+    if (!tryPush(inflater, piece, offset + chunkSize >= bytes.length)) return 'damaged';
     if (size > maxBytes) return 'large';
   }
   return bytes.length === 0 ? 'damaged' : concatenate(chunks, size);

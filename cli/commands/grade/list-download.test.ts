@@ -1,4 +1,5 @@
 /** Files on disk as the items of a download. */
+import { symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { EMPTY_FOLDER } from '../../../grading/downloads/input.ts';
@@ -17,4 +18,13 @@ test('paths start at the named folder, however it is named', async () => {
   const [item] = listDownload([join(folder, 'Bob', '*.ts')]).items;
   expect(item.path).toBe('a.ts');
   expect(new TextDecoder().decode(await item.read(1, 3))).toBe('bc');
+});
+
+test('a link in a student’s folder is not followed, and a platform’s folder is kept', () => {
+  const own = 'Bob_2_assignsubmission_file';
+  const folder = write({ 'Ada/a.txt': '', [`${own}/a.ts`]: '' });
+  symlinkSync(join(folder, own), join(folder, 'Ada', 'bob'), 'junction');
+  const paths = listDownload([folder]).items.map(({ path }) => path.replace(basename(folder), ''));
+  expect(paths).toEqual(['/Ada/a.txt', `/${own}/a.ts`]);
+  expect(listDownload([join(folder, own, 'a.ts')]).items).toMatchObject([{ path: `${own}/a.ts` }]);
 });

@@ -5,9 +5,10 @@ import { join, resolve, sep } from 'node:path';
 import { EMPTY_FOLDER, isSkipped, type DownloadItem } from '../../../grading/downloads/input.ts';
 import { hasAddress, hasSubmissionLink } from '../../../grading/downloads/links.ts';
 import { countShared } from '../../../grading/downloads/paths.ts';
+import { isPlatformName } from '../../../grading/downloads/platforms.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { findPackedAnswers } from '../../../sim-core/teaching/read-answers.ts';
-import { describeReadError } from '../../input.ts';
+import { describeReadError, isFile } from '../../input.ts';
 import { matchPaths } from '../../wildcard.ts';
 
 export interface ListedDownload {
@@ -24,7 +25,10 @@ export function listDownload(
   const matches = names.map((name) => (isLink(name) ? null : matchPaths(name)));
   const found = matches.flatMap((paths) => paths ?? []).filter(existsSync);
   const parents = found.map((path) => resolve(path).split(sep).slice(0, -1));
-  const shared = parents[0]?.slice(0, countShared(parents)) ?? [];
+  const common = parents[0]?.slice(0, countShared(parents)) ?? [];
+  // One file from a platform's folder keeps that folder, which names its student.
+  const shared =
+    isPlatformName(common.at(-1) ?? '') && found.every(isFile) ? common.slice(0, -1) : common;
   const seen = new Set(except.filter(existsSync).map((path) => realpathSync(path)));
   const items = names.flatMap((name, index): readonly DownloadItem[] => {
     const paths = matches[index];
@@ -50,7 +54,12 @@ function isLink(name: string): boolean {
  *
  * @param seen the real paths that were listed before; this function adds to it
  */
-function listFiles(file: string, path: string, seen: Set<string>): readonly DownloadItem[] {
+function listFiles(
+  file: string,
+  path: string,
+  seen: Set<string>,
+  depth = 0,
+): readonly DownloadItem[] {
   try {
     const real = realpathSync(file);
     if (seen.has(real)) return [];
@@ -60,9 +69,14 @@ function listFiles(file: string, path: string, seen: Set<string>): readonly Down
       return [{ path, size: stats.size, read: async (start, end) => readRange(file, start, end) }];
     }
     if (!stats.isDirectory()) return [{ path, error: 'This is neither a file nor a folder.' }];
-    const names = readdirSync(file).filter((name) => !isSkipped(name));
+    // A link in a student's folder could lead to another student's work.
+    const names = readdirSync(file, { withFileTypes: true })
+      .filter((one) => !isSkipped(one.name) && (depth === 0 || !one.isSymbolicLink()))
+      .map(({ name }) => name);
     if (names.length === 0) return [{ path, error: EMPTY_FOLDER }];
-    return names.toSorted().flatMap((name) => listFiles(join(file, name), `${path}/${name}`, seen));
+    return names
+      .toSorted()
+      .flatMap((name) => listFiles(join(file, name), `${path}/${name}`, seen, depth + 1));
   } catch (error) {
     return [{ path, error: describeReadError(error) }];
   }

@@ -1,4 +1,5 @@
 /** Sample submissions, and downloads in memory. */
+import { strToU8, zipSync } from 'fflate';
 import {
   writeAnswersLink,
   writeAnswers,
@@ -23,6 +24,13 @@ export const file = (name?: string, text?: string) => writeAnswers(createSubmiss
 export const [ADA, BOB, NAMELESS] = [link('Ada'), link('Bob'), link()];
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;
+
+export function zip(files: Files, level: 0 | 1 = 1): Uint8Array {
+  const entries = Object.entries(files).map(([name, content]) => {
+    return [name, typeof content === 'string' ? strToU8(content) : content] as const;
+  });
+  return zipSync(Object.fromEntries(entries), { level, mtime: '2027-03-01' });
+}
 
 /** Lists the files as the contents of the folder `handed-in`. */
 export function toItems(files: Files): readonly DownloadFile[] {

@@ -1,0 +1,45 @@
+/** The order of one student's submissions, and the doubts that the student's row shows. */
+import type { Submission } from './submissions.ts';
+
+/**
+ * Negative if `a` is older. The platform's time of submission precedes the time of saving. 0 means
+ * that neither is known to be newer.
+ */
+export function compareTimes(a: Submission, b: Submission): number {
+  const [x, y] = [Date.parse(a.saved ?? ''), Date.parse(b.saved ?? '')];
+  return (a.time ?? NaN) - (b.time ?? NaN) || x - y || 0;
+}
+
+/** Sorts from the oldest. Where the times do not decide, the order in the download does. */
+export function sortByTime(group: readonly Submission[]): readonly Submission[] {
+  const isTimed = group.every(({ time }) => time !== undefined);
+  const getSaved = ({ saved, time }: Submission) => Date.parse(saved ?? '') || (time ?? 0);
+  return group.toSorted((a, b) => {
+    return (isTimed ? a.time! - b.time! : 0) || getSaved(a) - getSaved(b) || a.order - b.order;
+  });
+}
+
+/** Says that a student has nothing to grade, and names what could not be read. */
+export function describeNothing(problems: readonly Submission[]): string {
+  const worst = problems.find(({ problem }) => problem?.weight === 'serious');
+  const shown = worst ?? problems.findLast(({ problem }) => problem?.weight === 'minor');
+  const cause = shown ? ` In ${shown.from}: ${shown.problem?.error}` : '';
+  return `Nothing that was handed in can be graded.${cause}`;
+}
+
+/** Names the unreadable input that may hold newer work than the graded submission. */
+export function describeUnread(graded: Submission, problems: readonly Submission[]): string[] {
+  const unread = problems.findLast((one) => {
+    return one.problem?.weight === 'serious' && compareTimes(one, graded) >= 0;
+  });
+  return unread ? [`${unread.from} cannot be read, and may have newer work.`] : [];
+}
+
+/** Returns the last of these submissions that belongs to a later attempt than the graded one. */
+export function findLater(graded: Submission, all: readonly Submission[]): Submission | undefined {
+  return sortByTime(all.filter(({ time }) => (time ?? NaN) > (graded.time ?? NaN))).at(-1);
+}
+
+export function joinFlags(sentences: readonly string[]): string | null {
+  return sentences.length === 0 ? null : sentences.join(' ');
+}

@@ -1,0 +1,153 @@
+/** Excel workbooks (ECMA-376): each sheet is a table. A date stays a number, for `times.ts`. */
+import { decodeXML } from 'entities/decode';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import { NO_LINK, type Entry } from './entry.ts';
+import { hasSubmissionLink, isOpaque } from './links.ts';
+import { tidyName } from './owner.ts';
+import { getFolder, getName, resolvePath } from './paths.ts';
+import { MAX_FILE_BYTES, TOO_LARGE } from './read-file.ts';
+import { readTable, type Row } from './table.ts';
+
+export const WORKBOOK = 'xl/workbook.xml';
+
+/** True for the files of a workbook that `readWorkbook` needs. */
+export function isWorkbookPart(name: string): boolean {
+  return /^xl\/(?:_rels\/|worksheets\/(?:_rels\/)?)?[^/]+\.(?:xml|rels)$/.test(name);
+}
+
+/** @param parts the text of each file, by its name */
+export function readWorkbook(parts: ReadonlyMap<string, string>): Result<readonly Entry[]> {
+  const targets = readTargets(parts, WORKBOOK);
+  const strings = readStrings(parts.get('xl/sharedStrings.xml') ?? '');
+  const room = { characters: MAX_FILE_BYTES };
+  const sheets: (readonly Entry[])[] = [];
+  const tags = listTags(parts.get(WORKBOOK) ?? '', 'sheet');
+  for (const tag of tags) {
+    const path = resolvePath('xl', targets.get(readAttribute(tag, 'id')) ?? '');
+    const xml = parts.get(path) ?? '';
+    room.characters -= xml.length / 10;
+    if (room.characters < 0) return err(TOO_LARGE);
+    const cells = readSheet(xml, strings, readTargets(parts, path));
+    const prefix = tags.length > 1 ? `sheet “${tidyName(readAttribute(tag, 'name'))}”, ` : '';
+    const rows = toRows(cells, prefix, room);
+    if (!rows) return err(TOO_LARGE);
+    sheets.push(readTable(rows, '\t'));
+  }
+  // Other sheets hold class lists, marks or a form's settings.
+  const used = sheets.filter((sheet) => sheet.some(({ handIns }) => handIns[0]?.ok));
+  const entries = (used.length > 0 ? used : sheets).flat();
+  const isEmpty = entries.every(({ handIns }) => handIns.length === 0);
+  return ok(isEmpty ? [{ where: '', owner: {}, handIns: [NO_LINK] }] : entries);
+}
+
+interface Tag {
+  /** Without its namespace, and with `/` for an end tag. */
+  readonly name: string;
+  readonly attributes: string;
+  /** The text up to the next tag. */
+  readonly text: string;
+}
+
+function* scan(xml: string): Generator<Tag> {
+  const tags = /<(\/?)(?:\w+:)?(\w+)([\s/][^<>]*)?>([^<]*)/g;
+  for (const [, slash, name, attributes = '', text = ''] of xml.matchAll(tags)) {
+    yield { name: `${slash}${name}`, attributes, text: attributes.endsWith('/') ? '' : text };
+  }
+}
+
+function listTags(xml: string, wanted: string): readonly Tag[] {
+  return [...scan(xml)].filter(({ name }) => name === wanted);
+}
+
+function readAttribute({ attributes }: Tag, name: string): string {
+  const pattern = new RegExp(String.raw`[\s:]${name}=(?:"([^"]*)"|'([^']*)')`);
+  const [, double, single] = pattern.exec(attributes) ?? [];
+  return decodeXML(double ?? single ?? '');
+}
+
+function readText({ text }: Tag): string {
+  return decodeXML(text)
+    .replaceAll(/_x([\da-f]{4})_/gi, (_, hex: string) => String.fromCharCode(Number(`0x${hex}`)))
+    .replaceAll(/\r\n?/g, '\n');
+}
+
+/** Returns the files and addresses that a file refers to, by their ids. */
+function readTargets(parts: ReadonlyMap<string, string>, path: string): Map<string, string> {
+  const xml = parts.get(`${getFolder(path)}/_rels/${getName(path)}.rels`) ?? '';
+  const tags = listTags(xml, 'Relationship');
+  return new Map(tags.map((tag) => [readAttribute(tag, 'Id'), readAttribute(tag, 'Target')]));
+}
+
+function readStrings(xml: string): readonly string[] {
+  const strings: string[] = [];
+  let previous = '';
+  for (const tag of scan(xml)) {
+    if (tag.name === 'si') strings.push('');
+    // `rPh` holds the pronunciation of a Japanese text.
+    if (tag.name === 't' && previous !== 'rPh') strings[strings.length - 1] += readText(tag);
+    previous = tag.name;
+  }
+  return strings;
+}
+
+/** Texts by row and column, both from 1. */
+type Cells = Map<number, Map<number, string>>;
+
+function readSheet(xml: string, strings: readonly string[], targets: Map<string, string>): Cells {
+  const cells: Cells = new Map();
+  let [row, column, type, formula, previous] = [0, 0, '', '', ''];
+  const append = (text: string): void => {
+    if (text === '') return;
+    const texts = cells.get(row) ?? new Map<number, string>();
+    cells.set(row, texts.set(column, (texts.get(column) ?? '') + text));
+  };
+  const appendLink = (link: string): void => {
+    // A name may link to a profile, and an e-mail address to itself.
+    if (hasSubmissionLink(link) || link.includes('#/') || isOpaque(link)) append(`\t${link}`);
+  };
+  const moveTo = (reference: string): void => {
+    const [, letters = '', digits] = /^([A-Z]{1,3})(\d+)/.exec(reference) ?? [];
+    column = [...letters].reduce((sum, one) => 26 * sum + one.charCodeAt(0) - 64, 0) || column + 1;
+    row = Number(digits ?? row);
+  };
+  for (const tag of scan(xml)) {
+    if (tag.name === 'row') [row, column] = [Number(readAttribute(tag, 'r')) || row + 1, 0];
+    else if (tag.name === 'c') {
+      moveTo(readAttribute(tag, 'r'));
+      [type, formula] = [readAttribute(tag, 't'), ''];
+    } else if (tag.name === 'v') append(readValue(readText(tag), type, strings));
+    else if (tag.name === 't' && previous !== 'rPh') append(readText(tag));
+    // A text in a formula has at most 255 characters, so a long link is joined with `&`.
+    else if (tag.name === 'f') formula = readText(tag).replaceAll(/" ?& ?"/g, '');
+    else if (tag.name === '/c') appendLink(/HYPERLINK\("([^"]*)/i.exec(formula)?.[1] ?? '');
+    else if (tag.name === 'hyperlink') {
+      moveTo(readAttribute(tag, 'ref'));
+      // Excel stores the part after `#` separately.
+      const link = [targets.get(readAttribute(tag, 'id')), readAttribute(tag, 'location')];
+      appendLink(link.filter(Boolean).join('#'));
+    }
+    previous = tag.name;
+  }
+  return cells;
+}
+
+function readValue(text: string, type: string, strings: readonly string[]): string {
+  if (text === '') return '';
+  if (type === 's') return strings[Number(text)] ?? '';
+  // Google Sheets writes the student number 12345678 as 1.2345678E7.
+  return (type === '' || type === 'n') && /[.E]/i.test(text) ? String(Number(text)) : text;
+}
+
+/** Omits empty columns. Returns null if the table, as CSV, would not fit in the room. */
+function toRows(cells: Cells, prefix: string, room: { characters: number }): Row[] | null {
+  const used = new Set([...cells.values()].flatMap((texts) => [...texts.keys()]));
+  room.characters -= cells.size * used.size;
+  for (const texts of cells.values()) {
+    for (const { length } of texts.values()) room.characters -= length;
+  }
+  if (room.characters < 0) return null;
+  const columns = [...used].toSorted((a, b) => a - b);
+  return [...cells].map(([row, texts]) => {
+    return { where: `${prefix}row ${row}`, cells: columns.map((one) => texts.get(one) ?? '') };
+  });
+}
