@@ -133,7 +133,7 @@ function describeChanges(trace: Trace, { index, type }: DisplayEvent): string[] 
   if (isStart) while (previous >= 0 && !isCrash(previous + 1)) previous--;
   const [before, after] = [getPart(trace, lane, previous), getPart(trace, lane, index)];
   if (!after) return [];
-  const changes = formatChanges(before?.context ?? {}, after.context);
+  const changes = formatChanges(before?.context ?? {}, omitBookkeeping(trace, lane, after.context));
   const state = formatShortData(after.value);
   const hasMoved = state !== '{}' && state !== formatShortData(before?.value ?? null);
   const isKept = listMailbox(after.runtime).length > listMailbox(before?.runtime).length;
@@ -142,6 +142,13 @@ function describeChanges(trace: Trace, { index, type }: DisplayEvent): string[] 
     ...(changes === '' ? [] : [`${isStart ? 'now has' : 'sets'} ${changes}`]),
     ...(isKept ? ['keeps it in its mailbox'] : []),
   ];
+}
+
+function omitBookkeeping({ data }: Trace, lane: number, fields: Fields): Fields {
+  const roles = new Map(Object.entries(data.guide?.bookkeeping ?? {}));
+  const omitted = roles.get(data.nodes[lane]?.group ?? '');
+  if (!omitted) return fields;
+  return Object.fromEntries(Object.entries(fields).filter(([field]) => !omitted.includes(field)));
 }
 
 function formatChanges(before: Fields, after: Fields): string {

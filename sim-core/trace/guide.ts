@@ -40,6 +40,8 @@ export interface Guide {
    */
   readonly terms?: Names;
   readonly steps?: StepPhrases;
+  /** By role: the fields in which an assignment's grader keeps its records. Steps omit them. */
+  readonly bookkeeping?: { readonly [role: string]: readonly string[] };
 }
 
 /** Words for the generated steps of a story. */

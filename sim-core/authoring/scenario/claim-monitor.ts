@@ -12,6 +12,7 @@ import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
 import type { HistoryData } from '../program/program.ts';
 import { askClaim, HISTORY, isRelevantChange, isReported } from './ask-claim.ts';
 import type { Answer, Subject, UserClaim } from './ask-claim.ts';
+import { listBookkeeping } from './bookkeeping.ts';
 import { explainResult, type NodeChange } from './explain-result.ts';
 import { HistoryRecorder } from './history.ts';
 
@@ -92,8 +93,12 @@ export class ClaimMonitor implements Monitor {
     const evaluation = this.explained?.evaluation;
     const reads = evaluation?.type === 'value' ? (evaluation.reads ?? []) : [];
     const distinct = new Map(reads.map((read) => [read.join('.'), read]));
+    // A claim that has its own sentence needs no records to explain it.
+    const isExplained = evaluation?.type === 'value' && evaluation.sentence !== undefined;
+    const omitted = new Map(Object.entries(isExplained ? listBookkeeping(build.declaration) : {}));
     return [...distinct.values()].flatMap(([node, field]) => {
       const part = build.declaration.roles.find(({ nodes }) => nodes.includes(node))?.name ?? '';
+      if (omitted.get(part)?.includes(field)) return [];
       if (field === '$value') return { claim, node, part, field: '', name: 'value' };
       // The diagram has marks of its own for a crash and for a traitor.
       return isOwnKey(field) ? { claim, node, part, field, name: formatKey(field) } : [];

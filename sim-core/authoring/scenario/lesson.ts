@@ -11,6 +11,7 @@ import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { Declaration, RoleDeclaration, VariantDeclaration } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { ESCAPED_FIELDS } from '../program/payload.ts';
+import { listBookkeeping } from './bookkeeping.ts';
 
 /** A variant, built with the default parameters. */
 export interface BuiltVariant {
@@ -63,8 +64,10 @@ export function createLesson(
 export function createFamily(lesson: Lesson, built: readonly BuiltVariant[]): Family {
   const claims = built.flatMap(({ declaration }) => declaration.claims);
   const possible = claims.filter(({ kind }) => kind === 'possible');
+  const declaration = built[0]?.declaration;
   const guide: Guide = {
     words: WORDS,
+    ...(declaration?.assignment && { bookkeeping: listBookkeeping(declaration) }),
     claims: {
       ...Object.fromEntries(claims.map(({ id, title }) => [id, title])),
       [NO_ERRORS]: 'no errors',

@@ -85,10 +85,10 @@ interface Look {
 /** Heights in CSS pixels: more for each lane's labels, and the axis, the legend and the stepper. */
 const HEIGHT = { lane: 22, controls: 190 } as const;
 
-/** Returns the height at which every lane has room for its labels, or else the screen's height. */
+/** Returns the height at which every lane has room for its labels, or else the room that it has. */
 function computeHeight({ trace, spans }: OpenRun): string {
   const traceIndex = getTraceIndex(trace, spans);
   const { specs } = getRowAssignment(traceIndex, null);
   const lanes = lanesHeight(traceIndex, specs, 'labelled') + HEIGHT.lane * specs.length;
-  return `min(${lanes + HEIGHT.controls}px, 100dvh)`;
+  return `min(${lanes + HEIGHT.controls}px, var(--figure-room, 100dvh))`;
 }

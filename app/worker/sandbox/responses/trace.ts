@@ -48,7 +48,9 @@ const words = column<Uint32Array>(Uint32Array);
 const names = z.optional(recordOf(text));
 
 /** The fields that a protocol's guide has. */
-const guide = objectOf<Pick<Guide, 'words' | 'claims' | 'happened' | 'didNotHappen'>>({
+type GuideField = 'words' | 'claims' | 'happened' | 'didNotHappen' | 'bookkeeping';
+
+const guide = objectOf<Pick<Guide, GuideField>>({
   words: z.optional(
     objectOf<Pick<DisplayNames, 'isLiteral' | 'fields'>>({
       isLiteral: z.optional(flag),
@@ -58,6 +60,7 @@ const guide = objectOf<Pick<Guide, 'words' | 'claims' | 'happened' | 'didNotHapp
   claims: names,
   happened: names,
   didNotHappen: names,
+  bookkeeping: z.optional(recordOf(listOf(text))),
 });
 
 const traceColumns = objectOf<Omit<TraceData, 'annotations'>>({
