@@ -26,14 +26,14 @@ const HandIn = lazyComponent(
   null,
 );
 const Assignments = lazyComponent(
-  async () => (await import('./routes/assignments/Assignments.tsx')).Assignments,
+  async () => (await import('./routes/assignments/page/Assignments.tsx')).Assignments,
 );
 const Teach = lazyComponent(async () => (await import('./routes/teach/Teach.tsx')).Teach);
 const Tour = lazyComponent(async () => (await import('./routes/tour/Tour.tsx')).Tour);
 const Playground = lazyComponent(
   async () => {
     Lab.preload();
-    return (await import('./routes/playground/Playground.tsx')).Playground;
+    return (await import('./routes/playground/page/Playground.tsx')).Playground;
   },
   <Skeleton />,
 );

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { listSolutionRegions } from '../sim-core/teaching/students-copy.ts';
 import { plainTest } from './fixtures.ts';
 
 /** In kB (1,000 bytes), gzipped. */
@@ -51,6 +52,25 @@ plainTest('zod loads after the first diagram: see `link-parser.ts`', () => {
   const hasZod = (file: string): boolean => read(file).includes('$ZodType');
   expect(findInitialScripts('lab').filter(hasZod)).toEqual([]);
   expect(Object.values(manifest()).some(({ file }) => hasZod(file))).toBe(true);
+});
+
+plainTest('no script has the solution of a built-in assignment, as text or as code', () => {
+  const files = readdirSync('dist/assets').filter((file) => file.endsWith('.js'));
+  const built = files.map((file) => read(`assets/${file}`)).join('\n');
+  const folder = 'scenarios/assignments/protocols';
+  for (const name of readdirSync(folder)) {
+    const text = readFileSync(`${folder}/${name}`, 'utf8');
+    const lines = listSolutionRegions(text).value.flatMap(({ begin, end }) => {
+      return text.split('\n').slice(begin + 1, end);
+    });
+    const code = lines.map((line) => line.trim()).filter((line) => !line.startsWith('//'));
+    const [longest] = code.toSorted((a, b) => b.length - a.length);
+    expect(built.includes(longest), `${name}: ${longest}`).toBe(false);
+  }
+  // The starters are there. Minified code keeps the names of fields, as in Paxos's solution.
+  expect(built.includes('// Your code: this acceptor agrees to everything')).toBe(true);
+  const worker = files.filter((file) => read(`assets/${file}`).includes('The Paxos acceptor'));
+  expect(worker.filter((file) => /state\.promised\s*=/.test(read(`assets/${file}`)))).toEqual([]);
 });
 
 interface Chunk {

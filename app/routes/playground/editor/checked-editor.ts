@@ -1,6 +1,6 @@
 /** A code editor that shows type errors. It loads the language service when the user needs it. */
-import { createStore } from 'zustand/vanilla';
 import { trackPending } from '../../../ui/page/loads.ts';
+import { createStore } from '../../../ui/page/state.ts';
 import { askLanguageService, languageStatus, startLanguageService } from '../language/client.ts';
 import type { TypeProblem } from '../language/service.ts';
 import { CodeEditor, type EditorHandlers } from './code-editor.ts';

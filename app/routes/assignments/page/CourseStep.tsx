@@ -1,8 +1,8 @@
 /** An assignment's place in the open course, and the links to the course and its next step. */
 import { useStore } from 'zustand';
-import controls from '../../ui/style/controls.module.css';
-import { course } from '../../session/course.ts';
-import { linkToCourseStep } from '../../session/next-lesson.ts';
+import controls from '../../../ui/style/controls.module.css';
+import { course } from '../../../session/course.ts';
+import { linkToCourseStep } from '../../../session/next-lesson.ts';
 import styles from './workbench.module.css';
 
 export interface CourseStep {

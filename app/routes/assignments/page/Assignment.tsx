@@ -1,11 +1,11 @@
 /** Opens the assignment that a link names. A teacher's code first has to declare it. */
 import { useEffect, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
-import { Fetching } from '../../ui/controls/Fetching.tsx';
-import { closeIdleSandboxes } from '../../session/client.ts';
-import { protocolStore } from '../../session/protocol-store.ts';
-import { packs } from '../../session/courses/packs.ts';
+import { ASSIGNMENTS } from '../../../../scenarios/assignments/all.ts?data';
+import { Fetching } from '../../../ui/controls/Fetching.tsx';
+import { closeIdleSandboxes } from '../../../session/client.ts';
+import { protocolStore } from '../../../session/protocol-store.ts';
+import { packs } from '../../../session/courses/packs.ts';
 import { findAssignment, type LinkedAssignment } from './find-assignment.ts';
 import { useLesson } from './use-sandbox.ts';
 import { Workbench } from './Workbench.tsx';

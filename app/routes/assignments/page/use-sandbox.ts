@@ -1,13 +1,13 @@
 /** Loads and runs an assignment's code in QuickJS, so that a link needs no confirmation. */
 import { useEffect, useState } from 'react';
-import { err, ok, type Problem, type Result } from '../../../sim-core/base/result.ts';
-import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
-import { findPackingError, packCode } from '../../../sim-core/spec/protocol-code.ts';
-import { reportPageError } from '../../ui/failures/page-error.ts';
-import { trackPending } from '../../ui/page/loads.ts';
-import { openRun, type OpenRun } from '../../model/run/open-run.ts';
-import { closeIdleSandboxes, requestRun } from '../../session/client.ts';
-import { awaitAnswer, loadProtocol } from '../../session/protocol/load-protocol.ts';
+import { err, ok, type Problem, type Result } from '../../../../sim-core/base/result.ts';
+import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
+import { findPackingError, packCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { reportPageError } from '../../../ui/failures/page-error.ts';
+import { trackPending } from '../../../ui/page/loads.ts';
+import { openRun, type OpenRun } from '../../../model/run/open-run.ts';
+import { closeIdleSandboxes, requestRun } from '../../../session/client.ts';
+import { awaitAnswer, loadProtocol } from '../../../session/protocol/load-protocol.ts';
 
 /** Returns null while the code loads. */
 export function useLesson(code: string): Result<Lesson> | null {

@@ -1,12 +1,12 @@
 /** The screen of the playground without a run, and of an assignment: an editor beside a panel. */
 import type { CSSProperties, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { Breadcrumb } from '../../ui/controls/Breadcrumb.tsx';
-import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
-import { Banners } from '../../panels/notices/Banners.tsx';
-import { panels } from '../lab/keys/panels.ts';
-import { EditorSide } from '../lab/Side.tsx';
-import styles from './playground.module.css';
+import { Breadcrumb } from '../../../ui/controls/Breadcrumb.tsx';
+import { ThemeSwitch } from '../../../ui/controls/ThemeSwitch.tsx';
+import { Banners } from '../../../panels/notices/Banners.tsx';
+import { panels } from '../../lab/keys/panels.ts';
+import { EditorSide } from '../../lab/Side.tsx';
+import styles from '../playground.module.css';
 
 export interface PlaygroundLayoutProps {
   /** The link before the title. */

@@ -1,8 +1,8 @@
 /** The grader's progress, and then its result in words. */
-import type { Checked } from '../../../sim-core/teaching/code-grade.ts';
-import { HoldsIcon, UnknownIcon, ViolatedIcon } from '../../ui/controls/icons.tsx';
-import { SafeText } from '../../ui/controls/SafeText.tsx';
-import type { Grading } from '../../worker/assignment-messages.ts';
+import type { Checked } from '../../../../sim-core/teaching/code-grade.ts';
+import { HoldsIcon, UnknownIcon, ViolatedIcon } from '../../../ui/controls/icons.tsx';
+import { SafeText } from '../../../ui/controls/SafeText.tsx';
+import type { Grading } from '../../../worker/assignment-messages.ts';
 import styles from './workbench.module.css';
 
 export interface GradeResultProps {

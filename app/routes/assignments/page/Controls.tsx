@@ -1,13 +1,17 @@
 /** The toolbar of an assignment's editor, and the notices about the draft. */
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { findPackingError, packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
-import { Button } from '../../ui/controls/Button.tsx';
-import { SafeText } from '../../ui/controls/SafeText.tsx';
-import { copyText } from '../../ui/page/clipboard.ts';
-import { fileName, save } from '../../ui/page/save.ts';
-import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
-import playground from '../playground/playground.module.css';
+import {
+  findPackingError,
+  packCode,
+  PROTOCOL_ID,
+} from '../../../../sim-core/spec/protocol-code.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { SafeText } from '../../../ui/controls/SafeText.tsx';
+import { copyText } from '../../../ui/page/clipboard.ts';
+import { fileName, save } from '../../../ui/page/save.ts';
+import { StorageNotice } from '../../../panels/notices/StorageNotice.tsx';
+import playground from '../../playground/playground.module.css';
 import type { LinkedAssignment } from './find-assignment.ts';
 import type { StudentFile } from './student-file.ts';
 import styles from './workbench.module.css';

@@ -1,5 +1,5 @@
 /** The lines of a student's file at which the editor opens and folds. Lines count from 1. */
-import { GAP_COMMENT } from '../../../sim-core/teaching/students-copy.ts';
+import { GAP_COMMENT } from '../../../../sim-core/teaching/students-copy.ts';
 
 /** If the student has deleted the gap's comment, the starter shows where it was. */
 export function findGap(text: string, starter: string): number {

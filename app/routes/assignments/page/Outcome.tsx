@@ -1,18 +1,18 @@
 /** The side of an assignment's page with the result, and its counterexample or an ordinary run. */
 import { useEffect, useRef, useState } from 'react';
-import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
-import { writeRunLink } from '../../../sim-core/spec/link.ts';
-import { Button } from '../../ui/controls/Button.tsx';
-import { RenewIcon } from '../../ui/controls/icons.tsx';
-import { SafeText } from '../../ui/controls/SafeText.tsx';
-import { Segments } from '../../ui/controls/Segments.tsx';
-import type { OpenRun } from '../../model/run/open-run.ts';
-import { getChipText } from '../../panels/verdicts/VerdictChip.tsx';
-import { seedAfter } from '../../session/seeds.ts';
-import type { Grading, GradingRequest } from '../../worker/assignment-messages.ts';
-import type { CounterexampleRun } from '../../worker/job-messages.ts';
-import { StepList } from '../explore/counterexample/ShortRunView.tsx';
-import { SteppedFigure, useCounterexample } from '../explore/counterexample/SteppedFigure.tsx';
+import { unpackCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { writeRunLink } from '../../../../sim-core/spec/link.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { RenewIcon } from '../../../ui/controls/icons.tsx';
+import { SafeText } from '../../../ui/controls/SafeText.tsx';
+import { Segments } from '../../../ui/controls/Segments.tsx';
+import type { OpenRun } from '../../../model/run/open-run.ts';
+import { getChipText } from '../../../panels/verdicts/VerdictChip.tsx';
+import { seedAfter } from '../../../session/seeds.ts';
+import type { Grading, GradingRequest } from '../../../worker/assignment-messages.ts';
+import type { CounterexampleRun } from '../../../worker/job-messages.ts';
+import { StepList } from '../../explore/counterexample/ShortRunView.tsx';
+import { SteppedFigure, useCounterexample } from '../../explore/counterexample/SteppedFigure.tsx';
 import { GradeResult } from './GradeResult.tsx';
 import { isStudentsEvent } from './list-errors.ts';
 import type { OwnRun } from './use-sandbox.ts';
@@ -46,7 +46,10 @@ export function Outcome(props: OutcomeProps) {
   useEffect(() => {
     if (status && status !== scrolledFor.current && !isOutdated) {
       box.current?.scrollTo(0, 0);
-      box.current?.scrollIntoView({ block: 'start' });
+      // While the grader works, Stop stays in view.
+      if (status === 'working')
+        box.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+      else box.current?.scrollIntoView({ block: 'start' });
     }
     scrolledFor.current = status;
   }, [status, isOutdated]);
@@ -132,8 +135,9 @@ function Counterexample({ short, caption, roles, onSelect }: CounterexampleProps
       <Figure run={run} roles={roles} onSelect={onSelect} />
       <StepList short={short} />
       <small>
-        {caption} {short.timing?.isPossible === false && short.timing.sentence} This run combines
-        your code with the grader’s copy of the other roles.
+        Squares mark the steps that show the violation. {caption}{' '}
+        {short.timing?.isPossible === false && short.timing.sentence} This run combines your code
+        with the grader’s copy of the other roles.
       </small>
     </>
   );

@@ -1,7 +1,7 @@
 /** The assignment's task and rules, where it comes from, and how to hand it in. */
-import { listRules, type Assignment } from '../../../sim-core/base/assignment.ts';
-import { formatList } from '../../../sim-core/base/format.ts';
-import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { listRules, type Assignment } from '../../../../sim-core/base/assignment.ts';
+import { formatList } from '../../../../sim-core/base/format.ts';
+import { SafeText } from '../../../ui/controls/SafeText.tsx';
 import type { CourseStep } from './CourseStep.tsx';
 import type { LinkedAssignment } from './find-assignment.ts';
 import styles from './workbench.module.css';
@@ -47,5 +47,6 @@ function Origin({ linked: { name, code }, step }: Omit<TaskProps, 'assignment'>)
       </>
     );
   }
-  return `This assignment comes from ${step ? 'your course' : 'a link'}, not from Lightcone.`;
+  const origin = step ? 'your course' : 'a link';
+  return <span>{`This assignment comes from ${origin}, not from Lightcone.`}</span>;
 }

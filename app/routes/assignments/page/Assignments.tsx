@@ -1,10 +1,10 @@
 /** Assignments page. Shows the list of coding assignments, or the selected one. */
-import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
-import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
-import { SafeText } from '../../ui/controls/SafeText.tsx';
-import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
-import { Banners } from '../../panels/notices/Banners.tsx';
-import { Brand } from '../../ui/controls/Brand.tsx';
+import { ASSIGNMENTS } from '../../../../scenarios/assignments/all.ts?data';
+import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
+import { SafeText } from '../../../ui/controls/SafeText.tsx';
+import { ThemeSwitch } from '../../../ui/controls/ThemeSwitch.tsx';
+import { Banners } from '../../../panels/notices/Banners.tsx';
+import { Brand } from '../../../ui/controls/Brand.tsx';
 import styles from './assignments.module.css';
 
 const Assignment = lazyComponent(async () => (await import('./Assignment.tsx')).Assignment);

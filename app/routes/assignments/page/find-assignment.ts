@@ -1,12 +1,12 @@
 /** Decides which assignment a link opens, and which draft belongs to it. */
-import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
-import { Hash64 } from '../../../sim-core/base/hash.ts';
-import { err, ok, type Result } from '../../../sim-core/base/result.ts';
-import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
-import { writeAssignmentLink } from '../../../sim-core/teaching/code-step.ts';
-import { fullName, type Pack } from '../../../sim-core/teaching/pack.ts';
-import { getDraftBase } from './drafts.ts';
-import { getStarter } from './starters.ts';
+import { ASSIGNMENTS } from '../../../../scenarios/assignments/all.ts?data';
+import { Hash64 } from '../../../../sim-core/base/hash.ts';
+import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
+import { unpackCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { writeAssignmentLink } from '../../../../sim-core/teaching/code-step.ts';
+import { fullName, type Pack } from '../../../../sim-core/teaching/pack.ts';
+import { getDraftBase } from '../drafts.ts';
+import { getStarter } from '../starters.ts';
 
 export interface LinkedAssignment {
   /** The name of the student's draft. */

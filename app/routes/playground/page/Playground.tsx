@@ -1,16 +1,16 @@
 /** The playground while it has no run: before the first one, or while a link waits for a click. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { PlayIcon } from '../../ui/controls/icons.tsx';
-import { panels } from '../lab/keys/panels.ts';
-import { protocolStore, type ProtocolState } from '../../session/protocol-store.ts';
-import { IS_WATCHING } from '../../session/watching.ts';
-import { Button } from '../../ui/controls/Button.tsx';
-import { EditorPanel } from './EditorPanel.tsx';
+import { PlayIcon } from '../../../ui/controls/icons.tsx';
+import { panels } from '../../lab/keys/panels.ts';
+import { protocolStore, type ProtocolState } from '../../../session/protocol-store.ts';
+import { IS_WATCHING } from '../../../session/watching.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { EditorPanel } from '../EditorPanel.tsx';
 import { PlaygroundLayout } from './PlaygroundLayout.tsx';
-import { runWatchedFile } from './watch.ts';
-import { openLatest, runText } from './workspace.ts';
-import styles from './playground.module.css';
+import { runWatchedFile } from '../watch.ts';
+import { openLatest, runText } from '../workspace.ts';
+import styles from '../playground.module.css';
 
 export function Playground() {
   const status = useStore(protocolStore, (state) => state.status);

@@ -1,9 +1,9 @@
 /** The errors in the student's code, from its own run and from the grader. */
-import type { Grading } from '../../worker/assignment-messages.ts';
-import type { CounterexampleRun } from '../../worker/job-messages.ts';
-import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
-import type { LineError } from '../playground/editor/code-editor.ts';
-import { listRunErrors, toLineError } from '../playground/line-errors.ts';
+import type { Grading } from '../../../worker/assignment-messages.ts';
+import type { CounterexampleRun } from '../../../worker/job-messages.ts';
+import { openTrace, type Trace } from '../../../../sim-core/trace/trace.ts';
+import type { LineError } from '../../playground/editor/code-editor.ts';
+import { listRunErrors, toLineError } from '../../playground/line-errors.ts';
 import type { OwnRun } from './use-sandbox.ts';
 
 /** A line that has an error from the student's own run gets no second one from the grader. */

@@ -1,10 +1,10 @@
 /** The student's file in its editor. Each edit is saved as the assignment's draft at once. */
-import { createStore } from 'zustand/vanilla';
-import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
-import { CheckedEditor } from '../playground/editor/checked-editor.ts';
-import { showGaps } from '../playground/editor/gaps.ts';
-import { readSourceFile } from '../playground/source-file.ts';
-import { getDraft, getDraftBase } from './drafts.ts';
+import { splitSource } from '../../../../sim-core/spec/protocol-source.ts';
+import { createStore } from '../../../ui/page/state.ts';
+import { CheckedEditor } from '../../playground/editor/checked-editor.ts';
+import { showGaps } from '../../playground/editor/gaps.ts';
+import { readSourceFile } from '../../playground/source-file.ts';
+import { getDraft, getDraftBase } from '../drafts.ts';
 import type { LinkedAssignment } from './find-assignment.ts';
 import { findGap, findGraderPart } from './find-gap.ts';
 
@@ -48,15 +48,16 @@ export class StudentFile {
 
   /** Shows the draft, and follows other tabs' edits. Returns a function that stops this. */
   start(): () => void {
+    const getMain = (): string => splitSource(this.getSource()).main;
     const show = (): void => {
-      const { main } = splitSource(this.getSource());
-      if (toEditorText(main) === this.editor.getText()) return;
-      this.editor.open(main);
+      this.editor.open(getMain());
       this.replacement.setState(null, true);
       this.showGap();
     };
     show();
-    const unsubscribe = this.draft.subscribe(show);
+    const unsubscribe = this.draft.subscribe(() => {
+      if (toEditorText(getMain()) !== this.editor.getText()) show();
+    });
     return () => {
       unsubscribe();
       this.editor.cancelTypeCheck();

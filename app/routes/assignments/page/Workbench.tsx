@@ -1,13 +1,13 @@
 /** An assignment in the playground's layout: the task and the editor, beside the run or result. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Assignment } from '../../../sim-core/base/assignment.ts';
-import { SafeText } from '../../ui/controls/SafeText.tsx';
-import { Section } from '../../ui/failures/Section.tsx';
-import type { GradingRequest } from '../../worker/assignment-messages.ts';
-import { EditorFrame } from '../playground/EditorFrame.tsx';
-import { PlaygroundLayout } from '../playground/PlaygroundLayout.tsx';
-import { isSourceFile } from '../playground/source-file.ts';
+import type { Assignment } from '../../../../sim-core/base/assignment.ts';
+import { SafeText } from '../../../ui/controls/SafeText.tsx';
+import { Section } from '../../../ui/failures/Section.tsx';
+import type { GradingRequest } from '../../../worker/assignment-messages.ts';
+import { EditorFrame } from '../../playground/EditorFrame.tsx';
+import { PlaygroundLayout } from '../../playground/page/PlaygroundLayout.tsx';
+import { isSourceFile } from '../../playground/source-file.ts';
 import { NextStep, ParentLink, useCourseStep } from './CourseStep.tsx';
 import { Controls } from './Controls.tsx';
 import type { LinkedAssignment } from './find-assignment.ts';
