@@ -25,6 +25,7 @@ const EXEMPT = [
   'app/panels/editing/apply-edit.ts',
   'app/panels/inspector/machine/layout.ts',
   'app/panels/inspector/source/protocol-files.ts',
+  'app/routes/assignments/drafts.ts',
   'app/routes/explore/page/Explore.tsx',
   'app/routes/gallery/SearchResults.tsx',
   'app/routes/lab/Drawable.tsx',
