@@ -73,6 +73,17 @@ test('a read that hangs after a crash gets a shortest run', async () => {
   expect(failure.shorter).toMatch(/^No shorter/);
 });
 
+test('a read that retries forever fails with the start of its run', async () => {
+  const source = edit(
+    solve('quorums'),
+    'const [latest]',
+    "while (true) me.callMany(replica, 'query', {}, { reply: 'copy', count: 2 }); $&",
+  );
+  const { failure } = await grade('quorums', source, { states: 0 }, false);
+  expect(failure.sentence).toMatch(/^Read 1 never returns/);
+  expect(failure.steps.length).toBeLessThan(30);
+});
+
 test('a pass says what was checked, also if the search is incomplete', async () => {
   const { sentence, checked } = await grade('paxos', solve('paxos'), { seeds: 10, states: 50 });
   expect(sentence).toMatch(/10 random runs, the first \d+ states .* guided search of/);

@@ -184,6 +184,13 @@ export const MISTAKES = [
   [SET, 'drops concurrent adds', ' || isNew(other, tag)', '', CANCELS],
   [SET, 'copies the counts', SEEN, 'i === me.index ? own : other.seen[i]', CANCELS],
   [SET, 'compares only counts', 'one.origin === tag.origin && ', '', CANCELS],
+  [
+    SET,
+    'trusts an old empty state',
+    'me.state.seen = me',
+    'if (other.tags.length === 0 && other.seen[me.index] === me.state.seen[me.index] && other.seen[1 - me.index] > 0) me.state.tags = []; $&',
+    CANCELS,
+  ],
   [SET, 'keeps one tag', 'me.state.seen = me', 'me.state.tags.splice(1); $&', CANCELS],
   [
     SET,

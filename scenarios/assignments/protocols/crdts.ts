@@ -51,7 +51,8 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
     sends: ['state'],
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
   });
-  const steps = sim.parameter('steps', 6, { min: 1, max: 30, explore: 2 });
+  // The two users share the steps. Many short runs find more mistakes than a few long ones.
+  const steps = sim.parameter('steps', 8, { min: 1, max: 30, explore: 3 });
   const view: View = { set: { tags: [], seen: [0, 0] }, adds: new Set(), removed: new Set() };
   const user = sim.role('user', {
     count: 2,
@@ -61,11 +62,11 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
   });
 
   user.repeat((me) => {
-    const isDone = me.state.step === steps - me.index;
+    const isDone = 2 * me.state.step + me.index >= steps;
     const other = (isDone ? me.receive('gossip') : me.receive('gossip', { timeout: [1, 30] }))
       ?.body;
     if (!other) me.state.step++;
-    const weights = me.state.view.set.tags.length > 0 ? [1, 4] : [1, 1];
+    const weights = me.state.view.set.tags.length > 0 ? [1, 9] : [4, 1];
     const action = other ? 'merge' : me.choose(['add', 'remove'] as const, { weights });
     const own = `R${me.index + 1}`;
     me.state.isWaiting = true;
@@ -78,14 +79,15 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
     me.state.view.set = { tags, seen };
     me.state.isWaiting = false;
     me.draw.flag(`${action}: ${tags.length > 0 ? 'present' : 'absent'}`);
-    // A remove reaches the other replica only with a later state, so most messages are out of date.
-    const replies = other && me.state.replies < steps - 1 && me.chance(0.5, 'sends its state');
-    if (replies) me.state.replies++;
-    if (replies || action === 'add') me.broadcast('gossip', me.state.view);
+    // Only an add is always sent at once, so many messages are out of date.
+    const mayTell = other ? 2 * me.state.replies + me.index < steps - 1 : action === 'remove';
+    const tells = action === 'add' || (mayTell && me.chance(other ? 0.8 : 0.3, 'sends its state'));
+    if (tells && other) me.state.replies++;
+    if (tells) me.broadcast('gossip', me.state.view);
   });
 
   sim.network({ latency: 1 });
-  const tailLatency = { probability: 0.5, latency: [30, 300] } as const;
+  const tailLatency = { probability: 0.7, latency: [30, 200] } as const;
   sim.network({ from: user, to: user, latency: [1, 30], tailLatency });
   sim.explore({ maxTimeouts: steps });
   // The replicas are independent, so a search need not interleave their steps.

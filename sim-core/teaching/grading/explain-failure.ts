@@ -1,5 +1,6 @@
 /** Turns a failing run into a sentence and a minimal counterexample. */
 import type { Computation } from '../../base/computation.ts';
+import type { Verdict } from '../../checkers/claim.ts';
 import { startMinimizing } from '../../explore/minimize.ts';
 import { EVENTS_PER_ADVANCE } from '../../explore/shrink.ts';
 import { describeShortest } from '../../explore/shrink-protocol.ts';
@@ -7,8 +8,9 @@ import type { Scenario } from '../../lesson/scenario.ts';
 import type { MinimizeReport, SearchOptions } from '../../reports/search.ts';
 import { describeSteps, openGuidedTrace } from '../../run/describe-steps.ts';
 import { replayExample } from '../../run/example.ts';
+import { extractSteps } from '../../run/extract-steps.ts';
 import { run } from '../../run/run.ts';
-import { findSteps } from '../../run/steps.ts';
+import { findSteps, isPerturbed, withSteps } from '../../run/steps.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Failure, GradeOptions } from '../code-grade.ts';
 import { SECOND } from './budget.ts';
@@ -32,6 +34,8 @@ const UNFINISHED = 'There may be a shorter run. The grader stopped looking for o
 /** The limits of the searches for a shorter run, in the small and in the large workload. */
 const [SMALL_STATES, LARGE_STATES] = [30_000, 3000];
 
+const LOOP_STEPS = 12;
+
 export function* explainFailure(
   subject: Subject,
   violation: Violation,
@@ -44,8 +48,9 @@ export function* explainFailure(
   const { claim, sentence } = verdict;
   const failure = { claim, sentence, seed };
   if (options.skipsShrinking) return { failure };
-  const short = yield* shorten(subject, violation, claim, options.states ?? SMALL_STATES);
+  const shrunk = yield* shorten(subject, violation, claim, options.states ?? SMALL_STATES);
   budget.grant(Infinity);
+  const short = shrunk ?? cutShort(scenario, spec, verdict);
   if (!short) return { failure: { ...failure, ...listSteps(scenario, spec, options) } };
   const length = findSteps(short.spec)?.steps.length;
   const replayed = replayExample(scenario, { claim, spec: short.spec }, length);
@@ -100,6 +105,25 @@ function* shorten(
     else budget.charge('event', EVENTS_PER_ADVANCE);
   }
   return best;
+}
+
+/** A run that never comes to rest can be too long to shrink. Its start still shows the loop. */
+function cutShort(
+  scenario: Scenario,
+  spec: RunSpec,
+  { claim, code, witness }: Verdict,
+): ShortRun | null {
+  if (code !== 'still-busy') return null;
+  const all = extractSteps(openGuidedTrace(scenario, run(scenario, spec, { record: true })));
+  const stuck = all.filter(({ event }) => event <= (witness[0] ?? 0)).length;
+  const lastFault = all.findLastIndex(({ step }) => isPerturbed(step));
+  const steps = all.slice(0, Math.max(stuck, lastFault) + LOOP_STEPS).map(({ step }) => step);
+  const start = withSteps(spec, steps, { goesOn: true });
+  const { verdicts } = run(scenario, start, { skipFingerprint: true });
+  const fails = verdicts.some((one) => one.claim === claim && one.outcome === 'violated');
+  return fails
+    ? { spec: start, shorter: `The run goes on after these steps. ${UNFINISHED}` }
+    : null;
 }
 
 /** Shrinking removes no step from a run that fails at its end, so the search gets its faults. */
