@@ -40,7 +40,9 @@ export default defineConfig({
   },
   // Scan for dependencies at start-up, including those of the Web Worker. If Vite finds a
   // dependency later, it reloads the page.
-  optimizeDeps: { entries: ['index.html', 'app/worker/{worker,imports/import-worker}.ts'] },
+  optimizeDeps: {
+    entries: ['index.html', 'app/worker/{worker,imports/import-worker,class/class-worker}.ts'],
+  },
   build: {
     target: 'es2023',
     manifest: true,
@@ -199,6 +201,7 @@ function emitOtherLicenses(): Plugin {
   const workerPackages = [
     ...['xstate', 'acorn', 'sucrase', 'ts-interface-checker', 'lines-and-columns'],
     ...['@jridgewell/gen-mapping', '@jridgewell/sourcemap-codec', '@ts-morph/common'],
+    ...['csv-parse', 'entities'],
     ...['quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync', 're2js'],
   ];
   return {

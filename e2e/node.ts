@@ -12,13 +12,22 @@ export function runCli<Output>(...args: readonly string[]): Promise<Output> {
   return runNode(['lightcone.js', ...args, '--json']);
 }
 
-/** Ignores the exit code: `check` exits with 1 for an unmet expectation, but prints its rows. */
+/** Runs `lightcone <args>` and returns its output. */
+export function readCli(...args: readonly string[]): Promise<string> {
+  return readOutput(['lightcone.js', ...args]);
+}
+
 async function runNode<Output>(args: readonly string[]): Promise<Output> {
+  return JSON.parse(await readOutput(args)) as Output;
+}
+
+/** Ignores the exit code: `check` exits with 1 for an unmet expectation, but prints its rows. */
+async function readOutput(args: readonly string[]): Promise<string> {
   const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
   await once(child, 'close');
-  return JSON.parse(output) as Output;
+  return output;
 }

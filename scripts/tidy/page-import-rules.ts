@@ -40,6 +40,7 @@ const SESSION = [
   'app/worker/messages.ts',
   'app/worker/start-worker.ts',
   'app/worker/imports/messages.ts',
+  'app/worker/class/messages.ts',
   'sim-core/formats/imports',
   ...JOB_DATA,
   'app/worker/job-messages.ts',
@@ -78,6 +79,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // Views and editors of the open run.
   'app/panels': [
     ...PANELS,
+    'grading/downloads/input.ts',
     'scenarios/hidden-bugs.ts',
     'sim-core/conditions',
     'sim-core/formats/exports',
@@ -91,6 +93,10 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/worker/assignment-messages.ts',
     'app/worker/grade-in-workers.ts',
     'grading/task.ts',
+    'grading/class/graded-class.ts',
+    'grading/class/gradebook.ts',
+    'grading/class/request.ts',
+    'grading/class/summary.ts',
     'grading/mutants/report.ts',
     'grading/mutants/test-grader.ts',
     'scenarios/assignments/all.ts',

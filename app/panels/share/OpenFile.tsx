@@ -1,6 +1,7 @@
 /** Open button. A browser's picker takes either files or a folder, so a menu offers both. */
 import { useRef, useState, type ChangeEvent } from 'react';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
+import { FOLDER, takeFiles } from './chosen-files.ts';
 import { openFiles, prepareToOpen } from './open-file.ts';
 import styles from './share.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -28,7 +29,7 @@ export function OpenFile() {
           Open a file <small>A run, a course, answers, a Jepsen history, spans or a log</small>
         </button>
         <button type="button" className={styles['folder']} onClick={() => pick(folder.current)}>
-          Open a folder <small>The folder of a Maelstrom or Jepsen run</small>
+          Open a folder <small>A Maelstrom or Jepsen run, or a class’s submissions</small>
         </button>
       </PopupButton>
       <input ref={files} type="file" multiple aria-label="Run file" hidden onChange={open} />
@@ -37,14 +38,7 @@ export function OpenFile() {
   );
 }
 
-/** React's types lack this attribute, which all browsers support. */
-const FOLDER = { webkitdirectory: '' };
-
 function open({ target }: ChangeEvent<HTMLInputElement>): void {
-  const files = [...(target.files ?? [])].map((file) => {
-    return file.webkitRelativePath ? new File([file], file.webkitRelativePath) : file;
-  });
+  const files = takeFiles(target);
   if (files.length > 0) void openFiles(files);
-  // Reset, so that the same file can be chosen again.
-  target.value = '';
 }

@@ -1,14 +1,20 @@
 /** Listing of the files in a drop, which may include folders. Each file is named by its path. */
+import { isSkipped } from '../../../grading/downloads/input.ts';
 import { MAX_FILES } from '../../../sim-core/formats/imports/limits.ts';
 
-/** Stops after one file more than the limit, so that a huge folder is refused quickly. */
+/**
+ * Stops after one file more than the limit, so that a huge folder is refused quickly. An empty
+ * folder, such as a student's, is listed with a final `/`.
+ */
 export async function listDroppedFiles(entries: readonly FileSystemEntry[]): Promise<File[]> {
   const files: File[] = [];
   const waiting = [...entries];
   for (let entry = waiting.pop(); entry && files.length <= MAX_FILES; entry = waiting.pop()) {
-    if (isFolder(entry)) for (const child of await listFolder(entry)) waiting.push(child);
+    const children = isFolder(entry) ? await listFolder(entry) : null;
+    for (const child of children ?? []) waiting.push(child);
+    if (children?.length === 0) files.push(new File([], `${entry.fullPath.slice(1)}/`));
     // An entry is a folder or a file.
-    else files.push(...(await readEntry(entry as FileSystemFileEntry)));
+    if (!children) files.push(...(await readEntry(entry as FileSystemFileEntry)));
   }
   return files;
 }
@@ -26,7 +32,7 @@ async function listFolder(folder: FileSystemDirectoryEntry): Promise<readonly Fi
       reader.readEntries(resolve, () => resolve([]));
     });
     if (batch.length === 0 || entries.length > MAX_FILES) return entries;
-    for (const entry of batch) entries.push(entry);
+    for (const entry of batch) if (!isSkipped(entry.name)) entries.push(entry);
   }
 }
 

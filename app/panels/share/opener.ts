@@ -1,6 +1,6 @@
 /**
- * Opens a run, a course or a student's answers. Recordings and other tools' files go to the worker
- * that reads them.
+ * Opens a run, a course, a student's answers or a class's download. Recordings and other tools'
+ * files go to the worker that reads them.
  */
 import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
 import { startsWithQuestion, writeLink, type ParsedLink } from '../../../sim-core/spec/link.ts';
@@ -14,16 +14,19 @@ import { current, reportRunFailure, showProblem } from '../../session/current.ts
 import { showRecording } from '../../session/show-recording.ts';
 import { followFile } from '../../session/visit.ts';
 import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
+import { openDownload } from './open-download.ts';
 
 export { prepareImport } from '../../session/recording/import-client.ts';
 
 /** Opens the files' content, or shows an error. */
-export async function openByFormat(files: readonly File[], options: ImportOptions): Promise<void> {
+export async function openByFormat(all: readonly File[], options: ImportOptions): Promise<void> {
+  const files = all.filter(({ name }) => !name.endsWith('/'));
   installRecordingMarks();
   const [first] = files;
   const isSmall = first !== undefined && files.length === 1 && first.size <= 3 * MAX_PACK_SIZE;
   const file = isSmall ? await toUtf8(first) : first;
   const handler = file && files.length === 1 ? await chooseHandler(file) : null;
+  if (await openDownload(all, handler !== null)) return;
   if (!file || !handler) return showRecording(files, options);
   const opened = await handler(file);
   if (opened.ok) return;

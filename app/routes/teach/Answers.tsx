@@ -29,8 +29,8 @@ export function Answers({ packed }: { readonly packed: string }) {
     <>
       <h1>{name ?? 'Anonymous answers'}</h1>
       <p className={styles['lead']}>
-        {count(answers.length, 'answer')} submitted. To grade them, save the class’s files or links
-        in one folder and run this there: <code>lightcone grade *.json</code>
+        {count(answers.length, 'answer')} submitted. A lecturer can{' '}
+        <a href="#/teach?grade">grade them with the class’s other files</a>.
       </p>
       {read.value.notices.length > 0 && (
         <p role="status" className={styles['notice']}>

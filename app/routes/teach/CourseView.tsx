@@ -91,7 +91,7 @@ function IgnoredNotice({ pack }: { readonly pack: Pack }) {
 }
 
 /** Lets a teacher who has opened the students' copy return to the copy with solutions. */
-function SolvedCopy({ pack }: { readonly pack: Pack }) {
+export function SolvedCopy({ pack }: { readonly pack: Pack }) {
   const solved = useStore(packFiles, (files) => findSolvedCopy(pack, files));
   if (!solved) return null;
   return (
@@ -239,6 +239,9 @@ function CourseActions({ pack }: { readonly pack: Pack }) {
   return (
     <p className={styles['ways']}>
       <Button onClick={copy}>{isMine ? 'Edit this course' : 'Copy and edit'}</Button>
+      <a href={`#/teach?course=${pack.id}&grade`} className={controls['button']}>
+        Grade a class
+      </a>
       {pack === SEMESTER && (
         <a href={MODEL_ANSWERS} download="semester.md" className={controls['button']}>
           For lecturers: model answers

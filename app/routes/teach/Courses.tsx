@@ -54,12 +54,14 @@ export function Courses({ error }: CoursesProps) {
         </p>
         <p>
           A student who reads this page’s source can find the answers to the lessons’ questions.
-          Scores cannot be forged, though: <code>lightcone grade *.json</code> replays the run for
-          each answer.
+          Scores cannot be forged, though: the grader replays the run for each answer.
         </p>
-        <p>
+        <p className={styles['ways']}>
           <a href="#/teach?make" className={controls['primary']}>
             Make a course
+          </a>
+          <a href="#/teach?grade" className={controls['button']}>
+            Grade a class
           </a>
         </p>
       </section>

@@ -5,12 +5,13 @@ import type { Result } from '../../../sim-core/base/result.ts';
 import { trimPunctuation } from '../../../sim-core/spec/decode-link.ts';
 import type { ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
 import { Logo } from '../../ui/controls/icons.tsx';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import { trackPending } from '../../ui/page/loads.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { OpenFile } from '../../panels/share/OpenFile.tsx';
 import { Answers } from './Answers.tsx';
-import { CourseView } from './CourseView.tsx';
+import { CourseView, SolvedCopy } from './CourseView.tsx';
 import { Courses } from './Courses.tsx';
 import { CourseEditor } from './CourseEditor.tsx';
 import {
@@ -22,6 +23,10 @@ import {
 } from '../../session/courses/packs.ts';
 import { resetScroll, noteLinkClick } from './scrolling.ts';
 import styles from './teach.module.css';
+
+const GradeClass = lazyComponent(
+  async () => (await import('../grading/GradeClass.tsx')).GradeClass,
+);
 
 export interface TeachProps {
   /** Query string of the URL, without the `?`. */
@@ -58,6 +63,14 @@ function TeachRoute({ query }: TeachProps) {
   if (fields.has('make')) return <CourseEditor />;
   const id = fields.get('course');
   const pack = id === null ? null : findPack(id, opened);
+  if (fields.has('grade')) {
+    return (
+      <>
+        {pack && <SolvedCopy pack={pack} />}
+        <GradeClass query={query} pack={pack} opened={opened} />
+      </>
+    );
+  }
   if (pack) return <CourseView key={pack.id} pack={pack} step={Number(fields.get('step')) - 1} />;
   return (
     <Courses

@@ -8,16 +8,16 @@ import {
   type Imported,
   type OpenedFiles,
 } from '../../../sim-core/formats/imports/open.ts';
-import type { InputFile, ReportProgress } from '../../../sim-core/formats/imports/source.ts';
+import type { ReportProgress } from '../../../sim-core/formats/imports/source.ts';
 import type { Schedule } from '../../../sim-core/trace/annotation-columns.ts';
 import { getBuffers } from '../../../sim-core/trace/columns.ts';
+import { toInputFile } from './input-file.ts';
 import type { ImportRequest, ImportResponse } from './messages.ts';
 
 /** The worker's global scope, which the DOM types do not declare. */
 interface WorkerScope {
   postMessage(response: ImportResponse, transfer?: ArrayBufferLike[]): void;
   onmessage: ((event: MessageEvent<ImportRequest>) => void) | null;
-  readonly FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };
 }
 
 const scope = globalThis as unknown as WorkerScope;
@@ -57,12 +57,6 @@ function convert({ files, options }: ImportRequest, schedule: Schedule): Result<
     parsed = { input: options.input, opened: opened.value };
   }
   return parsed.opened.convert(options, report, schedule);
-}
-
-function toInputFile(file: File): InputFile {
-  const read = (length: number): Uint8Array =>
-    new Uint8Array(new scope.FileReaderSync().readAsArrayBuffer(file.slice(0, length)));
-  return { name: file.name, size: file.size, read };
 }
 
 const REPORT_EVERY_MS = 100;

@@ -45,6 +45,9 @@ function List({ problem }: { readonly problem: string | null }) {
             </li>
           ))}
         </ul>
+        <p>
+          For lecturers: <a href="#/teach?grade">grade a class</a>.
+        </p>
       </main>
     </div>
   );

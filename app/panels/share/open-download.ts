@@ -1,0 +1,33 @@
+/** Leads to grading if the opened files are a class's download, and the user may mean to grade. */
+import { askClassWorker, classDownload, toGradingLink } from '../../session/class-download.ts';
+import { course } from '../../session/course.ts';
+import { parsePageRoute } from '../../session/routes.ts';
+
+/**
+ * Resolves to false if the files should open in the usual way.
+ * @param isOwnFormat true for one file that says it is a run, a pack or answers
+ */
+export async function openDownload(files: readonly File[], isOwnFormat: boolean): Promise<boolean> {
+  const route = parsePageRoute(location.hash);
+  const { open } = course.getState();
+  const isList = route?.place === 'assignments' && route.query === '';
+  const isTeaching = route?.place === 'teach' || isList;
+  const isBundle = files.length > 1 || /\/|\.(?:zip|xlsx|csv)$/i.test(files[0]?.name ?? '');
+  const query = isTeaching ? route.query : `course=${open?.id}`;
+  const fields = new URLSearchParams(query);
+  // A student's single file offers to restore the answers, and the editor has its own use for one.
+  const takesAnyFile = isTeaching && (fields.has('grade') || !(isOwnFormat || fields.has('make')));
+  if (!takesAnyFile && !(isBundle && (isTeaching || open))) return false;
+  const isExpected = isTeaching && (isBundle || fields.has('grade'));
+  const needsSubmission = isOwnFormat || !isExpected;
+  const isDownload = await new Promise<boolean>((resolve) => {
+    askClassWorker({ type: 'recognise', files, needsSubmission }, (response) => {
+      resolve(response.type === 'recognised' ? response.isDownload : !needsSubmission);
+    });
+  });
+  if (!isDownload) return false;
+  const link = toGradingLink(query);
+  classDownload.setState({ chosen: { files, link } });
+  location.hash = link;
+  return true;
+}

@@ -1,0 +1,145 @@
+/** A graded class: the table, what needs a person's attention, and the answers worth discussing. */
+import type { ReactNode } from 'react';
+import { writeGradebook } from '../../../grading/class/gradebook.ts';
+import type { GradedClass } from '../../../grading/class/graded-class.ts';
+import {
+  describeColumn,
+  describeMisconception,
+  describePasses,
+  describeQuestion,
+  describeSize,
+  listFreeText,
+} from '../../../grading/class/summary.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { fileName, save } from '../../ui/page/save.ts';
+import { ClassTable } from './ClassTable.tsx';
+import styles from './grading.module.css';
+import { NewTabLink } from './StudentDetails.tsx';
+
+interface ResultProps {
+  readonly graded: GradedClass;
+}
+
+export function ClassResult({
+  graded,
+  unreadable,
+}: ResultProps & { readonly unreadable: readonly string[] }) {
+  const { title, students, warnings } = graded;
+  const saveCsv = (): void => {
+    const csv = new Blob([writeGradebook(graded)], { type: 'text/csv' });
+    save(fileName([title ?? 'class', 'marks'], 'csv'), csv);
+  };
+  if (students.length === 0) {
+    return (
+      <>
+        <p role="alert">There is nothing to grade in these files.</p>
+        <Sentences heading="Unreadable input" sentences={unreadable} />
+      </>
+    );
+  }
+  return (
+    <>
+      <div className={styles['head']}>
+        <h2>
+          <SafeText text={title ? `${title}: ${describeSize(graded)}` : describeSize(graded)} />
+        </h2>
+        <Button look="primary" onClick={saveCsv}>
+          Save CSV
+        </Button>
+      </div>
+      {unreadable.length > 0 && (
+        <p className={styles['notice']}>Some input was unreadable. It is listed below the table.</p>
+      )}
+      <ClassTable graded={graded} />
+      <Sentences heading="Unreadable input" sentences={unreadable} />
+      <Questions graded={graded} />
+      <Misconceptions graded={graded} />
+      <FreeText graded={graded} />
+      <Sentences heading="Warnings" sentences={warnings} />
+    </>
+  );
+}
+
+function Part({ heading, children }: { readonly heading: string; readonly children: ReactNode }) {
+  return (
+    <div className={styles['part']}>
+      <h2>
+        <SafeText text={heading} />
+      </h2>
+      {children}
+    </div>
+  );
+}
+
+function Sentences(props: { readonly heading: string; readonly sentences: readonly string[] }) {
+  if (props.sentences.length === 0) return null;
+  return (
+    <Part heading={props.heading}>
+      <ul>
+        {props.sentences.map((sentence, index) => (
+          <li key={index}>
+            <SafeText text={sentence} />
+          </li>
+        ))}
+      </ul>
+    </Part>
+  );
+}
+
+function Questions({ graded }: ResultProps) {
+  if (graded.asked.length === 0) return null;
+  return (
+    <Part heading="Questions">
+      <ol>
+        {graded.asked.map((question, column) => (
+          <li key={column}>
+            <SafeText text={describeQuestion(question)} />{' '}
+            <strong>{describeColumn(graded, column)}</strong>
+            <p className={styles['soft']}>
+              <SafeText text={describePasses(graded, column) ?? ''} />
+            </p>
+          </li>
+        ))}
+      </ol>
+    </Part>
+  );
+}
+
+function Misconceptions({ graded: { commonest } }: ResultProps) {
+  if (commonest.length === 0) return null;
+  return (
+    <Part heading="Most common wrong answers">
+      <ul>
+        {commonest.map((misconception, index) => {
+          const { who, words } = describeMisconception(misconception);
+          const { link } = misconception.marked;
+          return (
+            <li key={index}>
+              <strong>{who}</strong> <SafeText text={words} />{' '}
+              {link !== null && <NewTabLink link={link}>See the run</NewTabLink>}
+            </li>
+          );
+        })}
+      </ul>
+    </Part>
+  );
+}
+
+function FreeText({ graded }: ResultProps) {
+  return listFreeText(graded).map(({ heading, model, texts }) => (
+    <Part key={heading} heading={heading}>
+      {model !== '' && <p className={styles['soft']}>{`Model answer: ${model}`}</p>}
+      <dl>
+        {texts.map(({ row, text }) => (
+          <div key={row}>
+            <dt>
+              <bdi>{graded.students[row]?.called}</bdi>
+            </dt>
+            <dd dir="auto">{text}</dd>
+          </div>
+        ))}
+      </dl>
+    </Part>
+  ));
+}

@@ -1,0 +1,48 @@
+/** The download that a lecturer has chosen to grade, and the page's end of its worker. */
+import { trackPending } from '../ui/page/loads.ts';
+import { createStore } from '../ui/page/state.ts';
+import type { ClassRequest, ClassResponse } from '../worker/class/messages.ts';
+
+export interface ClassDownload {
+  readonly files: readonly File[];
+  /** The link of the screen that grades them. */
+  readonly link: string;
+}
+
+export const classDownload = createStore<{ readonly chosen: ClassDownload | null }>(() => ({
+  chosen: null,
+}));
+
+/** Returns the link of the grading screen, for the course or assignment that a query names. */
+export function toGradingLink(query: string): string {
+  const fields = new URLSearchParams(query);
+  const [course, assignment] = [fields.get('course'), fields.get('grade')];
+  if (assignment) return `#/teach?grade=${encodeURIComponent(assignment)}`;
+  return course === null ? '#/teach?grade' : `#/teach?course=${encodeURIComponent(course)}&grade`;
+}
+
+const NOT_LOADED = 'Check the connection, and try again.';
+
+/** Returns a function that stops the worker, and with it the workers that grade code. */
+export function askClassWorker(
+  request: ClassRequest,
+  onResponse: (response: ClassResponse) => void,
+): () => void {
+  const worker = new Worker(new URL('../worker/class/class-worker.ts', import.meta.url), {
+    type: 'module',
+  });
+  const release = trackPending();
+  const stop = (): void => {
+    worker.onmessage = worker.onerror = null;
+    worker.terminate();
+    release();
+  };
+  const receive = (response: ClassResponse): void => {
+    onResponse(response);
+    if (response.type !== 'progress') stop();
+  };
+  worker.onmessage = ({ data }: MessageEvent<ClassResponse>) => receive(data);
+  worker.onerror = ({ message }) => receive({ type: 'error', error: message || NOT_LOADED });
+  worker.postMessage(request);
+  return stop;
+}

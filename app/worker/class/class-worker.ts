@@ -1,0 +1,16 @@
+/** The worker that reads and grades a class's download. Untrusted code runs only in QuickJS. */
+import type { ClassRequest, ClassResponse } from './messages.ts';
+
+addEventListener('message', ({ data }: MessageEvent<ClassRequest>) => {
+  serve(data).then(respond, (error: unknown) => respond({ type: 'error', error: String(error) }));
+});
+
+function respond(response: ClassResponse): void {
+  postMessage(response);
+}
+
+async function serve(request: ClassRequest): Promise<ClassResponse> {
+  if (request.type === 'grade') return (await import('./grade.ts')).grade(request, respond);
+  const { isDownload } = await import('./recognise.ts');
+  return { type: 'recognised', isDownload: await isDownload(request) };
+}

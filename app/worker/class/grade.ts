@@ -1,0 +1,47 @@
+/** The page's side of the class job. */
+import { gradeClass } from '../../../grading/class/grade-class.ts';
+import type { FrontEnd, GradingLibrary } from '../../../grading/class/request.ts';
+import { describeUnreadable } from '../../../grading/downloads/warnings.ts';
+import { CATALOGUE } from '../../../scenarios/catalogue.ts';
+import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
+import { loadScenariosFor } from '../../../scenarios/load.ts';
+import { quoteArgument } from '../../../sim-core/base/shell.ts';
+import { packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { gradeInWorkers } from '../grade-in-workers.ts';
+import { listItems } from './list-items.ts';
+import type { ClassResponse, GradeRequest } from './messages.ts';
+
+const LIBRARY: GradingLibrary = {
+  lessons: CATALOGUE,
+  challenges: CHALLENGES,
+  load: loadScenariosFor,
+  grade: async (attempt) =>
+    (await import('../../../scenarios/challenges/load.ts')).gradeSubmission(attempt),
+};
+
+const ADVICE: FrontEnd['advice'] = {
+  forCode: 'Choose its assignment, or a course that has it, under “Grade against”.',
+  forAnswers: 'Choose their course under “Grade against”.',
+  forPack: 'Open the course’s file, and choose the course under “Grade against”.',
+};
+
+export async function grade(
+  { files, subject, starters, workers }: GradeRequest,
+  respond: (response: ClassResponse) => void,
+): Promise<ClassResponse> {
+  const graded = await gradeClass(listItems(files), subject, {
+    library: LIBRARY,
+    gradeAll: gradeInWorkers(workers),
+    options: { showsSteps: true },
+    isTrusted: false,
+    advice: ADVICE,
+    readStarter: async (id) => starters[id] ?? '',
+    reproduce({ source }) {
+      if (!('assignment' in subject && 'id' in subject.assignment)) return null;
+      const link = quoteArgument(`#/${PROTOCOL_ID}?code=${packCode(source)}`);
+      return `node lightcone grade ${link} --assignment ${subject.assignment.id} --steps`;
+    },
+    onProgress: (progress) => respond({ type: 'progress', ...progress }),
+  });
+  return { type: 'graded', graded, unreadable: graded.unreadable.map(describeUnreadable) };
+}
