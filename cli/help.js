@@ -118,23 +118,27 @@ lightcone judge [--consistency c] [--model m] [--initial json] [--budget n] [--s
                    Jepsen history gets the whole budget.
     --strict       Treats a warning as a failure.`,
   grade: `
-lightcone grade [--pack file | --protocol ./assignment.ts [--role r]... [--seeds n] [--states n]
-                [--steps] [--trust] | --assignment id] [--json | --csv] files…
+lightcone grade [--pack file | --assignment id | --protocol ./assignment.ts [--role r]...]
+                [--seeds n] [--states n] [--steps] [--trust] [--cores n] [--json | --csv]
+                (files… | --mutants)
     Grades students' submissions. Prints a class table, and the three most common wrong answers with
     a link to each run. Accepts answers files, links, folders, and tables, exports or chat logs that
     contain links (CSV, HTML, JSON, text); *.json works in every shell. Every row and link is graded
     or reported as unreadable. See docs/teaching.md.
     --pack         The course: a pack file with its solutions, ninety-minutes, semester or syllabus.
-                   A pack among the files is found automatically.
+                   A pack among the files is found automatically. Its assignments are graded too.
     --csv          Prints one row per student, for a gradebook.
     --protocol     Grades code instead: .ts files and playground links. Only the handlers under test
                    are the student's, and they run in QuickJS. Your file supplies all the rest.
     --assignment   Grades code against a built-in assignment (see init --list), and prints a minimal
-                   counterexample for each failure. The search must finish (default 100000 states).
+                   counterexample for each failure.
     --role         A role under test (default: the roles without a script, or else all).
-    --seeds        The number of runs per student (default 100).
-    --states       Limits the search after the runs (default 20000); 0 skips it.
-    --steps        Prints the steps of each run that fails.`,
+    --seeds        The number of random runs per student (default: as many as the budget allows).
+    --states       Limits the model checker (default: by the budget); 0 skips the searches.
+    --steps        Prints the steps of each run that fails.
+    --cores        The number of threads that grade code (default: all cores).
+    --mutants      Tests the grader of --assignment or --protocol instead: grades the solution, the
+                   starter and every mutant of the solution, and lists the mutants that pass.`,
   explore: `
 lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memory mb]
                   [--crashes n] [--losses n] [--duplicates n] [--partitions n]
@@ -199,7 +203,8 @@ cannot be shrunk.`,
   judge: `0 if all histories are linearizable; 1 if one is not, or if Maelstrom reports a run as
 invalid; 2 for invalid input, an unknown verdict, or a warning with --strict.`,
   grade: `0 if every submission was graded; 1 if some were unreadable; 2 for invalid input, or if
-none was readable.`,
+none was readable. With --mutants, 1 if the solution does not pass, the starter passes, or a mutant
+passes without a written reason.`,
   explore: `0 if no violation was found; 1 if a claim is violated (observations do not count); 2
 for invalid input, if memory ran out first, or if a claim named by --claim, or every claim, was not
 exercised or not judged. Your own protocol also gives 1 if a claim named in breaks holds, or if a

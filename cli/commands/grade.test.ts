@@ -281,6 +281,9 @@ test.each([
   [[], /Name the files or links to grade/],
   [['nowhere/*.json'], /There is no file nowhere\/\*\.json\./],
   [['--pack', 'nowhere', 'a.json'], /In nowhere: The file does not exist/],
+  [['--mutants'], /--mutants needs --protocol or --assignment/],
+  [['--mutants', '--assignment', 'paxos', 'a.ts'], /takes no submissions/],
+  [['--cores', '0', 'a.json'], /--cores should be a whole number/],
   [['--packs', 'a'], /Did you mean --pack, /],
 ])('%j is rejected with an error message', async (args, sentence) => {
   const { out, errors, exit } = await runGrade(...args);
