@@ -1,0 +1,126 @@
+/** Grading of a class in the page. `grading/class/` tests the marks themselves. */
+import { expect, type Page } from '@playwright/test';
+import { strToU8, zipSync } from 'fflate';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { findAxeViolations } from './axe.ts';
+import { freshTest, test } from './fixtures.ts';
+import { readCli } from './node.ts';
+import { open, waitForIdle } from './page-actions.ts';
+
+const SOLUTION = readFileSync('examples/lesson.ts', 'utf8');
+const STARTER = SOLUTION.replace(/\/\/ BEGIN SOLUTION[^]*END SOLUTION/, '// Your code');
+const FORGETFUL = SOLUTION.replace('me.state.seen.add(id);', '');
+
+const PACK = {
+  format: 'lightcone-pack',
+  version: 1,
+  id: 'bank',
+  title: 'Banking',
+  steps: [
+    { protocol: 'twice', title: 'Twice', source: STARTER, view: { ask: true } },
+    { assignment: 'once', title: 'Once', source: STARTER },
+    { question: 'who', ask: 'Who retries?', choices: ['The client', 'The bank'] },
+    { question: 'why', ask: 'Why?' },
+  ],
+};
+
+function handIn(name: string, possible: readonly number[]): string {
+  const run = { variant: 'forgets-requests', seed: 1, parameters: {}, sure: 'sure' };
+  const answers = [
+    { protocol: 'bank/twice', ...run, possible },
+    { question: 'bank/who', choice: 0, text: 'The client' },
+    { question: 'bank/why', text: `${name} blames a slow reply.` },
+  ];
+  return JSON.stringify({ format: 'lightcone-answers', version: 1, name, pack: 'bank', answers });
+}
+
+const DOWNLOAD = zipSync({
+  'Ada Lovelace_1_assignsubmission_file/answers.json': strToU8(handIn('Ada', [1, 2])),
+  'Ada Lovelace_1_assignsubmission_file/once.ts': strToU8(SOLUTION),
+  'Zoë Roe_2_assignsubmission_file/answers.json': strToU8(handIn('Zoë', [1])),
+  'Zoë Roe_2_assignsubmission_file/a.ts': strToU8(`${FORGETFUL}\nvoid 1;`),
+  'Zoë Roe_2_assignsubmission_file/b.ts': strToU8(FORGETFUL),
+});
+
+freshTest(
+  'a ZIP on a course gives the terminal’s CSV, and sends nothing',
+  async ({ page }, info) => {
+    const [zip, pack] = [info.outputPath('class.zip'), info.outputPath('pack.json')];
+    const solutions = { once: { source: SOLUTION }, who: { choice: 0 } };
+    writeFileSync(zip, DOWNLOAD);
+    writeFileSync(pack, JSON.stringify({ ...PACK, solutions }));
+    await open(page, '#/teach');
+    await page.getByLabel('Run file').setInputFiles(pack);
+    await expect(page.getByRole('heading', { name: 'Banking', level: 1 })).toBeVisible();
+    const requests: string[] = [];
+    page
+      .context()
+      .on('request', (request) => requests.push(`${request.method()} ${request.url()}`));
+    // Only the browser itself can put a file from disk into a drop.
+    const browser = await page.context().newCDPSession(page);
+    const data = { items: [], files: [zip], dragOperationsMask: 1 };
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
+      await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
+    }
+    const downloaded = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Save CSV' }).click();
+    const csv = readFileSync(await (await downloaded).path(), 'utf8');
+    await expect(page.getByRole('row', { name: /^Ada Lovelace/ })).toContainText('3 of 3✓✓✓?');
+    await expect(page.getByRole('row', { name: /^Zoë Roe/ })).toContainText(/1 of 3✕✕✓\?.*a\.ts/);
+    await expect(page.getByText('Zoë blames a slow reply.')).toBeVisible();
+    await page.getByRole('button', { name: 'Zoë Roe' }).click();
+    await expect(page.getByRole('table').getByRole('listitem').first()).toContainText('deposit');
+    const code = page.getByRole('link', { name: 'Open the code' });
+    await expect(code).toHaveAttribute('href', /^#\/playground\/protocol\?code=/);
+    await waitForIdle(page);
+    const isAsset = (request: string) => /^GET [^?]*\/assets\/[\w.-]+$/.test(request);
+    expect(requests.filter((request) => !isAsset(request))).toEqual([]);
+    expect(requests.every((request) => request.includes(new URL(page.url()).origin))).toBe(true);
+    expect(requests.join()).toContain('assignment-worker');
+    expect(await findAxeViolations(page)).toEqual([]);
+    expect(csv).toBe(await readCli('grade', '--pack', pack, '--csv', zip));
+  },
+);
+
+freshTest(
+  'grading can be stopped, and names the questions without a solution',
+  async ({ page }) => {
+    await open(page, '#/teach');
+    await choose(page, 'Run file', JSON.stringify({ ...PACK, steps: PACK.steps.slice(2) }));
+    await page.getByRole('link', { name: 'Grade a class' }).click();
+    await expect(
+      page.getByText(/lacks solutions, so it cannot mark “Who retries\?”/),
+    ).toBeVisible();
+    // The worker never loads, so the job is still going on.
+    await page.route('**/class-worker-*', () => undefined);
+    await choose(page, 'Class files', handIn('Ada', [1]));
+    await expect(page.getByRole('progressbar', { name: 'Grading' })).toBeVisible();
+    await expect(page.locator('body')).not.toHaveAttribute('data-idle');
+    await page.getByRole('button', { name: 'Stop' }).click();
+    await waitForIdle(page);
+    await page.unroute('**/class-worker-*');
+    await page.getByRole('button', { name: 'Grade again' }).click();
+    await waitForIdle(page);
+    await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('0 of 0??');
+  },
+);
+
+test('on a course, one file of answers and a history open as elsewhere', async ({ page }) => {
+  await open(page, '#/teach?course=syllabus');
+  await choose(page, 'Run file', handIn('Ada', [1]));
+  await expect(page.getByRole('button', { name: 'Restore my answers' })).toBeVisible();
+  await open(page, '#/teach?course=syllabus');
+  const write = ':process 0 :f :write :value 1';
+  await choose(
+    page,
+    'Run file',
+    `{:type :invoke ${write}}\n{:type :ok ${write}}`,
+    'run/history.edn',
+  );
+  await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
+});
+
+async function choose(page: Page, input: string, text: string, name = 'a.json'): Promise<void> {
+  const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
+  await page.getByLabel(input).setInputFiles(file);
+}
