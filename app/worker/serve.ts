@@ -11,6 +11,7 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { getBuffers } from '../../sim-core/trace/columns.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 import { buildRunPayload } from './run-payload.ts';
+import { prepareAnswerKey } from './serve-question.ts';
 
 /** The page's end of a worker. */
 export interface Port {
@@ -109,9 +110,7 @@ export async function createWork(
     case 'lesson':
       return withScenario(request.scenario, ({ lesson }) => ({ type: 'lesson', id, lesson }));
     case 'run':
-      return singleChunk(() =>
-        toRunResponse(id, buildRunPayload(scenarios, request.spec, request.asks, request.mayGoOn)),
-      );
+      return serveRun(scenarios, request);
     case 'live': {
       const { serveLive } = await import('./serve-live.ts');
       return singleChunk(() => serveLive(scenarios, request));
@@ -135,6 +134,14 @@ export async function createWork(
     default:
       return unreachable(request);
   }
+}
+
+function* serveRun(
+  scenarios: readonly Scenario[],
+  { id, spec, asks, mayGoOn }: Extract<WorkRequest, { type: 'run' }>,
+): Responses {
+  if (asks && spec.code !== undefined) yield* prepareAnswerKey(scenarios, spec, id);
+  yield toRunResponse(id, buildRunPayload(scenarios, spec, asks, mayGoOn));
 }
 
 export function toRunResponse(id: number, run: Result<RunPayload>): WorkerResponse {

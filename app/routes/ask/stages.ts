@@ -58,7 +58,9 @@ export function openInLab(asking: QuestionState): void {
 
 function showExample(asking: QuestionState, example: ExampleRun | null): void {
   const shown = { ...asking, isRevealed: true, example };
-  const hasSteps = getFrames((example ?? asking).whole).length > 0;
+  // A fix that is left to the student has no steps of its own.
+  const isLeft = example?.shows === 'variant' && asking.whole.lesson.assignment !== undefined;
+  const hasSteps = !isLeft && getFrames((example ?? asking).whole).length > 0;
   enter(shown, arriveAtStep(shown, hasSteps ? 1 : null));
 }
 

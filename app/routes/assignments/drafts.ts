@@ -17,6 +17,17 @@ export function getDraftBase(name: string): StoredValue<string | null> {
   return getText(`lightcone.assignment-starter.${name}`);
 }
 
+/** Returns an empty text that is never stored, for a teacher's preview. */
+export function createPreviewText(): StoredValue<string | null> {
+  return new StoredValue<string | null>({
+    key: 'lightcone.preview',
+    isTransient: true,
+    empty: () => null,
+    parse: () => null,
+    serialise: () => '',
+  });
+}
+
 function getText(key: string): StoredValue<string | null> {
   const stored =
     texts.get(key) ??

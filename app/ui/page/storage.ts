@@ -8,6 +8,8 @@ import { createStore, onReset } from './state.ts';
 
 export interface StorageFormat<T> {
   readonly key: string;
+  /** True keeps the value in memory only. */
+  readonly isTransient?: boolean;
   /** The value while nothing is stored. */
   empty(): T;
   /** Throws or returns `undefined` if this version cannot read the text. */
@@ -61,6 +63,7 @@ export class StoredValue<T> {
   update(change: (value: T) => T): void {
     const isReadable = this.read();
     this.value = change(this.value);
+    if (this.format.isTransient) this.saved = this.value;
     const problem = isReadable ? this.write() : 'blocked';
     if (problem !== this.status.getState().problem) this.status.setState({ problem });
     if (this.value !== this.saved) scheduleRetry();

@@ -83,10 +83,10 @@ function toRequest({ name, starter, code }: LinkedAssignment, source: string): G
   };
 }
 
-function useStatus({ draft }: StudentFile): string {
+function useStatus({ draft, isPreview }: StudentFile): string {
   const isSaved = useStore(draft) !== null;
   const canSave = useStore(draft.status, ({ problem }) => problem === null);
-  return isSaved && canSave ? 'Saved in this browser.' : 'Edits run as you type.';
+  return isSaved && canSave && !isPreview ? 'Saved in this browser.' : 'Edits run as you type.';
 }
 
 /** Starts the editor, and takes Ctrl+Enter and dropped source files from the whole page. */

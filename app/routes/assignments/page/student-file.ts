@@ -1,10 +1,11 @@
 /** The student's file in its editor. Each edit is saved as the assignment's draft at once. */
 import { splitSource } from '../../../../sim-core/spec/protocol-source.ts';
+import { isPreviewOf } from '../../../session/protocol/preview.ts';
 import { createStore } from '../../../ui/page/state.ts';
 import { CheckedEditor } from '../../playground/editor/checked-editor.ts';
 import { showGaps } from '../../playground/editor/gaps.ts';
 import { readSourceFile } from '../../playground/source-file.ts';
-import { getDraft, getDraftBase } from '../drafts.ts';
+import { createPreviewText, getDraft, getDraftBase } from '../drafts.ts';
 import type { LinkedAssignment } from './find-assignment.ts';
 import { findGap, findGraderPart } from './find-gap.ts';
 
@@ -21,17 +22,19 @@ export class StudentFile {
   readonly base: ReturnType<typeof getDraftBase>;
   /** The last replacement of the whole file, until the next edit. */
   readonly replacement = createStore<Replacement | null>(() => null);
+  readonly isPreview: boolean;
   readonly grade: () => void;
   private readonly starter: string;
 
   constructor(
-    { name, starter }: LinkedAssignment,
+    { name, starter, code }: LinkedAssignment,
     task: string,
     onGrade: (source: string) => void,
   ) {
     this.starter = starter;
-    this.draft = getDraft(name);
-    this.base = getDraftBase(name);
+    this.isPreview = code !== null && isPreviewOf(code);
+    this.draft = this.isPreview ? createPreviewText() : getDraft(name);
+    this.base = this.isPreview ? createPreviewText() : getDraftBase(name);
     this.grade = () => onGrade(this.getSource());
     this.editor = new CheckedEditor({
       onEdit: (typed) => this.save(this.addImports(typed)),

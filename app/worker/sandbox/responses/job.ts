@@ -29,6 +29,9 @@ const update = z.object({
 export const planSchema = z.object({ tasks: z.nullable(listOf(z.unknown(), MAX_TASKS)) });
 export const partSchema = z.object({ part: z.unknown(), isFinal: flag });
 
+/** A run with a question sends these while it works out the answers. */
+export const signOfLifeSchema = z.object({ isOver: z.literal(false), milliseconds: number });
+
 export function readJobUpdate(data: unknown, request: JobMessage): object {
   const { result, counterexamples, ...rest } = parse(update, data);
   return {

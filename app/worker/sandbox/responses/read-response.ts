@@ -12,7 +12,7 @@ import { MAX_RECORDING_BYTES } from '../../../../sim-core/formats/exchange/recor
 import { coverageSchema } from '../../../../sim-core/reports/check.ts';
 import { listOf, objectOf, recordOf, text, whole } from '../../../../sim-core/reports/fields.ts';
 import type { WorkerRequest, WorkerResponse } from '../../messages.ts';
-import { partSchema, planSchema, readJobUpdate } from './job.ts';
+import { partSchema, planSchema, readJobUpdate, signOfLifeSchema } from './job.ts';
 import { createLessonSchema } from './lesson.ts';
 import { readLiveView } from './live.ts';
 import { explainedStep, machine } from './machines.ts';
@@ -50,6 +50,7 @@ export function readResponse(data: unknown, request: WorkerRequest): Result<Work
 }
 
 function listResponseTypes(request: WorkerRequest): string[] {
+  if (request.type === 'run' && request.asks) return ['run', 'job'];
   const step = request.type === 'job' && request.step?.do;
   return step === 'plan' ? ['plan'] : step === 'run' ? ['job', 'part'] : [request.type];
 }
@@ -59,6 +60,7 @@ function readFields(data: unknown, type: string, request: WorkerRequest): object
     case 'lesson':
       return parse(z.object({ lesson: createLessonSchema(request.code) }), data);
     case 'run':
+      if (type === 'job') return parse(signOfLifeSchema, data);
       return { run: readExactRun(parse(z.object({ run: z.unknown() }), data).run, request) };
     case 'live':
       return { live: readLiveView(parse(z.object({ live: z.unknown() }), data).live, request) };
