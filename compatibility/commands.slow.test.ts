@@ -1,6 +1,6 @@
 /** The commands keep the exit codes and JSON fields of release 9150c62, and read its files. */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -11,7 +11,7 @@ import { listFields } from './testing/json-fields.ts';
 const FILES = join(ROOT, 'compatibility/testdata/files-9150c62');
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-released-'));
 for (const name of readdirSync(FILES)) {
-  copyFileSync(join(FILES, name), join(folder, name.replace(/\.txt$/, '')));
+  cpSync(join(FILES, name), join(folder, name.replace(/\.txt$/, '')), { recursive: true });
 }
 afterAll(() => rmSync(folder, { recursive: true }));
 
