@@ -1,18 +1,22 @@
 /** The assignment's task and rules, where it comes from, and how to hand it in. */
+import { useStore } from 'zustand';
 import { listRules, type Assignment } from '../../../../sim-core/base/assignment.ts';
 import { formatList } from '../../../../sim-core/base/format.ts';
 import { SafeText } from '../../../ui/controls/SafeText.tsx';
-import type { CourseStep } from './CourseStep.tsx';
+import { course } from '../../../session/course.ts';
 import type { LinkedAssignment } from './find-assignment.ts';
 import styles from './workbench.module.css';
 
 export interface TaskProps {
   readonly linked: LinkedAssignment;
   readonly assignment: Assignment;
-  readonly step: CourseStep | null;
 }
 
-export function Task({ linked, assignment, step }: TaskProps) {
+export function Task({ linked, assignment }: TaskProps) {
+  const { open } = useStore(course);
+  const isStep = open?.stops.some(
+    ({ kind, name }) => kind === 'assignment' && name === linked.name,
+  );
   const { task, roles, source } = assignment;
   const graded = `Only the code of ${formatList(roles.map((role) => `“${role}”`))} is graded.`;
   return (
@@ -20,16 +24,16 @@ export function Task({ linked, assignment, step }: TaskProps) {
       <p>
         <SafeText text={task} />
       </p>
-      {step?.text && <p>{step.text}</p>}
       <small>
         <SafeText text={[graded, ...listRules(assignment)].join(' ')} />
       </small>
       <small>
         {source && <SafeText text={`The rule is from ${source.replace(/\.$/, '')}. `} />}
-        <Origin linked={linked} step={step} />{' '}
-        {step ? (
+        <Origin linked={linked} isStep={isStep === true} />{' '}
+        {open && isStep ? (
           <>
-            <em>Submit</em> in <a href={step.course.href}>the course</a> hands in your code.
+            <em>Submit</em> in <a href={`#/teach?course=${open.id}`}>the course</a> hands in your
+            code.
           </>
         ) : (
           'To hand in your code, send your teacher the file or the link.'
@@ -39,7 +43,10 @@ export function Task({ linked, assignment, step }: TaskProps) {
   );
 }
 
-function Origin({ linked: { name, code }, step }: Omit<TaskProps, 'assignment'>) {
+function Origin({
+  linked: { name, code },
+  isStep,
+}: Pick<TaskProps, 'linked'> & { isStep: boolean }) {
   if (code === null) {
     return (
       <>
@@ -47,6 +54,6 @@ function Origin({ linked: { name, code }, step }: Omit<TaskProps, 'assignment'>)
       </>
     );
   }
-  const origin = step ? 'your course' : 'a link';
+  const origin = isStep ? 'your course' : 'a link';
   return <span>{`This assignment comes from ${origin}, not from Lightcone.`}</span>;
 }

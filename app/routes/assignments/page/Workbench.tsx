@@ -8,7 +8,6 @@ import type { GradingRequest } from '../../../worker/assignment-messages.ts';
 import { EditorFrame } from '../../playground/EditorFrame.tsx';
 import { PlaygroundLayout } from '../../playground/page/PlaygroundLayout.tsx';
 import { isSourceFile } from '../../playground/source-file.ts';
-import { NextStep, ParentLink, useCourseStep } from './CourseStep.tsx';
 import { Controls } from './Controls.tsx';
 import type { LinkedAssignment } from './find-assignment.ts';
 import { listErrors } from './list-errors.ts';
@@ -39,7 +38,6 @@ export function Workbench(props: WorkbenchProps) {
     () => listErrors(own, isOutdated ? null : grading, assignment.roles),
     [own, isOutdated, grading, assignment],
   );
-  const step = useCourseStep(linked.name);
   const status = useStatus(file);
   usePage(file);
   const isWorking = grading?.status === 'working';
@@ -51,7 +49,7 @@ export function Workbench(props: WorkbenchProps) {
       selected={selected?.event ?? null}
       line={selected?.source === source ? selected.line : 0}
     >
-      <Task {...props} step={step} />
+      <Task {...props} />
       <Controls
         {...{ file, linked, title, source, isWorking }}
         onGrade={() => (isWorking ? setRequest(null) : grade(source))}
@@ -60,9 +58,8 @@ export function Workbench(props: WorkbenchProps) {
   );
   return (
     <PlaygroundLayout
-      parent={<ParentLink step={step} />}
+      parent={<a href="#/assignments">Assignments</a>}
       title={<SafeText text={title} />}
-      actions={step && <NextStep step={step} />}
       editor={editor}
     >
       <Section name="The result" about={grading ?? own}>

@@ -12,21 +12,18 @@ export interface PlaygroundLayoutProps {
   /** The link before the title. */
   readonly parent: ReactNode;
   readonly title: ReactNode;
-  /** Controls after the title. */
-  readonly actions?: ReactNode;
   readonly editor: ReactNode;
   readonly children: ReactNode;
 }
 
 export function PlaygroundLayout(props: PlaygroundLayoutProps) {
-  const { parent, title, actions, editor, children } = props;
+  const { parent, title, editor, children } = props;
   const width = useStore(panels, (all) => all.editor.size);
   return (
     <div className={styles['page']} style={{ '--editor': width && `${width}px` } as CSSProperties}>
       <header>
         <Breadcrumb>{parent}</Breadcrumb>
         <h1>{title}</h1>
-        {actions}
         <ThemeSwitch />
       </header>
       <Banners />
