@@ -42,7 +42,8 @@ export function showsPreview({ forStudents, place, embed }: SessionState): boole
 export function setPreview(next: Preview | null): void {
   preview = next;
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(next));
+    if (next) sessionStorage.setItem(KEY, JSON.stringify(next));
+    else sessionStorage.removeItem(KEY);
   } catch {
     // Without storage, the preview lasts until a reload.
   }
