@@ -105,6 +105,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/checkers',
     ...RUNS,
     'sim-core/authoring/program',
+    'sim-core/authoring/scenario/teaching',
     'xstate',
   ],
   // A lesson's answer key comes from searches.

@@ -63,7 +63,8 @@ export function checkProtocolRows(
   const report = compared.search && applyDoubts(compared.search, doubts);
   const searches = readSearches(scenario, variant, { ...results, search: report });
   const unused = scenario.findWarnings?.(variant, tally.runs) ?? [];
-  const warnings = [...compared.warnings, ...unused, ...undone];
+  const { answers = [], warnings: ofLesson = [] } = scenario.reviewLesson?.(variant) ?? {};
+  const warnings = [...compared.warnings, ...unused, ...undone, ...ofLesson];
   const rows = checkRows(scenario.lesson, variant, tally).map((row, index): CheckRow => {
     const { claim } = row;
     const { search, steps } = searches(claim);
@@ -89,6 +90,7 @@ export function checkProtocolRows(
       ...(search && { search }),
       ...(disagreement && { disagreement }),
       ...(index === 0 && warnings.length > 0 && { warnings }),
+      ...(index === 0 && answers.length > 0 && { answers }),
     };
   });
   const sources = { ...results, deep: violations };

@@ -43,10 +43,23 @@ export interface CheckRow {
   readonly example?: ExampleRun;
   /** For a user's protocol, in a variant's first row: what the seeds never exercised. */
   readonly warnings?: readonly string[];
+  /** In the first row of a variant that has a `sim.question`: which outcomes can happen. */
+  readonly answers?: readonly AnswerRow[];
   /** For a user's protocol: present if no violation was found, but one is not ruled out. */
   readonly unchecked?: Unchecked;
   /** In a strict check: the warnings and the missing checks that make `ok` false. */
   readonly failsStrict?: readonly string[];
+}
+
+/** One outcome of a question. The `seed` is null if no seed is known whose run has it. */
+export type AnswerRow = { readonly outcome: string } & (
+  | { readonly isPossible: true; readonly seed: number | null; readonly link: string }
+  | { readonly isPossible: false; readonly coverage: Coverage }
+);
+
+export interface LessonReview {
+  readonly answers: readonly AnswerRow[];
+  readonly warnings: readonly string[];
 }
 
 /** The model checker did not run, covered only some runs, could not judge or proved nothing. */

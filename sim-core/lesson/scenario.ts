@@ -13,7 +13,7 @@ import type { Network } from '../network/rules.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Guide } from '../trace/guide.ts';
 import type { Budgets } from './budgets.ts';
-import type { Timing } from './check-row.ts';
+import type { LessonReview, Timing } from './check-row.ts';
 import type { Constraint, DerivedModel } from './derived-model.ts';
 import type { Family } from './family.ts';
 import type { Lesson } from './lesson.ts';
@@ -58,6 +58,8 @@ export interface Scenario {
   readonly findError?: (variant: string, parameters: Parameters) => Problem | string | null;
   /** For a user's protocol: warns of crashes, timers and operations that no seed exercises. */
   readonly findWarnings?: (variant: string, seeds: number) => string[];
+  /** For a user's protocol that is a lesson: works out a variant's answers, and warns of gaps. */
+  readonly reviewLesson?: (variant: string) => LessonReview;
   /** For a user's protocol: warns of a change outside the nodes that Lightcone has undone. */
   readonly findUndoneChanges?: (variant: string, seeds: number) => string[];
   /** For a user's protocol: warns of the first of these seeds whose run is busy but stalls. */

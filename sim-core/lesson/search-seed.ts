@@ -1,4 +1,4 @@
-/** The seed of a search, which gives the clock readings and random numbers that it does not vary. */
+/** The seed of a search, which gives the readings and random numbers that it does not vary. */
 import { PROTOCOL_ID } from '../spec/protocol-code.ts';
 import type { Lesson } from './lesson.ts';
 

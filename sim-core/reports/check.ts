@@ -1,6 +1,7 @@
 /** Schema of a check's rows. Their type is part of the library, and is in `lesson/check-row.ts`. */
 import * as z from 'zod/mini';
-import type { CheckRow, ChoiceRow, ClaimSearch, ExampleRun, Timing } from '../lesson/check-row.ts';
+import type { AnswerRow, CheckRow, ChoiceRow, ClaimSearch } from '../lesson/check-row.ts';
+import type { ExampleRun, Timing } from '../lesson/check-row.ts';
 import type { Coverage } from '../lesson/coverage.ts';
 import {
   budgetsSchema,
@@ -69,13 +70,20 @@ export const timingSchema = objectOf<Timing>({
   file: z.optional(text),
 });
 
+const link = text.check(z.regex(/^#\//));
+
 const example = objectOf<ExampleRun>({
   seed: z.nullable(whole),
   sentence: text,
   ...verdictDetails,
-  link: text.check(z.regex(/^#\//)),
+  link,
   timing: z.optional(timingSchema),
 });
+
+const answer: z.ZodMiniType<AnswerRow> = z.discriminatedUnion('isPossible', [
+  z.object({ outcome: text, isPossible: z.literal(true), seed: z.nullable(whole), link }),
+  z.object({ outcome: text, isPossible: z.literal(false), coverage: coverageSchema }),
+]);
 
 export const checkRowSchema = objectOf<CheckRow>({
   scenario: text,
@@ -100,6 +108,7 @@ export const checkRowSchema = objectOf<CheckRow>({
   disagreement: z.optional(text),
   example: z.optional(example),
   warnings: z.optional(texts),
+  answers: z.optional(listOf(answer)),
   unchecked: z.optional(z.enum(['skipped', 'incomplete', 'not judged', 'not exercised'])),
   failsStrict: z.optional(texts),
 });

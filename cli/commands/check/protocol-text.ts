@@ -3,7 +3,8 @@ import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
 import { capitalise, count, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { describeBudgets } from '../../../sim-core/lesson/budgets.ts';
-import type { CheckRow, ClaimSearch } from '../../../sim-core/lesson/check-row.ts';
+import type { AnswerRow, CheckRow, ClaimSearch } from '../../../sim-core/lesson/check-row.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/coverage.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { describeExtent, describeRaisedTimers } from '../../../sim-core/reports/guided-text.ts';
 import { describeParameters, describeVarying } from '../../../sim-core/reports/search.ts';
@@ -20,18 +21,38 @@ export function formatCheck(all: CheckedProtocols, isStrict: boolean, terminal: 
       const warnings = own
         .flatMap((row) => row.warnings ?? [])
         .map((one) => replaceLongLink(one, { origin, variant }, all.limits));
-      const body = formatVariant(own, warnings, terminal);
+      const answers = own
+        .flatMap((row) => row.answers ?? [])
+        .map((one) => replaceLongLink(describeAnswer(one), { origin, variant }, all.limits));
+      const body = formatVariant(own, { answers, warnings }, terminal);
       return `${file}${getDisplayName(lesson)}, ${variant}\n${body}`;
     });
   });
   return [...sections, formatSummary(all, isStrict, terminal)].join('\n\n');
 }
 
-function formatVariant(rows: readonly CheckRow[], texts: readonly string[], terminal: Terminal) {
+function describeAnswer(answer: AnswerRow): string {
+  const outcome = `“${answer.outcome}”`;
+  if (answer.isPossible) {
+    if (answer.seed !== null) return `${outcome} can happen, as with seed ${answer.seed}.`;
+    return `${outcome} can happen, but only a search found it: ${answer.link}`;
+  }
+  const { coverage } = answer;
+  const evidence =
+    coverage.on === 'seeds'
+      ? `It was not found in ${count(coverage.seeds, 'run')}.`
+      : `None of ${count(coverage.states, 'state')} has it.`;
+  return `${outcome} counts as impossible. ${evidence} ${describeCoverageLimits(coverage)}`;
+}
+
+type VariantTexts = Readonly<Record<'answers' | 'warnings', readonly string[]>>;
+
+function formatVariant(rows: readonly CheckRow[], texts: VariantTexts, terminal: Terminal) {
   const { ink, width } = terminal;
   const claims = rows.flatMap((row) => formatClaim(row, rows, ink));
-  const warnings = texts.map((one): Fact => [ink.unsure('warning'), printable(one)]);
-  const facts = formatFacts([...describeSearches(rows), ...warnings], terminal);
+  const answers = texts.answers.map((one): Fact => ['answer', printable(one)]);
+  const warnings = texts.warnings.map((one): Fact => [ink.unsure('warning'), printable(one)]);
+  const facts = formatFacts([...describeSearches(rows), ...answers, ...warnings], terminal);
   return `${formatBlock(claims, width)}\n\n${facts}`;
 }
 

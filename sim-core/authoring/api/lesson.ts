@@ -11,7 +11,7 @@ export interface LessonOptions {
   readonly concept?: string;
   /** Why the problem occurs. Students read it with the answer. */
   readonly explanation?: string;
-  /** The variant that solves the problem. By default it is the default variant, if that is correct. */
+  /** The variant that solves the problem. It defaults to a correct default variant. */
   readonly fix?: string | FixOptions;
   /** The seed of the first run. By default it is the first seed that shows the bug. */
   readonly seed?: number;

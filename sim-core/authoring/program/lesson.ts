@@ -1,4 +1,4 @@
-/** What `sim.lesson`, `sim.question` and `sim.step` have declared. Names are as they were written. */
+/** What `sim.lesson`, `sim.question` and `sim.step` have declared. Names are as written. */
 import type { Pattern } from '../../kernel/pattern.ts';
 
 export const VARIANT_KINDS = ['buggy', 'tempting', 'fixed', 'correct'] as const;

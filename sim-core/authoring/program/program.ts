@@ -50,7 +50,7 @@ export interface Build {
   step(request: StepRequest): StepReply;
   /** Calls a guard, an action or a delay of a role that is an XState machine. */
   callMachine(request: MachineRequest): MachineReply;
-  /** @param claim an index into the declaration's claims, followed by its constraints and outcomes */
+  /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean, fidelity?: Fidelity): Evaluation;
   /** Describes the first change to state outside the nodes that was undone since the last call. */
   takeUndoneChange?(): string | null;
@@ -130,7 +130,7 @@ export type Evaluation =
       readonly reads?: readonly (readonly [node: string, field: string])[];
       /** If requested: the claim's own sentence for its violation. */
       readonly sentence?: string;
-      /** The marks for which a `forAllPairs` claim is false, or the mark that an outcome returned. */
+      /** The marks for which a `forAllPairs` claim is false, or an outcome's own mark. */
       readonly pair?: readonly (readonly [node: string, index: number])[];
     }
   | { readonly type: 'needs time' }

@@ -18,6 +18,7 @@ import { findSourceLines } from './source-lines.ts';
 import { findStall } from './stalls.ts';
 import { cacheKeys, createQuestion } from './teaching/question.ts';
 import type { BuildSource, KeyFinder } from './teaching/question.ts';
+import { reviewLesson } from './teaching/review.ts';
 import { chooseSeed } from './teaching/sample.ts';
 import { addTexts, findDeclaredLesson, listAsked } from './teaching/texts.ts';
 import { checkTiming } from './timing/check-timing.ts';
@@ -101,7 +102,8 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
   const { built, find } = buildVariants(program);
   const getBuild: BuildSource = (...setup) => unwrap(find(...setup));
   const bare = createLesson(program.title, built, code);
-  const { lesson, question } = addTeaching(bare, built, getBuild, findKey);
+  const teaching = addTeaching(bare, built, getBuild, findKey);
+  const { lesson } = teaching;
   const withTracer = (tracer: LineTracer | null, wrap = (build: Build) => build): Scenario => ({
     lesson,
     build: (variant, parameters) => createCluster(wrap(unwrap(find(variant, parameters))), tracer),
@@ -116,7 +118,10 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
   });
   const scenario: Scenario = {
     ...withTracer(null),
-    ...(question && { question }),
+    ...teaching,
+    ...(lesson !== bare && {
+      reviewLesson: (variant) => reviewLesson(teaching, getBuild, variant),
+    }),
     family: createFamily(lesson, built),
     findError(variant, parameters) {
       const build = find(variant, parameters);

@@ -60,7 +60,8 @@ async function runIsolated(
   const lesson = await loadProtocol(code, 'isolated', signal);
   if (!lesson?.ok) return lesson;
   const { id: scenario, variants, seed: usual } = lesson.value;
-  const variant = variants[0]?.id ?? '';
+  // A lesson's first variant has its bug, whatever the student writes.
+  const variant = lesson.value.defaultVariant ?? variants[0]?.id ?? '';
   const spec = { scenario, code, variant, seed: seed ?? usual, parameters: {}, interventions: [] };
   const payload = await awaitAnswer(requestRun(spec), signal);
   return payload?.ok ? ok(openRun(payload.value)) : payload;

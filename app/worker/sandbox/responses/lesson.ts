@@ -117,12 +117,20 @@ type BareLesson = {
   [Key in keyof Lesson as undefined extends Lesson[Key] ? never : Key]: Lesson[Key];
 };
 
-type TeachingField = 'assignment' | 'hasQuestion' | 'setting' | 'concept' | 'explanation' | 'fix';
+type TeachingField =
+  | 'assignment'
+  | 'hasQuestion'
+  | 'defaultVariant'
+  | 'setting'
+  | 'concept'
+  | 'explanation'
+  | 'fix';
 
 export function createLessonSchema(code: string | undefined): z.ZodMiniType<Lesson> {
   return objectOf<BareLesson & Pick<Lesson, 'code' | 'picture' | TeachingField>>({
     assignment: z.exactOptional(assignment),
     hasQuestion: mark,
+    defaultVariant: z.exactOptional(text),
     setting: someProse,
     concept: someProse,
     explanation: someProse,

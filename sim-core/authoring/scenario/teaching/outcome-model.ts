@@ -12,9 +12,9 @@ import { countRequiredMatches, isNextMatch, type Pattern } from '../../../kernel
 import type { Cluster } from '../../../lesson/scenario.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { countOccurrences } from '../../program/fault-rounds.ts';
-import { isCatchAll, type OutcomeDeclaration } from '../../program/lesson.ts';
+import { isCatchAll } from '../../program/lesson.ts';
 import type { Build, ClaimSource, Evaluation } from '../../program/program.ts';
-import { getQuestion, listViolated, toCondition } from './outcomes.ts';
+import { getQuestion, isPlain, listViolated, toCondition } from './outcomes.ts';
 
 /** Returns the claim that every run with this outcome violates. Other runs may violate it too. */
 export function findTarget(build: Build, outcome: number): string {
@@ -58,11 +58,6 @@ export function withOutcomeClaims(build: Build): Build {
       return evaluation.type === 'value' ? { ...evaluation, value: !evaluation.value } : evaluation;
     },
   };
-}
-
-/** True for an outcome that is only a condition. */
-export function isPlain({ hasCondition, event, violates }: OutcomeDeclaration): boolean {
-  return hasCondition && event === undefined && violates === undefined;
 }
 
 /** `sim.explore` may allow faults that no run of the lesson has. */

@@ -4,11 +4,11 @@ import { compareNames } from '../../../base/names.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { isClaimError } from '../../../lesson/bug.ts';
 import type { RunHistory } from '../../../lesson/run-history.ts';
-import type { TraceEvent } from '../../../trace/event.ts';
+import type { SystemView, TraceEvent } from '../../../trace/event.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { isCatchAll } from '../../program/lesson.ts';
 import type { OutcomeDeclaration, QuestionDeclaration } from '../../program/lesson.ts';
-import type { Build } from '../../program/program.ts';
+import type { Build, Evaluation, HistoryData } from '../../program/program.ts';
 import { askClaim, type UserClaim } from '../ask-claim.ts';
 import { HistoryRecorder } from '../history.ts';
 import { toClaimId } from './names.ts';
@@ -41,8 +41,7 @@ export function matchOutcomes(build: Build, run: RunHistory): Result<Match[]> {
     }
     assert(run.system !== undefined, 'the run has kept its final state');
     const history = outcome.usesHistory ? (recorder ??= readHistory(run)) : null;
-    const subject = { system: run.system, history: history?.data ?? null };
-    const { evaluation } = askClaim(toCondition(build, index), subject);
+    const evaluation = evaluate(toCondition(build, index), run.system, history?.data ?? null);
     if (evaluation.type === 'error') return err(evaluation);
     if (evaluation.type !== 'value' || !evaluation.value) continue;
     const [node = '', position = 0] = evaluation.pair?.[0] ?? [];
@@ -50,6 +49,26 @@ export function matchOutcomes(build: Build, run: RunHistory): Result<Match[]> {
     matches.push({ outcome: index, decides: found.decides ?? mark ?? run.events.at(-1) ?? null });
   }
   return ok(matches);
+}
+
+/** By build, the results of conditions that read only the nodes. Many runs end alike. */
+const KNOWN = new WeakMap<Build, Map<string, Evaluation>>();
+
+/** The cache of a build is emptied at this size. */
+const MAX_KNOWN = 1000;
+
+function evaluate(condition: UserClaim, system: SystemView, history: HistoryData | null) {
+  if (history) return askClaim(condition, { system, history }).evaluation;
+  const known = KNOWN.get(condition.build) ?? new Map<string, Evaluation>();
+  KNOWN.set(condition.build, known);
+  const nodes = condition.allNodes.map((_, index) => system.getNode(index));
+  const key = condition.id + JSON.stringify(nodes);
+  const cached = known.get(key);
+  if (cached) return cached;
+  const { evaluation, readsMessages, readsTime } = askClaim(condition, { system, history });
+  if (known.size >= MAX_KNOWN) known.clear();
+  if (!readsMessages && !readsTime && evaluation.type === 'value') known.set(key, evaluation);
+  return evaluation;
 }
 
 /** Returns the condition of an outcome, which the build evaluates like a claim. */
@@ -64,6 +83,11 @@ export function toCondition(build: Build, outcome: number): UserClaim {
     index: claims.length + constraints.length + outcome,
     allNodes: roles.flatMap(({ nodes }) => nodes).sort(compareNames),
   };
+}
+
+/** True for an outcome that is only a condition. */
+export function isPlain({ hasCondition, event, violates }: OutcomeDeclaration): boolean {
+  return hasCondition && event === undefined && violates === undefined;
 }
 
 /** Lists the ids of the claims that a run with this outcome violates. */

@@ -1,4 +1,5 @@
-/** Seeded runs of a build, with the outcomes of its question. Their number depends on their cost. */
+/** Seeded runs of a build, with the outcomes of its question, up to a limit on their cost. */
+import { sum } from '../../../base/lists.ts';
 import { NO_ERRORS } from '../../../base/no-errors.ts';
 import { ok, ProblemError, type Result } from '../../../base/result.ts';
 import { standardStepper } from '../../../kernel/stepper.ts';
@@ -6,11 +7,11 @@ import { isBugHidden } from '../../../lesson/bug.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import { recordRunHistory, type RunHistory } from '../../../lesson/run-history.ts';
 import type { Cluster } from '../../../lesson/scenario.ts';
-import { runCluster, type RunResult } from '../../../run/run.ts';
+import { runCluster, type RunOptions, type RunResult } from '../../../run/run.ts';
 import type { RunSpec } from '../../../spec/spec.ts';
 import type { Build } from '../../program/program.ts';
 import { createCluster } from '../cluster.ts';
-import { matchOutcomes, type Match } from './outcomes.ts';
+import { getQuestion, listViolated, matchOutcomes, type Match } from './outcomes.ts';
 import { findStop } from './question.ts';
 
 export interface SampledRun {
@@ -22,11 +23,12 @@ export interface SampledRun {
 
 export interface SampleLimits {
   readonly runs: number;
-  /** An evaluation of an outcome counts as `EVENTS_PER_OUTCOME` events. */
+  /** The total of `priceRun`. */
   readonly events: number;
 }
 
-const EVENTS_PER_OUTCOME = 5;
+/** The cost of a condition, by what it reads. */
+const PRICES = { states: 5, history: 20 };
 const FOR_FIRST_SEED: SampleLimits = { runs: 200, events: 8000 };
 
 export const BARE_SPEC: RunSpec = {
@@ -41,10 +43,10 @@ export function playRun(
   build: Build,
   cluster: Cluster,
   spec: RunSpec,
-  stepper = standardStepper(),
+  options: Pick<RunOptions, 'stepper' | 'rng'> = {},
 ): SampledRun {
   const recorder = recordRunHistory();
-  const result = runCluster(cluster, spec, { stepper, recorder, skipFingerprint: true });
+  const result = runCluster(cluster, spec, { ...options, recorder, skipFingerprint: true });
   const history = recorder.played({ ...result, variant: '', parameters: {} });
   return { result, history, matches: history ? matchOutcomes(build, history) : ok([]) };
 }
@@ -57,19 +59,39 @@ export function* sampleRuns(
   cluster = createCluster(build, null),
 ): Generator<SampledRun, void> {
   const stepper = standardStepper();
-  const price = EVENTS_PER_OUTCOME * (build.declaration.question?.outcomes.length ?? 0);
   const seeds = new Set([first, ...Array.from({ length: limits.runs }, (_, index) => index + 1)]);
   let events = 0;
   for (const seed of [...seeds].slice(0, limits.runs)) {
-    const run = playRun(build, cluster, { ...BARE_SPEC, seed }, stepper);
+    const run = playRun(build, cluster, { ...BARE_SPEC, seed }, { stepper });
     yield run;
-    events += run.result.events + price;
+    events += priceRun(build, run);
     if (events >= limits.events) return;
   }
 }
 
+/** Returns the cluster with only the claims that the outcomes name, which makes a run cheaper. */
+export function createOutcomeCluster(build: Build): Cluster {
+  const cluster = createCluster(build, null);
+  const named = getQuestion(build).outcomes.flatMap((one) => listViolated(build.declaration, one));
+  return { ...cluster, claims: cluster.claims.filter(({ name }) => named.includes(name)) };
+}
+
+/** Returns a run's cost in events. Code that reads the history costs most in a sandbox. */
+export function priceRun({ declaration }: Build, { result }: SampledRun): number {
+  const conditions = declaration.question?.outcomes.filter((one) => one.hasCondition) ?? [];
+  const readers = declaration.claims
+    .filter(({ usesHistory, kind }) => usesHistory && kind !== 'atEnd')
+    .filter(({ id }) => result.verdicts.some(({ claim }) => claim === id));
+  const prices = conditions.map(({ usesHistory }) => PRICES[usesHistory ? 'history' : 'states']);
+  return result.events * (1 + readers.length) + sum(prices);
+}
+
+export function hasOutcome({ matches }: SampledRun, outcome: number): boolean {
+  return matches.ok && matches.value.some((one) => one.outcome === outcome);
+}
+
 /** True if a student gets the question in this run. */
-export function isAsked(build: Build, { history, matches }: SampledRun): boolean {
+function isAsked(build: Build, { history, matches }: SampledRun): boolean {
   return history !== null && matches.ok && matches.value.length > 0 && !!findStop(build, history);
 }
 

@@ -22,56 +22,44 @@ import { checkTiming } from '../timing/check-timing.ts';
 import { countCertainCrashes, findTarget } from './outcome-model.ts';
 import { requireEvents, withOutcomeClaims } from './outcome-model.ts';
 import { getQuestion } from './outcomes.ts';
-import { BARE_SPEC, playRun } from './sample.ts';
+import { BARE_SPEC, hasOutcome, playRun } from './sample.ts';
 
 /** The limits of the model checker, and of each guided search. A call enters the user's code. */
 const MAX_STATES = 20_000;
-const MAX_CALLS = { states: 3000, guided: 750 };
+const MAX_CALLS = { states: 2000, guided: 500 };
+const CALLS_PER_HISTORY = 4;
 const GUIDED_WORK = 20_000;
 const GUIDED_SEARCHES = [1, 2];
 const STATES_PER_YIELD = 50;
 
-interface Seeds {
-  readonly runs: number;
-  readonly isCutOff: boolean;
-}
-
-/** Returns an entry for each of the wanted outcomes. */
-export function* searchOutcomes(
-  build: Build,
-  wanted: readonly number[],
-  seeds: Seeds,
-): Computation<ReadonlyMap<number, Possibility>> {
-  if (wanted.length === 0) return new Map();
-  const search = new OutcomeSearch(build, wanted, seeds);
-  const report = yield* search.checkStates();
-  for (const number of GUIDED_SEARCHES) yield* search.searchDeeply(number);
-  return new Map(wanted.map((outcome) => [outcome, search.conclude(outcome, report)]));
-}
-
-class OutcomeSearch {
+export class OutcomeSearch {
   private readonly settled = new Map<number, Possibility>();
   /** By outcome, why the first run that a search found does not count. */
   private readonly doubts = new Map<number, string>();
   private readonly searched: Build;
   private readonly model: MinimalModel;
+  private report: SearchReport | null = null;
   private calls = 0;
 
+  /** @param isCutOff true if some runs end while they are busy */
   constructor(
     private readonly build: Build,
     private readonly wanted: readonly number[],
-    private readonly seeds: Seeds,
+    private readonly isCutOff: boolean,
   ) {
+    const { claims, constraints = [] } = build.declaration;
+    const conditions = [...claims, ...constraints.map(() => null), ...getQuestion(build).outcomes];
+    const getWeight = (index: number) => (conditions[index]?.usesHistory ? CALLS_PER_HISTORY : 1);
     this.searched = withOutcomeClaims({
       ...build,
       step: (request) => (this.calls++, build.step(request)),
       callMachine: (request) => (this.calls++, build.callMachine(request)),
-      evaluate: (...args) => (this.calls++, build.evaluate(...args)),
+      evaluate: (...args) => ((this.calls += getWeight(args[0])), build.evaluate(...args)),
     });
     this.model = requireEvents(build, createModel(this.searched, null));
   }
 
-  *checkStates(): Computation<SearchReport> {
+  *checkStates(): Computation<void, never> {
     // An event may name a node, which no check of the symmetry would notice.
     const symmetry = getQuestion(this.build).outcomes.every(({ event }) => !event);
     const options = { claims: this.listTargets(), seed: 1, symmetry, endsAtViolation: true };
@@ -81,45 +69,59 @@ class OutcomeSearch {
       if (search.drawCost >= MAX_STATES) break;
       yield { text: () => `Working out the answers: ${count(search.rows.count, 'state')}` };
     }
-    const report = search.report();
+    const report = (this.report = search.report());
     for (const finding of report.findings) {
       if (finding.outcome === 'violated') this.consider(finding.claim, finding.steps);
-      if (finding.outcome !== 'holds' || report.reach !== 'all' || this.seeds.isCutOff) continue;
+      if (finding.outcome !== 'holds' || report.reach !== 'all' || this.isCutOff) continue;
       const { states, budgets } = report;
       const besides = finding.limit === undefined ? {} : { besides: [finding.limit] };
       const coverage: Coverage = { on: 'all states', states, budgets, ...besides };
       for (const outcome of this.listOpen(finding.claim))
         this.settled.set(outcome, { isPossible: false, coverage });
     }
-    return report;
   }
 
-  *searchDeeply(search: number): Computation<void> {
-    const claims = this.listTargets().filter((name) =>
-      this.model.claims.some((one) => one.name === name && isModelCheckable(one)),
-    );
-    if (claims.length === 0) return;
-    const limit = this.calls + MAX_CALLS.guided;
-    const isOver = (): boolean => this.calls >= limit;
-    const options = { claims, expectedToHold: [], seed: 1, searchSeed: 1, isOver };
-    const found = yield* searchGuided(this.model, options, { search, work: GUIDED_WORK });
-    for (const { claim, steps } of found.violations) this.consider(claim, steps);
+  *searchDeeply(): Computation<void> {
+    const checkable = this.model.claims.filter(isModelCheckable).map(({ name }) => name);
+    for (const search of GUIDED_SEARCHES) {
+      const claims = this.listTargets().filter((name) => checkable.includes(name));
+      if (claims.length === 0) return;
+      const limit = this.calls + MAX_CALLS.guided;
+      const isOver = (): boolean => this.calls >= limit;
+      const options = { claims, expectedToHold: [], seed: 1, searchSeed: 1, isOver };
+      const found = yield* searchGuided(this.model, options, { search, work: GUIDED_WORK });
+      for (const { claim, steps } of found.violations) this.consider(claim, steps);
+    }
   }
 
-  conclude(outcome: number, report: SearchReport): Possibility {
-    const states = count(report.states, 'state');
-    const finding = report.findings.find(({ claim }) => claim === findTarget(this.build, outcome));
-    const unproved = this.seeds.isCutOff
-      ? 'Some runs end while they are busy, and the model checker judges only runs at rest.'
-      : finding?.outcome === 'not judged' && report.reach === 'all'
-        ? finding.why
-        : `A search of ${states} did not find it either, but that search is incomplete.`;
-    const why = this.doubts.get(outcome) ?? unproved;
-    const coverage: Coverage = { on: 'seeds', seeds: this.seeds.runs, why };
+  /** Notes an example from elsewhere, if there is one. */
+  settle(outcome: number, example: Possibility | undefined): void {
+    if (example) this.settled.set(outcome, example);
+  }
+
+  /** @param seeds the number of runs that did not have the outcome */
+  conclude(outcome: number, seeds: number): Possibility {
+    const why = this.doubts.get(outcome) ?? this.explainOpen(outcome);
+    const coverage: Coverage = { on: 'seeds', seeds, why };
     return this.settled.get(outcome) ?? { isPossible: false, coverage };
   }
 
-  private listOpen(claim?: string): number[] {
+  listUnproved(): number[] {
+    return this.wanted.filter((outcome) => this.settled.get(outcome)?.isPossible !== false);
+  }
+
+  private explainOpen(outcome: number): string {
+    const { findings = [], states = 0, reach } = this.report ?? {};
+    const finding = findings.find(({ claim }) => claim === findTarget(this.build, outcome));
+    if (!finding) return 'This variant does not have the claim that the outcome names.';
+    if (reach !== 'all' && reach !== 'violation')
+      return `An incomplete search of ${count(states, 'state')} did not find it either.`;
+    if (finding.outcome === 'not judged') return `${UNDECIDED} ${finding.why}`;
+    return 'Some runs end while they are busy, and the model checker judges only runs at rest.';
+  }
+
+  /** Lists the outcomes that are neither found nor proved impossible. */
+  listOpen(claim?: string): number[] {
     return this.wanted
       .filter((outcome) => !this.settled.has(outcome))
       .filter((outcome) => claim === undefined || claim === findTarget(this.build, outcome));
@@ -134,15 +136,15 @@ class OutcomeSearch {
   private consider(claim: string, steps: readonly Step[]): void {
     const { build, searched } = this;
     const spec = withSteps(BARE_SPEC, steps, { goesOn: true });
-    const { history, matches } = playRun(build, createCluster(build, null), spec);
-    const crashes = history?.all({ kind: 'crash' }).length ?? 0;
+    const run = playRun(build, createCluster(build, null), spec);
+    const crashes = run.history?.all({ kind: 'crash' }).length ?? 0;
     const toCluster = (tracer: LineTracer) => requireEvents(build, createCluster(searched, tracer));
     const example = { spec: withSteps(BARE_SPEC, steps), claim };
     const doubt =
       findIgnoredFault(build, crashes) ??
       describeTiming(checkTiming(build.declaration, toCluster, example));
     for (const outcome of this.listOpen(claim)) {
-      const isShown = matches.ok && matches.value.some((one) => one.outcome === outcome);
+      const isShown = hasOutcome(run, outcome);
       if (isShown && doubt === null) {
         const { seed, interventions } = spec;
         this.settled.set(outcome, { isPossible: true, seed, interventions });

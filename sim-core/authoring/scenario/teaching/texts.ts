@@ -1,8 +1,10 @@
 /** Adds what `sim.lesson`, `sim.question` and `sim.step` declare to a protocol's lesson data. */
 import { assert } from '../../../base/assert.ts';
+import { getItem } from '../../../base/checked.ts';
 import type { Beat, Fix, Lesson, Variant } from '../../../lesson/lesson.ts';
+import type { Declaration } from '../../program/declaration.ts';
 import { UsageError } from '../../program/errors.ts';
-import type { LessonDeclaration } from '../../program/lesson.ts';
+import type { LessonDeclaration, StepDeclaration } from '../../program/lesson.ts';
 import type { BuiltVariant } from '../lesson.ts';
 import { checkNames, findVariant, toClaimId } from './names.ts';
 
@@ -53,6 +55,7 @@ export function addTexts(lesson: Lesson, built: readonly BuiltVariant[]): Lesson
     ...prose,
     ...(asked.length > 0 && { hasQuestion: true }),
     ...(fix && { fix }),
+    defaultVariant: getItem(built, 0).variant.id,
     variants,
   };
 }
@@ -74,9 +77,14 @@ function toFix(
 }
 
 function listBeats({ declaration, claims }: BuiltVariant): Beat[] {
-  return (declaration.steps ?? []).flatMap(({ line: _, ...step }): Beat[] => {
-    if (!('violated' in step.when)) return [step];
-    const violated = toClaimId(declaration, step.when.violated);
-    return claims.some(({ name }) => name === violated) ? [{ ...step, when: { violated } }] : [];
-  });
+  return (declaration.steps ?? [])
+    .map((step) => toBeat(declaration, step))
+    .filter(
+      ({ when }) => !('violated' in when) || claims.some((one) => one.name === when.violated),
+    );
+}
+
+export function toBeat(declaration: Declaration, { line: _, ...step }: StepDeclaration): Beat {
+  if (!('violated' in step.when)) return step;
+  return { ...step, when: { violated: toClaimId(declaration, step.when.violated) } };
 }
