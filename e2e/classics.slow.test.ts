@@ -7,7 +7,8 @@ import { test } from './fixtures.ts';
 import { getFingerprint, getShareLink, open, waitForIdle } from './page-actions.ts';
 
 const LESSON = '#/classics/lamport-clocks?variant=max-plus-one&seed=1';
-const SOURCE = readFileSync('scenarios/classics/lamport-clocks/protocol.ts', 'utf8');
+const FILE = readFileSync('scenarios/classics/lamport-clocks/protocol.ts', 'utf8');
+const SOURCE = FILE.replace(/\n {2}\/\/ The lesson\. [^]*/, '});\n');
 const VIOLATION = /a → b implies L\(a\) < L\(b\)” is false/;
 
 const editButton = (page: Page) => page.getByRole('button', { name: 'Edit this protocol' }).first();
@@ -44,7 +45,9 @@ test('a student edits a lesson’s code, breaks it and shares the link', async (
 test('the story shows the code, and Back leaves the editor', async ({ page }) => {
   await open(page, LESSON);
   await page.getByRole('button', { name: 'Read the code' }).click();
-  await expect(page.getByRole('group', { name: 'Source of the protocol' })).toContainText('IR1');
+  const source = page.getByRole('group', { name: 'Source of the protocol' });
+  await expect(source).toContainText('IR1');
+  await expect(source).not.toContainText('sim.question');
   expect(await findAxeViolations(page)).toEqual([]);
   await editButton(page).click();
   await expect(editor(page)).toBeVisible();

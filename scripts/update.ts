@@ -25,13 +25,17 @@ const folders = families.flatMap(findLessons);
 const stored = [...readFingerprints().keys()].map((name) => name.replace(/ .*/, ''));
 const known = [...families, ...folders, ...stored];
 stopOn(names.filter((name) => !known.includes(name)).map(describeUnknown));
-const required = folders.flatMap((id) => [`${id}/scenario.ts`, `${id}/question.ts`]);
+// A classic's protocol declares its question.
+const isClassic = (id: string): boolean => readText(`scenarios/${id}/protocol.ts`) !== null;
+const getQuestionFile = (id: string): string =>
+  `${id}/${isClassic(id) ? 'scenario' : 'question'}.ts`;
+const required = [...new Set(folders.flatMap((id) => [`${id}/scenario.ts`, getQuestionFile(id)]))];
 const missing = required.filter((path) => readText(`scenarios/${path}`) === null);
 stopOn(missing.map((path) => `scenarios/${path} is missing. Every lesson needs this file.`));
 
 // A question imports its sampled outcomes, so their file must exist before it is generated.
 const unsampled = folders
-  .filter((id) => readText(`scenarios/${id}/question.ts`)?.includes('./outcomes.json'))
+  .filter((id) => readText(`scenarios/${getQuestionFile(id)}`)?.includes('./outcomes.json'))
   .map((id) => `scenarios/${id}/outcomes.json`)
   .filter((path) => readText(path) === null);
 writeFiles(new Map(unsampled.map((path) => [path, '{}\n'])));

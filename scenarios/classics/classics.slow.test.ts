@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parseImports } from '../../scripts/tidy/imports.ts';
 import { readText } from '../../scripts/update/files.ts';
 import { loadTrustedScenario } from '../../sim-core/authoring/source/load-trusted.ts';
+import { toAlgorithmSource } from '../../sim-core/lesson/classic-source.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { SCENARIOS } from './scenarios.ts';
 
@@ -10,15 +11,23 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   const { id, seed, variants } = scenario.lesson;
   const path = `scenarios/${id}/protocol.ts`;
   const source = readText(path)!;
+  const algorithm = toAlgorithmSource(source);
 
   it('imports only the public API, and is short', () => {
     expect(parseImports(path, source).map(({ specifier }) => specifier)).toEqual(['#lightcone']);
-    expect(source.trimEnd().split('\n').length).toBeLessThanOrEqual(110);
+    expect(algorithm.trimEnd().split('\n').length).toBeLessThanOrEqual(110);
     expect(readText(`scenarios/${id}/lesson.ts`)!.split('\n').length).toBeLessThanOrEqual(120);
   });
 
-  it('gives the same runs and verdicts when its source is loaded as a user’s file', () => {
-    const edited = loadTrustedScenario(source.replace('#lightcone', 'lightcone')).value!;
+  it('shows students none of the lesson’s texts with the code', () => {
+    expect(algorithm).not.toMatch(/sim\.(?:lesson|question|step)\b/);
+  });
+
+  it.each([
+    ['its source', source.replace('#lightcone', 'lightcone')],
+    ['its algorithm', algorithm],
+  ])('gives the same runs and verdicts when %s is loaded as a user’s file', (_, text) => {
+    const edited = loadTrustedScenario(text).value!;
     for (const { id: variant } of variants) {
       const [lesson, file] = [scenario, edited].map((one) => {
         const spec = { scenario: one.lesson.id, variant, seed, parameters: {}, interventions: [] };

@@ -1,26 +1,32 @@
 /**
- * The lesson data of a classic. Its protocol declares the variants, claims, rates and parameters,
- * and `npm run update` copies them to `declared.json`, so that listing lessons runs no protocol.
+ * The lesson data of a classic. Its protocol declares the variants, claims, parameters, setting,
+ * fix and steps. `npm run update` copies them to `declared.json`, so that listing lessons runs no
+ * protocol.
  */
-import { assert } from '../../sim-core/base/assert.ts';
-import type { Beat, Lesson, Variant, VariantKind } from '../../sim-core/lesson/lesson.ts';
+import type { Beat, Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
 import type { LabelTemplates } from '../../sim-core/trace/guide.ts';
 
+type Declared =
+  | 'title'
+  | 'concept'
+  | 'setting'
+  | 'explanation'
+  | 'fix'
+  | 'seed'
+  | 'claims'
+  | 'parameters';
+
 /** The content of `declared.json`. */
-export interface DeclaredLesson extends Pick<Lesson, 'title' | 'claims' | 'parameters'> {
-  readonly variants: readonly Pick<Variant, 'id' | 'title' | 'expect'>[];
+export interface DeclaredLesson extends Pick<Lesson, Declared> {
+  readonly variants: readonly Omit<Variant, 'story'>[];
+  /** The steps of all variants. A run shows the steps whose patterns it matches. */
+  readonly story: readonly Beat[];
   readonly holds: NonNullable<NonNullable<Lesson['picture']>['holds']>;
 }
 
-type Derived = 'title' | 'claims' | 'parameters' | 'variants' | 'goal' | 'picture' | 'isOurAdvice';
+type Derived = Declared | 'variants' | 'goal' | 'picture' | 'isOurAdvice';
 
 export interface LessonText extends Omit<Lesson, Derived> {
-  /** By id, in the lesson's order: the kind, the outcome in a few words, and the rule. */
-  readonly variants: {
-    readonly [id: string]: readonly [kind: VariantKind, ends: string, rule: string];
-  };
-  /** The steps of all variants. A run shows the steps whose patterns it matches. */
-  readonly story: readonly Beat[];
   /** The labels of the messages, by type. */
   readonly labels: LabelTemplates;
   /** The message types to emphasise. Defaults to all. */
@@ -39,15 +45,11 @@ const OPERATION_LABELS: LabelTemplates = {
 /** @param json the lesson's `declared.json` */
 export function defineLesson(json: unknown, text: LessonText): Lesson {
   // The file is written from a value of this type, and a test checks that it is current.
-  const { title, claims, parameters, holds, ...declared } = json as DeclaredLesson;
-  const { variants, story, labels, messages, axis, tradeOffs = [], ...lesson } = text;
-  const ids = declared.variants.map(({ id }) => id);
-  assert(Object.keys(variants).length === ids.length, `${text.id} describes ${ids.join(', ')}`);
+  const { variants, story, holds, ...declared } = json as DeclaredLesson;
+  const { labels, messages, axis, tradeOffs = [], ...lesson } = text;
   return {
     ...lesson,
-    title,
-    claims,
-    parameters,
+    ...declared,
     goal: null,
     isOurAdvice: true,
     picture: {
@@ -56,17 +58,17 @@ export function defineLesson(json: unknown, text: LessonText): Lesson {
       ...(messages && { messages }),
       ...(axis && { axis }),
     },
-    variants: Object.entries(variants).map(([id, [kind, ends, rule]]) => {
-      const variant = declared.variants.find((one) => one.id === id);
-      assert(variant !== undefined, `the protocol of ${text.id} has a variant ${id}`);
-      const steps = story.filter(
-        ({ when }) => !('violated' in when) || variant.expect[when.violated],
-      );
-      const givenUp = kind === 'fixed' || kind === 'correct' ? tradeOffs : [];
+    variants: variants.map((variant) => {
+      const givenUp = variant.kind === 'fixed' || variant.kind === 'correct' ? tradeOffs : [];
       const expect = markObservations(variant.expect, givenUp);
-      return { ...variant, expect, kind, ends, rule, story: steps };
+      return { ...variant, expect, story: selectSteps(story, variant) };
     }),
   };
+}
+
+/** Leaves out the steps about claims that the variant does not have. */
+export function selectSteps(story: readonly Beat[], { expect }: Pick<Variant, 'expect'>): Beat[] {
+  return story.filter(({ when }) => !('violated' in when) || expect[when.violated]);
 }
 
 function markObservations(expect: Variant['expect'], claims: readonly string[]): Variant['expect'] {

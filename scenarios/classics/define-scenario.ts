@@ -4,20 +4,52 @@ import { createProgram } from '../../sim-core/authoring/runtime/create-program.t
 import { assembleScenario } from '../../sim-core/authoring/scenario/assemble-scenario.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
-import type { Question } from '../../sim-core/lesson/question.ts';
+import type { Question, SampledOutcomes } from '../../sim-core/lesson/question.ts';
 import { withoutRestClaims, type Scenario } from '../../sim-core/lesson/scenario.ts';
 
-/** The protocol is described on first use, so loading the family stays cheap. */
-export function defineScenario(protocol: Protocol, lesson: Lesson, question: Question): Scenario {
+/**
+ * The protocol is described on first use, so loading the family stays cheap.
+ * @param sampled the lesson's `outcomes.json`
+ */
+export function defineScenario(
+  protocol: Protocol,
+  lesson: Lesson,
+  sampled: SampledOutcomes,
+): Scenario {
   let scenario: Scenario | undefined;
   const getScenario = (): Scenario => (scenario ??= toScenario(protocol));
+  const getQuestion = (): Question => {
+    const { question } = getScenario();
+    assert(question !== undefined, `“${protocol.title}” has a question`);
+    return question;
+  };
   return {
     lesson,
-    question,
+    question: deferQuestion(getQuestion, sampled),
     build: (...args) => getScenario().build(...args),
     smallest(variant) {
       const model = getScenario().smallest?.(variant);
       return model ? withoutRestClaims(model) : null;
+    },
+  };
+}
+
+function deferQuestion(get: () => Question, sampled: SampledOutcomes): Question {
+  return {
+    sampled,
+    ask: (run) => get().ask(run),
+    tell: (run) => get().tell(run),
+    get variants() {
+      return get().variants ?? [];
+    },
+    get stop() {
+      return get().stop;
+    },
+    get order() {
+      return get().order ?? [];
+    },
+    get often() {
+      return get().often ?? (() => null);
     },
   };
 }

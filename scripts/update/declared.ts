@@ -1,9 +1,11 @@
-/** A classic lesson's `declared.json`: the variants, claims and parameters of its protocol. */
+/** A classic lesson's `declared.json`: the lesson data that its protocol declares. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { DeclaredLesson } from '../../scenarios/classics/define-lesson.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { selectSteps, type DeclaredLesson } from '../../scenarios/classics/define-lesson.ts';
 import { toScenario } from '../../scenarios/classics/define-scenario.ts';
 import type { Protocol } from '../../sim-core/authoring/api/protocol.ts';
+import { assert } from '../../sim-core/base/assert.ts';
 import { ROOT } from '../command.ts';
 import { formatSource, readText, type GeneratedFiles } from './files.ts';
 
@@ -20,12 +22,20 @@ export async function generateDeclarations(lessons: readonly string[]): Promise<
 }
 
 function readDeclared(protocol: Protocol): DeclaredLesson {
-  const { title, variants, claims, parameters, picture } = toScenario(protocol).lesson;
+  const { lesson } = toScenario(protocol);
+  const { title, concept, setting, explanation, fix, seed, variants, claims, parameters } = lesson;
+  assert(!!concept && !!setting && !!explanation && !!fix, `“${title}” has a whole sim.lesson`);
+  const [story = []] = variants.map((one) => one.story).sort((a, b) => b.length - a.length);
+  assert(
+    variants.every((one) => isDeepStrictEqual(one.story, selectSteps(story, one))),
+    `“${title}” declares the same steps in every variant`,
+  );
   return {
-    title,
-    variants: variants.map((one) => ({ id: one.id, title: one.title, expect: one.expect })),
+    ...{ title, concept, setting, explanation, fix, seed },
+    variants: variants.map(({ story: _, ...variant }) => variant),
     claims,
     parameters,
-    holds: picture?.holds ?? [],
+    holds: lesson.picture?.holds ?? [],
+    story,
   };
 }

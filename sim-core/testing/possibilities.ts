@@ -1,8 +1,10 @@
 /** Asks whether something can happen in a protocol, with a claim that its file does not have. */
+import { toAlgorithmSource } from '../lesson/classic-source.ts';
 import { loadSource, type TestProtocol } from './user-protocol.ts';
 
 /** Adds declarations at the end of a protocol's function, where they can use its variables. */
-function extendProtocol(source: string, code: string, variant?: string): TestProtocol {
+function extendProtocol(file: string, code: string, variant?: string): TestProtocol {
+  const source = toAlgorithmSource(file);
   const end = source.lastIndexOf('});');
   return loadSource(`${source.slice(0, end)}${code}\n${source.slice(end)}`, variant);
 }

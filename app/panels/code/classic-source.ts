@@ -1,4 +1,5 @@
 /** The protocols of the classic lessons as text. Each file is fetched when it is first needed. */
+import { toAlgorithmSource } from '../../../sim-core/lesson/classic-source.ts';
 import { load } from '../../ui/page/loads.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 
@@ -15,11 +16,11 @@ const cache = new Map<string, Promise<string>>();
 
 export const CLASSIC_IDS: readonly string[] = [...LOADERS.keys()];
 
-/** Returns the source as a user would write it, with an import from `lightcone`. */
+/** Returns the algorithm, without the lesson's texts. */
 export function loadClassicSource(lessonId: string): Promise<string> {
   return memoize(cache, lessonId, async () => {
     const fetch = LOADERS.get(lessonId);
     if (!fetch) throw new Error(`The lesson ${lessonId} has no protocol file.`);
-    return (await load(fetch)()).replaceAll("'#lightcone'", "'lightcone'");
+    return toAlgorithmSource(await load(fetch)());
   });
 }

@@ -89,4 +89,92 @@ export default protocol<Messages>('The Byzantine generals problem', (sim) => {
   sim.atEnd('every loyal lieutenant decides', ({ marks }) =>
     loyal().every(({ name }) => by(marks, name).length > 0),
   );
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Byzantine agreement',
+    setting: `Commander C orders his lieutenants (L1, L2 and so on) to attack or retreat. A
+      lieutenant obeys the majority of the orders that he hears, and retreats after a tie.`,
+    explanation: `With three generals, a lieutenant who hears two different orders cannot tell
+      whether the commander or the other lieutenant lied. Even in synchronous rounds, tolerating f
+      traitors without signatures takes at least 3f + 1 generals.`,
+    fix: {
+      variant: 'four generals',
+      text: `With four generals, each lieutenant hears three values. A traitorous lieutenant is
+        outvoted. If the commander is the traitor, all lieutenants hear the same three values.`,
+    },
+    seed: 6,
+    variants: {
+      'three generals': {
+        kind: 'tempting',
+        ends: 'a loyal order is disobeyed',
+        rule: `Two lieutenants relay the order to each other, and one of the three generals is a
+          traitor.`,
+      },
+      'no relay': {
+        kind: 'buggy',
+        ends: 'the lieutenants disagree',
+        rule: `Three lieutenants hear only the commander, and one of the four generals is a
+          traitor.`,
+      },
+      'two traitors': {
+        kind: 'tempting',
+        ends: 'both conditions fail',
+        rule: 'Three lieutenants relay the order, and two of the four generals are traitors.',
+      },
+      'four generals': {
+        kind: 'fixed',
+        ends: 'both conditions hold',
+        rule: 'Three lieutenants relay the order, and one of the four generals is a traitor.',
+      },
+    },
+  });
+
+  sim.question(
+    'The traitor may tell each recipient either order.',
+    {
+      'Two loyal lieutenants disagree': {
+        violates: AGREE,
+        because: 'The commander gives them different orders.',
+        whyNot: 'If both are loyal, they relay truthfully and hear the same two values.',
+      },
+      'A loyal lieutenant attacks against a loyal order': {
+        event: { violated: OBEY },
+        when: () => commander.state.order === 'retreat',
+        because: 'The traitor relays “attack”.',
+        whyNot: 'One “attack” against one “retreat” is a tie, and a tie means retreat.',
+      },
+      'A loyal lieutenant retreats against a loyal order': {
+        violates: OBEY,
+        because: 'The traitor relays “retreat”, which makes a tie.',
+        often: 'In how many of 100 runs is a loyal commander disobeyed?',
+      },
+      'The traitor does no harm': {
+        because: 'He may be the commander, or his lie may not matter.',
+      },
+    },
+    { variants: ['three generals'], stop: { receive: 'order' }, order: [2, 1, 0, 3] },
+  );
+
+  sim.step('Commander C sends an order to each lieutenant, and tells {peer} to {v}.', {
+    send: 'order',
+    label: 'The commander orders',
+  });
+  sim.step('{node} is a traitor, and sends a different order than a loyal general would.', {
+    draw: 'lie',
+    label: '{node} lies',
+  });
+  sim.step(
+    `{node} {text}, by the rule to obey the majority of the orders that he hears, and to retreat
+      after a tie.`,
+    { flag: true, label: '{node} decides' },
+  );
+  sim.step('{node} is loyal and decides to {label}, unlike a loyal lieutenant before him.', {
+    violated: AGREE,
+    label: 'They disagree',
+  });
+  sim.step('{node}, a loyal lieutenant, acts against the order of a loyal commander.', {
+    violated: OBEY,
+    label: 'A loyal order is disobeyed',
+  });
 });

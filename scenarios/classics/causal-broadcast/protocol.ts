@@ -106,4 +106,100 @@ export default protocol<Messages>('FIFO, causal and total-order broadcast', (sim
       return !isUp || ['Q1', ...marks.flatMap(({ data }) => data)].every((t) => seen.includes(t));
     }),
   );
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'FIFO, causal and total order',
+    setting: `Alice posts questions Q1 and Q2, Bob answers Q1 with A1 as soon as he sees it, and
+      Carol only reads. Messages can overtake each other.`,
+    explanation: `FIFO order constrains one sender’s posts. Causal order also constrains a post and
+      the posts that its author had seen. Total order gives everybody one sequence. Total order does
+      not imply FIFO, and causal order does not imply total order.`,
+    fix: {
+      variant: 'sequencer with FIFO links',
+      text: `Causal delivery is enough to put the answer after its question. A sequencer adds total
+        order. FIFO links bring it each author’s posts in order, and an answer reaches it only after
+        its question.`,
+    },
+    seed: 14,
+    variants: {
+      FIFO: {
+        kind: 'tempting',
+        ends: 'an answer precedes its question',
+        rule: 'A user holds a post back until its author’s earlier posts are delivered.',
+      },
+      'deliver on arrival': {
+        kind: 'buggy',
+        ends: 'any order occurs',
+        rule: 'A user delivers each post when it arrives.',
+      },
+      causal: {
+        kind: 'fixed',
+        ends: 'causes come first',
+        rule: 'A user holds a post back until all posts that its author had seen are delivered.',
+      },
+      'sequencer without FIFO links': {
+        kind: 'tempting',
+        ends: 'Q2 precedes Q1 everywhere',
+        rule: 'A sequencer numbers the posts as they arrive, and users deliver them by number.',
+      },
+      'sequencer with FIFO links': {
+        kind: 'fixed',
+        ends: 'one causal order',
+        rule: 'Here links keep their order, and users deliver posts as a sequencer numbers them.',
+      },
+    },
+  });
+
+  sim.question(
+    'Alice posts her two questions 3 ms apart.',
+    {
+      'Somebody sees Q2 before Q1': {
+        violates: FIFO,
+        because: 'Q2 can overtake Q1.',
+        whyNot: 'Q2 is held back until Q1 is delivered.',
+      },
+      'Carol sees the answer before Q1': {
+        violates: CAUSAL,
+        because: 'Q1 and its answer have different senders.',
+        whyNot: 'The answer is held back until all that Bob had seen is delivered.',
+        often: 'In how many of 100 runs does Carol see the answer first?',
+      },
+      'Two users see Q2 and the answer in different orders': {
+        event: { violated: TOTAL },
+        because: 'Nothing orders these two posts.',
+      },
+      'Everybody sees the same order': { because: 'The messages may happen to arrive alike.' },
+    },
+    { variants: ['FIFO', 'causal'], stop: { receive: 'post' }, order: [1, 0, 2, 3] },
+  );
+
+  sim.step('Alice posts her first question, Q1.', {
+    send: true,
+    node: 'Alice',
+    label: 'Alice posts Q1',
+  });
+  sim.step('Bob has delivered Q1, and posts his answer, A1.', {
+    send: true,
+    node: 'Bob',
+    label: 'Bob answers',
+  });
+  sim.step('{node} receives {post.text} too early, and keeps it in the hold-back queue.', {
+    draw: 'span start',
+    label: 'A post is held back',
+    earlier: { post: { receive: 'post' } },
+  });
+  sim.step('{node} delivers the second question, Q2, before Q1.', {
+    violated: FIFO,
+    label: 'Q2 before Q1',
+  });
+  sim.step('{node} delivers a post before Q1, which its author had already seen or sent.', {
+    violated: CAUSAL,
+    label: 'An effect comes first',
+  });
+  sim.step('The users have delivered the same posts in different orders.', {
+    violated: TOTAL,
+    label: 'The screens differ',
+    looksBeyond: true,
+  });
 });

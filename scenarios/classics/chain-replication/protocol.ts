@@ -107,4 +107,116 @@ export default protocol<Messages>('Chain replication', (sim) => {
   });
   sim.atEnd('all writes return', (run) => run.operations.filter(isOk('write')).length === writes);
   sim.atEnd('all reads return', (run) => run.operations.filter(isOk('read')).length === reads);
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Chain replication',
+    setting: `A writer’s updates pass from S1 through S2 to S3, which acknowledges them, while a
+      reader reads. One server crashes, and the master then removes it from the chain.`,
+    explanation: `Each server’s history is a prefix of its predecessor’s, and an update commits when
+      it reaches the tail. A server nearer the head can return an update that has not committed. A
+      later read further down then misses it.`,
+    fix: {
+      variant: 'read at the tail',
+      text: `Only the tail answers reads. It commits the updates and serves the reads in one order,
+        so the register is linearizable.`,
+    },
+    seed: 10,
+    variants: {
+      'read anywhere': {
+        kind: 'buggy',
+        ends: 'a read goes back in time',
+        rule: 'Any server answers a read with its newest value.',
+      },
+      'read acknowledged values': {
+        kind: 'tempting',
+        ends: 'a read misses a write',
+        rule: `Any server answers a read with the newest value that it knows the tail has
+          acknowledged.`,
+      },
+      'no resend': {
+        kind: 'buggy',
+        ends: 'a write never returns',
+        rule: 'The tail answers reads, and no server resends updates after the crash.',
+      },
+      'read at the tail': {
+        kind: 'fixed',
+        ends: 'linearizable',
+        rule: 'The tail answers reads, and servers resend unacknowledged updates after the crash.',
+      },
+      CRAQ: {
+        kind: 'fixed',
+        ends: 'linearizable',
+        rule: 'Any server answers a read, unless it has an unacknowledged update.',
+      },
+    },
+  });
+
+  sim.question(
+    'The writer writes 1 and then 2. The reader reads six times.',
+    {
+      'The tail has an update that a live head lacks': {
+        violates: 'a history is a prefix of the one before',
+        because: 'Updates travel at different speeds.',
+        whyNot: 'Every update passes through the head first, and links keep their order.',
+      },
+      'A read misses a write that had completed': {
+        when: ({ operations }) => {
+          const done = operations.filter(isOk('write'));
+          // The n-th write writes n.
+          const countBefore = (read: HistoryOperation) =>
+            done.filter((one) => sim.precedes(one, read)).length;
+          return operations
+            .filter(isOk('read'))
+            .some((read) => countBefore(read) > Number(read.value));
+        },
+        because: 'Its server may be behind.',
+        whyNot: 'A write completes at the tail, after every other server has it.',
+      },
+      'A read returns a new value, and a later read an older one': {
+        violates: 'linearizable',
+        because: 'The reads can go to different servers.',
+        whyNot: 'Only the tail answers, and a new tail has all that the old one had.',
+        often: 'In how many of 100 runs does a read go back to an older value?',
+      },
+      'No read goes back to an older value': {
+        because: 'Every server applies the updates in one order.',
+        why: 'No read reached a server that was behind an earlier read’s result.',
+      },
+    },
+    {
+      variants: ['read anywhere', 'read at the tail'],
+      stop: { receive: 'update' },
+      order: [1, 3, 2, 0],
+    },
+  );
+
+  sim.step('The update with value {value} reaches {node}, the head, but has not committed yet.', {
+    receive: 'update',
+    label: 'The head has the update',
+  });
+  sim.step('The reader sees the first update.', {
+    ok: 'read',
+    data: { value: 1 },
+    label: 'A read returns 1',
+  });
+  sim.step('{node} crashes, and loses its history.', { crash: true, label: '{node} crashes' });
+  sim.step(
+    'This read returns the older value, 0, although it began after a read that returned 1.',
+    {
+      ok: 'read',
+      data: { value: 0 },
+      after: { ok: 'read', data: { value: 1 } },
+      label: 'A later read returns 0',
+    },
+  );
+  sim.step('No order of the operations both respects true time and explains their results.', {
+    violated: 'linearizable',
+    label: 'Not linearizable',
+  });
+  sim.step('The update or its reply never arrived, so the write does not return.', {
+    violated: 'all writes return',
+    label: 'The write is stuck',
+    looksBeyond: true,
+  });
 });

@@ -98,4 +98,86 @@ export default protocol<Messages>('TrueTime and commit wait', (sim) => {
       return !isWait || a.data !== b.data || b.time - a.time >= 2 * epsilon;
     });
   }
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'TrueTime and commit wait',
+    setting: `A client commits T1 at shard S1, and only then starts T2 at S2. Each shard takes its
+      clock plus ε = 7 ms as the timestamp, and assumes that its clock is within ε of true time.`,
+    explanation: `A timestamp from a fast clock lies in the future. If the client learns of the
+      commit before that time, its next transaction can get a smaller timestamp from a slow clock. A
+      snapshot between the two then contains T2 but not T1.`,
+    fix: {
+      variant: 'commit wait',
+      text: `The shard replies only when its timestamp is certainly in the past, which takes at
+        least 2ε. Any later transaction then gets a larger timestamp, provided that every clock is
+        within ε of true time.`,
+    },
+    seed: 2,
+    variants: {
+      'no wait': { kind: 'buggy', ends: 'T2 is ordered first', rule: 'A shard replies at once.' },
+      'wait for the local clock': {
+        kind: 'tempting',
+        ends: 'T2 is sometimes ordered first',
+        rule: 'A shard replies when its own clock has passed the timestamp.',
+      },
+      'clock outside its bound': {
+        kind: 'tempting',
+        ends: 'the wait is too short',
+        rule: `A shard waits until its clock minus ε has passed the timestamp, but clocks are up to
+          3ε off.`,
+      },
+      'commit wait': {
+        kind: 'fixed',
+        ends: 'T1 is ordered first',
+        rule: 'A shard replies when its clock minus ε has passed the timestamp.',
+      },
+    },
+  });
+
+  sim.question<number>(
+    'Both clocks are within ε of true time, and a message takes 1 ms.',
+    {
+      'A shard chooses a timestamp below true time': {
+        when: ({ marks }) =>
+          marks.find(({ label, data, time }) => label === 'choose' && data < time),
+        because: 'Its clock may be slow.',
+        whyNot: 'The clock is at most ε behind, and the shard adds ε.',
+      },
+      'T2 gets a timestamp no larger than T1’s': {
+        violates: EXTERNAL,
+        because: 'S1’s clock may be ahead of S2’s.',
+        whyNot: 'S1 replies only when true time has passed the timestamp of T1.',
+        often: 'In how many of 100 runs is T2 not ordered after T1?',
+      },
+      'T2 gets the larger timestamp': {
+        because: 'T2 starts later.',
+        why: 'The time between the two choices exceeded the difference between the clocks.',
+      },
+    },
+    {
+      variants: ['no wait', 'wait for the local clock', 'commit wait'],
+      stop: { receive: 'commit' },
+      order: [1, 2, 0],
+    },
+  );
+
+  sim.step('S1 takes the latest end of its interval, {data}, as the timestamp of T1.', {
+    mark: 'choose',
+    node: 'S1',
+    label: 'S1 timestamps T1',
+  });
+  sim.step('S1 tells the client that T1 has committed.', {
+    mark: 'reply',
+    node: 'S1',
+    label: 'S1 reveals the commit',
+  });
+  sim.step(
+    'T2 has started after T1 committed, and S2 takes its timestamp, {data}, from its own clock.',
+    { mark: 'choose', node: 'S2', label: 'S2 timestamps T2' },
+  );
+  sim.step('The timestamp of T2 is no larger than that of T1.', {
+    violated: EXTERNAL,
+    label: 'T2 is not ordered later',
+  });
 });

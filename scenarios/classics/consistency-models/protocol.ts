@@ -82,4 +82,109 @@ export default protocol<Messages>('Consistency models and CAP', (sim) => {
 
   sim.atEnd(AVAILABLE, ({ marks }) => new Set(marks.map(({ node }) => node)).size === 3);
   sim.atEnd('a majority finishes', ({ marks }) => new Set(marks.map(({ node }) => node)).size >= 2);
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Consistency models and CAP',
+    setting: `P1 writes x and reads y; P2 writes y, reads x and, if it saw x, writes z; P3 reads z
+      and, if it saw z, reads x. Each has a replica, and some stores also use a leader.`,
+    explanation: `Linearizability respects true time. Sequential consistency needs only one order
+      for all. Causal consistency orders only dependent operations. Of the three, it alone stays
+      available in a partition, and only for a client that keeps its replica.`,
+    fix: {
+      variant: 'linearizable',
+      text: `Every read and write goes through the leader, so all three checkers pass. The price is
+        a round trip per operation, and a process that is cut off gets no answer.`,
+    },
+    seed: 6,
+    variants: {
+      causal: {
+        kind: 'correct',
+        ends: 'two processes miss each other',
+        rule: `Operations use the local replica, and an update carries all writes that its writer
+          had seen.`,
+      },
+      eventual: {
+        kind: 'correct',
+        ends: 'an effect precedes its cause',
+        rule: 'Operations use the local replica, and each update travels alone.',
+      },
+      sequential: {
+        kind: 'correct',
+        ends: 'a stale read',
+        rule: 'The leader orders all writes, and reads use the local replica.',
+      },
+      linearizable: {
+        kind: 'fixed',
+        ends: 'no anomaly',
+        rule: 'All reads and writes go to the leader.',
+      },
+      'linearizable, P2 cut off': {
+        kind: 'correct',
+        ends: 'P2 gets no answer',
+        rule: 'All operations go to the leader, and a partition cuts P2 off.',
+      },
+      'causal, P2 cut off': {
+        kind: 'correct',
+        ends: 'available, but stale',
+        rule: 'Operations use the local replica of a causal store, and a partition cuts P2 off.',
+      },
+    },
+  });
+
+  sim.question(
+    'Every key starts as 0, and each write sets its key to 1. Some messages are slow.',
+    {
+      'P3 sees z, but not x': {
+        violates: 'causally-consistent',
+        because: 'The update of x can be slow.',
+        whyNot: 'A replica gets z only together with x, or after it.',
+      },
+      'P1 misses y, and P2 also misses x': {
+        violates: 'sequentially-consistent',
+        because: 'Both updates can still be in flight.',
+        whyNot: `The leader orders the two writes, and the second writer gets the first update
+          before its reply.`,
+        often: 'In how many of 100 runs do P1 and P2 miss each other’s writes?',
+      },
+      'A read misses a write that had completed': {
+        violates: 'linearizable',
+        because: 'The reader’s replica can be behind.',
+      },
+      'Every read sees all completed writes': { because: 'The updates arrive before the reads.' },
+    },
+    {
+      variants: ['causal', 'eventual', 'sequential'],
+      stop: { invoke: 'read' },
+      order: [2, 1, 3, 0],
+    },
+  );
+
+  sim.step('P1’s write of x has completed.', {
+    ok: 'write',
+    node: 'P1',
+    label: 'P1’s write returns',
+  });
+  sim.step('P3 checks whether P2 has written z, and reads {value}.', {
+    ok: 'read',
+    node: 'P3',
+    label: 'P3 reads z',
+  });
+  sim.step('No order of the operations both respects true time and explains their results.', {
+    violated: 'linearizable',
+    label: 'Not linearizable',
+  });
+  sim.step(
+    'No single order of all operations keeps each process’s own order and explains the results.',
+    { violated: 'sequentially-consistent', label: 'Not sequentially consistent' },
+  );
+  sim.step('P3 has seen z, but it misses x, on which z depends.', {
+    violated: 'causally-consistent',
+    label: 'Not causally consistent',
+  });
+  sim.step('P2 does not finish, because the partition cuts it off from the leader.', {
+    violated: AVAILABLE,
+    label: 'A process does not finish',
+    looksBeyond: true,
+  });
 });

@@ -1,7 +1,7 @@
-/** Scenario: the protocol, with its lesson and its question. */
+/** Scenario: the protocol, with its lesson and the stored outcomes of its question. */
 import { defineScenario } from '../define-scenario.ts';
 import { lesson } from './lesson.ts';
+import sampled from './outcomes.json' with { type: 'json' };
 import protocol from './protocol.ts';
-import { question } from './question.ts';
 
-export const scenario = defineScenario(protocol, lesson, question);
+export const scenario = defineScenario(protocol, lesson, sampled);

@@ -99,4 +99,103 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
     return last?.label !== 'remove' || carts().every((cart) => !cart.includes('milk'));
   });
   sim.atEnd('both devices sync', () => devices.states.every(({ hasSynced }) => hasSynced));
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'CRDTs',
+    setting: `A cart with milk in it is replicated on a phone and a laptop, which send each other
+      the whole cart after each edit. The phone removes the milk and may add it again, while the
+      laptop adds eggs.`,
+    explanation: `A merge cannot tell a removed item from one that has not arrived yet, unless the
+      removal leaves a record, such as a tombstone. If each add has a unique tag, a remove can
+      cancel exactly the adds that it has seen.`,
+    fix: {
+      variant: 'OR-set',
+      text: `Each add gets a unique tag, and a remove leaves tombstones for the tags that it has
+        observed. A new add has a new tag, so it survives.`,
+    },
+    seed: 1,
+    variants: {
+      union: {
+        kind: 'buggy',
+        ends: 'the milk comes back',
+        rule: 'A remove deletes the item, and a merge takes the union.',
+      },
+      'last write wins': {
+        kind: 'buggy',
+        ends: 'an edit is lost',
+        rule: 'A merge keeps the whole cart that has the later timestamp.',
+      },
+      'two-phase set': {
+        kind: 'tempting',
+        ends: 'the second add is lost',
+        rule: 'A remove leaves a permanent tombstone for the item, and a merge takes the union.',
+      },
+      'OR-set': {
+        kind: 'fixed',
+        ends: 'every edit counts',
+        rule: `A remove leaves tombstones for the adds that it has seen, and a merge takes the
+          union.`,
+      },
+    },
+  });
+
+  sim.question(
+    'Every message arrives, and some arrive twice.',
+    {
+      'An added item is lost': {
+        event: { violated: KEPT },
+        because: 'The other device overwrites it.',
+        why: 'A later cart replaced the one with the add, or an old tombstone covers the item.',
+        whyNot: 'A union keeps every add, and no tombstone covers a new tag.',
+      },
+      'The carts end up different': {
+        event: { violated: EQUAL },
+        because: 'The devices merge in different orders.',
+        why: 'A union cannot carry a removal, so only the laptop still has the milk.',
+        whyNot:
+          'An edit only advances the state, and the merge gives the same result in any order.',
+      },
+      'The removed milk comes back in both carts': {
+        event: { violated: GONE },
+        because: 'The laptop’s cart still has it.',
+        whyNot: 'The tombstone is part of every merged cart.',
+        often: 'In how many of 100 runs does the milk come back in both carts?',
+      },
+      'Both carts end as the user wants': {
+        because: 'The edits concern different items.',
+        why: 'The merges kept the last edit of each item in this run.',
+      },
+    },
+    {
+      variants: ['union', 'last write wins', 'two-phase set', 'OR-set'],
+      stop: { mark: true },
+      order: [2, 0, 1, 3],
+    },
+  );
+
+  sim.step('The phone removes the milk, and sends its cart.', {
+    mark: 'remove',
+    label: 'The phone removes milk',
+  });
+  sim.step('The laptop adds eggs, and sends its cart.', {
+    mark: 'add',
+    node: 'laptop',
+    label: 'The laptop adds eggs',
+  });
+  sim.step('The phone adds milk again, with a new tag.', {
+    mark: 'add',
+    node: 'phone',
+    label: 'Milk is added again',
+  });
+  sim.step('The milk is still in a cart at the end, although the phone’s last edit removed it.', {
+    violated: GONE,
+    label: 'The milk is still there',
+    looksBeyond: true,
+  });
+  sim.step('A cart ends without an item that was added and not removed afterwards.', {
+    violated: KEPT,
+    label: 'An add is lost',
+    looksBeyond: true,
+  });
 });

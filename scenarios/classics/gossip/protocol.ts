@@ -90,4 +90,89 @@ export default protocol<Messages>('Gossip, anti-entropy and tombstones', (sim) =
   sim.atEnd(GONE, () => replicas.states.every(({ entry }) => entry !== 'x'), { timed: true });
   const haveRun = () => replicas.nodes.every(({ isUp, state }) => !isUp || state.round === rounds);
   sim.atEnd('every round runs', haveRun, { timed: true });
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Anti-entropy and tombstones',
+    setting: `Replicas R1 to R4 hold x, and R1 deletes it. Every 20 ms, each replica calls a peer,
+      and both keep the newer entry.`,
+    explanation: `Gossip spreads whatever a replica has, so an absence cannot spread. A delete must
+      leave a tombstone. If the tombstone expires before every replica has it, a replica that missed
+      it spreads the old value again.`,
+    fix: {
+      variant: 'push-pull with tombstones',
+      text: `Replicas keep the tombstone on disk, and the calls continue until every replica has it.
+        When the partition heals, R4 gets the tombstone from any peer that has it.`,
+    },
+    seed: 6,
+    variants: {
+      'tombstones expire': {
+        kind: 'tempting',
+        ends: 'x comes back',
+        rule: 'R4 is cut off for up to 64 ms, and all tombstones expire 50 ms after the delete.',
+      },
+      'delete outright': {
+        kind: 'buggy',
+        ends: 'x comes back',
+        rule: 'R4 is cut off for a while, and a delete leaves no tombstone.',
+      },
+      'rumour mongering': {
+        kind: 'tempting',
+        ends: 'a replica keeps x',
+        rule: `Only replicas with the tombstone call, and each stops after calling a peer that has
+          it.`,
+      },
+      'push-pull with tombstones': {
+        kind: 'fixed',
+        ends: 'x is gone everywhere',
+        rule: 'R4 is cut off for a while, and tombstones never expire.',
+      },
+    },
+  });
+
+  sim.question(
+    'R1 has replaced x with a tombstone. The replicas make six calls each.',
+    {
+      'x comes back before any tombstone expires': {
+        event: { flag: 'x is back' },
+        unless: { timer: 'expire' },
+        because: 'R4 keeps spreading it.',
+        whyNot: 'A tombstone is newer than x, so a replica that has one ignores x.',
+      },
+      'x comes back at a replica that had deleted it': {
+        violates: STAYS,
+        because: 'R4 misses the tombstone.',
+        often: 'In how many of 100 runs does x come back?',
+      },
+      'x is gone everywhere': {
+        when: () => replicas.states.every(({ entry }) => entry !== 'x'),
+        because: 'The tombstone reaches every replica in time.',
+      },
+    },
+    { variants: ['tombstones expire'], stop: { send: 'push' }, order: [2, 1, 0] },
+  );
+
+  sim.step('R1 deletes its copy of x.', { mark: 'delete', node: 'R1', label: 'R1 deletes x' });
+  sim.step('{node} learns of the delete.', {
+    mark: 'delete',
+    nth: 2,
+    label: 'The tombstone spreads',
+  });
+  sim.step('{node} drops its tombstone, and no longer knows that x was deleted.', {
+    timer: 'expire',
+    label: 'The tombstone expires',
+  });
+  sim.step('The tombstone reaches R4.', {
+    mark: 'delete',
+    node: 'R4',
+    label: 'R4 learns of the delete',
+  });
+  sim.step('{node} has called a replica that knew the rumour, and stops spreading it.', {
+    flag: 'stops',
+    label: '{node} loses interest',
+  });
+  sim.step('{node} has no tombstone, so it takes x for a new entry.', {
+    violated: STAYS,
+    label: 'x comes back',
+  });
 });

@@ -58,4 +58,87 @@ export default protocol<Messages>('Lamport clocks and happens-before', (sim) => 
       marks.filter(({ node }) => node === name).every(({ data }, i) => data > i),
     ),
   );
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Lamport clocks',
+    setting: `Processes P1, P2 and P3 send messages to each other, and give each send and receive a
+      timestamp L. We write a → b if a chain of local steps and messages leads from event a to event
+      b.`,
+    explanation: `Happens-before is a partial order: two events with no chain between them are
+      concurrent. Lamport timestamps respect that order, but numbers are totally ordered. A smaller
+      timestamp therefore does not show that one event influenced another.`,
+    fix: {
+      variant: 'max plus one',
+      text: `The clocks stay the same, and the claim changes. Rely only on the clock condition: a →
+        b implies L(a) < L(b). To detect concurrency, use vector clocks.`,
+    },
+    seed: 1,
+    variants: {
+      'the converse': {
+        kind: 'tempting',
+        ends: 'concurrent events look ordered',
+        rule: `A receiver sets its clock to one more than the larger of its own value and the
+          message’s.`,
+      },
+      'each counts alone': {
+        kind: 'buggy',
+        ends: 'an effect precedes its cause',
+        rule: 'Each process counts its own events, and ignores the timestamps of messages.',
+      },
+      'max without increment': {
+        kind: 'tempting',
+        ends: 'a receive ties with its send',
+        rule: 'A receiver catches up with the timestamp of a message, but does not pass it.',
+      },
+      'max plus one': {
+        kind: 'fixed',
+        ends: 'causes have smaller timestamps',
+        rule: 'A receiver takes the maximum plus one, and only the clock condition is claimed.',
+      },
+    },
+  });
+
+  sim.question<number>(
+    'Each process sends two messages to random peers.',
+    {
+      'A receive has a timestamp no larger than its send': {
+        violates: CONDITION,
+        because: 'The receiver may have had fewer events.',
+        whyNot: 'The receiver moves its clock past the timestamp of the message.',
+      },
+      'An event has a smaller timestamp than one that occurred earlier': {
+        when: ({ marks }) => marks.find((b, i) => marks.slice(0, i).some((a) => b.data < a.data)),
+        because: 'Clocks count events, not time.',
+        why: `The two events are concurrent, and their processes have seen different numbers of
+          events.`,
+      },
+      'Two events have equal timestamps': {
+        when: ({ marks }) => marks.find((b, i) => marks.slice(0, i).some((a) => b.data === a.data)),
+        because: 'Processes count independently.',
+        why: 'The two events are concurrent, so no message made either clock pass the other.',
+      },
+    },
+    { variants: ['the converse', 'max plus one'], stop: { mark: 'send' }, order: [2, 0, 1] },
+  );
+
+  sim.step('{node} increments its clock to {data}, and puts that timestamp in its message.', {
+    mark: 'send',
+    label: 'A send gets timestamp {data}',
+  });
+  sim.step(
+    `{node} gives its receive timestamp {data}, which should be larger than that of the send,
+      because the send happened before it.`,
+    { mark: 'receive', label: 'The first receive' },
+  );
+  sim.step(
+    `{node}’s {label} gets timestamp {data}, which is no larger than that of an event that happened
+      before it.`,
+    { violated: CONDITION, label: 'No larger than its cause' },
+  );
+  sim.step(
+    `{node}’s {label} gets timestamp {data}, which orders it against an event that no chain connects
+      it to.`,
+    { violated: CONVERSE, label: 'Ordered, but concurrent' },
+  );
 });

@@ -83,7 +83,7 @@ export default protocol<Messages>('Nakamoto consensus', (sim) => {
   merchant.on('chain', (me, { blocks }) => {
     if (blocks.length <= me.state.chain.length) return;
     if (me.state.paidIn === me.state.chain[0] && me.state.paidIn !== blocks[0])
-      me.draw.flag('payment reversed');
+      me.draw.flag(blocks.length > me.state.chain.length ? 'payment reversed' : 'needless switch');
     me.state.chain = blocks;
     if (me.state.paidIn > 0 || blocks.length < z) return;
     me.state.paidIn = blocks[0] ?? 0;
@@ -105,4 +105,87 @@ export default protocol<Messages>('Nakamoto consensus', (sim) => {
     'every block is mined and the chain is shared',
     () => miner.state.round === rounds && merchant.state.chain.length === miner.state.chain.length,
   );
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Nakamoto consensus',
+    setting: `A miner stands for all honest miners, and its first block pays a merchant. An attacker
+      mines a secret fork without that payment, and publishes it if it is longer once the merchant
+      has shipped.`,
+    explanation: `Nodes follow the longest chain, and each block goes to a random miner in
+      proportion to hash power. A minority attacker can be lucky. Each confirmation makes a reversal
+      less likely, but none makes it impossible.`,
+    fix: {
+      text: `No number of confirmations is final. Waiting for more blocks only lowers the odds of a
+        reversal, and only while honest miners have most of the hash power and hear of each other’s
+        blocks quickly.`,
+    },
+    seed: 6,
+    variants: {
+      'one confirmation': {
+        kind: 'buggy',
+        ends: 'the payment is reversed',
+        rule: 'The attacker has 30% of the hash power, and the merchant ships after one block.',
+      },
+      'six confirmations': {
+        kind: 'tempting',
+        ends: 'it is reversed less often',
+        rule: 'The attacker has 30% of the hash power, and the merchant ships after six blocks.',
+      },
+      'majority attacker': {
+        kind: 'buggy',
+        ends: 'it is often reversed',
+        rule: 'The attacker has 60% of the hash power, and the merchant ships after six blocks.',
+      },
+      'no attacker': {
+        kind: 'correct',
+        ends: 'the payment stays',
+        rule: 'The attacker has no hash power.',
+      },
+    },
+  });
+
+  sim.question(
+    'Sixteen blocks are mined in all.',
+    {
+      'The merchant switches to a chain that is no longer than its own': {
+        event: { flag: 'needless switch' },
+        because: 'The attacker’s chain arrives last.',
+        whyNot: 'A node switches only to a strictly longer chain.',
+      },
+      'The payment is reversed after the merchant has shipped': {
+        violates: FINAL,
+        because: 'The attacker can be lucky.',
+        often: 'In how many of 100 runs is the payment reversed?',
+      },
+      'No confirmed payment is reversed': {
+        because: 'The honest miners stay ahead, or the run ends first.',
+        why: 'The merchant never shipped, or the fork was not longer before the run ended.',
+      },
+    },
+    {
+      variants: ['one confirmation', 'six confirmations', 'majority attacker'],
+      stop: { receive: 'chain' },
+      order: [1, 2, 0],
+    },
+  );
+
+  sim.step('The honest miners announce their first block, which contains the payment.', {
+    send: 'chain',
+    node: 'miner',
+    after: { draw: 'vertex', node: 'miner' },
+    label: 'The payment is in a block',
+  });
+  sim.step('The payment has enough confirmations, so the merchant ships the goods.', {
+    flag: 'ships',
+    label: 'The merchant ships',
+  });
+  sim.step(
+    'The attacker publishes its secret fork, which is longer than any honest chain it has seen.',
+    { send: 'chain', node: 'attacker', label: 'The fork is published' },
+  );
+  sim.step('The merchant switches to the longer chain, which lacks the payment.', {
+    violated: FINAL,
+    label: 'The payment is reversed',
+  });
 });

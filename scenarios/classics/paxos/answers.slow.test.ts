@@ -16,7 +16,7 @@ it('the search proves agreement, and does not claim that a value is chosen', () 
 it('lets acceptors accept different values, although only one is chosen', () => {
   const values = 'acceptors.states.flatMap(({ accepted }) => accepted?.value ?? [])';
   const claim = `sim.always('one value', () => new Set(${values}).size <= 1);\n  sim.always(`;
-  const { findings } = loadSource(source.replace('sim.always(', claim)).search();
+  const { findings } = loadSource(source.replace('sim.always(', claim), 'random-backoff').search();
   const outcomes = Object.fromEntries(findings.map((one) => [one.claim, one.outcome]));
   expect(outcomes).toMatchObject({ 'one-value': 'violated', agreement: 'holds' });
 });

@@ -103,4 +103,113 @@ export default protocol<Phase1 & Phase2>('Paxos', (sim) => {
   const hasMajority = ({ marks }: ProtocolHistory) =>
     new Set(marks.map((m) => m.node)).size >= count;
   sim.atEnd('a majority promises', hasMajority, { timed: forgets, id: 'every-acceptor-promises' });
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Paxos and FLP',
+    setting: `Proposers P1 and P2 each need promises and then acceptances from two of the acceptors
+      A1, A2 and A3, and a learner watches. An acceptor rejects any ballot below its latest
+      promise.`,
+    explanation: `Each new ballot invalidates the rival’s promises, so two proposers can interrupt
+      each other forever. Agreement still holds. FLP shows that no deterministic consensus protocol
+      can guarantee termination in an asynchronous system if one node may crash.`,
+    fix: {
+      variant: 'random backoff',
+      text: `A rejected proposer waits for a random time, so its rival can finish both phases. This
+        makes a long duel unlikely, but not impossible.`,
+    },
+    seed: 18,
+    variants: {
+      'retries at once': {
+        kind: 'tempting',
+        ends: 'nothing is chosen',
+        rule: `A rejected proposer retries at once with a higher ballot, and adopts any value that
+          is reported to it.`,
+      },
+      'proposes its own value': {
+        kind: 'buggy',
+        ends: 'two values are chosen',
+        rule: 'This Paxos has one bug: a proposer ignores the values that acceptors report.',
+      },
+      'breaks its promise': {
+        kind: 'buggy',
+        ends: 'two values are chosen',
+        rule: 'This Paxos has one bug: in phase 2, an acceptor ignores its promise.',
+      },
+      'forgetful acceptors': {
+        kind: 'buggy',
+        ends: 'two values are chosen',
+        rule: 'The acceptors keep their state in memory only, and a power cut restarts all three.',
+      },
+      'random backoff': {
+        kind: 'fixed',
+        ends: 'one value is chosen',
+        rule: 'A rejected proposer waits 30 to 90 ms before it retries.',
+      },
+      'distinguished proposer': {
+        kind: 'fixed',
+        ends: 'one value is chosen',
+        rule: 'Only P1 proposes, as if it had been elected.',
+      },
+    },
+  });
+
+  sim.question(
+    'P1 wants x, and P2 wants y. No message is lost, and the run lasts 170 ms.',
+    {
+      'Both x and y are chosen': {
+        violates: 'agreement',
+        because: 'Each proposer can get a majority.',
+        whyNot:
+          'Majorities overlap, so a later ballot learns of a chosen value and proposes it again.',
+      },
+      'An acceptor accepts a value, but nothing is chosen': {
+        event: { send: 'accepted' },
+        when: () => Object.values(learner.state.votes).every(({ length }) => length < count),
+        because: 'The rival’s prepare reaches the other acceptors first.',
+      },
+      'No acceptor ever accepts a value': {
+        event: { violated: CHOSEN },
+        because: 'The proposers keep interrupting each other.',
+        often: 'In how many of 100 runs does no acceptor accept a value?',
+      },
+      'Exactly one value is chosen': {
+        because: 'One proposer finishes before the other interrupts.',
+      },
+    },
+    { variants: ['retries at once'], stop: { receive: 'prepare' }, order: [1, 3, 0, 2] },
+  );
+
+  sim.step(
+    `{node} has promises for {name} from {nodes.0} and {nodes.1}, a majority, so it may start phase
+      2.`,
+    { draw: 'quorum', label: 'A majority for {name}' },
+  );
+  sim.step(
+    `{node} completes phase 1 of {name} with {nodes.0} and {nodes.1}, a majority that overlaps the
+      first one.`,
+    { draw: 'quorum', nth: 2, label: 'A majority for {name}' },
+  );
+  sim.step('{node} has promised a higher ballot, so it rejects {peer}’s ballot {ballot}.', {
+    send: 'reject',
+    label: 'Ballot {ballot} is rejected',
+  });
+  sim.step('{node} has retried with {name}, and has promises from {nodes.0} and {nodes.1}.', {
+    draw: 'quorum',
+    nth: 3,
+    label: '{node} is back: {name}',
+  });
+  sim.step(
+    'With {vote.peer}, a majority has accepted {vote.value} in ballot {vote.ballot}, so {text}.',
+    { flag: true, label: 'A value is chosen', earlier: { vote: { receive: 'accepted' } } },
+  );
+  sim.step(
+    'A1 restarts with no promise and no accepted value, because it keeps them in memory only.',
+    { restart: 'A1', label: 'A1 restarts' },
+  );
+  sim.step(
+    `{node} {label} with the value {data}, so a majority has now accepted a second value, which
+      breaks agreement.`,
+    { violated: 'agreement', label: '{data} is chosen too' },
+  );
 });

@@ -100,4 +100,85 @@ export default protocol<Messages>('Clock skew and hybrid logical clocks', (sim) 
       marks.every(({ label, data }) => label !== LEAD || (data >= 0 && data <= skew)),
     );
   }
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Clock skew and last write wins',
+    setting: `Replicas R1, R2 and R3 edit one value in turn, each after seeing the previous edit,
+      and keep the edit with the highest timestamp. Their clocks differ by up to 40 ms.`,
+    explanation: `If the skew between two clocks exceeds a message’s latency, an edit can get a
+      lower timestamp than the edit that it replaces. Last write wins then discards the newer edit
+      on every replica, and reports no error.`,
+    fix: {
+      variant: 'hybrid logical clock',
+      text: `A hybrid logical clock takes the highest physical time that the replica has heard of,
+        and breaks ties with a counter. An edit then has a higher timestamp than every edit that it
+        has seen.`,
+    },
+    seed: 14,
+    variants: {
+      'wall clock': {
+        kind: 'buggy',
+        ends: 'the last edit is lost',
+        rule: 'An edit’s timestamp is its replica’s clock reading.',
+      },
+      'synchronise first': {
+        kind: 'tempting',
+        ends: 'the last edit is still lost',
+        rule: 'Each replica first corrects its clock by asking a time server.',
+      },
+      'hybrid logical clock': {
+        kind: 'fixed',
+        ends: 'the last edit wins',
+        rule: 'An edit’s timestamp comes from a hybrid logical clock.',
+      },
+    },
+  });
+
+  sim.question(
+    'R1 is about to make edit 1. Every edit reaches every replica.',
+    {
+      'The replicas end with different edits': {
+        event: { violated: 'the replicas agree' },
+        because: 'They receive the edits in different orders.',
+        whyNot: 'Every replica keeps the highest timestamp, whatever the order of arrival.',
+      },
+      'An edit loses to an edit that it replaced': {
+        event: { violated: LAST_WINS },
+        because: 'Its replica’s clock is behind.',
+        whyNot: 'A hybrid logical clock passes every timestamp that it receives.',
+        often: 'In how many of 100 runs is the last edit lost?',
+      },
+      'The last edit wins': {
+        because: 'It is made last, so its timestamp is highest.',
+        why: 'Edit 3 got the highest timestamp in this run.',
+      },
+    },
+    {
+      variants: ['wall clock', 'synchronise first', 'hybrid logical clock'],
+      stop: { send: 'write' },
+      order: [1, 2, 0],
+    },
+  );
+
+  sim.step('R1 makes the first edit, and sends it with its timestamp.', {
+    send: 'write',
+    node: 'R1',
+    label: 'R1 makes edit 1',
+  });
+  sim.step('R2 has seen edit 1, and makes edit 2.', {
+    send: 'write',
+    node: 'R2',
+    label: 'R2 replaces it',
+  });
+  sim.step('R3 has seen edit 2, and makes edit 3.', {
+    send: 'write',
+    node: 'R3',
+    label: 'R3 makes the last edit',
+  });
+  sim.step('An older edit has the highest timestamp, so the replicas discard edit 3.', {
+    violated: LAST_WINS,
+    label: 'An older edit wins',
+    looksBeyond: true,
+  });
 });

@@ -106,4 +106,96 @@ export default protocol<Messages>('Primary-backup', (sim) => {
     return operations.filter(isOk).every((op) => op.name === 'read' || log.includes(op.args.value));
   });
   sim.atEnd('both clients finish', (run) => run.operations.filter(isOk).length === 2 * calls);
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Primary-backup replication',
+    setting: `Clients C1 and C2 use primary S1, whose backup is S2. A partition cuts S1 and C1 off
+      from C2 and the view service (views), which then promotes S2 with S3 as its backup.`,
+    explanation: `A failure detector cannot tell a dead primary from an unreachable one, so two
+      servers can believe that they are primary. Only the old backup serves in both views. The old
+      primary must ask it about every request, including reads.`,
+    fix: {
+      variant: 'forward everything',
+      text: `The primary forwards reads as well as writes, and replies only when the backup has
+        accepted them in the same view. The promoted backup rejects the old view, so S1 can complete
+        no new request.`,
+    },
+    seed: 7,
+    variants: {
+      'primary reads alone': {
+        kind: 'tempting',
+        ends: 'a stale read',
+        rule: 'A primary forwards writes to its backup, but answers reads alone.',
+      },
+      'replies early': {
+        kind: 'buggy',
+        ends: 'an acknowledged write is lost',
+        rule: 'A primary replies first, and forwards writes afterwards.',
+      },
+      'no view check': {
+        kind: 'buggy',
+        ends: 'two primaries diverge',
+        rule: 'A primary forwards every request, but a backup accepts requests from any view.',
+      },
+      'forward everything': {
+        kind: 'fixed',
+        ends: 'linearizable',
+        rule: 'A primary forwards every request, and a backup rejects old views.',
+      },
+    },
+  });
+
+  sim.question(
+    'C2 writes, and C1 mostly reads. The partition has not started yet.',
+    {
+      'An acknowledged write is lost': {
+        violates: KEPT,
+        because: 'The new primary may not have it.',
+        whyNot: 'S1 acknowledges a write only after S2 has accepted it.',
+      },
+      'S1 answers a read with a stale value while S2 is primary': {
+        violates: 'linearizable',
+        because: 'S1 does not know about view 2.',
+        often: 'In how many of 100 runs does a client read a stale value?',
+      },
+      'Every result is linearizable': { because: 'S1 answers no read after a write in view 2.' },
+    },
+    { variants: ['primary reads alone'], stop: { receive: 'request' }, order: [1, 0, 2] },
+  );
+
+  sim.step('The view service has missed the pings of S1, and announces view 2.', {
+    timer: true,
+    node: 'views',
+    label: 'S1 is suspected',
+    looksBeyond: true,
+  });
+  sim.step('S2 becomes primary, and sends its state to the new backup, {peer}.', {
+    send: 'transfer',
+    node: 'S2',
+    label: 'S2 takes over',
+  });
+  sim.step('S2 rejects a request from view 1, and so tells {peer} that it has been replaced.', {
+    send: 'reject',
+    node: 'S2',
+    data: { view: 2 },
+    label: 'The old view is rejected',
+  });
+  sim.step('The new primary, S2, lacks a write that S1 acknowledged.', {
+    violated: KEPT,
+    label: 'A write is lost',
+    looksBeyond: true,
+  });
+  sim.step('S1 answers as primary, although S2 has already served a request in view 2.', {
+    send: 'reply',
+    node: 'S1',
+    data: { view: 1 },
+    after: { send: 'reply', node: 'S2' },
+    label: 'S1 still answers',
+    looksBeyond: true,
+  });
+  sim.step('No order of the operations both respects true time and explains their results.', {
+    violated: 'linearizable',
+    label: 'Not linearizable',
+  });
 });

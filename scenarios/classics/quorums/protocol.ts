@@ -86,4 +86,100 @@ export default protocol<Messages>('Quorums and ABD', (sim) => {
   sim.atEnd('all operations return', ({ operations }) =>
     operations.every(({ outcome }) => outcome !== 'pending'),
   );
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Read and write quorums',
+    setting: `A writer and a reader share a register on replicas R1, R2 and R3. A write goes to all
+      three and returns after two replies.`,
+    explanation: `If R + W > N, every read quorum overlaps the quorum of every completed write. A
+      write in progress may be on one replica only, though. One read can see it and the next can
+      miss it, which is not linearizable.`,
+    fix: {
+      variant: 'write back',
+      text: `Before it returns a value, the reader makes sure that a write quorum has it. Every
+        later read quorum overlaps that quorum. This is the ABD algorithm.`,
+    },
+    seed: 32,
+    variants: {
+      'read a majority': {
+        kind: 'tempting',
+        ends: 'a read goes back in time',
+        rule: 'A read returns the newest value among the first two replies.',
+      },
+      'read one': {
+        kind: 'buggy',
+        ends: 'a read misses a write',
+        rule: 'A read returns the first reply.',
+      },
+      'background read repair': {
+        kind: 'tempting',
+        ends: 'a read goes back in time',
+        rule: 'A read returns the newer of two replies, and repairs the stale replica later.',
+      },
+      'write back': {
+        kind: 'fixed',
+        ends: 'linearizable',
+        rule: 'A read takes the newer of two replies, and returns once two replicas have it.',
+      },
+    },
+  });
+
+  sim.question(
+    'The writer writes 1 over 0, and some of its messages are slow. The reader reads four times.',
+    {
+      'A read misses a write that had completed': {
+        violates: FRESH,
+        because: 'Its quorum may include the stale replica.',
+        whyNot: 'Two of three replicas have the write, so any two replies include one of them.',
+      },
+      'A read returns 1, and a later read returns 0': {
+        violates: 'linearizable',
+        because: 'The two reads can use different quorums.',
+        whyNot: 'A read returns 1 only when two replicas have it.',
+        often: 'In how many of 100 runs does a read go back to the old value?',
+      },
+      'No read goes back to an older value': {
+        because: 'The replicas keep only newer values.',
+        why: 'Once a read had returned 1, every later quorum included a replica with that value.',
+      },
+    },
+    {
+      variants: ['read a majority', 'read one', 'background read repair', 'write back'],
+      stop: { receive: 'query' },
+      order: [2, 1, 0],
+    },
+  );
+
+  sim.step('The write of {value} reaches its first replica, {node}, and is not yet complete.', {
+    receive: 'store',
+    label: '{node} has the write',
+  });
+  sim.step('The reader gets {value}, because its quorum includes a replica with the new value.', {
+    ok: 'read',
+    data: { value: 1 },
+    label: 'A read returns 1',
+  });
+  sim.step('The reader sends the new value, {value}, to {peer} to store.', {
+    send: 'store',
+    node: 'reader',
+    label: 'The reader stores it too',
+  });
+  sim.step('Two replicas have acknowledged the write.', {
+    ok: 'write',
+    label: 'The write completes',
+  });
+  sim.step(
+    'This read returns the older value, 0, although it began after a read that returned 1.',
+    {
+      ok: 'read',
+      data: { value: 0 },
+      after: { ok: 'read', data: { value: 1 } },
+      label: 'A later read returns 0',
+    },
+  );
+  sim.step('No order of the operations both respects true time and explains their results.', {
+    violated: 'linearizable',
+    label: 'Not linearizable',
+  });
 });

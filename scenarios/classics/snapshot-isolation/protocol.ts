@@ -96,4 +96,99 @@ export default protocol<Messages>('Snapshot isolation and write skew', (sim) => 
     new Set([...database.state.home, ...marks.map(({ node }) => node)]).size;
   sim.always(ON_CALL, (history) => countAtHome(history) < doctors.count);
   sim.atEnd('a doctor goes home', (history) => countAtHome(history) > 0);
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Snapshot isolation and write skew',
+    setting: `Doctors Alice and Bob are both on call, according to a database. In one transaction,
+      each reads the other’s row and, if the other is on call, updates their own row and goes
+      home.`,
+    explanation: `Snapshot isolation aborts only concurrent transactions that write the same row.
+      Two transactions can each read a row that the other overwrites. Each must then precede the
+      other in any serial order, so no such order exists.`,
+    fix: {
+      variant: 'serializable snapshot isolation',
+      text: `The database tracks read-write antidependencies, and aborts a transaction that has one
+        coming in and one going out. Every cycle under snapshot isolation contains such a
+        transaction, but some aborts are needless.`,
+    },
+    seed: 2,
+    variants: {
+      'snapshot isolation': {
+        kind: 'buggy',
+        ends: 'both go home',
+        rule: `A transaction reads a snapshot, and aborts only if a concurrent one has written the
+          same row.`,
+      },
+      'read again before commit': {
+        kind: 'tempting',
+        ends: 'both go home',
+        rule: 'Under snapshot isolation, each doctor reads the row again before committing.',
+      },
+      'serializable snapshot isolation': {
+        kind: 'fixed',
+        ends: 'one stays on call',
+        rule: 'A transaction aborts if it has both an incoming and an outgoing antidependency.',
+      },
+      'two-phase locking': {
+        kind: 'fixed',
+        ends: 'one stays on call',
+        rule: 'A read takes a shared lock, and a writer that meets such a lock aborts.',
+      },
+    },
+  });
+
+  sim.question(
+    'The two transactions may overlap.',
+    {
+      'Both doctors go home': {
+        violates: ON_CALL,
+        because: 'Each reads that the other is on call.',
+        whyNot: 'The database aborts one of two transactions that overwrite each other’s reads.',
+        often: 'In how many of 100 runs do both doctors go home?',
+      },
+      'The database aborts one transaction': {
+        event: { flag: 'is aborted' },
+        because: 'The transactions conflict.',
+        whyNot: 'They write different rows, and snapshot isolation checks only writes.',
+      },
+      'One doctor sees that the other has left, and stays': {
+        because: 'One transaction commits before the other reads.',
+      },
+    },
+    {
+      variants: [
+        'snapshot isolation',
+        'read again before commit',
+        'serializable snapshot isolation',
+        'two-phase locking',
+      ],
+      stop: { receive: 'read' },
+      order: [1, 0, 2],
+    },
+  );
+
+  sim.step('Alice’s transaction starts by checking whether Bob is on call.', {
+    receive: 'read',
+    peer: 'Alice',
+    label: 'Alice reads Bob’s row',
+  });
+  sim.step('Bob’s transaction starts by checking whether Alice is on call.', {
+    receive: 'read',
+    peer: 'Bob',
+    label: 'Bob reads Alice’s row',
+  });
+  sim.step('{node}’s transaction saw the other doctor on call, and has committed.', {
+    flag: 'goes home',
+    label: '{node} goes home',
+  });
+  sim.step('The database has aborted {node}’s transaction, so {node} stays on call for now.', {
+    flag: 'is aborted',
+    label: 'A transaction is aborted',
+  });
+  sim.step('{commit.peer}’s transaction commits too, because it writes a different row.', {
+    violated: ON_CALL,
+    label: 'Nobody is on call',
+    earlier: { commit: { receive: 'commit' } },
+  });
 });

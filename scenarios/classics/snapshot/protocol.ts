@@ -84,4 +84,87 @@ export default protocol<Messages>('Chandy–Lamport snapshots', (sim) => {
   const total = (marks: readonly Mark<number>[]) => reports(marks).reduce((a, b) => a + b, 0);
   sim.always<number>(TOTAL, ({ marks }) => !isComplete(marks) || total(marks) === 100 * count);
   sim.atEnd<number>('the snapshot completes', ({ marks }) => isComplete(marks));
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Consistent global snapshots',
+    setting: `Banks B1, B2 and B3 have $100 each, and transfer money while B1 starts an audit. A
+      bank records its balance when its first marker arrives, and then sends markers to the
+      others.`,
+    explanation: `The banks record at different moments, so some transfers are in flight across the
+      cut. A snapshot must include them as channel state. Markers on reliable FIFO links ensure that
+      no transfer is received before the cut and sent after it.`,
+    fix: {
+      variant: 'markers and channel state',
+      text: `After it records its balance, a bank also records each transfer that arrives ahead of
+        the sender’s marker. Those are exactly the transfers that cross the cut.`,
+    },
+    seed: 1,
+    variants: {
+      'no channel state': {
+        kind: 'buggy',
+        ends: 'money is missing',
+        rule: 'Links are FIFO, and the snapshot has only the balances.',
+      },
+      'markers without FIFO links': {
+        kind: 'tempting',
+        ends: 'the total is wrong',
+        rule: 'Banks also record incoming transfers, but messages can overtake each other.',
+      },
+      'markers and channel state': {
+        kind: 'fixed',
+        ends: 'the total is $300',
+        rule: 'Links are FIFO, and banks also record transfers that arrive ahead of a marker.',
+      },
+    },
+  });
+
+  const sumBalances = () => banks.states.reduce((sum, { recorded }) => sum + (recorded ?? 0), 0);
+  sim.question(
+    'B1 is about to record its balance. Consider only the three recorded balances.',
+    {
+      'The balances total more than $300': {
+        event: { draw: 'cut', nth: count },
+        when: () => sumBalances() > 300,
+        because: 'A transfer is counted at both banks.',
+        whyNot: `A transfer that is sent after the cut follows the marker, so it also arrives after
+          the cut.`,
+      },
+      'The balances total less than $300': {
+        event: { draw: 'cut', nth: count },
+        when: () => sumBalances() < 300,
+        because: 'A transfer is in flight across the cut.',
+      },
+      'The balances total exactly $300': {
+        because: 'Transfers create no money.',
+        why: 'In total, no money crosses the cut in this run.',
+      },
+    },
+    {
+      variants: ['no channel state', 'markers and channel state', 'markers without FIFO links'],
+      stop: { draw: 'cut' },
+      order: [0, 2, 1],
+    },
+  );
+
+  sim.step('B1 records its balance, and sends a marker on each link.', {
+    draw: 'cut',
+    node: 'B1',
+    label: 'B1 starts the audit',
+  });
+  sim.step('{node} gets its first marker, so it records its balance and sends markers too.', {
+    draw: 'cut',
+    nth: 2,
+    label: 'A marker arrives',
+  });
+  sim.step('{node} is the third bank to record its balance.', {
+    draw: 'cut',
+    nth: 3,
+    label: '{node} records too',
+  });
+  sim.step(
+    `{node}’s report of {data} completes the snapshot, but the total misses a transfer or counts one
+      twice.`,
+    { violated: TOTAL, label: 'The total is wrong' },
+  );
 });

@@ -65,4 +65,93 @@ export default protocol<Messages>('The two generals problem', (sim) => {
     return !some('attack') || (!some('wait') && undecided.every(({ isUp }) => isUp));
   });
   sim.atEnd('both decide', ({ marks }) => new Set(marks.map(({ node }) => node)).size === 2);
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'The two generals problem',
+    setting: `Generals A and B must both attack at dawn, or neither. A proposes the attack, and each
+      general attacks if every message that he expects has arrived.`,
+    explanation: `The sender of the last message cannot know whether it arrived, so he acts the same
+      either way. If the receiver needs that message, its loss splits them. If he does not, the
+      message is useless, and the one before it is the last.`,
+    fix: {
+      text: `No fix exists. If any message can be lost, and B attacks only after hearing from A, no
+        protocol that ever attacks can guarantee agreement. More messengers only make a disagreement
+        less likely.`,
+    },
+    seed: 3,
+    variants: {
+      acknowledgement: {
+        kind: 'tempting',
+        ends: 'B attacks alone',
+        rule: 'B acknowledges the proposal, and the enemy captures 30% of the messengers.',
+      },
+      'one message': {
+        kind: 'buggy',
+        ends: 'A attacks alone',
+        rule: 'A expects no reply, and the enemy captures 30% of the messengers.',
+      },
+      'chain of confirmations': {
+        kind: 'tempting',
+        ends: 'the last loss splits them',
+        rule: 'They confirm back and forth, and the enemy captures 30% of the messengers.',
+      },
+      'two messengers at once': {
+        kind: 'tempting',
+        ends: 'A attacks alone less often',
+        rule: `A sends two messengers and expects no reply, and the enemy captures 30% of the
+          messengers.`,
+      },
+      'no messenger is captured': {
+        kind: 'correct',
+        ends: 'both attack',
+        rule: 'B acknowledges the proposal, and every messenger arrives.',
+      },
+    },
+  });
+
+  sim.question(
+    'A expects the acknowledgement, and B expects only the proposal.',
+    {
+      'Only A attacks': {
+        event: { flag: 'attacks', node: 'A' },
+        when: () => generals.states[1]?.decision !== 'attack',
+        because: 'A proposed the attack.',
+        whyNot: 'A attacks only after the acknowledgement, which shows that B has the proposal.',
+      },
+      'Only B attacks': {
+        event: { flag: 'attacks', node: 'B' },
+        when: () => generals.states[0]?.decision !== 'attack',
+        because: 'The acknowledgement is lost.',
+        often: 'In how many of 100 runs does B attack alone?',
+      },
+      'Both attack': { event: { flag: 'attacks' }, because: 'Both messengers arrive.' },
+      'Neither attacks': { because: 'The proposal is lost.' },
+    },
+    { variants: ['acknowledgement'], stop: { send: 'attack' }, order: [2, 3, 0, 1] },
+  );
+
+  sim.step('A sends a messenger to propose an attack at dawn.', {
+    send: 'attack',
+    label: 'A proposes the attack',
+  });
+  sim.step('B now knows the plan, but A does not know that B knows.', {
+    receive: 'attack',
+    label: 'B learns of the plan',
+  });
+  sim.step('The enemy captures a messenger from {peer} to {node}, and {peer} cannot tell.', {
+    lose: true,
+    label: 'A messenger is captured',
+  });
+  sim.step('At dawn, each general decides from the messages that he has received.', {
+    draw: 'cut',
+    label: 'Dawn',
+    looksBeyond: true,
+  });
+  sim.step('{attack.node} attacks, but {wait.node} waits.', {
+    violated: AGREE,
+    label: 'One attacks alone',
+    earlier: { attack: { mark: 'attack' }, wait: { mark: 'wait' } },
+    looksBeyond: true,
+  });
 });

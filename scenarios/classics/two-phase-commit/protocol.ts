@@ -106,4 +106,111 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
   sim.atEnd(ALL_DECIDE, ({ marks }) => count(marks, 'commit', 'abort') === participants.count);
   const id = 'a-participant-votes';
   sim.atEnd('a participant votes or decides', ({ marks }) => marks.length > 0, { id });
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Two-phase commit',
+    setting: `A coordinator asks participants P1, P2 and P3 to vote, and announces commit only if
+      all vote yes. The coordinator crashes once.`,
+    explanation: `A participant that has voted yes is in doubt: the others may have committed or
+      aborted, so it must not decide alone. With a logged decision, a crash of the coordinator can
+      block two-phase commit, but it cannot split the outcome.`,
+    fix: {
+      variant: 'log and resend',
+      text: `A log prevents a split outcome, but it does not cure blocking. Here the coordinator
+        restarts, and resends its logged decision, or abort, until all acknowledge it. Participants
+        stay in doubt while it is down.`,
+    },
+    seed: 1,
+    variants: {
+      'coordinator stays down': {
+        kind: 'correct',
+        ends: 'participants wait forever',
+        rule: `It logs its decision but never restarts, and participants that have voted yes wait
+          for it.`,
+      },
+      'no log': {
+        kind: 'buggy',
+        ends: 'the outcome is split',
+        rule: 'It keeps its decision in memory only, and announces abort when it restarts.',
+      },
+      'abort on timeout': {
+        kind: 'tempting',
+        ends: 'the outcome is split',
+        rule: 'It logs its decision and restarts, but a participant aborts 30 ms after voting yes.',
+      },
+      'log and resend': {
+        kind: 'fixed',
+        ends: 'all decide alike',
+        rule: 'It logs its decision, restarts, and resends the decision until all acknowledge it.',
+      },
+    },
+  });
+
+  sim.question(
+    'The coordinator has asked for votes, and will crash at some moment.',
+    {
+      'One participant commits and another aborts': {
+        violates: ALIKE,
+        because: 'The crash interrupts the second phase.',
+        why: `One participant got the commit, and another aborted on a timeout or a second
+          decision.`,
+        whyNot: `The coordinator decides once, and a participant that voted yes follows only that
+          decision.`,
+      },
+      'A participant waits forever': {
+        event: { violated: ALL_DECIDE },
+        because: 'The coordinator crashes before it decides.',
+        whyNot: 'The coordinator restarts, and sends an outcome to every participant.',
+        often: 'In how many of 100 runs does a participant wait forever?',
+      },
+      'All participants commit': {
+        event: { flag: 'commits' },
+        because: 'All vote yes before the crash.',
+      },
+      'All participants abort': {
+        because: 'The coordinator does not get three yes votes.',
+        why: 'No participant learned of a commit, so all of them aborted.',
+      },
+    },
+    {
+      variants: ['coordinator stays down', 'no log', 'abort on timeout', 'log and resend'],
+      stop: { receive: 'prepare' },
+      order: [1, 2, 0, 3],
+    },
+  );
+
+  sim.step('{node} votes yes, which is a promise to commit if it is asked to.', {
+    draw: 'span start',
+    label: 'A yes vote: in doubt',
+  });
+  sim.step('The coordinator crashes, and loses all that it holds only in memory.', {
+    crash: 'coordinator',
+    label: 'The coordinator crashes',
+  });
+  sim.step(
+    `The coordinator restarts, and announces abort unless a decision to commit has survived the
+      crash, which requires a log.`,
+    { restart: 'coordinator', label: 'It restarts' },
+  );
+  sim.step('The coordinator announces the outcome: {outcome}.', {
+    send: 'decision',
+    label: 'It sends {outcome}',
+  });
+  sim.step('{node} casts the third vote: {yes}.', {
+    send: 'vote',
+    nth: 3,
+    label: '{node} votes {yes}',
+  });
+  sim.step('{commit.node} has committed, but {abort.node} has aborted.', {
+    violated: ALIKE,
+    label: 'The outcome is split',
+    earlier: { commit: { mark: 'commit' }, abort: { mark: 'abort' } },
+  });
+  sim.step('{voter.node} has voted yes, and never learns the outcome.', {
+    violated: ALL_DECIDE,
+    label: 'Blocked forever',
+    earlier: { voter: { draw: 'span start' } },
+    looksBeyond: true,
+  });
 });

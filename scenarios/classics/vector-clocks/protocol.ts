@@ -66,4 +66,98 @@ export default protocol<Messages>('Vector clocks', (sim) => {
       marks.filter(({ node }) => node === name).every(({ data }, i) => data[entryOf(name)]! > i),
     ),
   );
+
+  // The lesson. The page shows only the code above this line, which does not give the answer.
+  sim.lesson({
+    concept: 'Vector clocks',
+    setting: `Processes P1, P2 and P3 exchange messages, and give each send and receive a vector V
+      of counters. One vector is less than another if no entry is larger and at least one is
+      smaller.`,
+    explanation: `Entry i of a vector counts the events of process i that happen before or at this
+      event. The vector therefore describes the whole past light cone, and V(a) < V(b) exactly when
+      a → b. Incomparable vectors mean concurrent events.`,
+    fix: {
+      variant: 'entrywise max',
+      text: `Each process has its own entry, and a receiver takes the maximum of every entry. It
+        then learns all that the sender knew, including what the sender heard from others.`,
+    },
+    seed: 2,
+    variants: {
+      'merge only the sender': {
+        kind: 'buggy',
+        ends: 'indirect causes are missed',
+        rule: 'A receiver merges only the sender’s own entry, and ignores the others.',
+      },
+      'one entry': {
+        kind: 'buggy',
+        ends: 'concurrent events look ordered',
+        rule: 'All three processes share one entry, as in a Lamport clock.',
+      },
+      'two entries': {
+        kind: 'tempting',
+        ends: 'concurrent events look ordered',
+        rule: 'To save space, P1 and P3 share one of two entries.',
+      },
+      'entrywise max': {
+        kind: 'fixed',
+        ends: 'vectors match causality',
+        rule: 'A receiver takes the maximum of all three entries.',
+      },
+    },
+  });
+
+  const areIncomparable = (u: Vector, v: Vector) =>
+    u.some((n, i) => n > v[i]!) && u.some((n, i) => n < v[i]!);
+  sim.question<Vector>(
+    'Each process sends two messages, and increments its own entry at each event.',
+    {
+      'V(a) < V(b) although a and b are concurrent': {
+        violates: CONVERSE,
+        because: 'This happens with Lamport clocks.',
+        whyNot: 'An entry reaches another process only through a chain of messages.',
+      },
+      'Two events have equal vectors': {
+        when: ({ marks }) =>
+          marks.find((b, i) => marks.slice(0, i).some((a) => String(a.data) === String(b.data))),
+        because: 'Two processes can count alike.',
+        whyNot: `Each event increments its own entry to a value that no earlier or concurrent event
+          knows.`,
+      },
+      'a happens before b, but V(a) < V(b) is false': {
+        violates: CONDITION,
+        because: 'News can travel through a third process.',
+        whyNot: 'A receiver takes the maximum of every entry, so vectors only grow along a chain.',
+        often: 'In how many of 100 runs does a vector omit a cause?',
+      },
+      'Two concurrent events have incomparable vectors': {
+        when: ({ marks }) =>
+          marks.find((b, i) => marks.slice(0, i).some((a) => areIncomparable(a.data, b.data))),
+        because: 'Each knows something that the other does not.',
+      },
+    },
+    {
+      variants: ['merge only the sender', 'entrywise max'],
+      stop: { mark: 'send', nth: 2 },
+      order: [3, 0, 2, 1],
+    },
+  );
+
+  sim.step('{node} increments its entry, and puts the vector [{data}] in its message.', {
+    mark: 'send',
+    label: 'A send increments an entry',
+  });
+  sim.step(
+    `{node} merges the message’s vector into its own and increments its entry, which gives
+      [{data}].`,
+    { mark: 'receive', label: 'A receive merges' },
+  );
+  sim.step(
+    `{node}’s vector [{data}] omits an event that the sender knew about, so a cause looks
+      concurrent.`,
+    { violated: CONDITION, label: 'A cause is missing' },
+  );
+  sim.step('{node}’s vector [{data}] is comparable with that of a concurrent event.', {
+    violated: CONVERSE,
+    label: 'Ordered, but concurrent',
+  });
 });

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { annotateVerdicts, type DisplayVerdict } from '../../../app/model/text/tone.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { SCENARIOS as MODELS } from '../../../scenarios/models/scenarios.ts';
+import { toAlgorithmSource } from '../../../sim-core/lesson/classic-source.ts';
 import { loadTrustedScenario } from '../../../sim-core/authoring/source/load-trusted.ts';
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
@@ -145,7 +146,7 @@ function listProtocolFiles(): string[] {
 }
 
 function loadProtocol(path: string): Scenario {
-  const source = readFileSync(path, 'utf8').replaceAll("'#lightcone'", "'lightcone'");
+  const source = toAlgorithmSource(readFileSync(path, 'utf8'));
   const scenario = loadTrustedScenario(source);
   if (!scenario.ok) throw new Error(`${path} could not be loaded. ${scenario.error}`);
   return scenario.value;
