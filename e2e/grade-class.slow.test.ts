@@ -7,7 +7,8 @@ import { freshTest, test } from './fixtures.ts';
 import { readCli } from './node.ts';
 import { open, waitForIdle } from './page-actions.ts';
 
-const SOLUTION = readFileSync('examples/lesson.ts', 'utf8');
+/** Ruling out the impossible outcome would take seconds. */
+const SOLUTION = readFileSync('examples/lesson.ts', 'utf8').replace(/^ *'0': .*\n/m, '');
 const STARTER = SOLUTION.replace(/\/\/ BEGIN SOLUTION[^]*END SOLUTION/, '// Your code');
 const FORGETFUL = SOLUTION.replace('me.state.seen.add(id);', '');
 
@@ -35,9 +36,8 @@ function handIn(name: string, possible: readonly number[]): string {
 }
 
 const DOWNLOAD = zipSync({
-  'Ada Lovelace_1_assignsubmission_file/answers.json': strToU8(handIn('Ada', [1, 2])),
-  'Ada Lovelace_1_assignsubmission_file/once.ts': strToU8(SOLUTION),
-  'Zoë Roe_2_assignsubmission_file/answers.json': strToU8(handIn('Zoë', [1])),
+  'Ada Lovelace_1_assignsubmission_file/answers.json': strToU8(handIn('Ada', [0, 1])),
+  'Zoë Roe_2_assignsubmission_file/answers.json': strToU8(handIn('Zoë', [0])),
   'Zoë Roe_2_assignsubmission_file/a.ts': strToU8(`${FORGETFUL}\nvoid 1;`),
   'Zoë Roe_2_assignsubmission_file/b.ts': strToU8(FORGETFUL),
 });
@@ -65,8 +65,8 @@ freshTest(
     const downloaded = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Save CSV' }).click();
     const csv = readFileSync(await (await downloaded).path(), 'utf8');
-    await expect(page.getByRole('row', { name: /^Ada Lovelace/ })).toContainText('3 of 3✓✓✓?');
-    await expect(page.getByRole('row', { name: /^Zoë Roe/ })).toContainText(/1 of 3✕✕✓\?.*a\.ts/);
+    await expect(page.getByRole('row', { name: /^Ada Lovelace/ })).toContainText('2 of 3✓·✓?');
+    await expect(page.getByRole('rowgroup').last()).toContainText(/1 of 3✕✕✓\?.*a\.ts/);
     await expect(page.getByText('Zoë blames a slow reply.')).toBeVisible();
     await page.getByRole('button', { name: 'Zoë Roe' }).click();
     await expect(page.getByRole('table').getByRole('listitem').first()).toContainText('deposit');
@@ -93,7 +93,7 @@ freshTest(
     ).toBeVisible();
     // The worker never loads, so the job is still going on.
     await page.route('**/class-worker-*', () => undefined);
-    await choose(page, 'Class files', handIn('Ada', [1]));
+    await choose(page, 'Class files', handIn('Ada', [0]));
     await expect(page.getByRole('progressbar', { name: 'Grading' })).toBeVisible();
     await expect(page.locator('body')).not.toHaveAttribute('data-idle');
     await page.getByRole('button', { name: 'Stop' }).click();
@@ -107,7 +107,7 @@ freshTest(
 
 test('on a course, one file of answers and a history open as elsewhere', async ({ page }) => {
   await open(page, '#/teach?course=syllabus');
-  await choose(page, 'Run file', handIn('Ada', [1]));
+  await choose(page, 'Run file', handIn('Ada', [0]));
   await expect(page.getByRole('button', { name: 'Restore my answers' })).toBeVisible();
   await open(page, '#/teach?course=syllabus');
   const write = ':process 0 :f :write :value 1';

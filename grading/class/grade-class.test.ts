@@ -15,7 +15,8 @@ import { writeGradebook } from './gradebook.ts';
 import { toJsonReport } from './json-report.ts';
 import { describePasses } from './summary.ts';
 
-const SOLUTION = readFileSync('examples/lesson.ts', 'utf8');
+/** Ruling out the impossible outcome would take seconds. */
+const SOLUTION = readFileSync('examples/lesson.ts', 'utf8').replace(/^ *'0': .*\n/m, '');
 const STARTER = toStudentsCopy(SOLUTION).value;
 const FORGETFUL = SOLUTION.replace('me.state.seen.add(id);', '');
 
@@ -53,12 +54,12 @@ async function run(files, subject = { pack: PACK }, grade = gradeSource) {
 
 test('marks a pack’s lesson and assignment, with code in or beside the answers', async () => {
   const { graded, marks, tasks, progress } = await run({
-    'Ada/answers.json': handIn('Ada', tick([1, 2]), { assignment: 'bank/once', source: SOLUTION }),
+    'Ada/answers.json': handIn('Ada', tick([0, 1]), { assignment: 'bank/once', source: SOLUTION }),
     // The choices had another order when Bob answered.
-    'Bob/answers.json': handIn('Bob', tick([0, 1], ['20', '10'])),
+    'Bob/answers.json': handIn('Bob', tick([2, 1], ['20', '10'])),
     'Bob/once.ts': SOLUTION,
-    'Cy/answers.json': handIn('Cy', tick([1]), { assignment: 'bank/once', source: FORGETFUL }),
-    'Di/answers.json': handIn('Di', { ...tick([1]), variant: 'gone' }),
+    'Cy/answers.json': handIn('Cy', tick([0]), { assignment: 'bank/once', source: FORGETFUL }),
+    'Di/answers.json': handIn('Di', { ...tick([0]), variant: 'gone' }),
   });
   expect(graded.asked.map(({ id }) => id)).toEqual(['bank/twice', 'bank/once']);
   expect(marks).toEqual([
@@ -75,7 +76,9 @@ test('marks a pack’s lesson and assignment, with code in or beside the answers
   const [header, , , cy, di] = writeGradebook(graded).split('\r\n');
   expect(header).toMatch(/,Source,Flags,Notes$/);
   expect(cy).toContain('Question 2 fails applied-at-most-once');
-  expect(di).toMatch(/^Di,,,0,1,not marked,,.*Question 1 is not marked: .*no variant “gone”/);
+  expect(di).toMatch(
+    /^Di,,,0,1,not marked,,.*Question 1 is not marked: The lesson has no variant “gone”/,
+  );
 });
 
 test('code that gets no mark has the reason in its row, and does not count as 0', async () => {

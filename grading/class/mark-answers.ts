@@ -2,6 +2,7 @@
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { ChallengeAnswer, ProtocolAnswer } from '../../sim-core/teaching/answer.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { createLessonMarker, markAttempt, markCustom } from '../../sim-core/teaching/mark.ts';
@@ -82,10 +83,15 @@ function createProtocolMarker({ source }: ProtocolStep): Marker<ProtocolAnswer> 
     const key = JSON.stringify({ ...answer, sure: null, often: null });
     const first = failures.get(key) ?? current?.(answer);
     if (first && (first.ok || failures.has(key))) return first;
-    current = await open();
-    const marked = current(answer);
-    if (!marked.ok) failures.set(key, marked);
-    return marked;
+    const fresh = await open();
+    const marked = fresh(answer);
+    if (marked.ok) {
+      current = fresh;
+      return marked;
+    }
+    const failure = err(marked.error.replace(PROTOCOL_ID, 'The lesson'));
+    failures.set(key, failure);
+    return failure;
   };
 }
 

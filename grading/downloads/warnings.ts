@@ -26,7 +26,8 @@ export function listWarnings(students: readonly GradedStudent[]): readonly strin
  */
 function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): readonly string[] {
   // The files of one attempt need no warning, and `chooseCode` flags an unclear choice among them.
-  const isCertain = submissions.every(({ attempt, source }) => attempt && source !== undefined);
+  const answerFiles = submissions.filter(({ source }) => source === undefined);
+  const isCertain = answerFiles.length <= 1 && submissions.every(({ attempt }) => attempt);
   if (files.length === 1 || isCertain) return [];
   const sources = files.join(' and ');
   if (new Set(submissions.map(({ content }) => content)).size === 1) {

@@ -25,16 +25,17 @@ export function ClassResult({
   graded,
   unreadable,
 }: ResultProps & { readonly unreadable: readonly string[] }) {
-  const { title, students, warnings } = graded;
+  const { title, students, asked, warnings } = graded;
   const saveCsv = (): void => {
     const csv = new Blob([writeGradebook(graded)], { type: 'text/csv' });
     save(fileName([title ?? 'class', 'marks'], 'csv'), csv);
   };
-  if (students.length === 0) {
+  if (students.length === 0 || (asked.length === 0 && unreadable.length > 0)) {
     return (
       <>
         <p role="alert">There is nothing to grade in these files.</p>
         <Sentences heading="Unreadable input" sentences={unreadable} />
+        <Sentences heading="Warnings" sentences={warnings} />
       </>
     );
   }

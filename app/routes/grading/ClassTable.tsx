@@ -16,7 +16,6 @@ import { StudentDetails } from './StudentDetails.tsx';
 
 export function ClassTable({ graded }: { readonly graded: GradedClass }) {
   const { asked, students } = graded;
-  const hasRemarks = students.some((one) => one.flags.length + listReasons(one).length > 0);
   return (
     <>
       <div className={styles['table']}>
@@ -30,14 +29,12 @@ export function ClassTable({ graded }: { readonly graded: GradedClass }) {
                   {column + 1}
                 </th>
               ))}
-              {hasRemarks ? <th scope="col">Check</th> : <td />}
+              <td className={styles['rest']} />
             </tr>
           </thead>
-          <tbody>
-            {students.map((student, row) => (
-              <Row key={row} student={student} graded={graded} />
-            ))}
-          </tbody>
+          {students.map((student, row) => (
+            <Row key={row} student={student} graded={graded} />
+          ))}
         </table>
       </div>
       <p className={styles['legend']}>
@@ -51,6 +48,7 @@ export function ClassTable({ graded }: { readonly graded: GradedClass }) {
   );
 }
 
+/** The remarks have a line of their own, which stays in view while a wide table scrolls. */
 function Row({
   student,
   graded,
@@ -60,9 +58,10 @@ function Row({
 }) {
   const [isOpen, setOpen] = useState(false);
   const { called, marks, flags } = student;
+  const remarks = [...flags.map((flag) => `! ${flag}`), ...listReasons(student)];
   const typed = findOtherName(student);
   return (
-    <>
+    <tbody>
       <tr>
         <th scope="row">
           <button
@@ -73,6 +72,11 @@ function Row({
           >
             <bdi>{typed === null ? called : `${called} [${typed}]`}</bdi>
           </button>
+          {flags.length > 0 && (
+            <span role="img" aria-label="flagged" className={styles['flag']}>
+              !
+            </span>
+          )}
         </th>
         <td className={styles['score']}>{describeScore(student)}</td>
         {marks.map(labelMark).map((label, column) => (
@@ -82,14 +86,21 @@ function Row({
             </span>
           </td>
         ))}
-        <td className={styles['remarks']}>
-          {[...flags, ...listReasons(student)].map((remark, index) => (
-            <p key={index}>
-              <SafeText text={remark} />
-            </p>
-          ))}
-        </td>
+        <td />
       </tr>
+      {remarks.length > 0 && (
+        <tr>
+          <td colSpan={marks.length + 3}>
+            <div className={styles['remarks']}>
+              {remarks.map((remark, index) => (
+                <p key={index}>
+                  <SafeText text={remark} />
+                </p>
+              ))}
+            </div>
+          </td>
+        </tr>
+      )}
       {isOpen && (
         <tr>
           <td colSpan={marks.length + 3}>
@@ -97,6 +108,6 @@ function Row({
           </td>
         </tr>
       )}
-    </>
+    </tbody>
   );
 }

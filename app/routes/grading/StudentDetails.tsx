@@ -15,7 +15,9 @@ export function StudentDetails({ student: { id, email, files, marks }, asked }: 
   return (
     <div className={styles['details']}>
       <p className={styles['soft']}>
-        <SafeText text={[id, email, ...files].filter((one) => one !== null).join(' · ')} />
+        <SafeText
+          text={[id && `ID ${id}`, email, ...files].filter((one) => one !== null).join(' · ')}
+        />
       </p>
       {asked.map((question, column) => {
         const marked = marks[column];

@@ -1,0 +1,53 @@
+/** `grade` on threads: a crash, the number of cores, and the test of a grader. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { grade } from '../grade.ts';
+import { openTerminal } from '../../terminal.ts';
+import { write } from './testing/folder.ts';
+
+const SOLUTION = `import { protocol } from 'lightcone';
+export default protocol('A counter', (sim) => {
+  const server = sim.role('server', { state: { count: 0, last: 0 } });
+  server.on('add', (me) => {
+    // BEGIN SOLUTION
+    me.state.count++;
+    // END SOLUTION
+  });
+  sim.role('client').onStart((me) => me.send(server, 'add'));
+  sim.atEnd('counted', () => server.state.count === 1);
+  sim.assignment({ role: server, task: 'Count.' });
+});`;
+
+const SILENT = { isTTY: false, write() {} };
+
+function call(folder, ...args) {
+  const options = ['--protocol', join(folder, 'mine.ts'), '--seeds', '3', '--states', '0'];
+  return grade([...args, ...options], { lessons: [] }, openTerminal(SILENT, SILENT, {}));
+}
+
+test('a thread that ends leaves one answer unmarked, on any number of cores', async () => {
+  const exit = `Object.constructor('return this')().process.exit(3);`;
+  const folder = write({
+    'mine.ts': SOLUTION,
+    'Ada/a.ts': SOLUTION.replace('me.state.count++;', exit),
+    'Bob/a.ts': SOLUTION,
+    'Cy/a.ts': SOLUTION.replace('++', '--'),
+  });
+  const one = await call(folder, folder, '--trust', '--cores', '1');
+  expect(one.out).toMatch(/^Ada +0 of 0 +\? +Not marked: The grader stopped\..* code 3\.$/m);
+  expect(one.out).toMatch(/^Bob +1 of 1 +✓\nCy +0 of 1 +✕$/m);
+  expect(one.out).toContain('A pass checks');
+  expect(one.out).not.toContain('playground/protocol');
+  expect(await call(folder, folder, '--trust', '--cores', '2')).toEqual(one);
+});
+
+test('--mutants fails a grader that lets a mutant pass without a reason', async () => {
+  const unchecked = SOLUTION.replace('count++;', 'count++;\n    me.state.last = me.state.count;');
+  const { out, exit } = await call(write({ 'mine.ts': unchecked }), '--mutants');
+  expect(out).toMatch(/^The solution passes, and the starter fails\./);
+  expect(out).toMatch(/line 7 +`me\.state\.last = me\.state\.count;?` is removed\n +No reason/);
+  expect(exit).toBe(1);
+  const strict = await call(write({ 'mine.ts': SOLUTION }), '--mutants', '--json');
+  expect(JSON.parse(strict.out)).toMatchObject({ survivors: [], problems: [] });
+  expect(strict.exit).toBe(0);
+});
