@@ -1,4 +1,4 @@
-/** The class job: reads a download and marks every answer. The terminal and the page both run it. */
+/** The class job: reads a download and marks every answer. The terminal and the page run it. */
 import { COURSES } from '../../scenarios/courses/all.ts';
 import { count } from '../../sim-core/base/format.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';

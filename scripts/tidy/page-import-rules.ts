@@ -53,7 +53,14 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   // Browser services, styles, error boundaries and controls. They know nothing about runs.
   'app/ui': UI,
   // The workers, which simulate and check. Higher layers import only their messages and starter.
-  'app/worker': [...FRONT_END, 'quickjs', 'grading', 'scenarios', 'scenarios/assignments'],
+  'app/worker': [
+    ...FRONT_END,
+    'quickjs',
+    'grading',
+    'grading/downloads',
+    'scenarios',
+    'scenarios/assignments',
+  ],
   // The page's side of the sandbox for a user's protocol, which validates every response.
   'app/worker/sandbox': [
     ...ENGINE,

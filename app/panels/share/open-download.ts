@@ -1,5 +1,9 @@
 /** Leads to grading if the opened files are a class's download, and the user may mean to grade. */
-import { askClassWorker, classDownload, toGradingLink } from '../../session/class-download.ts';
+import {
+  askClassWorker,
+  classDownload,
+  toGradingLink,
+} from '../../session/grading/class-download.ts';
 import { course } from '../../session/course.ts';
 import { parsePageRoute } from '../../session/routes.ts';
 

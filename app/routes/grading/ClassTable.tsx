@@ -48,14 +48,13 @@ export function ClassTable({ graded }: { readonly graded: GradedClass }) {
   );
 }
 
-/** The remarks have a line of their own, which stays in view while a wide table scrolls. */
-function Row({
-  student,
-  graded,
-}: {
+interface RowProps {
   readonly student: GradedStudent;
   readonly graded: GradedClass;
-}) {
+}
+
+/** The remarks have a line of their own, which stays in view while a wide table scrolls. */
+function Row({ student, graded }: RowProps) {
   const [isOpen, setOpen] = useState(false);
   const { called, marks, flags } = student;
   const remarks = [...flags.map((flag) => `! ${flag}`), ...listReasons(student)];

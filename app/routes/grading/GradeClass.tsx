@@ -7,7 +7,7 @@ import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
 import { COURSES } from '../../../scenarios/courses/all.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { FOLDER, takeFiles } from '../../panels/share/chosen-files.ts';
-import { classDownload, toGradingLink } from '../../session/class-download.ts';
+import { classDownload, toGradingLink } from '../../session/grading/class-download.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import controls from '../../ui/style/controls.module.css';

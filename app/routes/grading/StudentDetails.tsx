@@ -51,6 +51,7 @@ function Answer({ marked: { mark, said, right, reason, link } }: { readonly mark
 
 /** The playground asks before it runs a link's code, and a link changes no draft. */
 function Code({ code: { sentence, failure, source, from } }: { readonly code: GradedCode }) {
+  const link = `#/${PROTOCOL_ID}?code=${packCode(source)}`;
   return (
     <>
       <p>
@@ -66,8 +67,7 @@ function Code({ code: { sentence, failure, source, from } }: { readonly code: Gr
         </ol>
       )}
       <p className={styles['soft']}>
-        <NewTabLink link={`#/${PROTOCOL_ID}?code=${packCode(source)}`}>Open the code</NewTabLink>{' '}
-        <SafeText text={`from ${from}`} />
+        <NewTabLink link={link}>Open the code</NewTabLink> <SafeText text={`from ${from}`} />
       </p>
     </>
   );

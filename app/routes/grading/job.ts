@@ -1,7 +1,7 @@
 /** The class job in the page. It goes on, and its result stays, while the user is elsewhere. */
 import type { Subject } from '../../../grading/class/request.ts';
 import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
-import { askClassWorker } from '../../session/class-download.ts';
+import { askClassWorker } from '../../session/grading/class-download.ts';
 import { countWorkers } from '../../session/worker-pool.ts';
 import { createStore, onReset } from '../../ui/page/state.ts';
 import type { ClassResponse } from '../../worker/class/messages.ts';

@@ -1,7 +1,7 @@
 /** The download that a lecturer has chosen to grade, and the page's end of its worker. */
-import { trackPending } from '../ui/page/loads.ts';
-import { createStore } from '../ui/page/state.ts';
-import type { ClassRequest, ClassResponse } from '../worker/class/messages.ts';
+import { trackPending } from '../../ui/page/loads.ts';
+import { createStore } from '../../ui/page/state.ts';
+import type { ClassRequest, ClassResponse } from '../../worker/class/messages.ts';
 
 export interface ClassDownload {
   readonly files: readonly File[];
@@ -28,7 +28,7 @@ export function askClassWorker(
   request: ClassRequest,
   onResponse: (response: ClassResponse) => void,
 ): () => void {
-  const worker = new Worker(new URL('../worker/class/class-worker.ts', import.meta.url), {
+  const worker = new Worker(new URL('../../worker/class/class-worker.ts', import.meta.url), {
     type: 'module',
   });
   const release = trackPending();
