@@ -13,7 +13,8 @@ export function PreviewBanner() {
   return (
     <div role="region" aria-label="Preview" className={styles['preview']}>
       <p>
-        <strong>Preview as a student.</strong> Answers are not saved.
+        <strong>Preview as a student.</strong>{' '}
+        {isLesson ? 'Answers are not saved.' : 'Edits here do not change your file.'}
       </p>
       {other !== null && <a href={other}>{isLesson ? 'See the assignment' : 'See the lesson'}</a>}
       <a className={controls['button']} href={preview.back}>

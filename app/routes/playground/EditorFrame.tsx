@@ -18,7 +18,7 @@ export interface EditorFrameProps {
   readonly errors: readonly LineError[];
   /** False if the errors are those of an earlier text, whose lines may have moved. */
   readonly areErrorsFresh: boolean;
-  readonly isRunOutdated: boolean;
+  readonly isRunOutdated?: boolean;
   /** The selected event, and its line or 0. */
   readonly selected: number | null;
   readonly line: number;

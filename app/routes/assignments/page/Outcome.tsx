@@ -96,6 +96,8 @@ function RunControls({ own: { run }, onSeed }: OutcomeProps) {
   );
 }
 
+const OUTDATED = 'Your file has an error. The diagram shows the last version that ran.';
+
 function OrdinaryRun({ own: { run, error }, grading, onSelect }: OutcomeProps) {
   if (!run) {
     return <p>{error ? 'There is no run yet. The error is listed below the code.' : 'Running…'}</p>;
@@ -103,12 +105,11 @@ function OrdinaryRun({ own: { run, error }, grading, onSelect }: OutcomeProps) {
   const [worst] = run.verdicts;
   const isViolated = worst?.tone === 'violated';
   const advice = grading ? '' : ' One run can miss a bug, so press Grade.';
+  const verdict = isViolated ? worst.sentence : `In this run, ${getChipText(run)}.${advice}`;
   return (
     <>
-      <p className={styles['verdict']} data-violated={isViolated || undefined}>
-        <SafeText
-          text={isViolated ? worst.sentence : `In this run, ${getChipText(run)}.${advice}`}
-        />
+      <p className={styles['verdict']} data-violated={isViolated || error !== null || undefined}>
+        <SafeText text={error ? OUTDATED : verdict} />
       </p>
       <Figure run={run} roles={null} onSelect={onSelect} />
       <small>

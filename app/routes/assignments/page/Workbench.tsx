@@ -45,7 +45,6 @@ export function Workbench(props: WorkbenchProps) {
     <EditorFrame
       {...{ editor: file.editor, source, errors, status }}
       areErrorsFresh={own.source === source}
-      isRunOutdated={own.run !== null && own.error !== null && grading === null}
       selected={selected?.event ?? null}
       line={selected?.source === source ? selected.line : 0}
     >

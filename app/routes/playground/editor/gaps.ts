@@ -19,7 +19,10 @@ const folding = codeFolding({
     button.className = 'cm-button';
     button.textContent = 'Show the rest';
     button.addEventListener('click', (event) => {
+      const anchor = view.posAtDOM(button);
       unfold(event);
+      // Otherwise the editor would stay scrolled to its end.
+      view.dispatch({ selection: { anchor }, scrollIntoView: true });
       view.focus();
     });
     return button;
