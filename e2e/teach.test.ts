@@ -91,6 +91,28 @@ test('a lesson in a course omits what the teacher has hidden', async ({ page }) 
   await expect(story.getByRole('heading', { name: 'Your turn' })).toBeVisible();
 });
 
+test('a course presents a view of a run and a live cluster in turn', async ({ page }) => {
+  await open(page, '#/teach?make');
+  await page.getByLabel('Title').fill('Views');
+  for (const link of ['#/live/raft', '#/store/counter?seed=7&time=9000&show=topology']) {
+    await page.getByLabel('Link to a run').fill(link);
+    await page.getByRole('button', { name: 'Add run' }).click();
+  }
+  await page.getByRole('button', { name: 'Preview the course' }).click();
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  const strip = page.getByRole('navigation', { name: 'Course' });
+  await expect(strip).toContainText('Step 1 of 2');
+  await page.getByRole('button', { name: 'Present' }).click();
+  await expect(page.getByRole('button', { name: 'End', exact: true })).toBeVisible();
+  await expect(strip).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveURL(/store\/counter.*time=9000.*show=topology.*present/);
+  await waitForIdle(page);
+  await page.keyboard.press('Escape');
+  await strip.getByRole('link', { name: 'Back to the course' }).click();
+  await expect(page.getByText('2 of 2 done')).toBeVisible();
+});
+
 test('steps can be reordered by mouse and by keyboard, and changes can be undone', async ({
   page,
 }) => {
