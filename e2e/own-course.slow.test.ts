@@ -137,7 +137,7 @@ async function takeCourse(
   await stepToOverview(page);
   await button(page, 'See the fix').click();
   await stepToOverview(page);
-  await link(page, 'Go to the assignment').click();
+  await button(page, 'Go to the assignment').click();
   await expect(editor(page)).toBeFocused();
   expectNoSolution(unpack(page.url()));
   await page.keyboard.insertText(`\n${code}`);
