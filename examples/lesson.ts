@@ -1,4 +1,7 @@
-/** A lesson and an assignment in one file: a client retries a deposit that may have arrived. */
+/**
+ * A lesson and an assignment in one file. A client retries a deposit once, so the deposit may fail
+ * if two messages are lost. The bank must keep its disk.
+ */
 import { protocol } from 'lightcone';
 
 type Messages = { deposit: { id: number; amount: number }; done: object };
@@ -7,7 +10,10 @@ export default protocol<Messages>('A deposit that arrives twice', (sim) => {
   const forgets = sim.variant('forgets requests', { breaks: 'applied at most once' });
 
   const client = sim.role('client');
-  const bank = sim.role('bank', { state: { balance: 0, seen: new Set<number>() } });
+  const bank = sim.role('bank', {
+    state: { balance: 0, seen: new Set<number>() },
+    durable: ['balance', 'seen'],
+  });
 
   client.onStart((me) => {
     me.send(bank, 'deposit', { id: 1, amount: 10 });

@@ -12,22 +12,25 @@ const keepRunning = (nodes, upTo = 0) => ({
   upTo,
 });
 
+const DEPOSIT = [
+  keepDisks('bank'),
+  keepRunning(['*']),
+  { neededFor: 'progress', faults: ['loss'], upTo: 1 },
+  // Each of these can lose both attempts.
+  { neededFor: 'progress', faults: ['partition', 'restart'], nodes: ['bank'] },
+];
+
 const ASSUMPTIONS = {
   'abd-register.ts': [keepDisks('S*', 'writer')],
   'chain.ts': [keepDisks('head', 'tail'), { neededFor: 'safety', faults: ['duplication'] }],
   'election.ts': [keepDisks('*')],
   'lease-lock.ts': [keepDisks('lock', 'storage')],
+  'lesson.ts': DEPOSIT,
   'paxos.ts': [keepDisks('*'), keepRunning(['P*']), keepRunning(['A*'], 1)],
   'snapshot.ts': [
     { neededFor: 'safety', faults: ['loss', 'duplication', 'partition', 'restart', 'crash'] },
   ],
-  'starter.ts': [
-    keepDisks('bank'),
-    keepRunning(['*']),
-    { neededFor: 'progress', faults: ['loss'], upTo: 1 },
-    // Each of these can lose both attempts.
-    { neededFor: 'progress', faults: ['partition', 'restart'], nodes: ['bank'] },
-  ],
+  'starter.ts': DEPOSIT,
   'two-phase-commit.ts': [keepDisks('*'), keepRunning(['*'])],
 };
 
@@ -37,7 +40,7 @@ it.each(files)('%s', (file) => {
   const { scenario } = loadSource(readFileSync(new URL(file, import.meta.url), 'utf8'));
   const lesson = {
     ...scenario.lesson,
-    variants: [{ ...scenario.lesson.variants[0], kind: 'correct' }],
+    variants: [{ ...scenario.lesson.variants.find(({ id }) => id === 'main'), kind: 'correct' }],
     faultModel: { assumptions: ASSUMPTIONS[file] },
   };
   const { violations } = sweepEdits({ ...scenario, lesson }, 'main', { runs: 120, seed: 1 });

@@ -27,6 +27,16 @@ function save(name, content) {
   return name;
 }
 
+test('check prints which answers of a lesson can happen, and warns of an unused step', async () => {
+  const lesson = readFileSync(join(root, 'examples/lesson.ts'), 'utf8');
+  const file = save('lesson.ts', lesson.replace("{ timer: 'retry' }", "{ mark: 'retries' }"));
+  const { exit, out } = await lightcone('check', file, ...FAST);
+  expect(exit).toBe(0);
+  expect(out).toMatch(/answer +“0” counts as impossible\. None of \d+ states has it\./);
+  expect(out).toMatch(/answer +“20” can happen, as with seed \d+\./);
+  expect(out).toMatch(/warning +None of \d+ runs shows the step in line \d+\./);
+});
+
 const withClaim = (claim) => STARTER.replace("  sim.always('applied", `  ${claim};\n$&`);
 
 describe('files', () => {

@@ -11,7 +11,9 @@ export function keepOutcomeOrder(node: AnyNode): Insertion[] {
   if (outcomes?.type !== 'ObjectExpression') return [];
   const entries = outcomes.properties.filter((one) => one.type === 'Property');
   // A protocol's own method of this name takes data.
-  if (!entries.some(({ value }) => isOutcome(value))) return [];
+  const owner = node.callee.type === 'MemberExpression' ? node.callee.object : null;
+  const isOfSim = owner?.type === 'Identifier' && owner.name === 'sim';
+  if (!isOfSim && !entries.some(({ value }) => isOutcome(value))) return [];
   return entries.flatMap(({ key, computed }): Insertion[] => {
     const isInteger = !computed && key.type === 'Literal' && /^\d+$/.test(String(key.value));
     return isInteger ? [[key.start, `' ${key.value}'`, key.end]] : [];
@@ -19,7 +21,7 @@ export function keepOutcomeOrder(node: AnyNode): Insertion[] {
 }
 
 function isOutcome(value: AnyNode): boolean {
-  if (value.type !== 'ObjectExpression') return value.type !== 'Literal';
+  if (value.type !== 'ObjectExpression') return 'params' in value;
   return value.properties.some(
     (one) => 'key' in one && 'name' in one.key && /^(?:when|event|violates)$/.test(one.key.name),
   );
