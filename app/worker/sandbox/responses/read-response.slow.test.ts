@@ -15,11 +15,13 @@ import { readResponse } from './read-response.ts';
 /** A search is cut off after this many responses. */
 const MAX_RESPONSES = 8;
 
+const isBuggy = ({ ends }: { readonly ends: string }): boolean => ends === 'violated';
+
 function loadExample(file: string): { scenario: Scenario; spec: RunSpec } {
   const scenario = loadTrustedScenario(readFileSync(`examples/${file}`, 'utf8'));
   assert(scenario.ok, 'the example loads');
   const { id, code = '', variants } = scenario.value.lesson;
-  const variant = variants.at(-1)?.id ?? '';
+  const variant = variants.findLast(isBuggy)?.id ?? '';
   const spec = { scenario: id, code, variant, seed: 1, parameters: {}, interventions: [] };
   return { scenario: scenario.value, spec };
 }
@@ -46,7 +48,7 @@ const EXAMPLES = readdirSync('examples').filter((file) => /^[\w-]+\.ts$/.test(fi
 test.each(EXAMPLES)('every response about %s passes, and loses no field', async (file) => {
   const { scenario, spec: first } = loadExample(file);
   const { id: name, code = '', variants } = scenario.lesson;
-  const expectations = Object.entries(variants.at(-1)?.expect ?? {});
+  const expectations = Object.entries(variants.findLast(isBuggy)?.expect ?? {});
   const [claim = ''] =
     expectations.find(([, one]) => one.is !== 'holds' && !one.isObservation) ?? [];
   const search = (request: JobRequest) => ask(scenario, { type: 'job', id: 1, ...request });
