@@ -64,7 +64,8 @@ freshTest(
     expect(readFileSync(await (await saved).path(), 'utf8')).toBe(draft);
 
     await open(page, '#/teach?course=syllabus');
-    await expect(page.getByText(/\b1 of \d+ answered/)).toBeVisible();
+    // One is the stored answer, and the other is the assignment's draft.
+    await expect(page.getByText(/\b2 of \d+ answered/)).toBeVisible();
     await expect(page.getByLabel(/^Your name or number/)).toHaveValue('Grace');
   },
 );

@@ -61,8 +61,11 @@ function Strip({ open, stop, isPresented }: StripProps) {
 function findShownStop(state: SessionState, { stops }: Course): CourseStop | undefined {
   const { place, query, embed } = state;
   if (place === 'assignments') {
-    const name = new URLSearchParams(query).get('open');
-    return stops.find((stop) => stop.kind === 'assignment' && stop.name === name);
+    const fields = new URLSearchParams(query);
+    const [name, code] = [fields.get('open'), fields.get('code')];
+    const stop = stops.find((one) => one.kind === 'assignment' && one.name === name);
+    // A link with other code must not pose as the course's step.
+    return code === null || stop?.href.includes(`code=${code}&`) ? stop : undefined;
   }
   const run = state.asking?.whole ?? state.run;
   const isRun = (place === 'lab' || place === 'explore') && run !== null && hasSpec(run);
