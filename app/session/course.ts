@@ -141,7 +141,7 @@ export function findRunStop(spec: PartialSpec): CourseStop | undefined {
 }
 
 /** Lists the open course's steps that have this packed code. */
-export function listCodeStops(code: string): readonly CourseStop[] {
+function listCodeStops(code: string): readonly CourseStop[] {
   return course.getState().open?.stops.filter((stop) => hasCode(stop, code)) ?? [];
 }
 

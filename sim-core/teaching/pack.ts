@@ -94,7 +94,7 @@ interface BuiltInAssignment extends StepBase {
   readonly assignment: string;
 }
 
-export interface OwnAssignment extends OwnCode {
+interface OwnAssignment extends OwnCode {
   /** The step's name. */
   readonly assignment: string;
 }

@@ -18,7 +18,7 @@ import { listPacks, packs } from '../../session/courses/packs.ts';
 import { hasConflict } from './restore-answers.ts';
 import { Restore } from './Restore.tsx';
 import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 
 export function Answers({ packed }: { readonly packed: string }) {
   const read = useMemo(() => readAnswersInLink(packed), [packed]);

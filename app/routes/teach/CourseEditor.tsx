@@ -5,7 +5,7 @@ import { count } from '../../../sim-core/base/format.ts';
 import { MAX_LENGTHS } from '../../../sim-core/teaching/pack.ts';
 import { SaveButton, StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
-import { AddStep } from './AddStep.tsx';
+import { AddStep } from './editor/AddStep.tsx';
 import {
   canUndo,
   updateDraft,
@@ -16,13 +16,13 @@ import {
   switchDraft,
   undoChange,
   type Draft,
-} from './draft.ts';
+} from './editor/draft.ts';
 import { ShareCourse } from './ShareCourse.tsx';
-import { isBlank } from './merge-drafts.ts';
-import { Rows } from './Rows.tsx';
-import { completeDraft, savePack } from './save-course.ts';
+import { isBlank } from './editor/merge-drafts.ts';
+import { Rows } from './editor/Rows.tsx';
+import { completeDraft, savePack } from './editor/save-course.ts';
 import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 
 export function CourseEditor() {
   const { draft, earlier } = useStore(drafts);

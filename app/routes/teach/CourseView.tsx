@@ -12,7 +12,7 @@ import { course, leaveCourse } from '../../session/course.ts';
 import { linkToCourseStep } from '../../session/next-lesson.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useWork } from './code/work.ts';
-import { packToDraft, switchDraft } from './draft.ts';
+import { packToDraft, switchDraft } from './editor/draft.ts';
 import { goTo } from './scrolling.ts';
 import { SubmitAnswers } from './SubmitAnswers.tsx';
 import { OwnQuestion } from './OwnQuestion.tsx';
@@ -21,7 +21,7 @@ import { PacksNotice } from './PacksNotice.tsx';
 import { getAvailableSteps, isAnswered, isOpened } from './progress.ts';
 import { listReadings } from './readings.ts';
 import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 
 const MODEL_ANSWERS = new URL('../../../docs/semester.md', import.meta.url).href;
 const OWN_ROUTES = /(#\/tour|#\/assignments\?open=[a-z-]+)/;

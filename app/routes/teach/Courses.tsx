@@ -11,9 +11,9 @@ import { SubmitAnswers } from './SubmitAnswers.tsx';
 import { findPack, packs, removePack, undoRemoval } from '../../session/courses/packs.ts';
 import { PacksNotice } from './PacksNotice.tsx';
 import { getAvailableSteps, isAnswered } from './progress.ts';
-import { ErrorNotice } from './ErrorNotice.tsx';
+import { ErrorNotice } from './parts/ErrorNotice.tsx';
 import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 
 export interface CoursesProps {
   readonly error: string | null;

@@ -11,7 +11,7 @@ import {
 import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
 import { findAnswer, note, notebook, notePrediction, noteText } from '../../session/notebook.ts';
 import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 import { createStore } from '../../ui/page/state.ts';
 
 export interface OwnQuestionProps {

@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { count } from '../../../sim-core/base/format.ts';
 import { SaveButton, StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { countUnreadable, packFiles, packs, unsavedPacks } from '../../session/courses/packs.ts';
-import { savePack } from './save-course.ts';
-import styles from './teach.module.css';
+import { savePack } from './editor/save-course.ts';
+import styles from './parts/teach.module.css';
 
 export function PacksNotice() {
   const { opened } = useStore(packs);

@@ -15,7 +15,7 @@ import { listStarters } from './code/work.ts';
 import { findPack, listPacks, packs } from '../../session/courses/packs.ts';
 import { hasConflict, restoreAnswers, type Restoration } from './restore-answers.ts';
 import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 
 export interface RestoreProps {
   readonly handed: StudentAnswers;

@@ -12,10 +12,10 @@ import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.
 import { fileName, saveJson } from '../../ui/page/save.ts';
 import { CopyField } from '../../panels/share/CopyField.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
-import { draftToPack, type Draft } from './draft.ts';
+import { draftToPack, type Draft } from './editor/draft.ts';
 import { storePack } from '../../session/courses/packs.ts';
 import { goTo } from './scrolling.ts';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 
 export function ShareCourse({ draft }: { readonly draft: Draft }) {
   // Reads the pack back, so that validation errors appear before it is distributed.

@@ -22,7 +22,7 @@ import { useWork } from './code/work.ts';
 import { listPacks, packs } from '../../session/courses/packs.ts';
 import { getCourseAnswers } from './progress.ts';
 import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 
 export interface SubmitAnswersProps {
   /** Null to submit all answers, whatever their course. */

@@ -22,7 +22,7 @@ import {
   packs,
 } from '../../session/courses/packs.ts';
 import { resetScroll, noteLinkClick } from './scrolling.ts';
-import styles from './teach.module.css';
+import styles from './parts/teach.module.css';
 
 const GradeClass = lazyComponent(
   async () => (await import('../grading/GradeClass.tsx')).GradeClass,

@@ -5,7 +5,7 @@ import type { CodeAnswer } from '../../../../sim-core/teaching/answer.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { getDraft } from '../../assignments/drafts.ts';
 import { saveDraft } from '../../playground/drafts.ts';
-import styles from '../teach.module.css';
+import styles from '../parts/teach.module.css';
 
 export function CodeConflict({ answer }: { readonly answer: CodeAnswer }) {
   const draft = getDraft(answer.assignment);

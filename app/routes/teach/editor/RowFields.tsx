@@ -2,8 +2,8 @@
  * Settings of a course step: its run, what it hides, the teacher's note and a question's solution.
  */
 import { useState } from 'react';
-import { CARDS } from '../../../scenarios/cards.ts';
-import { isLiveId } from '../../../sim-core/lesson/live.ts';
+import { CARDS } from '../../../../scenarios/cards.ts';
+import { isLiveId } from '../../../../sim-core/lesson/live.ts';
 import {
   asksQuestion,
   HIDEABLE,
@@ -15,13 +15,13 @@ import {
   type ProtocolStep,
   type CustomQuestion,
   type Step,
-} from '../../../sim-core/teaching/pack.ts';
-import { Button } from '../../ui/controls/Button.tsx';
-import { getStepTarget, RUN_CARDS } from '../../session/courses/targets.ts';
-import { CodeFields } from './adding/CodeFields.tsx';
+} from '../../../../sim-core/teaching/pack.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { getStepTarget, RUN_CARDS } from '../../../session/courses/targets.ts';
+import { CodeFields } from './CodeFields.tsx';
 import { drafts, updateDraft, replaceRow, type Row } from './draft.ts';
-import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import controls from '../../../ui/style/controls.module.css';
+import styles from '../parts/teach.module.css';
 
 export function getStepTitle(step: Step): string {
   if ('heading' in step) return step.heading || 'A heading';

@@ -1,6 +1,6 @@
 /** Downloads of a course or a draft that browser storage cannot hold. */
-import { writePack, type Pack, type Step } from '../../../sim-core/teaching/pack.ts';
-import { fileName, saveJson } from '../../ui/page/save.ts';
+import { writePack, type Pack, type Step } from '../../../../sim-core/teaching/pack.ts';
+import { fileName, saveJson } from '../../../ui/page/save.ts';
 import { draftToPack, type Draft } from './draft.ts';
 
 export function savePack(pack: Pack): void {

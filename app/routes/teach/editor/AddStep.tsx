@@ -1,22 +1,22 @@
 /** Form for adding a step of any kind to a course. */
 import { useId, useState } from 'react';
-import { ASSIGNMENTS } from '../../../scenarios/assignments/all.ts?data';
-import { CARDS } from '../../../scenarios/cards.ts';
-import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
-import { LIVE_CARDS } from '../../../scenarios/live/live-cards.ts?data';
-import { MODEL_CARDS } from '../../../scenarios/models/model-cards.ts?data';
-import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
-import type { Step } from '../../../sim-core/teaching/pack.ts';
-import { search } from '../gallery/search.ts';
-import { groupByTheme } from '../../session/themes.ts';
-import { Button } from '../../ui/controls/Button.tsx';
+import { ASSIGNMENTS } from '../../../../scenarios/assignments/all.ts?data';
+import { CARDS } from '../../../../scenarios/cards.ts';
+import { CHALLENGES } from '../../../../scenarios/challenges/all.ts';
+import { LIVE_CARDS } from '../../../../scenarios/live/live-cards.ts?data';
+import { MODEL_CARDS } from '../../../../scenarios/models/model-cards.ts?data';
+import type { LessonCard } from '../../../../sim-core/lesson/lesson.ts';
+import type { Step } from '../../../../sim-core/teaching/pack.ts';
+import { search } from '../../gallery/search.ts';
+import { groupByTheme } from '../../../session/themes.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { addRow, updateDraft, type Draft } from './draft.ts';
 import { newQuestion } from './merge-drafts.ts';
-import { addCode } from './adding/code-rows.ts';
-import { CodePicker } from './adding/CodePicker.tsx';
-import { LinkForm } from './adding/LinkForm.tsx';
-import controls from '../../ui/style/controls.module.css';
-import styles from './teach.module.css';
+import { addCode } from './code-rows.ts';
+import { CodePicker } from './CodePicker.tsx';
+import { LinkForm } from './LinkForm.tsx';
+import controls from '../../../ui/style/controls.module.css';
+import styles from '../parts/teach.module.css';
 
 const LEVELS = [1, 2, 3, 4].map((level) => ({
   title: `Level ${level}`,

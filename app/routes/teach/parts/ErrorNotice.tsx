@@ -1,5 +1,5 @@
 /** Error message about invalid input, shown above the content that still works. */
-import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { SafeText } from '../../../ui/controls/SafeText.tsx';
 import styles from './teach.module.css';
 
 export function ErrorNotice({ sentence }: { readonly sentence: string }) {

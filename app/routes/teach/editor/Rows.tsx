@@ -3,7 +3,7 @@
  * arrow key.
  */
 import { useLayoutEffect, useRef, useState, type DragEvent, type KeyboardEvent } from 'react';
-import { Button } from '../../ui/controls/Button.tsx';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { updateDraft, moveRow, removeRow, type Row } from './draft.ts';
 import { RowFields, getStepTitle } from './RowFields.tsx';
 import styles from './rows.module.css';

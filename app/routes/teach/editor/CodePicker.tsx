@@ -7,7 +7,7 @@ import { readSourceFile } from '../../playground/source-file.ts';
 import { describeSavedAt, findTitle } from '../../playground/source-text.ts';
 import { useOutcome, type CodeChange } from './use-outcome.tsx';
 import controls from '../../../ui/style/controls.module.css';
-import styles from '../teach.module.css';
+import styles from '../parts/teach.module.css';
 
 export interface CodePickerProps {
   /** Begins the buttons' labels. */

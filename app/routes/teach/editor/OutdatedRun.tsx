@@ -1,12 +1,12 @@
 /** Warns a teacher who has added a link from before its lesson was corrected. */
 import { useEffect, useState } from 'react';
-import { CARDS } from '../../../scenarios/cards.ts';
-import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
-import { parseLink } from '../../../sim-core/spec/schema.ts';
-import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
-import { reportPageError } from '../../ui/failures/page-error.ts';
-import { requestCorrection } from '../../session/client.ts';
-import styles from './teach.module.css';
+import { CARDS } from '../../../../scenarios/cards.ts';
+import type { CorrectionReport } from '../../../../sim-core/run/explain-correction.ts';
+import { parseLink } from '../../../../sim-core/spec/schema.ts';
+import { resolveLink } from '../../../../sim-core/lesson/resolve.ts';
+import { reportPageError } from '../../../ui/failures/page-error.ts';
+import { requestCorrection } from '../../../session/client.ts';
+import styles from '../parts/teach.module.css';
 
 export function OutdatedRun({ link }: { readonly link: string }) {
   const [correction, setCorrection] = useState<CorrectionReport | null>(null);

@@ -4,11 +4,11 @@ import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
 import { SafeText } from '../../../ui/controls/SafeText.tsx';
 import { reportPageError } from '../../../ui/failures/page-error.ts';
 import { trackWork } from '../../../ui/page/loads.ts';
-import { drafts, updateDraft, type Draft } from '../draft.ts';
-import { ErrorNotice } from '../ErrorNotice.tsx';
+import { drafts, updateDraft, type Draft } from './draft.ts';
+import { ErrorNotice } from '../parts/ErrorNotice.tsx';
 import type { DraftChange, InspectedCode } from './code-rows.ts';
 import { inspectCode } from './inspect-code.ts';
-import styles from '../teach.module.css';
+import styles from '../parts/teach.module.css';
 
 export type CodeChange = (draft: Draft, code: InspectedCode) => Result<DraftChange>;
 

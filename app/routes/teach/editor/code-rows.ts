@@ -7,8 +7,8 @@ import { asksQuestion, MAX_LENGTHS } from '../../../../sim-core/teaching/pack.ts
 import type { CodeStep, ProtocolStep, RunFields } from '../../../../sim-core/teaching/pack.ts';
 import { LAB_STAGE } from '../../../model/run/stage.ts';
 import { declaresLesson } from '../../../model/run/students-links.ts';
-import { addRow, replaceRow, type Draft, type Row } from '../draft.ts';
-import { findName } from '../merge-drafts.ts';
+import { addRow, replaceRow, type Draft, type Row } from './draft.ts';
+import { findName } from './merge-drafts.ts';
 
 export interface OfferedCode {
   readonly source: string;

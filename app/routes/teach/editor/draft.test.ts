@@ -1,8 +1,8 @@
 /** Tests of editing, merging and undoing course drafts. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { readPack } from '../../../sim-core/teaching/read-pack.ts';
-import { writePack, type Step } from '../../../sim-core/teaching/pack.ts';
-import { installStorage, type FakeStorage } from '../../testing/fake-storage.ts';
+import { readPack } from '../../../../sim-core/teaching/read-pack.ts';
+import { writePack, type Step } from '../../../../sim-core/teaching/pack.ts';
+import { installStorage, type FakeStorage } from '../../../testing/fake-storage.ts';
 import {
   addRow,
   updateDraft,

@@ -4,10 +4,10 @@ import { getStepName, type CodeStep } from '../../../../sim-core/teaching/pack.t
 import { writeRunFields } from '../../../../sim-core/teaching/pack.ts';
 import { getStepTarget } from '../../../session/courses/targets.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { drafts, type Row } from '../draft.ts';
+import { drafts, type Row } from './draft.ts';
 import { getWholeSource, replaceCode } from './code-rows.ts';
 import { CodePicker } from './CodePicker.tsx';
-import styles from '../teach.module.css';
+import styles from '../parts/teach.module.css';
 
 export function CodeFields({ row, step }: { readonly row: Row; readonly step: CodeStep }) {
   const { id } = drafts.getState().draft;

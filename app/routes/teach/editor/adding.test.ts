@@ -4,7 +4,7 @@ import type { Result } from '../../../../sim-core/base/result.ts';
 import { packCode, PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
 import { writePack, writeStepLink } from '../../../../sim-core/teaching/pack.ts';
 import { readPack } from '../../../../sim-core/teaching/read-pack.ts';
-import { draftToPack, emptyDraft, packToDraft, type Draft } from '../draft.ts';
+import { draftToPack, emptyDraft, packToDraft, type Draft } from './draft.ts';
 import { addCode, getWholeSource, replaceCode } from './code-rows.ts';
 import { readPastedLink } from './pasted-link.ts';
 

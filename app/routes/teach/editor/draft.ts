@@ -1,10 +1,10 @@
 /** Course drafts. Every change can be undone, and the draft is stored for the next visit. */
-import { getStepName, isNamed } from '../../../sim-core/teaching/pack.ts';
-import type { Pack, Solution, Step } from '../../../sim-core/teaching/pack.ts';
-import { isSameData } from '../../ui/page/merge.ts';
-import { StoredValue } from '../../ui/page/storage.ts';
+import { getStepName, isNamed } from '../../../../sim-core/teaching/pack.ts';
+import type { Pack, Solution, Step } from '../../../../sim-core/teaching/pack.ts';
+import { isSameData } from '../../../ui/page/merge.ts';
+import { StoredValue } from '../../../ui/page/storage.ts';
 import { hasSameContent, mergeDrafts, withDraft } from './merge-drafts.ts';
-import { createStore } from '../../ui/page/state.ts';
+import { createStore } from '../../../ui/page/state.ts';
 
 export interface Row {
   /** Stable for the life of the draft, even if the row moves. */

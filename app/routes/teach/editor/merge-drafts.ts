@@ -1,6 +1,6 @@
 /** The three-way merge of course drafts, for edits from several tabs and for undo. */
-import { getStepName, isNamed, type Step } from '../../../sim-core/teaching/pack.ts';
-import { isSameData, mergeFields, mergeLists, mergeText } from '../../ui/page/merge.ts';
+import { getStepName, isNamed, type Step } from '../../../../sim-core/teaching/pack.ts';
+import { isSameData, mergeFields, mergeLists, mergeText } from '../../../ui/page/merge.ts';
 import type { Draft, Drafts, Row } from './draft.ts';
 
 export function mergeDrafts(base: Drafts, mine: Drafts, theirs: Drafts): Drafts {

@@ -3,13 +3,13 @@ import { useId, useState } from 'react';
 import { ok } from '../../../../sim-core/base/result.ts';
 import { isView } from '../../../../sim-core/teaching/pack.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { addRow, updateDraft } from '../draft.ts';
-import { OutdatedRun } from '../OutdatedRun.tsx';
+import { addRow, updateDraft } from './draft.ts';
+import { OutdatedRun } from './OutdatedRun.tsx';
 import { addCode } from './code-rows.ts';
 import { readPastedLink } from './pasted-link.ts';
 import { useOutcome, type CodeChange } from './use-outcome.tsx';
 import controls from '../../../ui/style/controls.module.css';
-import styles from '../teach.module.css';
+import styles from '../parts/teach.module.css';
 
 const AS_LINKED = 'The step shows what the link shows, and asks no question.';
 
