@@ -6,7 +6,3 @@ declare module '*/model-cards.ts?data' {
 declare module '*/live-cards.ts?data' {
   export const LIVE_CARDS: readonly import('../../../sim-core/lesson/lesson.ts').LessonCard[];
 }
-
-declare module '*/assignments/all.ts?data' {
-  export const ASSIGNMENTS: readonly import('../../../scenarios/assignments/all.ts').AssignmentCard[];
-}

@@ -1,0 +1,5 @@
+/** The assignments' cards as plain data, without their protocols (`vite.config.ts`). */
+declare module '*/assignments/all.ts?data' {
+  type Card = import('../../../scenarios/assignments/all.ts').AssignmentCard;
+  export const ASSIGNMENTS: readonly Card[];
+}
