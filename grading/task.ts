@@ -21,7 +21,7 @@ export interface GradeTask {
   readonly options?: GradeOptions;
 }
 
-export interface GradeProgress {
+interface GradeProgress {
   /** For each task, whether it has its grade. */
   readonly isGraded: readonly boolean[];
   /** What the grader is doing, if there is only one task; otherwise ''. */
