@@ -36,7 +36,9 @@ export async function grade(
     const { reportMutants } = await import('./grade/mutants.ts');
     return reportMutants(subject.assignment, { gradeAll, options, read }, terminal);
   }
-  const { items, base } = listDownload(read.names, [read.values.get('protocol') ?? '']);
+  const { items, base, restorePath } = listDownload(read.names, [
+    read.values.get('protocol') ?? '',
+  ]);
   const graded = await gradeClass(items, subject, {
     library,
     gradeAll,
@@ -52,13 +54,27 @@ export async function grade(
     onProgress: ({ text }) => terminal.progress(text),
   });
   terminal.progress('');
-  const broken = graded.unreadable.map(describeUnreadable).map(printable);
+  // The CSV is the same as the page's, which knows no more of a path.
+  const shown = read.switches.has('csv') ? graded : withPaths(graded, restorePath);
+  const broken = shown.unreadable.map(describeUnreadable).map(printable);
   if (graded.students.length === 0) {
     const none = broken.length > 0 ? broken : ['There are no answers in these files.'];
     return { ...getDetails(graded.unreadable.at(-1)), out: '', errors: none, exit: 2 };
   }
   const errors = [...broken, ...graded.warnings.map(printable)];
-  return { ...commandResult(format(graded, read, terminal)), errors, exit: chooseExit(graded) };
+  return { ...commandResult(format(shown, read, terminal)), errors, exit: chooseExit(graded) };
+}
+
+function withPaths(graded: GradedClass, convert: (from: string) => string): GradedClass {
+  const students = graded.students.map((student) => ({
+    ...student,
+    files: student.files.map(convert),
+    marks: student.marks.map((mark) =>
+      mark?.code ? { ...mark, code: { ...mark.code, from: convert(mark.code.from) } } : mark,
+    ),
+  }));
+  const unreadable = graded.unreadable.map((one) => ({ ...one, from: convert(one.from) }));
+  return { ...graded, students, unreadable };
 }
 
 /** A student has a row even if none of their files was readable. */

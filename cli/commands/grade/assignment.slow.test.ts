@@ -1,4 +1,5 @@
 /** Grading code against an assignment. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packCode } from '../../../sim-core/spec/protocol-code.ts';
@@ -72,10 +73,40 @@ test.each([
 test.each([
   [SOLUTION.replace("role('server'", "role('store'"), /no role “store”/],
   [SOLUTION.replace('{ state:', '{ count: 2, state:'), /nodes server, not S1 and S2/],
-  [FORGETFUL.replace('value: null', 'other: null'), /no field “value”/],
   ['export default (;', /Line 1: Syntax error/],
 ])('a submission that does not fit is told why', async (source, message) => {
   expect((await gradeClass({ 'a.ts': source })).out).toMatch(message);
+});
+
+test('a state field may be renamed, unless a claim reads it', async () => {
+  const renamed = SOLUTION.replace(
+    "{ value: null }, durable: ['value']",
+    "{ n: null }, durable: ['n']",
+  )
+    .replace('me.state.value =', 'me.state.n =')
+    .replace("'value', me.state)", "'value', { value: me.state.n })");
+  expect((await gradeClass({ 'a.ts': renamed })).out).toMatch(/1 of 1 right/);
+  const strict = SOLUTION.replace(
+    'sim.crash',
+    "sim.always('a', () => server.state.value !== 2); $&",
+  );
+  const folder = write({ 'a.ts': renamed, 'assignment.ts': strict });
+  const { out } = await call(folder, '--protocol', join(folder, 'assignment.ts'));
+  expect(out).toMatch(/no\s+field\s+“value”/);
+});
+
+test('JSON has the paths as they were given', async () => {
+  const folder = write({ 'a.ts': SOLUTION, 'b.txt': '' });
+  const { out } = await call(
+    folder,
+    '--protocol',
+    join(folder, 'a.ts'),
+    join(write({ 'c.ts': FORGETFUL }), 'c.ts'),
+    '--json',
+  );
+  const { students, unreadable } = JSON.parse(out);
+  expect(unreadable).toMatchObject([{ from: join(folder, 'b.txt') }]);
+  expect(existsSync(students[0].files[0])).toBe(true);
 });
 
 test('a bomb does not affect the next student', async () => {

@@ -15,6 +15,8 @@ export interface ListedDownload {
   readonly items: readonly DownloadItem[];
   /** The absolute path of the folder in which the items' paths start. */
   readonly base: string;
+  /** Gives a text that starts with an item's path the start that it had on the command line. */
+  restorePath(from: string): string;
 }
 
 /** @param except files to leave out, such as the lecturer's own assignment */
@@ -30,6 +32,7 @@ export function listDownload(
   const shared =
     isPlatformName(common.at(-1) ?? '') && found.every(isFile) ? common.slice(0, -1) : common;
   const seen = new Set(except.filter(existsSync).map((path) => realpathSync(path)));
+  const roots = new Map<string, string>();
   const items = names.flatMap((name, index): readonly DownloadItem[] => {
     const paths = matches[index];
     if (!paths) return [{ link: name }];
@@ -38,10 +41,17 @@ export function listDownload(
     }
     return paths.flatMap((path) => {
       const shown = resolve(path).split(sep).slice(shared.length).join('/');
+      roots.set(shown, path.replace(/(?<=.)[\\/]+$/, ''));
       return listFiles(path, existsSync(path) ? shown : path, seen);
     });
   });
-  return { items, base: shared.join(sep) + sep };
+  const restorePath = (from: string): string => {
+    const isRoot = (root: string) =>
+      from.startsWith(root) && /^(?:$|\/|, )/.test(from.slice(root.length));
+    const [shown = '', given = ''] = [...roots].find(([root]) => isRoot(root)) ?? [];
+    return given + from.slice(shown.length);
+  };
+  return { items, base: shared.join(sep) + sep, restorePath };
 }
 
 function isLink(name: string): boolean {

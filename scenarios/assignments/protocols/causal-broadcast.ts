@@ -1,6 +1,6 @@
 /**
- * Assignment: causal-broadcast. Only the code of the role `buffer` is graded. It may add fields to
- * its state, but it may not use timers, clocks or choices.
+ * Assignment: causal-broadcast. Only the code of the role `buffer` is graded.
+ * It may add fields to its state, but it may not use timers, clocks or choices.
  */
 import { protocol } from '#lightcone';
 

@@ -1,6 +1,6 @@
 /**
- * Assignment: crdts. Only the code of the role `replica` is graded. It may add fields to
- * its state, but it may not use timers, clocks or choices.
+ * Assignment: crdts. Only the code of the role `replica` is graded.
+ * It may add fields to its state, but it may not use timers, clocks or choices.
  */
 import { protocol } from '#lightcone';
 
@@ -26,8 +26,8 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
   // `other` has the two fields of the other replica's state. It may be old, and may come again.
   replica.on('merge', (me, other) => {
     // BEGIN SOLUTION: a union brings back what a replica has removed.
-    // SURVIVOR `origin === tag.origin`: An older tag stays only beside a newer one of the same origin,
-    //   and whatever removes the newer one removes both.
+    // SURVIVOR `origin === tag.origin`: An older tag stays only beside a newer one of the same
+    //   origin, and whatever removes the newer one removes both.
     // SURVIVOR `true`: Without the count, this compares only origins, like the mutant above.
     const has = ({ tags }: OrSet, tag: Tag) =>
       tags.some(({ origin, count }) => origin === tag.origin && count === tag.count);

@@ -1,6 +1,6 @@
 /**
- * Assignment: paxos. Only the code of the role `acceptor` is graded. It may add fields to
- * its state, but it may not use timers, clocks or choices.
+ * Assignment: paxos. Only the code of the role `acceptor` is graded.
+ * It may add fields to its state, but it may not use timers, clocks or choices.
  */
 import { protocol } from '#lightcone';
 

@@ -1,6 +1,6 @@
 /**
- * Assignment: quorums. Only the code of the role `gateway` is graded. It may add fields to
- * its state, but it may not use timers, clocks or choices.
+ * Assignment: quorums. Only the code of the role `gateway` is graded.
+ * It may add fields to its state, but it may not use timers, clocks or choices.
  */
 import { protocol, type ScriptNode } from '#lightcone';
 
@@ -114,8 +114,9 @@ export default protocol<Messages>('The ABD read', (sim) => {
     const stale = replica.nodes.filter((one) => one.isUp && one.state.version < known);
     if (problem || stale.length < 2) return problem;
     const names = `${stale[0]?.name} and ${stale[1]?.name}`;
-    const returned = `Read ${client.state.reads} returned ${getValue(known)} while ${names} lack write ${known}`;
-    return `${returned}. A later read from those two would return an older value.`;
+    const returned = `Read ${client.state.reads} returned ${getValue(known)}`;
+    const later = 'A later read from those two would return an older value.';
+    return `${returned} while ${names} lack write ${known}. ${later}`;
   };
   sim.always('reads never go back', () => !explain(), { explain });
   sim.atEnd('every read returns', () => !client.state.isReading, {

@@ -1,6 +1,6 @@
 /**
- * Assignment: two-phase-commit. Only the code of the role `participant` is graded. It may add fields to
- * its state, but it may not use timers, clocks or choices.
+ * Assignment: two-phase-commit. Only the code of the role `participant` is graded.
+ * It may add fields to its state, but it may not use timers, clocks or choices.
  */
 import { protocol, type Node } from '#lightcone';
 

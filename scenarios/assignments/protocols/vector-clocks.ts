@@ -1,6 +1,6 @@
 /**
- * Assignment: vector-clocks. Only the code of the role `clock` is graded. It may add fields to
- * its state, but it may not use timers, clocks or choices.
+ * Assignment: vector-clocks. Only the code of the role `clock` is graded.
+ * It may add fields to its state, but it may not use timers, clocks or choices.
  */
 import { protocol } from '#lightcone';
 

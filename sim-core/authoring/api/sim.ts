@@ -133,7 +133,7 @@ interface ClaimOptions {
 }
 
 interface Explained<Args extends unknown[]> {
-  /** Returns the sentence for a violation. It reads the same as the condition, when that is false. */
+  /** Returns the sentence for a violation. It is called when the condition is false. */
   readonly explain?: (...args: Args) => string | undefined;
 }
 
