@@ -247,7 +247,7 @@ describe('the report', () => {
     expect(errors).toEqual(['In class.csv, line 3 (Bob): There is no submission link.']);
     expect(JSON.parse(out)).toMatchObject({
       students: [{ name: 'Ada', right: 1 }],
-      unreadable: [{ from: 'class.csv, line 3', name: 'Bob' }],
+      unreadable: [{ from: `${file}, line 3`, name: 'Bob' }],
     });
     expect(exit).toBe(1);
   });

@@ -54,9 +54,9 @@ export async function grade(
     onProgress: ({ text }) => terminal.progress(text),
   });
   terminal.progress('');
-  // The CSV is the same as the page's, which knows no more of a path.
-  const shown = read.switches.has('csv') ? graded : withPaths(graded, restorePath);
-  const broken = shown.unreadable.map(describeUnreadable).map(printable);
+  // A program may open the paths in JSON. The table and the CSV are the same as the page's.
+  const shown = read.switches.has('json') ? withPaths(graded, restorePath) : graded;
+  const broken = graded.unreadable.map(describeUnreadable).map(printable);
   if (graded.students.length === 0) {
     const none = broken.length > 0 ? broken : ['There are no answers in these files.'];
     return { ...getDetails(graded.unreadable.at(-1)), out: '', errors: none, exit: 2 };

@@ -188,7 +188,8 @@ export const MISTAKES = [
     SET,
     'trusts an old empty state',
     'me.state.seen = me',
-    'if (other.tags.length === 0 && other.seen[me.index] === me.state.seen[me.index] && other.seen[1 - me.index] > 0) me.state.tags = []; $&',
+    `if (other.tags.length === 0 && other.seen[me.index] === me.state.seen[me.index])
+      if (other.seen[1 - me.index] > 0) me.state.tags = []; $&`,
     CANCELS,
   ],
   [SET, 'keeps one tag', 'me.state.seen = me', 'me.state.tags.splice(1); $&', CANCELS],

@@ -21,8 +21,9 @@ export interface SolutionRegion {
 
 export const GAP_COMMENT = '// Your code';
 
-const MARKER =
-  /(?:\/\/+|\/\*+)[\s#*=-]*(?:(begin|start|end)(?: of)?[ _-]*solution|solution[ _-]*(begin|start|end)s?)\b/i;
+const COMMENT = String.raw`(?:\/\/+|\/\*+)[\s#*=-]*`;
+const WORDS = '(?:(begin|start|end)(?: of)?[ _-]*solution|solution[ _-]*(begin|start|end)s?)';
+const MARKER = new RegExp(String.raw`${COMMENT}${WORDS}\b`, 'i');
 const STARTER = /^(\s*)\/\/+\s*STARTER\b:? ?/;
 
 /** Returns the students' copy of an assignment, which must leave something to the student. */

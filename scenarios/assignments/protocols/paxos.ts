@@ -16,6 +16,7 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
   const acceptor = sim.role('acceptor', {
     count: 3,
     state: { promised: 0, accepted: null as Proposal | null },
+    show: ['promised', 'accepted'],
   });
 
   // No acceptor crashes here. One that can restart must keep both fields on stable storage.

@@ -84,7 +84,7 @@ export default protocol<Messages>('The ABD read', (sim) => {
     const allowed =
       known === 0
         ? 'no write has that value'
-        : `write ${known} of ${getValue(known)} had ended or been read`;
+        : `write ${known} had already set the value to ${getValue(known)}`;
     if (seen !== undefined && seen <= me.state.writes) me.state.known = seen;
     else me.state.problem = `Read ${me.state.reads} returned ${value}, but ${allowed}.`;
   }

@@ -11,6 +11,7 @@ import { searchGuided } from '../../explore/guided/search.ts';
 import { listTargets } from '../../explore/guided/targets.ts';
 import { getModel, toModelSpec } from '../../explore/search-protocol.ts';
 import { searchStates } from '../../explore/states/search.ts';
+import type { Lesson } from '../../lesson/lesson.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
 import type { SearchOptions, SearchReport } from '../../reports/search.ts';
@@ -70,8 +71,7 @@ export class Checks {
       const violated = result.verdicts.filter(
         ({ claim, outcome, code }) => outcome === 'violated' && this.isRequired(claim, code),
       );
-      // An error, or else the earliest violation, is the likely cause of the others.
-      const [failed] = violated.toSorted((a, b) => rankViolation(a) - rankViolation(b));
+      const failed = findCause(scenario.lesson, violated);
       if (budget.isExhausted && !(budget.hasError && failed?.claim === NO_ERRORS)) break;
       this.seeds++;
       if (getExceededBound(result) !== null) return { verdict: null, spec: result.spec };
@@ -159,6 +159,15 @@ export class Checks {
   }
 }
 
-function rankViolation({ claim, witness }: Verdict): number {
-  return claim === NO_ERRORS ? -1 : (witness.at(-1) ?? Number.MAX_SAFE_INTEGER);
+/**
+ * An error, or else the earliest violation, is the likely cause of the others. The lecturer's own
+ * safety claims come before those about the history, because they have the better sentences.
+ */
+function findCause({ claims }: Lesson, violated: readonly Verdict[]): Verdict | undefined {
+  const rank = ({ claim }: Verdict): number => {
+    const { kind, historyModel } = claims.find(({ name }) => name === claim) ?? {};
+    return claim === NO_ERRORS ? 0 : kind === 'eventually' ? 3 : historyModel ? 2 : 1;
+  };
+  const getEnd = ({ witness }: Verdict): number => witness.at(-1) ?? Number.MAX_SAFE_INTEGER;
+  return violated.toSorted((a, b) => rank(a) - rank(b) || getEnd(a) - getEnd(b))[0];
 }
