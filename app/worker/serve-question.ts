@@ -1,24 +1,39 @@
-/**
- * Works out the answers to a user's question before its run is served. That can take longer than
- * the page waits for a silent sandbox, so each slice ends with a sign of life.
- */
+/** The run of a user's lesson, with its question. */
+import { err, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { getParameters } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { WorkerResponse } from './messages.ts';
+import { buildRunPayload } from './run-payload.ts';
 import { inSlices } from './slices.ts';
 
-export function* prepareAnswerKey(
+/** The answers may take longer than the page waits in silence, so it gets signs of life. */
+export function* runWithQuestion(
   scenarios: readonly Scenario[],
   requested: RunSpec,
   id: number,
-): Generator<WorkerResponse> {
+): Generator<WorkerResponse, Result<RunPayload>> {
   const prepared = prepareRun(scenarios, requested);
-  if (!prepared.ok) return;
+  if (!prepared.ok) return prepared;
   const { scenario, spec } = prepared.value;
   const { findKey, variants = [] } = scenario.question ?? {};
-  if (!findKey || !variants.includes(spec.variant) || spec.interventions.length > 0) return;
+  const isPlain = spec.interventions.length === 0 && spec.ends === undefined;
+  if (!findKey || !isPlain || !variants.includes(spec.variant))
+    return buildRunPayload(scenarios, requested, true);
   const signOfLife = { type: 'job', id, isOver: false, milliseconds: 0 } as const;
-  yield* inSlices(findKey(spec.variant, getParameters(scenario, spec)), () => signOfLife);
+  const work = findKey(spec.variant, getParameters(scenario, spec));
+  const key = yield* inSlices(work, () => signOfLife);
+  const run = buildRunPayload(scenarios, requested, true);
+  const isOwn = spec.seed === scenario.lesson.seed && Object.keys(spec.parameters).length === 0;
+  // Without its question, the lesson would open on the answer.
+  if (!run.ok || run.value.question || (key && !isOwn)) return run;
+  return err(`Its question cannot be asked. ${findReason(scenario, run.value)}`);
+}
+
+function findReason({ reviewLesson }: Scenario, { spec, verdicts }: RunPayload): string {
+  const failure = verdicts.find(({ code }) => code === 'handler-error');
+  const tooCostly = 'Working out its answers failed, or needs more than the sandbox allows.';
+  return failure?.sentence ?? reviewLesson?.(spec.variant).warnings[0] ?? tooCostly;
 }

@@ -11,7 +11,7 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { getBuffers } from '../../sim-core/trace/columns.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 import { buildRunPayload } from './run-payload.ts';
-import { prepareAnswerKey } from './serve-question.ts';
+import { runWithQuestion } from './serve-question.ts';
 
 /** The page's end of a worker. */
 export interface Port {
@@ -140,8 +140,11 @@ function* serveRun(
   scenarios: readonly Scenario[],
   { id, spec, asks, mayGoOn }: Extract<WorkRequest, { type: 'run' }>,
 ): Responses {
-  if (asks && spec.code !== undefined) yield* prepareAnswerKey(scenarios, spec, id);
-  yield toRunResponse(id, buildRunPayload(scenarios, spec, asks, mayGoOn));
+  const run =
+    asks && spec.code !== undefined
+      ? yield* runWithQuestion(scenarios, spec, id)
+      : buildRunPayload(scenarios, spec, asks, mayGoOn);
+  yield toRunResponse(id, run);
 }
 
 export function toRunResponse(id: number, run: Result<RunPayload>): WorkerResponse {

@@ -87,5 +87,5 @@ describe('a run with a question', async () => {
 
 test('a question that cannot be asked is an error, so that the answer stays hidden', async () => {
   const { response } = await ask(SOURCE.replaceAll('server.state.last ===', '"" ==='));
-  expect(response).toMatchObject({ type: 'inputError' });
+  expect(response).toMatchObject({ type: 'inputError', error: expect.stringContaining('no outcome') });
 });

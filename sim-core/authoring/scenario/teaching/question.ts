@@ -87,6 +87,6 @@ function tell(build: Build, run: RunHistory): Answer {
 
 /** An outcome may be a value, such as "20" or "10 or less". */
 function toSentence(text: string): string {
-  if (!/^\p{L}\S* /u.test(text)) return `The outcome of this run is “${text}”.`;
+  if (!/^\p{L}\S* /u.test(text)) return `The outcome is “${text}”.`;
   return /[.!?]$/.test(text) ? text : `${text}.`;
 }
