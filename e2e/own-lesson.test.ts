@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { inflateRawSync } from 'node:zlib';
 import { test } from './fixtures.ts';
-import { open, openChoices, stepper, waitForIdle } from './page-actions.ts';
+import { open, openChoices, waitForIdle } from './page-actions.ts';
 
 const SOURCE = `import { protocol } from 'lightcone';
 export default protocol<{ add: object }>('Twice', (sim) => {
@@ -18,7 +18,7 @@ export default protocol<{ add: object }>('Twice', (sim) => {
   // END SOLUTION
   server.on('add', (me) => void (me.state.sum = forgets ? me.state.sum + 1 : 1));
   sim.always('at most once', () => server.state.sum <= 1);
-  sim.lesson({ setting: 'A client <b>may</b> retry.', fix: { variant: 'main', text: 'Remember it.' } });
+  sim.lesson({ setting: 'A client <b>may</b> retry.', fix: 'main' });
   sim.question('What can the sum be?', {
     one: () => server.state.sum === 1,
     two: () => server.state.sum === 2,
@@ -66,7 +66,7 @@ test(
     expect(inflateRawSync(Buffer.from(code, 'base64url')).toString()).not.toContain('secret');
     for (const choice of await page.getByRole('checkbox').all()) await choice.check();
     await press(button(page, 'Check'));
-    await expect(stepper(page)).toContainText('The server adds one.');
+    await expect(page.getByRole('main')).toContainText('The server adds one.');
     await openChoices(page);
     await press(button(page, 'Show a run: one'));
     await expect(answer(page)).toContainText(/Correct.*“one”/);

@@ -27,13 +27,20 @@ export function* runWithQuestion(
   const key = yield* inSlices(work, () => signOfLife);
   const run = buildRunPayload(scenarios, requested, true);
   const isOwn = spec.seed === scenario.lesson.seed && Object.keys(spec.parameters).length === 0;
+  if (!run.ok || (key && !isOwn)) return run;
+  const failure = findFailure(run.value);
+  if (run.value.question && failure === undefined) return run;
   // Without its question, the lesson would open on the answer.
-  if (!run.ok || run.value.question || (key && !isOwn)) return run;
-  return err(`Its question cannot be asked. ${findReason(scenario, run.value)}`);
+  const reason = failure ?? scenario.reviewLesson?.(spec.variant).warnings[0] ?? TOO_COSTLY;
+  return err(`Its question cannot be asked. ${reason}`);
 }
 
-function findReason({ reviewLesson }: Scenario, { spec, verdicts }: RunPayload): string {
-  const failure = verdicts.find(({ code }) => code === 'handler-error');
-  const tooCostly = 'Working out its answers failed, or needs more than the sandbox allows.';
-  return failure?.sentence ?? reviewLesson?.(spec.variant).warnings[0] ?? tooCostly;
+const TOO_COSTLY = 'Working out its answers failed, or needs more than the sandbox allows.';
+
+/** Returns the error of a handler, unless the lesson is about that error. */
+function findFailure({ lesson, spec, verdicts }: RunPayload): string | undefined {
+  const { expect = {} } = lesson.variants.find(({ id }) => id === spec.variant) ?? {};
+  return verdicts.find(
+    ({ code, claim }) => code === 'handler-error' && (expect[claim]?.is ?? 'holds') === 'holds',
+  )?.sentence;
 }

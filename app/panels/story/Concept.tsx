@@ -5,9 +5,10 @@ import { Prose } from './Prose.tsx';
 export function Concept({ lesson }: { readonly lesson: Lesson }) {
   const { concept, explanation, reading } = lesson;
   if (concept === undefined && explanation === undefined) return null;
+  const name = concept && <strong>{`${concept}.`}</strong>;
   return (
     <p>
-      {concept && <strong>{`${concept}.`}</strong>} {explanation && <Prose text={explanation} />}{' '}
+      {name} {explanation && <Prose text={explanation} />}{' '}
       {reading && (
         <span>
           Further reading:{' '}

@@ -1,4 +1,4 @@
-/** A step's sentence. A generated one may hold a user's names and values, and then has no markup. */
+/** A step's sentence. One that is generated from a user's names and values has no markup. */
 import type { Step } from '../../model/figure/steps.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { hasStory } from '../../model/run/race.ts';

@@ -67,7 +67,7 @@ function Evidence({ asking, choice }: { readonly asking: QuestionState; readonly
   const label = isShown ? 'Shown below' : 'Show a run';
   return (
     <>
-      Can happen.{possibility.interventions && ' No sampled run has it, but a search found one.'}{' '}
+      {possibility.interventions ? 'Can happen, though no sampled run has it.' : 'Can happen.'}{' '}
       <Button
         look="link"
         aria-label={`${label}: ${stripMarkup(text)}`}

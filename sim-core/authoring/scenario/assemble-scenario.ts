@@ -89,8 +89,10 @@ function addTeaching(
   findKey?: KeyFinder,
 ): Pick<Scenario, 'lesson' | 'question'> {
   const [described, asked] = [addTexts(bare, built), listAsked(built)];
-  if (asked[0] === undefined) return { lesson: described };
-  const seed = chooseSeed(described, getBuild(asked[0], {}), findDeclaredLesson(built)?.seed);
+  const [declared, first] = [findDeclaredLesson(built), described.variants[0]];
+  if (!first || (asked.length === 0 && !declared)) return { lesson: described };
+  const seed = chooseSeed(described, getBuild(first.id, {}), declared?.seed);
+  if (asked.length === 0) return { lesson: { ...described, seed } };
   const keys = findKey && { findKey: cacheKeys(findKey, getBuild, seed) };
   return {
     lesson: { ...described, seed },

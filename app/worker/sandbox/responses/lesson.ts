@@ -130,7 +130,7 @@ export function createLessonSchema(code: string | undefined): z.ZodMiniType<Less
   return objectOf<BareLesson & Pick<Lesson, 'code' | 'picture' | TeachingField>>({
     assignment: z.exactOptional(assignment),
     hasQuestion: mark,
-    defaultVariant: z.exactOptional(text),
+    defaultVariant: z.exactOptional(word),
     setting: someProse,
     concept: someProse,
     explanation: someProse,

@@ -85,7 +85,10 @@ describe('a run with a question', async () => {
   });
 });
 
-test('a question that cannot be asked is an error, so that the answer stays hidden', async () => {
-  const { response } = await ask(SOURCE.replaceAll('server.state.last ===', '"" ==='));
-  expect(response).toMatchObject({ type: 'inputError', error: expect.stringContaining('no outcome') });
+test.each([
+  ['no outcome', 'server.state.last ===', '"" ==='],
+  ['Line 7', 'me.state.writes++;', 'throw new Error();'],
+])('a question that cannot be asked is an error with “%s”', async (reason, before, after) => {
+  const { response } = await ask(SOURCE.replaceAll(before, after));
+  expect(response).toMatchObject({ type: 'inputError', error: expect.stringContaining(reason) });
 });

@@ -1,4 +1,4 @@
-/** Validation of a protocol's question. Each index names one of its choices or of the run's events. */
+/** Validation of a protocol's question. Each index names a choice or an event that exists. */
 import * as z from 'zod/mini';
 import type { Choice, PosedQuestion, RateQuestion } from '../../../../sim-core/lesson/question.ts';
 import type { Possibility } from '../../../../sim-core/lesson/question.ts';

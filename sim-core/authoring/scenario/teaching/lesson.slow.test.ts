@@ -68,6 +68,12 @@ describe('a lesson', () => {
     expect(bare.scenario.lesson).toMatchObject({ seed: 1, variants: [{ id: 'main' }, {}] });
   });
 
+  it('opens on a run with the bug, even without a question', () => {
+    const { lesson } = loadBody(deposit(`sim.lesson({ setting: 'A retry.' });`)).scenario;
+    expect(lesson).toMatchObject({ seed: scenario.lesson.seed, fix: { variant: 'main' } });
+    expect(lesson.variants[0]?.id).toBe('forgets');
+  });
+
   it('works on the students’ copy of the example', () => {
     const file = readFileSync('examples/lesson.ts', 'utf8');
     const copy = loadSource(unwrap(toStudentsCopy(file)));

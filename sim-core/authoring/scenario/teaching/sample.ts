@@ -109,7 +109,7 @@ export function chooseSeed(lesson: Lesson, build: Build, given: number | undefin
     // Each run of faulty code may cost the sandbox's whole limit, and its verdict has the error.
     if (verdicts.some((one) => one.claim === NO_ERRORS && one.outcome === 'violated')) break;
     if (!run.matches.ok) throw new ProblemError(run.matches.error, run.matches);
-    if (!isAsked(build, run)) continue;
+    if (build.declaration.question && !isAsked(build, run)) continue;
     if (!variant || !isBugHidden(lesson, variant, verdicts)) return spec.seed;
     fallback ??= spec.seed;
   }

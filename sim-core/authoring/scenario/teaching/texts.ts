@@ -39,8 +39,11 @@ export function addTexts(lesson: Lesson, built: readonly BuiltVariant[]): Lesson
     ...text,
     id: findVariant(built, name, line),
   }));
-  const fix = toFix(built, declared, asked, described);
-  const order = [...asked.slice(0, 1), ...[...described, ...lesson.variants].map(({ id }) => id)];
+  // A lesson without a question also opens on its bug.
+  const buggy = built.filter(({ variant }) => declared && variant.breaks.length > 0);
+  const opening = [...asked, ...buggy.map(({ variant }) => variant.id)].slice(0, 1);
+  const fix = toFix(built, declared, opening, described);
+  const order = [...opening, ...[...described, ...lesson.variants].map(({ id }) => id)];
   const variants = [...new Set(order)].map((id): Variant => {
     const variant = lesson.variants.find((one) => one.id === id);
     const own = built.find((one) => one.variant.id === id);
