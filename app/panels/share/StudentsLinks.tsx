@@ -29,8 +29,8 @@ export function StudentsLinks({ lesson }: { readonly lesson: Lesson }) {
     <div role="group" aria-label="Links for students" className={styles['students']}>
       {hasSolution && (
         <p role="alert" className={styles['solution']}>
-          This run’s links, embeds and exports contain the marked solution. Do not give them to
-          students.
+          This run’s own link, embed and exports contain the marked solution. Give students these
+          links instead.
         </p>
       )}
       {fields.map(

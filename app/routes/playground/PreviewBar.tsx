@@ -37,7 +37,7 @@ export function PreviewBar({ run, isFresh }: PreviewBarProps) {
       <Button disabled={!isFresh || !links.ok} onClick={open}>
         Preview as a student
       </Button>
-      {note}
+      {note && <span>{note}</span>}
     </p>
   );
 }
