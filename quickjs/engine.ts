@@ -14,8 +14,11 @@ const STACK_BYTES = 5 * 1024 * 1024;
 /** This holds `MAX_CALL_DEPTH` calls of functions with about 80 variables each. */
 const MAX_STACK_BYTES = 1024 * 1024;
 
-/** The static data and the used part of the heap. */
-export type Snapshot = readonly [data: Uint8Array, heap: Uint8Array];
+/** The static data and the used parts of the heap. */
+export interface Snapshot {
+  readonly pieces: readonly (readonly [start: number, bytes: Uint8Array])[];
+  readonly heapBytes: number;
+}
 
 export interface Engine {
   readonly context: QuickJSContext;
@@ -53,13 +56,17 @@ export async function startEngine(module: WebAssembly.Module): Promise<Engine> {
       let end = words.length;
       // The allocator's last header follows all that is allocated, and is not zero.
       while (words[end - 1] === 0) end--;
-      return [bytes.slice(0, heapStart - STACK_BYTES), bytes.slice(heapStart, 4 * end)];
+      const ranges = [
+        [0, heapStart - STACK_BYTES] as const,
+        ...listUsed(words, heapStart, 4 * end),
+      ];
+      const pieces = ranges.map(([from, to]) => [from, bytes.slice(from, to)] as const);
+      return { pieces, heapBytes: 4 * end - heapStart };
     },
-    restore([data, heap]) {
-      bytes.set(data);
-      bytes.set(heap, heapStart);
+    restore({ pieces }) {
+      for (const [start, piece] of pieces) bytes.set(piece, start);
     },
-    clearAfter: ([, heap]) => void bytes.fill(0, heapStart + heap.length),
+    clearAfter: ({ heapBytes }) => void bytes.fill(0, heapStart + heapBytes),
     recover: instance.replace,
     withLargeStack(work) {
       instance.needsLargeStack = true;
@@ -70,6 +77,31 @@ export async function startEngine(module: WebAssembly.Module): Promise<Engine> {
       }
     },
   };
+}
+
+/** The allocator's own fields at the start of a free chunk. */
+const FREE_HEADER_BYTES = 32;
+
+/** Copying a smaller hole costs less than another piece. */
+const MIN_HOLE_BYTES = 1024;
+
+/**
+ * Lists the ranges of the heap without its large free chunks. The parser leaves half of the heap
+ * free, and restoring takes most of a call's time. The allocator is dlmalloc: a chunk's second
+ * word has its size, and the bit 2 if it is in use.
+ */
+function listUsed(words: Int32Array, start: number, end: number): (readonly [number, number])[] {
+  const ranges: (readonly [number, number])[] = [];
+  let from = start;
+  for (let [at, size] = [start, 0]; at < end; at += size) {
+    const header = words[at / 4 + 1] ?? 0;
+    size = header & ~7;
+    if (size <= 0 || at + size >= end) break;
+    if ((header & 2) !== 0 || size < MIN_HOLE_BYTES) continue;
+    ranges.push([from, at + FREE_HEADER_BYTES]);
+    from = at + size;
+  }
+  return [...ranges, [from, end]];
 }
 
 interface ReplaceableInstance {

@@ -166,7 +166,7 @@ class QuickJSSandbox {
     const reply = this.#askAfter(reset, guest, preparation);
     if (!reply.ok) return reply;
     const snapshot = this.#engine.save();
-    if (snapshot[1].length > MAX_SNAPSHOT_BYTES) return exceed(TOO_LARGE);
+    if (snapshot.heapBytes > MAX_SNAPSHOT_BYTES) return exceed(TOO_LARGE);
     const [oldest = ''] = this.#snapshots.keys();
     if (this.#snapshots.size === MAX_SNAPSHOTS) this.#snapshots.delete(oldest);
     this.#snapshots.set(preparation, snapshot);
