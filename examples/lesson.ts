@@ -51,7 +51,11 @@ export default protocol<Messages>('A deposit that arrives twice', (sim) => {
     },
   });
   sim.question('What can the balance be at the end?', {
-    '0': { when: () => bank.state.balance === 0, whyNot: 'The first deposit always arrives.' },
+    '0': {
+      when: () => bank.state.balance === 0,
+      because: 'The deposit may never reach the bank.',
+      whyNot: 'The first deposit always arrives.',
+    },
     '10': { when: () => bank.state.balance === 10, because: 'The reply can arrive in time.' },
     '20': { when: () => bank.state.balance === 20, because: 'A slow reply causes a retry.' },
   });

@@ -118,11 +118,11 @@ test.each([
     /cannot be Byzantine/,
   ],
   ['does nothing', PROMISE, '', /highest-ballot/],
-  ['reports a constant', 'accepted: null }', 'accepted: { ballot: 1, value: 10 } }', /validity/],
+  ['reports a constant', 'accepted: null }', 'accepted: { ballot: 1, value: 20 } }', /validity/],
   [
     'ignores all but one proposer',
     PROMISE,
-    `if (_request.ballot === 5) ${PROMISE}`,
+    `if (_request.ballot === 12) ${PROMISE}`,
     /both-proposers/,
   ],
   ['loops', PROMISE, 'for (;;);', /no-errors/],

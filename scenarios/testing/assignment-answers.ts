@@ -109,6 +109,29 @@ export const MISTAKES = [
   [CLOCKS, 'adds the entries', MAXIMUM, 'i === me.index ? own : own + _message.stamp[i]', STAMPS],
   [CLOCKS, 'sorts numbers as text', MAXIMUM, '[own, _message.stamp[i]].sort()[1]', STAMPS],
   [CLOCKS, 'advances an entry by one', MAXIMUM, 'own + Number(_message.stamp[i] > own)', STAMPS],
+  [
+    CLOCKS,
+    'takes the largest entry for the sender’s',
+    MAXIMUM,
+    `_message.stamp.some((n, j, all) => j !== me.index && n > me.state.vector[j] &&
+      n === Math.max(...all.with(me.index, 0))) ? $& : own`,
+    STAMPS,
+  ],
+  [
+    BROADCAST,
+    'sweeps three times',
+    /while \(held[^]*?\n {4}\}/,
+    `for (let n = 0; n < 3; n++) for (const next of [...held]) if (isReady(next)) {
+      held.splice(held.indexOf(next), 1); counts[next.sender]++; ids.push(next.id); }`,
+    HELD,
+  ],
+  [
+    BROADCAST,
+    'compares counts as text',
+    'count <= counts[i]',
+    '`${count}` <= `${counts[i]}`',
+    HELD,
+  ],
   [BROADCAST, 'releases one post at most', 'while (held', 'if (held', HELD],
   [BROADCAST, 'releases three posts at most', 'while (', 'while (ids.length < 3 && ', HELD],
   [BROADCAST, 'ignores the other senders', 'count <= counts[i]', 'true', CAUSES],
@@ -165,6 +188,13 @@ export const MISTAKES = [
     'if (copies.some(({ body }) => !body.version)) $&',
     GOES_BACK,
   ],
+  [
+    ABD,
+    'sorts versions as text',
+    'b.version - a.version',
+    '(`${b.version}` < `${a.version}` ? -1 : 1)',
+    GOES_BACK,
+  ],
   [ABD, 'waits for every replica', "'copy', count: 2", "'copy', count: 3", 'both-reads-return'],
   [
     ABD,
@@ -192,6 +222,7 @@ export const MISTAKES = [
       if (other.seen[1 - me.index] > 0) me.state.tags = []; $&`,
     CANCELS,
   ],
+  [SET, 'sorts counts as text', SEEN, '[own, other.seen[i]].sort()[1]', CANCELS],
   [SET, 'keeps one tag', 'me.state.seen = me', 'me.state.tags.splice(1); $&', CANCELS],
   [
     SET,
@@ -199,6 +230,13 @@ export const MISTAKES = [
     SEEN,
     'Math.max(own, ...other.tags.map((tag) => (tag.origin === i ? tag.count : 0)))',
     CANCELS,
+  ],
+  [
+    PAXOS,
+    'sorts ballots as text',
+    'promised = ballot',
+    'promised = [me.state.promised, ballot].sort()[1]',
+    LATEST,
   ],
   [PAXOS, 'hides what it accepted', 'accepted: me.state.accepted', 'accepted: null', LATEST],
   [PAXOS, 'keeps its first proposal', 'accepted = proposal', 'accepted ??= proposal', LATEST],

@@ -85,6 +85,8 @@ interface ChoicesProps {
 function Choices({ asking, labelledBy }: ChoicesProps) {
   const { question } = asking;
   const picked = useStore(chosen, (state) => state.picked);
+  // A reason for only some choices would give the answer away.
+  const hasReasons = question.order.every((choice) => question.choices[choice]?.because);
   return (
     <fieldset className={styles['choices']} aria-labelledby={labelledBy}>
       {question.order.map((choice, position) => (
@@ -100,7 +102,7 @@ function Choices({ asking, labelledBy }: ChoicesProps) {
               <Prose text={question.choices[choice]?.text ?? ''} />
             </strong>
             <small>
-              <Prose text={question.choices[choice]?.because ?? ''} />
+              <Prose text={(hasReasons && question.choices[choice]?.because) || ''} />
             </small>
           </span>
           <kbd aria-hidden="true">{position + 1}</kbd>

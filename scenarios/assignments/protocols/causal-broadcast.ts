@@ -42,6 +42,8 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
   });
   const posts = sim.parameter('posts', 4, { min: 1, max: 12, explore: 1 });
+  // In some runs P1 posts this many more, so that its count has two digits.
+  const burst = sim.parameter('burst', 7, { min: 0, max: 12, explore: 0 });
   const member = sim.role('process', {
     count: 3,
     mayWaitForever: true,
@@ -50,7 +52,9 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
   });
 
   member.repeat((me) => {
-    const isDone = me.state.sent.length === posts;
+    const { length } = me.state.sent;
+    const mayBurst = me.index === 0 && length >= posts && length < posts + burst;
+    const isDone = length >= posts && !(mayBurst && me.choose([true, false], BURSTS));
     let post = (isDone ? me.receive('post') : me.receive('post', { timeout: [1, 40] }))?.body;
     if (!post) {
       const { delivered, sent } = me.state;
@@ -72,7 +76,9 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
   sim.network({ latency: 1 });
   const tailLatency = { probability: 0.2, latency: [50, 200] } as const;
   sim.network({ from: member, to: member, latency: [1, 20], tailLatency });
-  sim.explore({ maxTimeouts: posts });
+  // P3 gets long chains of posts in any order.
+  sim.network({ from: member, to: 'P3', latency: [1, 250] });
+  sim.explore({ maxTimeouts: posts + burst });
   // The buffers are independent, so a search need not interleave their steps.
   const countWaiting = () => member.states.filter(({ isWaiting }) => isWaiting).length;
   sim.constraint('one request at a time', () => countWaiting() <= 1);
@@ -89,6 +95,8 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
     explain: () => 'A process waits forever, because its buffer does not reply.',
   });
 });
+
+const BURSTS = { weights: [1, 5], shared: 'bursts' };
 
 type Sent = { id: string; past: Set<string> };
 type View = { arrived: Set<string>; delivered: string[]; sent: Sent[]; isWaiting: boolean };

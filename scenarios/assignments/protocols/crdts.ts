@@ -2,7 +2,7 @@
  * Assignment: crdts. Only the code of the role `replica` is graded.
  * It may add fields to its state, but it may not use timers, clocks or choices.
  */
-import { protocol } from '#lightcone';
+import { protocol, type ScriptNode } from '#lightcone';
 
 /** Names the `count`th add at the replica with the index `origin`. */
 type Tag = { origin: number; count: number };
@@ -53,6 +53,8 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
   });
   // The two users share the steps. Many short runs find more mistakes than a few long ones.
   const steps = sim.parameter('steps', 8, { min: 1, max: 30, explore: 3 });
+  // In some runs U1 starts with this many adds, so that its count gets two digits.
+  const burst = sim.parameter('burst', 9, { min: 0, max: 12, explore: 0 });
   const view: View = { set: { tags: [], seen: [0, 0] }, adds: new Set(), removed: new Set() };
   const user = sim.role('user', {
     count: 2,
@@ -61,13 +63,11 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
     show: [],
   });
 
-  user.repeat((me) => {
-    const isDone = 2 * me.state.step + me.index >= steps;
-    const other = (isDone ? me.receive('gossip') : me.receive('gossip', { timeout: [1, 30] }))
-      ?.body;
-    if (!other) me.state.step++;
-    const weights = me.state.view.set.tags.length > 0 ? [1, 9] : [4, 1];
-    const action = other ? 'merge' : me.choose(['add', 'remove'] as const, { weights });
+  function perform(
+    me: ScriptNode<typeof user>,
+    action: 'add' | 'remove' | 'merge',
+    other?: View,
+  ): void {
     const own = `R${me.index + 1}`;
     me.state.isWaiting = true;
     const { tags, seen } = me.call(own, action, other?.set ?? {}, { reply: 'state' }).body;
@@ -79,6 +79,19 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
     me.state.view.set = { tags, seen };
     me.state.isWaiting = false;
     me.draw.flag(`${action}: ${tags.length > 0 ? 'present' : 'absent'}`);
+  }
+
+  user.repeat((me) => {
+    const isFirst = me.index === 0 && me.state.step === 0 && me.state.view.adds.size === 0;
+    if (isFirst && burst > 0 && me.choose([true, false], { weights: [1, 7], shared: 'bursts' }))
+      for (let n = 0; n < burst; n++) perform(me, 'add');
+    const isDone = 2 * me.state.step + me.index >= steps;
+    const other = (isDone ? me.receive('gossip') : me.receive('gossip', { timeout: [1, 30] }))
+      ?.body;
+    if (!other) me.state.step++;
+    const weights = me.state.view.set.tags.length > 0 ? [1, 9] : [4, 1];
+    const action = other ? 'merge' : me.choose(['add', 'remove'] as const, { weights });
+    perform(me, action, other);
     // Only an add is always sent at once, so many messages are out of date.
     const mayTell = other ? 2 * me.state.replies + me.index < steps - 1 : action === 'remove';
     const tells = action === 'add' || (mayTell && me.chance(other ? 0.8 : 0.3, 'sends its state'));

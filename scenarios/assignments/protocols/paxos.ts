@@ -58,12 +58,12 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
     show: ['value'],
   });
 
-  // Proposer n has ballot n. With two contacts, it leaves out one acceptor.
+  // Each proposer has one ballot. With two contacts, it leaves out one acceptor.
   const listContacts = (index: number) =>
     acceptor.names.filter((_, i) => contacts === 3 || i !== index % 3);
   proposer.onStart((me) => me.setTimer('start', [20 * me.index, 20 * me.index + 60]));
   proposer.onTimer('start', (me) =>
-    me.send(listContacts(me.index), 'prepare', { ballot: me.index + 1 }),
+    me.send(listContacts(me.index), 'prepare', { ballot: getBallot(me.index) }),
   );
   proposer.on('promise', (me, { accepted }, { from }) => {
     const { reports } = me.state;
@@ -73,7 +73,10 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
     const reported = [...reports.values()].flatMap((one) => one ?? []);
     const [latest] = reported.toSorted((a, b) => b.ballot - a.ballot);
     me.state.value = latest?.value ?? Number(VALUES[me.index]);
-    me.send(listContacts(me.index), 'accept', { ballot: me.index + 1, value: me.state.value });
+    me.send(listContacts(me.index), 'accept', {
+      ballot: getBallot(me.index),
+      value: me.state.value,
+    });
   });
   proposer.on('accepted', (me, _, { from }) => {
     const { votes, value } = me.state;
@@ -88,15 +91,18 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
     sim.always(claim, () => !explain(), { explain });
   }
   sim.atEnd('the highest ballot decides', () => proposer.states.slice(-1).every(hasDecided), {
-    explain: () => `Ballot ${ballots} is the highest, but no majority accepts its proposal.`,
+    explain: () => `No majority accepts the highest ballot, ${getBallot(ballots - 1)}.`,
   });
   sim.possible('two proposers decide', () => proposer.states.filter(hasDecided).length > 1, {
     id: 'both-proposers-decide',
   });
 });
 
-/** The proposers' own values. */
-const VALUES = [30, 10, 50, 0, 40, 20];
+/** By proposer: its ballot, and its own value. */
+const BALLOTS = [1, 2, 9, 10, 12, 100];
+const VALUES = [30, 20, 50, 0, 40, 60];
+
+const getBallot = (index: number) => BALLOTS[index] ?? 0;
 
 /** A proposer's state: the promises by acceptor, its proposal, and who has accepted that. */
 type Ballot = { reports: Map<string, Proposal | null>; value: number | null; votes: Set<string> };
@@ -104,7 +110,7 @@ type Ballot = { reports: Map<string, Proposal | null>; value: number | null; vot
 const hasDecided = ({ votes }: Ballot) => votes.size >= 2;
 
 const listPromises = (all: readonly Ballot[]) =>
-  all.flatMap(({ reports }, i) => [...reports].map(([by, report]) => ({ by, report, to: i + 1 })));
+  all.flatMap(({ reports }, i) => [...reports].map(([by, report]) => ({ by, report, to: i })));
 
 /** Each rule lists its violations. */
 const RULES: Record<string, (all: readonly Ballot[]) => string[]> = {
@@ -114,15 +120,15 @@ const RULES: Record<string, (all: readonly Ballot[]) => string[]> = {
   },
   validity: (all) =>
     listPromises(all).flatMap(({ by, report }) => {
-      if (!report || all[report.ballot - 1]?.value === report.value) return [];
+      if (!report || all[BALLOTS.indexOf(report.ballot)]?.value === report.value) return [];
       return `${by} reported ${report.value} for ballot ${report.ballot}, which nobody proposed.`;
     }),
   'a promise reports the latest proposal': (all) =>
     listPromises(all).flatMap(({ by, report, to }) => {
-      const latest = 1 + all.slice(0, to - 1).findLastIndex(({ votes }) => votes.has(by));
+      const latest = getBallot(all.slice(0, to).findLastIndex(({ votes }) => votes.has(by)));
       if (latest <= (report?.ballot ?? 0)) return [];
       const reported = report ? `only ballot ${report.ballot}` : 'no proposal';
-      const promise = `its promise for ballot ${to} reported ${reported}`;
+      const promise = `its promise for ballot ${getBallot(to)} reported ${reported}`;
       return `${by} accepted ballot ${latest}, but ${promise}. Two values could be chosen.`;
     }),
 };

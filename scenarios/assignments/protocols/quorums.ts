@@ -58,16 +58,16 @@ export default protocol<Messages>('The ABD read', (sim) => {
   const client = sim.role('client', { state, show: [] });
 
   function write(me: ScriptNode<typeof client>): void {
-    const version = ++me.state.writes;
-    const copy = { version, value: getValue(version) };
-    const names = version === 1 ? replica.names : me.choose(ORDERS).split(' ');
+    const number = ++me.state.writes;
+    const copy = { version: getVersion(number), value: getValue(number) };
+    const names = number === 1 ? replica.names : me.choose(ORDERS).split(' ');
     me.invoke(register.write, { value: copy.value });
     if (me.chance(0.5, 'the write is interrupted')) {
       me.send(names.slice(0, 1), 'store', copy);
       return me.unknown();
     }
     me.callMany(names.slice(0, 2), 'store', copy, { reply: 'stored' });
-    me.state.known = version;
+    me.state.known = number;
     me.ok();
   }
 
@@ -84,7 +84,7 @@ export default protocol<Messages>('The ABD read', (sim) => {
     const allowed =
       known === 0
         ? 'no write has that value'
-        : `write ${known} had already set the value to ${getValue(known)}`;
+        : `version ${getVersion(known)} had already set the value to ${getValue(known)}`;
     if (seen !== undefined && seen <= me.state.writes) me.state.known = seen;
     else me.state.problem = `Read ${me.state.reads} returned ${value}, but ${allowed}.`;
   }
@@ -111,12 +111,12 @@ export default protocol<Messages>('The ABD read', (sim) => {
 
   const explain = () => {
     const { known, problem } = client.state;
-    const stale = replica.nodes.filter((one) => one.isUp && one.state.version < known);
+    const stale = replica.nodes.filter((one) => one.isUp && one.state.version < getVersion(known));
     if (problem || stale.length < 2) return problem;
     const names = `${stale[0]?.name} and ${stale[1]?.name}`;
     const returned = `Read ${client.state.reads} returned ${getValue(known)}`;
     const later = 'A later read from those two would return an older value.';
-    return `${returned} while ${names} lack write ${known}. ${later}`;
+    return `${returned} while ${names} lack version ${getVersion(known)}. ${later}`;
   };
   sim.always('reads never go back', () => !explain(), { explain });
   sim.atEnd('every read returns', () => !client.state.isReading, {
@@ -132,7 +132,12 @@ export default protocol<Messages>('The ABD read', (sim) => {
 /** The replicas that a write reaches first. */
 const ORDERS = ['R1 R2', 'R2 R3', 'R3 R1'];
 
+/** The versions of the writes are 1, 9, 10, 11 and so on, so they have one or two digits. */
+function getVersion(write: number): number {
+  return write < 2 ? write : write + 7;
+}
+
 /** The values alternate, so a later one may be smaller than an earlier one, or equal to it. */
-function getValue(version: number): number | null {
-  return version === 0 ? null : 5 * (version % 2);
+function getValue(write: number): number | null {
+  return write === 0 ? null : 5 * (write % 2);
 }

@@ -42,7 +42,9 @@ export default protocol<Messages>('Vector clocks', (sim) => {
     sends: ['stamp'],
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
   });
-  const sends = sim.parameter('sends', 6, { min: 1, max: 20, explore: 1 });
+  const sends = sim.parameter('sends', 10, { min: 1, max: 20, explore: 1 });
+  // One process is much busier than another, so that the entries differ in size.
+  const quotas = [1, 2, 4].map((share) => Math.ceil(sends / share));
   const member = sim.role('process', {
     count: 3,
     mayWaitForever: true,
@@ -50,8 +52,11 @@ export default protocol<Messages>('Vector clocks', (sim) => {
   });
 
   member.repeat((me) => {
-    const isDone = me.state.events.filter(({ cause }) => cause === null).length === sends;
-    const hello = isDone ? me.receive('hello') : me.receive('hello', { timeout: [1, 30] });
+    const isDone =
+      me.state.events.filter(({ cause }) => cause === null).length === quotas[me.index];
+    const hello = isDone
+      ? me.receive('hello')
+      : me.receive('hello', { timeout: [1, 20 + 15 * me.index] });
     const own = `C${me.index + 1}`;
     const { stamp } = hello
       ? me.call(own, 'receiving', { stamp: hello.body.stamp }, { reply: 'stamp' }).body
@@ -63,13 +68,15 @@ export default protocol<Messages>('Vector clocks', (sim) => {
   });
 
   sim.network({ latency: 1 });
-  sim.network({ from: member, to: member, latency: [1, 60] });
+  const tailLatency = { probability: 0.3, latency: [30, 150] } as const;
+  sim.network({ from: member, to: member, latency: [1, 15], tailLatency });
   sim.explore({ maxTimeouts: sends });
 
   const listHistories = () => member.states.map(({ events }) => events);
   const explain = () => findWrongStamps(listHistories());
   sim.always('stamps match happens-before', () => !explain(), { explain });
-  sim.atEnd('every event has a stamp', () => listHistories().flat().length === 6 * sends, {
+  const total = quotas.reduce((sum, quota) => sum + 2 * quota, 0);
+  sim.atEnd('every event has a stamp', () => listHistories().flat().length === total, {
     explain: () => 'A process waits forever, because its clock does not reply.',
   });
 });

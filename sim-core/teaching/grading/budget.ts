@@ -8,10 +8,10 @@ export const SECOND = 1_000_000;
 
 /** The price of each kind of work outside a sandbox. */
 const PRICES = { step: 60, claim: 40, event: 8, state: 60, guidedWork: 8 } as const;
-const FUEL_PER_UNIT = 120;
+const FUEL_PER_UNIT = 70;
 
 /** Work that is under way may exceed its share by this much. Every later step then fails. */
-const GRACE = 2 * SECOND;
+const GRACE = 1.5 * SECOND;
 
 export class Budget {
   /** True once a step has failed for lack of budget. The results of that work mean nothing. */
@@ -24,8 +24,7 @@ export class Budget {
   private readonly programs: Program[] = [];
 
   get spent(): number {
-    const fuel = this.programs.reduce((sum, one) => sum + (one.getFuelSpent?.() ?? 0), 0);
-    return this.own + Math.floor(fuel / FUEL_PER_UNIT);
+    return this.programs.reduce((sum, one) => sum + countSandboxWork(one), this.own);
   }
 
   /** True if the latest share is used up. */
@@ -76,6 +75,10 @@ export class Budget {
         isAffordable('claim') ? build.evaluate(...args) : { type: 'error', error: EXHAUSTED },
     };
   }
+}
+
+export function countSandboxWork({ getFuelSpent }: Program): number {
+  return Math.floor((getFuelSpent?.() ?? 0) / FUEL_PER_UNIT);
 }
 
 const EXHAUSTED = 'The grader’s budget is used up.';

@@ -82,12 +82,12 @@ function* shorten(
   states: number,
 ): Computation<ShortRun | null> {
   const { scenario, budget } = subject;
-  budget.grant(budget.spent < 5 * SECOND ? 2 * SECOND : SECOND);
+  budget.grant(budget.spent < 5 * SECOND ? 2 * SECOND : 0.5 * SECOND);
   const only = { claims: [claim], ...raiseBudgets(subject, claim) };
   const small = violation.search ? null : yield* new Checks(subject).searchSmall(states, only);
   const { spec, search } = small ?? violation;
   if (search) return { spec, shorter: describeShortest(scenario, spec.variant, search) };
-  budget.grant(Math.max(2 * SECOND, 7 * SECOND - budget.spent));
+  budget.grant(Math.max(1.5 * SECOND, 7 * SECOND - budget.spent));
   const task = startMinimizing(scenario, spec, {
     claim,
     seeds: 3,

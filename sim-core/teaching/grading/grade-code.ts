@@ -18,7 +18,7 @@ import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
 import { toSeedSpec } from '../../run/example.ts';
 import { describeChecked, leaveUnmarked } from '../code-grade.ts';
 import type { CodeGrade, Failure, GradeOptions } from '../code-grade.ts';
-import { Budget, SECOND } from './budget.ts';
+import { Budget, countSandboxWork, SECOND } from './budget.ts';
 import { Checks, type Subject, type Violation } from './checks.ts';
 import { explainFailure, listSteps, type Counterexample } from './explain-failure.ts';
 
@@ -39,7 +39,7 @@ const MAX_SEEDS = 1000;
 const MAX_STATES = 100_000;
 const WORK_PER_SEARCH = 100_000;
 
-/** Code that is too slow for this many runs is not marked. */
+/** Code that uses most of the budget itself is not marked with fewer runs. */
 const MIN_SEEDS = 10;
 
 /** A missing possibility fails the code only after `FIRST_SEEDS` runs, or this many states. */
@@ -67,7 +67,8 @@ export function* gradeCode(
     const violation =
       (yield* checkRunsAndStates(checks, budget, options)) ??
       (yield* checkDeeply(subject, checks, options));
-    if (!violation) return conclude(subject, checks, options);
+    const isSlow = 2 * countSandboxWork(submission.value) > budget.spent;
+    if (!violation) return conclude(subject, checks, options, isSlow ? MIN_SEEDS : 1);
     const { failure, ...rest } = yield* explainFailure(subject, violation, options);
     return { ...fail(failure), ...rest };
   } catch (error) {
@@ -98,7 +99,7 @@ function* checkRunsAndStates(
   budget.grant(2.5 * SECOND + (states ?? 0) * 1000);
   const searched = yield* checks.searchSmall(states ?? MAX_STATES);
   if (searched || seeds !== undefined) return searched;
-  budget.grant(checks.seeds < FEW_SEEDS ? 4 * SECOND : SECOND);
+  budget.grant(checks.seeds < FEW_SEEDS ? 3 * SECOND : SECOND);
   return yield* checks.runSeeds(MAX_SEEDS);
 }
 
@@ -115,19 +116,24 @@ function* checkDeeply(
   if (isCovered && canonical(small) === canonical(usual)) return null;
   // The first search has no faults, and the second has many.
   for (const number of [1, 2]) {
-    budget.grant(SECOND);
+    budget.grant(0.75 * SECOND);
     const violation = yield* checks.searchLarge(number, WORK_PER_SEARCH);
     if (violation) return violation;
   }
   return null;
 }
 
-function conclude({ scenario, budget }: Subject, checks: Checks, options: GradeOptions): CodeGrade {
+function conclude(
+  { scenario, budget }: Subject,
+  checks: Checks,
+  options: GradeOptions,
+  minSeeds: number,
+): CodeGrade {
   const { seeds, search, guidedSteps, unknown, missing, variant } = checks;
   const [states, isComplete] = [search?.states ?? 0, search?.reach === 'all'];
   const tooSlow = `The grader’s budget was used up after ${count(seeds, 'random run')}.`;
-  const advice = 'The code is very slow. In the terminal, --seeds and --states raise the budget.';
-  if (seeds < (options.seeds ?? MIN_SEEDS)) return leaveUnmarked(`${tooSlow} ${advice}`);
+  const advice = 'The code or the workload is slow. In the terminal, --seeds raises the budget.';
+  if (seeds < (options.seeds ?? minSeeds)) return leaveUnmarked(`${tooSlow} ${advice}`);
   if (unknown) return leaveUnmarked(`“${unknown.claim}” is not decided. ${unknown.sentence}`);
   const guide = scenario.family?.guide;
   const [claim] = missing;
