@@ -16,7 +16,7 @@ import { toJsonReport } from './json-report.ts';
 import { describePasses } from './summary.ts';
 
 /** Ruling out the impossible outcome would take seconds. */
-const SOLUTION = readFileSync('examples/lesson.ts', 'utf8').replace(/^ *'0': .*\n/m, '');
+const SOLUTION = readFileSync('examples/lesson.ts', 'utf8').replace(/^ *'0': {[^}]*},\n/m, '');
 const STARTER = toStudentsCopy(SOLUTION).value;
 const FORGETFUL = SOLUTION.replace('me.state.seen.add(id);', '');
 
