@@ -5,6 +5,7 @@ import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { SYLLABUS } from '../../scenarios/courses/syllabus.ts';
 import { loadScenariosFor } from '../../scenarios/load.ts';
 import { leaveUnmarked } from '../../sim-core/teaching/code-grade.ts';
+import { writePack } from '../../sim-core/teaching/pack.ts';
 import { toStudentsCopy } from '../../sim-core/teaching/students-copy.ts';
 import { writeAnswers } from '../../sim-core/teaching/submission.ts';
 import { toItems } from '../downloads/testing/submissions.ts';
@@ -79,6 +80,16 @@ test('marks a pack’s lesson and assignment, with code in or beside the answers
   expect(di).toMatch(
     /^Di,,,0,1,not marked,,.*Question 1 is not marked: The lesson has no variant “gone”/,
   );
+});
+
+test('a pack in a student’s upload does not replace the course', async () => {
+  const own = { ...PACK, title: 'Edited', solutions: undefined };
+  const files = {
+    'Ada_1_assignsubmission_file/answers.json': handIn('Ada'),
+    'Ada_1_assignsubmission_file/course.json': writePack(own, 'without'),
+  };
+  expect((await run(files, { known: [{ ...PACK, steps: [] }] })).graded.title).toBe('Banking');
+  expect((await run(files, { known: [] })).graded.title).toBeNull();
 });
 
 test('code that gets no mark has the reason in its row, and does not count as 0', async () => {

@@ -61,8 +61,14 @@ function choosePack(subject: Subject, { packs, students }: Download): Pack | nul
   // A file of code names no course.
   const theirs = new Set(handed.filter((one) => !isCodeFile(one)).map(({ pack }) => pack));
   const known = [...subject.known, ...COURSES].find(({ id }) => theirs.has(id));
-  const solved = packs.find(({ solutions }) => solutions) ?? packs[0];
-  return solved ?? (theirs.size === 1 ? known : null) ?? null;
+  const own = packs.filter(({ isStudents }) => !isStudents).map(({ pack }) => pack);
+  const named = known && theirs.size === 1 ? [known] : [];
+  // A student's copy may be edited, so it is the last resort, and never supplies code.
+  const copies = packs
+    .map(({ pack }) => pack)
+    .filter(({ id, steps }) => theirs.has(id) && !steps.some((step) => 'source' in step));
+  const solved = [...own, ...named.filter(({ id }) => id === (own[0]?.id ?? id))];
+  return solved.find(({ solutions }) => solutions) ?? solved[0] ?? copies[0] ?? null;
 }
 
 function isCodeFile({ source }: Student['submissions'][number]): boolean {

@@ -68,13 +68,16 @@ async function markChallenge(
  * The students' copy runs in QuickJS, with the limits of a link. Earlier answers may have used
  * those up, so an answer that cannot be marked gets one more try in a new sandbox.
  */
-function createProtocolMarker({ source }: ProtocolStep): Marker<ProtocolAnswer> {
+function createProtocolMarker({ source, parameters }: ProtocolStep): Marker<ProtocolAnswer> {
   const open = async () => {
     const scenario = await loadProtocolSource(source, undefined, false);
     const markLesson = createLessonMarker();
     return (answer: ProtocolAnswer) =>
       scenario.ok
-        ? markLesson(scenario.value, answer)
+        ? markLesson(scenario.value, {
+            ...answer,
+            parameters: { ...parameters, ...answer.parameters },
+          })
         : err(`The lesson has an error. ${scenario.error}`);
   };
   let current: Awaited<ReturnType<typeof open>> | undefined;

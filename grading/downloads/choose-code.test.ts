@@ -104,6 +104,8 @@ test.each([
   [{ 'a.ts': STARTER, 'old/a.ts': MINE }, /^Ada: mine ! The only changed code is in old/],
   [{ 'a.ts': MINE.replace("'Vector clocks'", "'Mine'"), 'b.ts': STARTER }, /^Ada: mine ! .*title/],
   [{ 'a.ts': answer('b', readStarter('paxos')) }, /^Ada: b ! a.ts does not seem to be for/],
+  [{ 'a.ts': MINE, 'b.ts': answer('b').replace("'Vector clocks'", "'Final'") }, /! .*b.ts differs/],
+  [{ 'a.ts': `import './lib.ts';\n${MINE}` }, /! a.ts imports .\/lib.ts, which is not/],
   [{ 'a.ts': 'me.reply(1);' }, /! a.ts is not a protocol/],
   [{ 'a.pdf': '%PDF' }, /^Ada: none ! Nothing .* In a.pdf: This is not a text file/],
   [{ 'vite.config.ts': 'export default {};' }, /^Ada: none ! Nothing .* graded.$/],

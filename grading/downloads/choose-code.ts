@@ -3,6 +3,7 @@ import { splitSource } from '../../sim-core/spec/protocol-source.ts';
 import { compareTimes, describeNothing, describeUnread, findLater, joinFlags } from './attempts.ts';
 import { isProtocol, readTitle, removeComments } from './code.ts';
 import { isAside, isCompiled } from './file-kinds.ts';
+import { listMissingImports } from './imports.ts';
 import type { Student } from './list-students.ts';
 import { getName, getStem } from './paths.ts';
 import { hasUntouchedGaps, isStarter, normaliseCode } from './starters.ts';
@@ -58,8 +59,11 @@ export function chooseCode(
   const kind = KINDS.find((wanted) => candidates.some((one) => one.kind === wanted));
   const best = candidates.filter((one) => one.kind === kind);
   const newest = best.filter((one) => !best.some((other) => isNewer(other, one)));
-  const rivals = PREFERENCES.reduce(prefer, newest.length > 0 ? newest : best);
-  const chosen = rivals.toSorted(compareCopies).at(-1);
+  // A title decides between rivals, but it leaves the choice unclear.
+  const rivals = prefer(newest.length > 0 ? newest : best, isMain);
+  const chosen = prefer(rivals, ({ hasTitle }) => hasTitle)
+    .toSorted(compareCopies)
+    .at(-1);
   if (!chosen) {
     const isLost =
       submissions.length === 0 || problems.some(({ problem }) => problem?.weight === 'serious');
@@ -72,6 +76,9 @@ export function chooseCode(
   const flags = [
     ...describeKind(chosen, assignment),
     ...describeRivals(chosen, rivals),
+    ...listMissingImports(source).map(
+      (name) => `${of.from} imports ${name}, which is not among the files.`,
+    ),
     ...(later ? [describeLater(later, chosen)] : describeUnread(of, problems)),
   ];
   const file = of.isWholeFile ? of.file : null;
@@ -148,9 +155,6 @@ function isNewer(a: Candidate, b: Candidate): boolean {
 }
 
 const isMain = ({ path }: Candidate) => !path.split('/').some(isAside);
-
-/** These decide between files of which neither is newer. */
-const PREFERENCES = [isMain, ({ hasTitle }: Candidate) => hasTitle];
 
 function prefer(
   list: readonly Candidate[],

@@ -21,8 +21,7 @@ export function carryImports(
     return path === main ? MAIN : up + path.split('/').slice(shared).join('/');
   };
   const resolveAll = (importer: string, text: string): Imports => {
-    const found = [...removeComments(text).matchAll(/\b(?:from|import)\s*['"](\.[^'"\n]*)['"]/g)];
-    const pairs = found.flatMap(([, specifier = '']) => {
+    const pairs = listSpecifiers(text).flatMap((specifier) => {
       const base = resolvePath(getFolder(importer), specifier);
       const guesses = [base, base.replace(/js$/, 'ts'), ...ENDINGS.map((ending) => base + ending)];
       const path = guesses.find((guess) => scripts.has(guess));
@@ -43,6 +42,16 @@ export function carryImports(
     source: joinSource(source, { imports, files, packages: null }),
     imported: [...imported],
   };
+}
+
+/** Lists the student's own files that a source imports, if it carries none. */
+export function listMissingImports(source: string): string[] {
+  return splitSource(source).rest === '' ? listSpecifiers(source) : [];
+}
+
+function listSpecifiers(text: string): string[] {
+  const found = removeComments(text).matchAll(/\b(?:from|import)\s*['"](\.[^'"\n]*)['"]/g);
+  return [...found].map(([, specifier = '']) => specifier);
 }
 
 const ENDINGS = ['.ts', '.js', '/index.ts', '/index.js'];

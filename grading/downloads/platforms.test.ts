@@ -84,6 +84,14 @@ test.each([
     ['anon_x7Kq2: b', 'group1: a', 'kimbob: b', 'roeada: a'],
   ],
   [
+    'Canvas, with an id like a year and a helper that was uploaded again',
+    {
+      'kimcy_2045_3460_clocks-1.ts': `import './helper.ts';\n${A}`,
+      'kimcy_2045_3461_helper-1.ts': 'export const one = 1;',
+    },
+    ['kimcy: a'],
+  ],
+  [
     'Blackboard, without receipts',
     {
       [blackboard('Vector_clocks_a_user', '09', '_z.ts')]: OLD,

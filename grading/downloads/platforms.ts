@@ -129,7 +129,9 @@ function matchPath(path: string, hasList: (folder: string) => boolean): Match | 
 /** `answers_2027_0301_final.json` only resembles a file from Canvas. */
 function isCanvas({ alias, id = '', upload = '' }: Groups): boolean {
   if (alias === undefined) return id.startsWith('anon');
-  const isDated = [id, upload].some((one) => /^20[2-9]\d$/.test(one)) || upload.startsWith('0');
+  const isYear = (text: string) => /^20[2-9]\d$/.test(text);
+  const isDay = /^(?:1[0-2][0-3]\d|[1-3]\d(?:0\d|1[0-2]))$/.test(upload);
+  const isDated = (isYear(id) && isDay) || isYear(upload) || upload.startsWith('0');
   return !isDated && alias !== 'gradebook' && (!isGenericLabel(alias) || /^group\d/.test(alias));
 }
 

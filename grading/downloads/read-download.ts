@@ -1,14 +1,13 @@
 /** The entry point: reads what students handed in, and groups it by student. */
-import type { Pack } from '../../sim-core/teaching/pack.ts';
 import type { DownloadItem } from './input.ts';
 import { listStudents, type Student } from './list-students.ts';
 import { readSources } from './sources.ts';
-import { collectSubmissions, type UnreadableEntry } from './submissions.ts';
+import { collectSubmissions, type FoundPack, type UnreadableEntry } from './submissions.ts';
 
 export interface Download {
   readonly students: readonly Student[];
   /** Packs that were among the files. */
-  readonly packs: readonly Pack[];
+  readonly packs: readonly FoundPack[];
   readonly unreadable: readonly UnreadableEntry[];
   readonly notices: readonly string[];
 }

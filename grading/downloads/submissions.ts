@@ -21,9 +21,14 @@ import type { Source } from './sources.ts';
 interface CollectedSubmissions {
   readonly handed: Submission[];
   /** Packs that were among the files. */
-  readonly packs: Pack[];
+  readonly packs: FoundPack[];
   readonly unreadable: UnreadableEntry[];
   readonly notices: string[];
+}
+
+export interface FoundPack {
+  readonly pack: Pack;
+  readonly isStudents: boolean;
 }
 
 export interface Submission extends StudentAnswers {
@@ -92,7 +97,10 @@ function takePack(
   if (!read.ok) return [{ where: '', owner: {}, handIns: [err(read.error)] }];
   const { solutions: _, ...questions } = read.value.pack;
   // A student's copy of a pack supplies no solutions.
-  all.packs.push(place.attempt ? questions : read.value.pack);
+  all.packs.push({
+    pack: place.attempt ? questions : read.value.pack,
+    isStudents: !!place.attempt,
+  });
   all.notices.push(...read.value.notices.map((notice) => `In ${from}: ${notice}`));
   return [];
 }
@@ -107,12 +115,28 @@ function joinScripts(sources: readonly Source[], findPlace: (one: Source) => Pla
     if (code === null) return [];
     const { attempt } = findPlace(source);
     const { key = getFolder(source.file), inner = getName(source.file) } = attempt ?? {};
-    return [{ source, code, key, inner, isOwned: !!attempt, isMain: isProtocol(code) }];
+    return [
+      {
+        source,
+        code,
+        key,
+        inner,
+        upload: attempt?.upload,
+        isOwned: !!attempt,
+        isMain: isProtocol(code),
+      },
+    ];
   });
   const modules = new Map<string, Map<string, string>>();
   // Among loose files, another protocol is another student's.
-  for (const { key, inner, code } of scripts.filter(({ isOwned, isMain }) => isOwned || !isMain)) {
-    modules.set(key, (modules.get(key) ?? new Map<string, string>()).set(inner, code));
+  const importable = scripts.filter(({ isOwned, isMain }) => isOwned || !isMain);
+  for (const { key, inner, code, upload } of importable.sort(
+    (a, b) => (a.upload ?? 0) - (b.upload ?? 0),
+  )) {
+    const files = (modules.get(key) ?? new Map<string, string>()).set(inner, code);
+    // Canvas adds `-1`, `-2` … to the name of a file that is uploaded again.
+    if (upload) files.set(inner.replace(/-\d+(?=\.\w+$)/, ''), code);
+    modules.set(key, files);
   }
   const [joined, used] = [new Map<Source, string>(), new Set<string>()];
   for (const { source, code, key, inner, isOwned } of scripts.filter(({ isMain }) => isMain)) {

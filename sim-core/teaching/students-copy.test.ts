@@ -38,9 +38,22 @@ test('prose about a solution is no marker', () => {
   expect(toStudentsCopy(source).error).toMatch(/^Line 3/);
 });
 
-test('removes the solutions of imported files', () => {
-  const files = [{ name: 'a.ts', text: '// BEGIN SOLUTION\nsecret\n// END SOLUTION', imports: {} }];
-  const copy = toStarter(joinSource('main', { imports: {}, files, packages: null })).value;
-  expect(copy).toMatch(/^main\n.*Your code/);
-  expect(copy).not.toContain('secret');
+const SOLVED = '// BEGIN SOLUTION\nsolve();\n// END SOLUTION';
+
+function withFiles(main, texts) {
+  const imports = Object.fromEntries(Object.keys(texts).map((name) => [`./${name}`, name]));
+  const files = Object.entries(texts).map(([name, text]) => ({ name, text, imports: {} }));
+  return joinSource(main, { imports, files, packages: null });
+}
+
+test('removes the solution of an imported file, which cannot be a gap', () => {
+  const source = withFiles("import { a } from './a';\na();", { a: SOLVED });
+  expect(toStudentsCopy(source).value).not.toContain('solve');
+  expect(toStarter(source).error).toMatch(/edit only the main file/);
+});
+
+test('removes a file that only the solution uses', () => {
+  const main = `import { a as solve } from './a';\nimport { b } from './b';\nb();\n${SOLVED}`;
+  const copy = toStarter(withFiles(main, { a: 'secret', b: 'public' })).value;
+  expect(copy).toBe(withFiles("import { b } from './b';\nb();\n// Your code", { b: 'public' }));
 });

@@ -11,6 +11,7 @@
  */
 import { err, ok, withLine, type Result } from '../base/result.ts';
 import { joinSource, splitSource } from '../spec/protocol-source.ts';
+import type { CarriedFile, Imports } from '../spec/protocol-source.ts';
 import { readCarried } from '../spec/read-carried.ts';
 
 /** The indexes of the two markers among the lines of a file. */
@@ -29,24 +30,60 @@ const STARTER = /^(\s*)\/\/+\s*STARTER\b:? ?/;
 /** Returns the students' copy of an assignment, which must leave something to the student. */
 export function toStarter(source: string): Result<string> {
   const copy = toStudentsCopy(source);
-  if (!copy.ok || copy.value.includes(GAP_COMMENT)) return copy;
+  if (!copy.ok) return copy;
+  const { main, rest } = splitSource(copy.value);
+  if (rest.includes(GAP_COMMENT))
+    return err(
+      'An imported file has a solution, but students edit only the main file. Move it there.',
+    );
+  if (main.includes(GAP_COMMENT)) return copy;
   const advice = 'Put it between the comments // BEGIN SOLUTION and // END SOLUTION.';
   return err(`The solution is not marked, so the students would get it. ${advice}`);
 }
 
+/** An imported file that only the solution uses is part of the solution. */
 export function toStudentsCopy(source: string): Result<string> {
-  const main = removeSolutions(splitSource(source).main);
-  if (!main.ok) return main;
+  const written = splitSource(source).main;
+  const stripped = removeSolutions(written);
+  if (!stripped.ok) return stripped;
   const carried = readCarried(source);
   if (!carried.ok) return carried;
-  if (carried.value === null) return main;
-  const files = [];
-  for (const file of carried.value.files) {
+  if (carried.value === null) return stripped;
+  const main = removeImports(written, stripped.value, carried.value.imports);
+  const kept = new Map<string, CarriedFile>();
+  const needed = new Set(Object.values(main.imports));
+  // The loop also visits the names that it adds.
+  for (const name of needed) {
+    const file = carried.value.files.find((one) => one.name === name);
+    if (!file) continue;
     const text = removeSolutions(file.text);
-    if (!text.ok) return err(`In ${file.name}: ${text.error}`);
-    files.push({ ...file, text: text.value });
+    if (!text.ok) return err(`In ${name}: ${text.error}`);
+    const copy = { name, ...removeImports(file.text, text.value, file.imports) };
+    kept.set(name, copy);
+    for (const imported of Object.values(copy.imports)) needed.add(imported);
   }
-  return ok(joinSource(main.value, { ...carried.value, files }));
+  const files = carried.value.files.flatMap(({ name }) => kept.get(name) ?? []);
+  if (files.length === 0 && !carried.value.packages) return ok(main.text);
+  return ok(joinSource(main.text, { ...carried.value, imports: main.imports, files }));
+}
+
+const IMPORT = /^[ \t]*import\s([^;'"]+)\sfrom\s*['"]\.[^'"]*['"];?[ \t]*\r?\n?/gm;
+
+/** Removes the imports of files that the copy no longer uses. */
+function removeImports(written: string, copy: string, imports: Imports): Omit<CarriedFile, 'name'> {
+  if (copy === written) return { text: copy, imports };
+  const words = new Set(copy.replace(IMPORT, '').match(/[\w$]+/g));
+  const text = copy.replace(IMPORT, (statement, clause: string) => {
+    const names = clause.replace(/\btype\s|[\w$*]+\s+as\s/g, '').match(/[\w$]+/g) ?? [];
+    return names.some((name) => words.has(name)) ? statement : '';
+  });
+  const isUsed = (specifier: string) =>
+    !specifier.startsWith('.') ||
+    ["'", '"'].some((quote) => text.includes(quote + specifier + quote));
+  return {
+    text,
+    imports: Object.fromEntries(Object.entries(imports).filter(([one]) => isUsed(one))),
+  };
 }
 
 export function listSolutionRegions(text: string): Result<SolutionRegion[]> {

@@ -122,6 +122,13 @@ describe('the answer key', () => {
     expect(key.map(({ isPossible }) => isPossible)).toEqual([false, true]);
   });
 
+  it('has an outcome that needs more faults than the search’s budget', () => {
+    const question = ask('{ thrice: is(30), other: {} }');
+    const network = 'latency: 1, duplicationRate: 0.05';
+    const { key } = findKey(deposit(`sim.explore({ maxDuplicates: 1 }); ${question}`, network));
+    expect(key[0]).toMatchObject({ isPossible: true });
+  });
+
   it('proves nothing if the search ignores the time that a condition reads', () => {
     const { key } = findKey(deposit(ask('{ late: () => sim.now > 500, early: {} }')));
     expect(key[0]).toMatchObject({ coverage: { on: 'seeds' } });

@@ -36,6 +36,8 @@ export class OutcomeSearch {
   private readonly settled = new Map<number, Possibility>();
   /** By outcome, why the first run that a search found does not count. */
   private readonly doubts = new Map<number, string>();
+  /** The outcomes that are ruled out only within a budget, which a seeded run may exceed. */
+  private readonly bounded = new Map<number, Possibility>();
   private readonly searched: Build;
   private readonly model: MinimalModel;
   private report: SearchReport | null = null;
@@ -76,8 +78,9 @@ export class OutcomeSearch {
       const { states, budgets } = report;
       const besides = finding.limit === undefined ? {} : { besides: [finding.limit] };
       const coverage: Coverage = { on: 'all states', states, budgets, ...besides };
+      const results = finding.limit === undefined ? this.settled : this.bounded;
       for (const outcome of this.listOpen(finding.claim))
-        this.settled.set(outcome, { isPossible: false, coverage });
+        results.set(outcome, { isPossible: false, coverage });
     }
   }
 
@@ -103,7 +106,9 @@ export class OutcomeSearch {
   conclude(outcome: number, seeds: number): Possibility {
     const why = this.doubts.get(outcome) ?? this.explainOpen(outcome);
     const coverage: Coverage = { on: 'seeds', seeds, why };
-    return this.settled.get(outcome) ?? { isPossible: false, coverage };
+    return (
+      this.settled.get(outcome) ?? this.bounded.get(outcome) ?? { isPossible: false, coverage }
+    );
   }
 
   listUnproved(): number[] {
