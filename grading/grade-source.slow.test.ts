@@ -84,6 +84,29 @@ test('a read that retries forever fails with the start of its run', async () => 
   expect(failure.steps.length).toBeLessThan(30);
 });
 
+test.each([
+  ['a long timer', 'me.send(goal, "done")', '', 'right'],
+  [
+    'a timer beyond the assignment’s duration',
+    'me.send(goal, "done")',
+    'sim.duration(1000);',
+    'wrong',
+  ],
+  ['a timer that never helps', 'me.setTimer("t", 3000)', '', 'wrong'],
+])('an answer with %s', async (_, onTimer, more, mark) => {
+  const source = `import { protocol } from 'lightcone';
+    export default protocol('Slow', (sim) => {
+      const [own, goal] = [sim.role('own'), sim.role('goal', { state: { isDone: false } })];
+      own.onStart((me) => me.setTimer('t', 3000));
+      own.onTimer('t', (me) => ${onTimer});
+      goal.on('done', (me) => void (me.state.isDone = true));
+      sim.atEnd('done', () => goal.state.isDone); ${more}
+      sim.assignment({ role: own, task: 'Tell the goal.' });
+    });`;
+  const task = { assignment: { source, isTrusted: true }, source, isTrusted: true, options: BRIEF };
+  expect(await gradeSource(task)).toMatchObject({ mark });
+});
+
 test('a pass says what was checked, also if the search is incomplete', async () => {
   const { sentence, checked } = await grade('paxos', solve('paxos'), { seeds: 10, states: 50 });
   expect(sentence).toMatch(/10 random runs, the first \d+ states .* guided search of/);

@@ -37,6 +37,7 @@ describe('the changed protocol is chosen without a flag', () => {
     ['m.js', answer('compiled')],
     ['dist/z.js', answer('compiled')],
     ['test/z.ts', answer('fixture')],
+    ['z_old.ts', answer('old')],
     ['z.ts', answer('other', readStarter('paxos'))],
     ['README.md', `See ${PAGE}#/assignments and ${toLink(STARTER)}`],
     ['report.pdf', '%PDF'],

@@ -46,6 +46,8 @@ export function isCompiled(folder: string): boolean {
 export function isAside(name: string): boolean {
   return (
     /^(?:_*tests?_*|specs?|fixtures|examples?|docs?|backups?|old|vendor)$/i.test(name) ||
-    /[._-](?:test|spec)\.\w+$|\.(?:bak|orig|old)$|~$|(?:^|_)readme(?:\.\w+)?$/i.test(name)
+    /[._-](?:test|spec|old|backup)\.\w+$|\.(?:bak|orig|old)$|~$|(?:^|_)readme(?:\.\w+)?$/i.test(
+      name,
+    )
   );
 }

@@ -167,7 +167,7 @@ function withoutRepeats(links: readonly FoundLink[]): readonly FoundLink[] {
 
 function reject(address: string): SubmissionResult {
   const shown = printable(address.length > 80 ? `${address.slice(0, 79)}…` : address);
-  return err(`The link ${shown} is not a submission. Ask for the link under “Submit”.`);
+  return err(`The link ${shown} is not a submission. Ask for the link under “Hand in”.`);
 }
 
 /** Returns a function from an offset to the index of its line. */

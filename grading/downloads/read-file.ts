@@ -26,7 +26,8 @@ export const TOO_LARGE =
   `This file is larger than ${MAX_FILE_BYTES / 1_000_000} MB, the limit for a table or a log. ` +
   `An answers file has at most ${MAX_SUBMISSION_SIZE} characters, and a pack ${MAX_PACK_SIZE}.`;
 
-export const NOT_TEXT = 'This is not a text file. Ask for the file or the link under “Submit”.';
+export const NOT_TEXT =
+  'This is not a text file. Ask for the file or the link that Lightcone saved.';
 
 /** Reads UTF-8, UTF-16 or Windows-1252. Every line of the result ends with `\n`. */
 export function decodeFile(bytes: Uint8Array): Result<string> {

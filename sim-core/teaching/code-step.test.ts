@@ -37,8 +37,13 @@ describe('a pack with code', () => {
   });
 
   it('loses a solution that a step still has, and that run’s fingerprint', () => {
-    const files = [{ name: 'rule.ts', text: WHOLE, imports: {} }];
-    const importing = joinSource('main();', { imports: {}, files, packages: null });
+    const files = [{ name: 'rule.ts', text: 'secret();', imports: {} }];
+    const main = WHOLE.replace('secret();', "import './rule.ts';");
+    const importing = joinSource(main, {
+      imports: { './rule.ts': 'rule.ts' },
+      files,
+      packages: null,
+    });
     const steps = [
       { ...LESSON, source: WHOLE, fingerprint: '0123456789abcdef', engine: 2 },
       { ...ASSIGNMENT, source: importing },

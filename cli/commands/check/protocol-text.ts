@@ -24,12 +24,17 @@ export function formatCheck(all: CheckedProtocols, isStrict: boolean, terminal: 
       const answers = own
         .flatMap((row) => row.answers ?? [])
         .map((one) => replaceLongLink(describeAnswer(one), { origin, variant }, all.limits));
+      if (lesson.assignment && answers.length > 0) answers.push(COPY_MAY_DIFFER);
       const body = formatVariant(own, { answers, warnings }, terminal);
       return `${file}${getDisplayName(lesson)}, ${variant}\n${body}`;
     });
   });
   return [...sections, formatSummary(all, isStrict, terminal)].join('\n\n');
 }
+
+const COPY_MAY_DIFFER =
+  'Students get this file without its marked solution, which can change these answers. ' +
+  'To see theirs, check the copy that “init --assignment” writes.';
 
 function describeAnswer(answer: AnswerRow): string {
   const outcome = `“${answer.outcome}”`;

@@ -13,6 +13,9 @@ const FUEL_PER_UNIT = 70;
 /** Work that is under way may exceed its share by this much. Every later step then fails. */
 const GRACE = 1.5 * SECOND;
 
+/** One run may use this much, so that code which never comes to rest still gets a verdict. */
+const LEAST_LIMIT = 8 * SECOND;
+
 export class Budget {
   /** True once a step has failed for lack of budget. The results of that work mean nothing. */
   isExhausted = false;
@@ -58,7 +61,7 @@ export class Budget {
   private watchBuild(build: Build): Build {
     const isAffordable = (work: 'step' | 'claim'): boolean => {
       this.charge(work, 1);
-      this.isExhausted ||= this.spent > this.granted + GRACE;
+      this.isExhausted ||= this.spent > Math.max(this.granted + GRACE, LEAST_LIMIT);
       return !this.isExhausted;
     };
     return {

@@ -5,6 +5,7 @@
 import { combinePrograms } from '../../authoring/program/combine.ts';
 import type { Program } from '../../authoring/program/program.ts';
 import { restrictSubmission } from '../../authoring/program/restrict.ts';
+import { getDefaultDuration } from '../../authoring/runtime/declare-faults.ts';
 import { createScenario } from '../../authoring/scenario/create-scenario.ts';
 import { createModel } from '../../authoring/scenario/model.ts';
 import { assert } from '../../base/assert.ts';
@@ -12,7 +13,7 @@ import { CALLS_RETURN } from '../../base/calls-return.ts';
 import type { Computation } from '../../base/computation.ts';
 import { count } from '../../base/format.ts';
 import { canonical } from '../../base/json.ts';
-import type { Problem, Result } from '../../base/result.ts';
+import { ok, type Problem, type Result } from '../../base/result.ts';
 import { getModel } from '../../explore/search-protocol.ts';
 import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
 import { toSeedSpec } from '../../run/example.ts';
@@ -39,6 +40,9 @@ const MAX_SEEDS = 1000;
 const MAX_STATES = 100_000;
 const WORK_PER_SEARCH = 100_000;
 
+/** A simulated minute, in microseconds. */
+const EXTRA_DURATION = 60_000_000;
+
 /** Code that uses most of the budget itself is not marked with fewer runs. */
 const MIN_SEEDS = 10;
 
@@ -62,10 +66,15 @@ export function* gradeCode(
   try {
     const scenario = createScenario(program, code);
     if (!scenario.ok) return reject(scenario);
-    const subject = toSubject(program, scenario.value, budget);
-    const checks = new Checks(subject);
+    const { subject, checks, ...first } = yield* runFirstSeeds(
+      program,
+      scenario.value,
+      budget,
+      options,
+    );
     const violation =
-      (yield* checkRunsAndStates(checks, budget, options)) ??
+      first.violation ??
+      (yield* checkStatesAndRuns(checks, budget, options)) ??
       (yield* checkDeeply(subject, checks, options));
     const isSlow = 2 * countSandboxWork(submission.value) > budget.spent;
     if (!violation) return conclude(subject, checks, options, isSlow ? MIN_SEEDS : 1);
@@ -87,15 +96,53 @@ function toSubject(program: Program, scenario: Scenario, budget: Budget): Subjec
   return { scenario, budget, getLargeModel: () => (model ??= createLargeModel()) };
 }
 
-/** A limit that the user has set brings its own share of the budget. */
-function* checkRunsAndStates(
+/**
+ * The default duration is no rule of the assignment. If it cuts off a run that would end well, as
+ * with a long timeout, the checks start again with longer runs.
+ */
+function* runFirstSeeds(
+  program: Program,
+  scenario: Scenario,
+  budget: Budget,
+  { seeds }: GradeOptions,
+): Computation<{ subject: Subject; checks: Checks; violation: Violation | null }> {
+  function* attempt(subject: Subject) {
+    const checks = new Checks(subject);
+    // A limit that the user has set brings its own share of the budget.
+    budget.grant(2.5 * SECOND + (seeds ?? 0) * SECOND);
+    return { subject, checks, violation: yield* checks.runSeeds(seeds ?? FIRST_SEEDS) };
+  }
+  const first = yield* attempt(toSubject(program, scenario, budget));
+  const patient = first.violation?.verdict?.code === 'still-busy' && extendDuration(program);
+  const longer = patient && createScenario(patient, scenario.lesson.code ?? null);
+  if (!patient || !longer || !longer.ok) return first;
+  const second = yield* attempt(toSubject(patient, longer.value, budget));
+  const isBusy = second.violation?.verdict?.code === 'still-busy';
+  return isBusy || second.checks.seeds < first.checks.seeds ? first : second;
+}
+
+/** Returns null if the assignment has its own `sim.duration`. */
+function extendDuration(program: Program): Program | null {
+  const usual = program.build({ variant: null, parameters: {} });
+  if (!usual.ok) return null;
+  const { duration, faults, downLimits = [] } = usual.value.declaration;
+  if (duration !== getDefaultDuration({ faults, downLimits })) return null;
+  return {
+    ...program,
+    build(setup) {
+      const build = program.build(setup);
+      if (!build.ok) return build;
+      const declaration = { ...build.value.declaration, duration: duration + EXTRA_DURATION };
+      return ok({ ...build.value, declaration });
+    },
+  };
+}
+
+function* checkStatesAndRuns(
   checks: Checks,
   budget: Budget,
   { seeds, states }: GradeOptions,
 ): Computation<Violation | null> {
-  budget.grant(2.5 * SECOND + (seeds ?? 0) * SECOND);
-  const seeded = yield* checks.runSeeds(seeds ?? FIRST_SEEDS);
-  if (seeded) return seeded;
   budget.grant(2.5 * SECOND + (states ?? 0) * 1000);
   const searched = yield* checks.searchSmall(states ?? MAX_STATES);
   if (searched || seeds !== undefined) return searched;

@@ -32,8 +32,8 @@ export function Task({ linked, assignment }: TaskProps) {
         <Origin linked={linked} isStep={isStep === true} />{' '}
         {open && isStep ? (
           <>
-            <em>Submit</em> in <a href={`#/teach?course=${open.id}`}>the course</a> hands in your
-            code.
+            Your code is part of the answers that you hand in from{' '}
+            <a href={`#/teach?course=${open.id}`}>the course</a>.
           </>
         ) : (
           'To hand in your code, send your teacher the file or the link.'
