@@ -81,6 +81,7 @@ test('a read that retries forever fails with the start of its run', async () => 
   );
   const { failure } = await grade('quorums', source, { states: 0 }, false);
   expect(failure.sentence).toMatch(/^Read 1 never returns/);
+  expect(failure.steps.join()).toMatch(/sends query/);
   expect(failure.steps.length).toBeLessThan(30);
 });
 

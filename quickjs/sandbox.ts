@@ -78,6 +78,7 @@ class QuickJSSandbox {
   /** The model checker repeats a path that it has found, even if the total is spent by then. */
   readonly #results = new Map<string, Result<string>>();
   #spent = 0;
+  #surcharge = 0;
   #total: number;
   #keptLength = 0;
   #read: Reader | undefined;
@@ -88,17 +89,18 @@ class QuickJSSandbox {
     this.#total = limits.total;
   }
 
+  /** The fuel that stands for time, without the price of long replies. */
   get spent(): number {
-    return this.#spent;
+    return this.#spent - this.#surcharge;
   }
 
   withoutTotal<Value>(work: () => Value): Value {
-    const [spent, total] = [this.#spent, this.#total];
+    const [spent, surcharge, total] = [this.#spent, this.#surcharge, this.#total];
     this.#total = Infinity;
     try {
       return work();
     } finally {
-      [this.#spent, this.#total] = [spent, total];
+      [this.#spent, this.#surcharge, this.#total] = [spent, surcharge, total];
     }
   }
 
@@ -121,7 +123,10 @@ class QuickJSSandbox {
     const known = this.#results.get(key);
     if (this.#spent > (known ? 2 : 1) * this.#total) return exceed(TOO_MUCH);
     const result = known ?? this.#compute(guest, preparation, request, read);
-    this.#spent += priceTexts(request, result.ok ? result.value : '');
+    const { length } = result.ok ? result.value : '';
+    const surcharge = priceLongReply(length);
+    this.#spent += 10 * (request.length + length) + surcharge;
+    this.#surcharge += surcharge;
     if (!read && !known) this.#keep(key, result);
     return result;
   }
@@ -227,8 +232,8 @@ function exceed(limit: string): Result<never> {
 }
 
 /** The host keeps replies, so the high price of a long one bounds the host's memory. */
-function priceTexts(request: string, reply: string): number {
-  return 10 * (request.length + reply.length) + 250 * Math.max(0, reply.length - 2000);
+function priceLongReply(length: number): number {
+  return 250 * Math.max(0, length - 2000);
 }
 
 function hash(text: string): string {

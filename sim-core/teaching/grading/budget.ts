@@ -14,7 +14,7 @@ const FUEL_PER_UNIT = 70;
 const GRACE = 1.5 * SECOND;
 
 /** One run may use this much, so that code which never comes to rest still gets a verdict. */
-const LEAST_LIMIT = 8 * SECOND;
+const LEAST_LIMIT = 6 * SECOND;
 
 export class Budget {
   /** True once a step has failed for lack of budget. The results of that work mean nothing. */

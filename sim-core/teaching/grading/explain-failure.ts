@@ -48,9 +48,11 @@ export function* explainFailure(
   const { claim, sentence } = verdict;
   const failure = { claim, sentence, seed };
   if (options.skipsShrinking) return { failure };
-  const shrunk = yield* shorten(subject, violation, claim, options.states ?? SMALL_STATES);
+  const isBusy = verdict.code === 'still-busy';
+  const states = options.states ?? SMALL_STATES;
+  const shrunk = isBusy ? null : yield* shorten(subject, violation, claim, states);
   budget.grant(Infinity);
-  const short = shrunk ?? cutShort(scenario, spec, verdict);
+  const short = isBusy ? cutShort(scenario, spec, verdict) : shrunk;
   if (!short) return { failure: { ...failure, ...listSteps(scenario, spec, options) } };
   const length = findSteps(short.spec)?.steps.length;
   const replayed = replayExample(scenario, { claim, spec: short.spec }, length);
@@ -107,13 +109,8 @@ function* shorten(
   return best;
 }
 
-/** A run that never comes to rest can be too long to shrink. Its start still shows the loop. */
-function cutShort(
-  scenario: Scenario,
-  spec: RunSpec,
-  { claim, code, witness }: Verdict,
-): ShortRun | null {
-  if (code !== 'still-busy') return null;
+/** A run that never comes to rest is costly to repeat, so it is not shrunk. Its start shows the loop. */
+function cutShort(scenario: Scenario, spec: RunSpec, { claim, witness }: Verdict): ShortRun | null {
   const all = extractSteps(openGuidedTrace(scenario, run(scenario, spec, { record: true })));
   const stuck = all.filter(({ event }) => event <= (witness[0] ?? 0)).length;
   const lastFault = all.findLastIndex(({ step }) => isPerturbed(step));

@@ -109,7 +109,7 @@ function* runFirstSeeds(
   function* attempt(subject: Subject) {
     const checks = new Checks(subject);
     // A limit that the user has set brings its own share of the budget.
-    budget.grant(2.5 * SECOND + (seeds ?? 0) * SECOND);
+    budget.grant(2.25 * SECOND + (seeds ?? 0) * SECOND);
     return { subject, checks, violation: yield* checks.runSeeds(seeds ?? FIRST_SEEDS) };
   }
   const first = yield* attempt(toSubject(program, scenario, budget));
@@ -163,7 +163,7 @@ function* checkDeeply(
   if (isCovered && canonical(small) === canonical(usual)) return null;
   // The first search has no faults, and the second has many.
   for (const number of [1, 2]) {
-    budget.grant(0.75 * SECOND);
+    budget.grant(0.4 * SECOND);
     const violation = yield* checks.searchLarge(number, WORK_PER_SEARCH);
     if (violation) return violation;
   }
