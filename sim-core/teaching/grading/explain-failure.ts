@@ -109,7 +109,7 @@ function* shorten(
   return best;
 }
 
-/** A run that never comes to rest is costly to repeat, so it is not shrunk. Its start shows the loop. */
+/** A run that never comes to rest is too costly to shrink. Its start shows the loop. */
 function cutShort(scenario: Scenario, spec: RunSpec, { claim, witness }: Verdict): ShortRun | null {
   const all = extractSteps(openGuidedTrace(scenario, run(scenario, spec, { record: true })));
   const stuck = all.filter(({ event }) => event <= (witness[0] ?? 0)).length;
