@@ -83,7 +83,8 @@ freshTest('an original lesson and assignment need no terminal', async ({ page, b
     for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
       await session.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
     }
-    const [, ada, zoe] = (await saveFile(page, 'Save CSV')).split(/\r?\n/);
+    const [header, ada, zoe] = (await saveFile(page, 'Save CSV')).split(/\r?\n/);
+    expect(header).toContain('1. A late reading: question,2. A late reading,');
     await expect(page.getByRole('row', { name: /^Ada Lovelace/ })).toContainText('2 of 2✓✓');
     await expect(page.getByRole('row', { name: /^Zoë Roe/ })).toContainText('0 of 2✕✕');
     expect(ada).toMatch(/^Ada Lovelace,\d*,,2,2,1,1,/);

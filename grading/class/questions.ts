@@ -86,10 +86,12 @@ function toQuestion(
   if ('protocol' in step) {
     if (!asksQuestion(step)) return null;
     const findAnswer: AnswerQuestion['findAnswer'] = (all) => findProtocolAnswer(pack, step, all);
+    // One file can give a lesson and an assignment, which then have the same title.
+    const isShared = pack.steps.some((one) => 'assignment' in one && hasTitle(one, step.title));
     return {
       id: fullName(pack, step),
       variant: step.variant ?? null,
-      title: step.title,
+      title: isShared ? `${step.title}: question` : step.title,
       findAnswer,
     };
   }
@@ -106,6 +108,10 @@ function toQuestion(
     title: `${lesson.title}${seedSuffix}`,
     findAnswer: (answers) => findStepAnswer(step, pack.steps, lesson, answers),
   };
+}
+
+function hasTitle(step: Step, title: string): boolean {
+  return 'title' in step && step.title === title;
 }
 
 function isAbout(step: Step, { id }: Lesson): boolean {

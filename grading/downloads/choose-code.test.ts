@@ -116,6 +116,13 @@ test.each([
   expect(await chooseOwn(files)).toMatch(row);
 });
 
+test('a starter that replaces the work on Canvas is flagged, but not an earlier one', async () => {
+  const upload = async (first, second) =>
+    (await choose({ 'roeada_101_999_a.ts': first, 'roeada_101_1002_a-1.ts': second })).join();
+  expect(await upload(MINE, STARTER)).toMatch(/^roeada: mine ! The latest attempt .*-1.ts/);
+  expect(await upload(STARTER, MINE)).toBe('roeada: mine');
+});
+
 test('a protocol carries the files that it imports, but not another student’s', async () => {
   const untitled = MINE.replace("'Vector clocks'", 'title');
   const main = `import { title } from './lib/names.js';\n${untitled}`;

@@ -72,7 +72,9 @@ export function chooseCode(
   const { source, of } = chosen;
   // With one assignment, any later attempt should have had its code.
   const attempts = rest.length === 0 ? submissions : candidates.map((one) => one.of);
-  const later = findLater(of, [...attempts, ...problems]);
+  const later =
+    findLater(of, [...attempts, ...problems]) ??
+    candidates.find((one) => one.kind !== kind && isUploadedAgain(one, chosen))?.of;
   const flags = [
     ...describeKind(chosen, assignment),
     ...describeRivals(chosen, rivals),
@@ -147,11 +149,15 @@ function isCompiledCopy(copy: Candidate, all: readonly Candidate[]): boolean {
   });
 }
 
-/** Canvas adds `-1`, `-2` … to the name of a file that is uploaded again. */
 function isNewer(a: Candidate, b: Candidate): boolean {
+  return compareTimes(a.of, b.of) > 0 || isUploadedAgain(a, b);
+}
+
+/** Canvas adds `-1`, `-2` … to the name of a file that is uploaded again. */
+function isUploadedAgain(a: Candidate, b: Candidate): boolean {
   const toName = ({ path }: Candidate) => path.replace(/-\d+(?=\.\w+(?:\/|$)|$)/, '');
   const isUploadedLater = (a.of.attempt?.upload ?? NaN) > (b.of.attempt?.upload ?? NaN);
-  return compareTimes(a.of, b.of) > 0 || (isUploadedLater && toName(a) === toName(b));
+  return isUploadedLater && toName(a) === toName(b);
 }
 
 const isMain = ({ path }: Candidate) => !path.split('/').some(isAside);

@@ -60,7 +60,7 @@ function Files({ pack }: { readonly pack: Pack }) {
         {hasSolutions && (
           <Button
             onClick={() => {
-              saveJson(name.replace('.json', '-answers.json'), writePack(pack, 'with solutions'));
+              saveJson(name.replace('.json', '-solutions.json'), writePack(pack, 'with solutions'));
             }}
           >
             Save with solutions
