@@ -87,7 +87,6 @@ test('a teacher’s assignment marks errors, and keeps the draft when it changes
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Doubling');
   await expect(page.getByRole('region', { name: 'Task' })).toContainText('comes from a link');
   await expect(code(page)).toBeFocused();
-  await page.keyboard.press('Enter');
   await page.keyboard.insertText("throw new Error('mine');");
   await page.keyboard.press('ControlOrMeta+Enter');
   await expect(result(page)).toContainText(/Your code fails.*mine/, GRADED);

@@ -141,7 +141,7 @@ async function takeCourse(
   await button(page, 'Go to the assignment').click();
   await expect(editor(page)).toBeFocused();
   expectNoSolution(unpack(page.url()));
-  await page.keyboard.insertText(`\n${code}`);
+  await page.keyboard.insertText(code);
   await link(page, 'Back to the course').click();
   await expect(page.getByText('2 of 2 answered')).toBeVisible();
   const submission = await saveFile(page, 'Save as a file');

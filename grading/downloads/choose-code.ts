@@ -2,7 +2,7 @@
 import { splitSource } from '../../sim-core/spec/protocol-source.ts';
 import { compareTimes, describeNothing, describeUnread, findLater, joinFlags } from './attempts.ts';
 import { isProtocol, readTitle, removeComments } from './code.ts';
-import { isAside, isCompiled } from './file-kinds.ts';
+import { isAside, isBackup, isCompiled } from './file-kinds.ts';
 import { listMissingImports } from './imports.ts';
 import type { Student } from './list-students.ts';
 import { getName, getStem } from './paths.ts';
@@ -59,9 +59,9 @@ export function chooseCode(
   const kind = KINDS.find((wanted) => candidates.some((one) => one.kind === wanted));
   const best = candidates.filter((one) => one.kind === kind);
   const newest = best.filter((one) => !best.some((other) => isNewer(other, one)));
-  // A title decides between rivals, but it leaves the choice unclear.
-  const rivals = prefer(newest.length > 0 ? newest : best, isMain);
-  const chosen = prefer(rivals, ({ hasTitle }) => hasTitle)
+  const rivals = prefer(newest.length > 0 ? newest : best, isCurrent);
+  // A folder or a title decides between rivals, but it leaves the choice unclear.
+  const chosen = prefer(prefer(rivals, isMain), ({ hasTitle }) => hasTitle)
     .toSorted(compareCopies)
     .at(-1);
   if (!chosen) {
@@ -160,6 +160,7 @@ function isUploadedAgain(a: Candidate, b: Candidate): boolean {
   return isUploadedLater && toName(a) === toName(b);
 }
 
+const isCurrent = ({ path }: Candidate) => !path.split('/').some(isBackup);
 const isMain = ({ path }: Candidate) => !path.split('/').some(isAside);
 
 function prefer(

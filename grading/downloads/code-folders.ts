@@ -159,15 +159,17 @@ function listStudentFolders(parent: Folder, context: Context): readonly Folder[]
 /** GitHub Classroom names a repository `<assignment>-<login>`. */
 function nameStudents(students: readonly Folder[], roster: string): ReadonlyMap<string, Owner> {
   const rows = [...roster.matchAll(/^("[^"\n]*"|[^,\n]*),"?([\w-]+)/gm)];
-  const listed = new Map(rows.map(([, identifier = '', login = '']) => [login, identifier]));
+  // A login's case does not matter to GitHub.
+  const listed = new Map(rows.map(([, who = '', login = '']) => [login.toLowerCase(), who]));
   return new Map(
     students.map((folder) => {
       const name = nameFolder(folder.path);
-      const known = [...listed.keys()].filter((one) => name.endsWith(`-${one}`));
-      const login = findLogin(folder, students) ?? (known.length === 1 ? known[0]! : null);
+      const known = [...listed.keys()].filter((one) => name.toLowerCase().endsWith(`-${one}`));
+      const login =
+        findLogin(folder, students) ?? (known.length === 1 ? name.slice(-known[0]!.length) : null);
       if (login === null)
         return [folder.path, { alias: name, ...(isStudentNumber(name) && { id: name }) }];
-      const identifier = tidyName(listed.get(login)?.replaceAll('"', '') ?? '');
+      const identifier = tidyName(listed.get(login.toLowerCase())?.replaceAll('"', '') ?? '');
       const field = identifier.includes('@') ? 'email' : 'name';
       return [folder.path, { alias: login, id: login, ...(identifier && { [field]: identifier }) }];
     }),

@@ -45,9 +45,12 @@ export function isCompiled(folder: string): boolean {
 /** True for a test, an example, a document or a backup, and for a folder of them. */
 export function isAside(name: string): boolean {
   return (
-    /^(?:_*tests?_*|specs?|fixtures|examples?|docs?|backups?|old|vendor)$/i.test(name) ||
-    /[._-](?:test|spec|old|backup)\.\w+$|\.(?:bak|orig|old)$|~$|(?:^|_)readme(?:\.\w+)?$/i.test(
-      name,
-    )
+    isBackup(name) ||
+    /^(?:_*tests?_*|specs?|fixtures|examples?|docs?|vendor)$/i.test(name) ||
+    /[._-](?:test|spec)\.\w+$|(?:^|_)readme(?:\.\w+)?$/i.test(name)
   );
+}
+
+export function isBackup(name: string): boolean {
+  return /^(?:backups?|old)$|[._-](?:old|backup)\.\w+$|\.(?:bak|orig|old)$|~$/i.test(name);
 }

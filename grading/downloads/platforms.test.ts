@@ -160,7 +160,7 @@ test.each([
   [
     'repositories with a roster, one of them without code',
     {
-      'classroom_roster.csv': '"identifier","github_username"\n"Roe, Ada","ada"\n"Cy",""\n',
+      'classroom_roster.csv': '"identifier","github_username"\n"Roe, Ada","Ada"\n"Cy",""\n',
       ...repository('hw-1-submissions/hw-1-ada', A),
       'hw-1-submissions/hw-1-bob/README.md': '# Clocks',
     },

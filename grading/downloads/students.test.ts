@@ -18,6 +18,11 @@ describe('students', () => {
 
   test.each<[string, Files, string[]]>([
     ['one link twice', { 'a.txt': `${ADA}\n${ADA}` }, ['Ada']],
+    [
+      'a form that numbers its responses',
+      { 'a.csv': `ID,Timestamp,Name,Link\n1,9.3.27,Ada,${ADA}\n2,10.3.27,Ada,${NAMELESS}` },
+      ['Ada'],
+    ],
     ['a file and its link', { 'a.json': file(), 'b.txt': NAMELESS }, ['(a)']],
     ['a reposted link', { 'a.txt': `[10:15] Ada: ${ADA}\n[10:16] Bob: ${ADA}` }, ['Ada']],
     ['weekly files', { 'a/x.json': file('Ada'), 'b/x.json': file('ada', '2') }, ['Ada']],

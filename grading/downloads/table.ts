@@ -28,11 +28,14 @@ export function readTable(all: readonly Row[], separator = ' '): readonly Entry[
   const isExpected = columns.map(({ heading, values }) => {
     return isNumberedTask(heading) || values.some(hasSubmissionLink);
   });
-  const isIgnored = columns.map((column) => body.length > 1 && describesTask(column, columns));
   const times = readTimes(
     headings,
     body.map(({ cells }) => cells),
   );
+  const isIgnored = columns.map((column) => {
+    if (times.length > 0 && countsResponses(column, body.length)) return true;
+    return body.length > 1 && describesTask(column, columns);
+  });
   const entries = body.map(({ where, cells }, position): Entry => {
     const ownerCells = cells.map((cell, index) => (isIgnored[index] ? '' : cell));
     const owner = findOwner(headings.map((heading, index) => [heading, ownerCells[index] ?? '']));
@@ -54,6 +57,14 @@ interface Column {
   readonly heading: string;
   /** Distinct, and not empty. */
   readonly values: readonly string[];
+}
+
+/** Microsoft Forms numbers the responses under “ID”, so a second attempt has another number. */
+function countsResponses({ heading, values }: Column, rows: number): boolean {
+  const isCounter = (value: string) => /^\d+$/.test(value) && !isStudentNumber(value);
+  return (
+    classifyHeading(heading) === 'localId' && values.length === rows && values.every(isCounter)
+  );
 }
 
 /**

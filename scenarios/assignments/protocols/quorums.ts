@@ -103,7 +103,7 @@ export default protocol<Messages>('The ABD read', (sim) => {
   sim.network({ link: 'fifo', latency: [1, 5] });
   sim.network({ to: replica, tailLatency: { probability: 0.2, latency: [20, 60] } });
   sim.crash(replica, { count: 1, at: [10, 200], probability: 0.3 });
-  sim.explore({ maxCrashes: sim.parameter('crashes', 1, { min: 0, max: 1, explore: 0 }) });
+  sim.explore({ maxCrashes: writes > 1 ? 1 : 0 });
   // The random runs also have slow replies.
   const listReplies = () => sim.inFlight.filter(({ from }) => replica.names.includes(from));
   sim.constraint('one reply at a time', () => listReplies().length <= 1);

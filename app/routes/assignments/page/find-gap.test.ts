@@ -6,8 +6,8 @@ import { findGap, findGraderPart } from './find-gap.ts';
 const GRADER = '  // The grader uses its own copy of everything below.';
 const STARTER = ['a', 'on(() => {', '  // Your code: a hint', '});', GRADER, 'b'].join('\n');
 
-test('finds the comment, or else the place that it had', () => {
-  expect(findGap(`\r\n${STARTER}`, STARTER)).toBe(4);
+test('finds the line below the comment, or else the place that the comment had', () => {
+  expect(findGap(`\r\n${STARTER}`, STARTER)).toBe(5);
   const solved = STARTER.replace(/\/\/ Your code.*/, 'mine();');
   expect(findGap(`helper();\n${solved}`, STARTER)).toBe(4);
   expect(findGap(solved.replace('on(()', 'on((me)'), STARTER)).toBe(2);

@@ -1,11 +1,11 @@
 /** The lines of a student's file at which the editor opens and folds. Lines count from 1. */
 import { GAP_COMMENT } from '../../../../sim-core/teaching/students-copy.ts';
 
-/** If the student has deleted the gap's comment, the starter shows where it was. */
+/** Returns the line below the gap's comment. If it is deleted, the starter shows its place. */
 export function findGap(text: string, starter: string): number {
   const [lines, given] = [toLines(text), toLines(starter)];
   const marked = lines.findIndex(isGap);
-  if (marked >= 0) return marked + 1;
+  if (marked >= 0) return marked + 2;
   const above = given.slice(0, Math.max(0, given.findIndex(isGap))).findLast(Boolean) ?? '';
   const anchor = lines.indexOf(above);
   const isUnique = above !== '' && anchor >= 0 && anchor === lines.lastIndexOf(above);

@@ -77,13 +77,14 @@ export class CodeEditor {
     this.view.dispatch({ changes, annotations: isolateHistory.of('full') });
   }
 
-  /** Puts the cursor at the end of a line, and that line near the top. It takes no focus. */
+  /** Puts the cursor before a line's code, and that line near the top. It takes no focus. */
   startAt(line: number): void {
     const { view } = this;
-    const { to } = view.state.doc.lineAt(this.findLineStart(line));
-    view.dispatch({ selection: { anchor: to } });
+    const { from, text } = view.state.doc.lineAt(this.findLineStart(line));
+    const anchor = from + text.length - text.trimStart().length;
+    view.dispatch({ selection: { anchor } });
     view.requestMeasure({
-      read: () => view.lineBlockAt(Math.min(to, view.state.doc.length)).top,
+      read: () => view.lineBlockAt(Math.min(anchor, view.state.doc.length)).top,
       write: (top) => (view.scrollDOM.scrollTop = top - view.scrollDOM.clientHeight / 3),
     });
   }
