@@ -30,7 +30,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [inlineQuickJS(), removeSolutions()],
+    plugins: () => [inlineQuickJS(), removeSolutions(), omitTrustedLoader()],
     rolldownOptions: {
       checks: { bundlerTimings: false },
       // TypeScript loads this module only in Node. Vite would warn that browsers lack it.
@@ -156,6 +156,17 @@ function compileEagerly(names: readonly string[]): Plugin {
           file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
         }
       },
+    },
+  };
+}
+
+/** The page's own workers run code only in QuickJS, so they get no loader that calls `eval`. */
+function omitTrustedLoader(): Plugin {
+  return {
+    name: 'lightcone:omit-trusted-loader',
+    load: {
+      filter: { id: /\/authoring\/source\/load-trusted\.ts$/ },
+      handler: () => "throw new Error('The page runs no code outside a sandbox.'); export {};",
     },
   };
 }

@@ -8,7 +8,7 @@ import { readCli } from './node.ts';
 import { open, waitForIdle } from './page-actions.ts';
 
 /** Ruling out the impossible outcome would take seconds. */
-const SOLUTION = readFileSync('examples/lesson.ts', 'utf8').replace(/^ *'0': .*\n/m, '');
+const SOLUTION = readFileSync('examples/lesson.ts', 'utf8').replace(/^ *'0': {[^}]*},\n/m, '');
 const STARTER = SOLUTION.replace(/\/\/ BEGIN SOLUTION[^]*END SOLUTION/, '// Your code');
 const FORGETFUL = SOLUTION.replace('me.state.seen.add(id);', '');
 
@@ -87,6 +87,8 @@ freshTest(
   async ({ page }) => {
     await open(page, '#/teach');
     await choose(page, 'Run file', JSON.stringify({ ...PACK, steps: PACK.steps.slice(2) }));
+    // The list of courses has a link of the same name.
+    await expect(page.getByRole('heading', { name: 'Banking', level: 1 })).toBeVisible();
     await page.getByRole('link', { name: 'Grade a class' }).click();
     await expect(
       page.getByText(/lacks solutions, so it cannot mark “Who retries\?”/),

@@ -110,6 +110,7 @@ async function copySources(): Promise<string> {
     'cli',
     'docs',
     'examples',
+    'grading',
     'package',
     'public',
     'quickjs',

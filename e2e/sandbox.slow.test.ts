@@ -159,7 +159,11 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
   test('code runs only after a click, and gives Node’s fingerprint', async ({ tab }) => {
     const link = linkTo();
     const explored = link.replace('#/', '#/explore/');
-    const routes = ['&present', '&with-seed=4', '&ask'].map((view) => link + view);
+    // The student's view runs in QuickJS, which confirms nothing.
+    await open(tab, `${link}&ask`);
+    expect(await settle(tab)).toMatchObject({ place: 'lab' });
+    await open(tab, '#/store/counter?seed=1');
+    const routes = ['&present', '&with-seed=4'].map((view) => link + view);
     for (const route of [explored, `${explored}&embed`, ...routes, link]) {
       await open(tab, route);
       await expectUnconfirmed(tab);
