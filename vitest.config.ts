@@ -55,14 +55,12 @@ export default defineConfig({
 /**
  * Defines a tier's two projects. Most modules have no state, so their test files share a process,
  * which halves the time. `app/session` keeps the open run in module state, so each of its test
- * files gets its own process. So does each sweep, because V8 optimises the engine better if it has
- * seen only one family.
+ * files gets its own process.
  */
 function defineTier(name: string, files: string, others: string[]): TestProjectConfiguration[] {
   const exclude = [...IGNORED, ...others];
-  const alone = [`app/session/${files}`, 'scenarios/*/sweep.slow.test.ts'];
-  const shared = { name, include: [files], exclude: [...exclude, ...alone], isolate: false };
-  const isolated = { name: `${name}-isolated`, include: alone, exclude };
+  const shared = { name, include: [files], exclude: [...exclude, 'app/session'], isolate: false };
+  const isolated = { name: `${name}-isolated`, include: [`app/session/${files}`], exclude };
   const execArgv = name === 'quick' ? [...GC_FLAGS, ...QUICK_FLAGS] : GC_FLAGS;
   // Zero defers to the top level, where `--maxWorkers` applies.
   return [shared, isolated].map((test) => ({
