@@ -27,8 +27,6 @@ export interface Engine {
   save(): Snapshot;
   /** Also frees every handle that is newer than the snapshot. */
   restore(snapshot: Snapshot): void;
-  /** Zeroes the memory that the snapshot does not use, so that `save` can find the heap's end. */
-  clearAfter(snapshot: Snapshot): void;
   /** Resets the stack pointer after a trap. A `restore` must follow. */
   recover(): void;
   /** Does work whose calls of functions have more of the host's stack (`large-stack.ts`). */
@@ -52,21 +50,14 @@ export async function startEngine(module: WebAssembly.Module): Promise<Engine> {
       getFuel().value = value;
     },
     save() {
-      const words = new Int32Array(memory.buffer);
-      let end = words.length;
-      // The allocator's last header follows all that is allocated, and is not zero.
-      while (words[end - 1] === 0) end--;
-      const ranges = [
-        [0, heapStart - STACK_BYTES] as const,
-        ...listUsed(words, heapStart, 4 * end),
-      ];
+      const { used, end } = walkHeap(new Int32Array(memory.buffer), heapStart);
+      const ranges = [[0, heapStart - STACK_BYTES] as const, ...used];
       const pieces = ranges.map(([from, to]) => [from, bytes.slice(from, to)] as const);
-      return { pieces, heapBytes: 4 * end - heapStart };
+      return { pieces, heapBytes: end - heapStart };
     },
     restore({ pieces }) {
       for (const [start, piece] of pieces) bytes.set(piece, start);
     },
-    clearAfter: ({ heapBytes }) => void bytes.fill(0, heapStart + heapBytes),
     recover: instance.replace,
     withLargeStack(work) {
       instance.needsLargeStack = true;
@@ -85,23 +76,30 @@ const FREE_HEADER_BYTES = 32;
 /** Copying a smaller hole costs less than another piece. */
 const MIN_HOLE_BYTES = 1024;
 
+interface Heap {
+  /** The heap without its large free chunks. */
+  readonly used: readonly (readonly [from: number, to: number])[];
+  readonly end: number;
+}
+
 /**
- * Lists the ranges of the heap without its large free chunks. The parser leaves half of the heap
- * free, and restoring takes most of a call's time. The allocator is dlmalloc: a chunk's second
- * word has its size, and the bit 2 if it is in use.
+ * The parser leaves half of the heap free, and restoring takes most of a call's time, so snapshots
+ * omit free chunks. The allocator is dlmalloc: a chunk's second word has its size, and the bit 2 if
+ * it is in use. It merges free neighbours, except its top chunk and the header that ends the heap.
  */
-function listUsed(words: Int32Array, start: number, end: number): (readonly [number, number])[] {
-  const ranges: (readonly [number, number])[] = [];
-  let from = start;
-  for (let [at, size] = [start, 0]; at < end; at += size) {
+function walkHeap(words: Int32Array, start: number): Heap {
+  const used: (readonly [number, number])[] = [];
+  let [from, wasFree] = [start, false];
+  for (let [at, size] = [start, 0]; ; at += size) {
     const header = words[at / 4 + 1] ?? 0;
+    const isFree = (header & 2) === 0;
     size = header & ~7;
-    if (size <= 0 || at + size >= end) break;
-    if ((header & 2) !== 0 || size < MIN_HOLE_BYTES) continue;
-    ranges.push([from, at + FREE_HEADER_BYTES]);
+    if (size <= 0 || (isFree && wasFree)) return { used: [...used, [from, at + 8]], end: at + 8 };
+    wasFree = isFree;
+    if (!isFree || size < MIN_HOLE_BYTES) continue;
+    used.push([from, at + FREE_HEADER_BYTES]);
     from = at + size;
   }
-  return [...ranges, [from, end]];
 }
 
 interface ReplaceableInstance {

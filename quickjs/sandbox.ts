@@ -145,15 +145,15 @@ class QuickJSSandbox {
     const snapshot = this.#prepare(guest, preparation);
     if (!snapshot.ok) return snapshot;
     this.#read = read;
-    return this.#askAfter(() => this.#engine.restore(snapshot.value), guest, request);
+    return this.#askAfter(snapshot.value, guest, request);
   }
 
   /** If the host's stack is too small, only a second attempt counts. */
-  #askAfter(reset: () => void, guest: Guest, request: string): Result<string> {
+  #askAfter(snapshot: Snapshot, guest: Guest, request: string): Result<string> {
     const spent = this.#spent;
     const attempt = (): Result<string> => {
       this.#spent = spent;
-      reset();
+      this.#engine.restore(snapshot);
       return this.#run(() => this.#ask(guest, request));
     };
     const reply = attempt();
@@ -164,11 +164,7 @@ class QuickJSSandbox {
     const known = this.#snapshots.get(preparation);
     if (known) return ok(known);
     this.#read = undefined;
-    const reset = (): void => {
-      this.#engine.restore(guest.blank);
-      this.#engine.clearAfter(guest.blank);
-    };
-    const reply = this.#askAfter(reset, guest, preparation);
+    const reply = this.#askAfter(guest.blank, guest, preparation);
     if (!reply.ok) return reply;
     const snapshot = this.#engine.save();
     if (snapshot.heapBytes > MAX_SNAPSHOT_BYTES) return exceed(TOO_LARGE);

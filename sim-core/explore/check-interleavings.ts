@@ -43,7 +43,12 @@ export function checkInterleavings(
     model !== null && !model.onlyStates,
     'the minimal model must have finitely many interleavings',
   );
-  const stepper = memoizeStepper(standardStepper());
+  const options = {
+    stepper: memoizeStepper(standardStepper()),
+    skipFingerprint: true,
+    skipsUnreadEvents: scenario.family?.declaresEvents ?? false,
+    outcomesOnly: true,
+  };
   const violated: Record<string, number> = {};
   const unknown: Record<string, number> = {};
   let wrong = 0;
@@ -56,7 +61,7 @@ export function checkInterleavings(
   };
   const results = enumerateInterleavings(
     (order) => {
-      const { verdicts } = runCluster(model, spec, { stepper, order, skipFingerprint: true });
+      const { verdicts } = runCluster(model, spec, { ...options, order });
       if (verdicts.some(({ outcome }) => outcome !== 'holds')) wrong++;
       for (const { claim, outcome } of verdicts) {
         violated[claim] = (violated[claim] ?? 0) + (outcome === 'violated' ? 1 : 0);

@@ -67,15 +67,18 @@ function createRunHistory(
   const all = (pattern: Pattern): readonly TraceEvent[] => {
     const earlier = pattern.after ? first(pattern.after) : null;
     if (pattern.after && !earlier) return [];
-    const from = earlier ? earlier.index : -1;
+    const [from, { kind }] = [earlier ? earlier.index : -1, pattern];
     return events.filter((event) => {
-      return event.index > from && matchesFields(pattern, event, entered.get(event.index));
+      if (event.kind !== kind || event.index <= from) return false;
+      return matchesFields(pattern, event, getEntered(event));
     });
   };
   const first = (pattern: Pattern): TraceEvent | null => {
     const watch = createMatcher(pattern);
-    return events.find((event) => watch(event, entered.get(event.index))) ?? null;
+    return events.find((event) => watch(event, getEntered(event))) ?? null;
   };
+  const getEntered = ({ kind, index }: TraceEvent) =>
+    kind === 'step' ? entered.get(index) : undefined;
   return {
     ...summary,
     events,

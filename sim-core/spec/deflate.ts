@@ -6,9 +6,10 @@ import { Inflate, deflateSync } from 'fflate';
 import { concatenate } from '../base/bytes.ts';
 
 /**
- * DEFLATE expands a byte to at most 1,032 bytes, so one chunk exceeds the limit by at most 66 kB.
+ * DEFLATE expands a byte to at most 1,032 bytes, so one chunk exceeds the limit by at most 1.1 MB.
+ * The library allocates over 100 kB for each chunk, so smaller chunks are slow.
  */
-const CHUNK_SIZE = 64;
+const CHUNK_SIZE = 1024;
 
 export function deflate(bytes: Uint8Array): Uint8Array {
   // The default `mem` depends on a logarithm, whose result differs between JavaScript engines.

@@ -42,9 +42,7 @@ export const question: Question = {
       data: { value: 'A' },
       after: CRASH,
     });
-    const resumes = run.events.find(
-      (event) => event.index > (crash?.index ?? 0) && run.all(RESUMES).includes(event),
-    );
+    const resumes = run.all(RESUMES).find(({ index }) => index > (crash?.index ?? 0));
     const replies = findReplies(run);
     const last = replies.at(-1) ?? null;
     const base = { measure: replies.length, shows: resumes ?? null };
