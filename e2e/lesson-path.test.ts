@@ -173,6 +173,20 @@ test('a clicker shows a course’s own question, and ends the course', async ({ 
   await expect(page.getByRole('complementary', { name: 'Story' })).toBeVisible();
 });
 
+test('a slide key makes the page busy at once', async ({ page }) => {
+  await open(page, '#/store/counter?present&story.slide=concept');
+  // The key that leaves the lesson changes only the URL, and `hashchange` comes later.
+  const next = stepper(page).getByRole('button', { name: 'Next lesson' });
+  while (!(await next.isVisible())) await click(page);
+  const isIdle = await page.evaluate(() => {
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
+    return document.body.hasAttribute('data-idle');
+  });
+  expect(isIdle).toBe(false);
+  await waitForIdle(page);
+  expect(getLessonId(page)).not.toBe('store/counter');
+});
+
 /** Follows `store/counter` to the next lesson, and uses each control through `activate`. */
 async function walkPath(page: Page, activate: (control: Locator) => Promise<void>): Promise<void> {
   const press = async (role: 'button' | 'link' | 'checkbox', name: string | RegExp) => {

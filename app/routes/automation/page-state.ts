@@ -22,9 +22,9 @@ export function startPageState(): void {
   onLoads(markBusy);
   onFramesIdle(markIdleIfDone);
   addEventListener('hashchange', markBusy);
-  // An input may start work only after the next render.
+  // An input may start work only after the next render. A presentation stops keys at the window.
   for (const type of ['click', 'keydown', 'input', 'change', 'drop'])
-    document.addEventListener(type, markBusy, { capture: true });
+    addEventListener(type, markBusy, { capture: true });
   document.fonts.addEventListener('loading', markBusy);
   document.fonts.addEventListener('loadingdone', markBusy);
   markBusy();
