@@ -78,7 +78,8 @@ describe.each(SCHEDULERS)('$name', ({ shards: all, merge, output, lesson }) => {
       error: expect.stringMatching(/There is no shard to merge\.\n$/),
     });
     const [first, victim, ...others] = shards as [Launch, Launch, ...Launch[]];
-    await killWhileRunning(victim);
+    // With little work, the shard could finish before the signal arrives.
+    await killWhileRunning(all[1]!);
     const survivors = await Promise.all([first, ...others].map(runToEnd));
     expect(survivors.map(({ exit }) => exit)).toEqual(survivors.map(() => 0));
     expect(readdirSync(join(folder, output))).toHaveLength(shards.length - 1);

@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { USER_NODE } from '../cli/testing/command.ts';
 import { ROOT } from '../scripts/command.ts';
 import released from './testdata/commands-9150c62.json' with { type: 'json' };
 import { listFields } from './testing/json-fields.ts';
@@ -55,7 +56,7 @@ function lightcone(line) {
   if (!results.has(line)) {
     const args = [join(ROOT, 'lightcone.js'), ...line.split(' ')];
     const options = { cwd: folder, encoding: 'utf8' };
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
+    const { status, stdout, stderr } = spawnSync(USER_NODE, args, options);
     if (stdout === '') throw new Error(stderr);
     results.set(line, { status, json: JSON.parse(stdout) });
   }

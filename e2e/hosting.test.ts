@@ -78,6 +78,7 @@ freshTest(
       await page.goto('about:blank');
     } finally {
       const output = await server.interrupt();
+      expect(output).toContain('Building Lightcone');
       expect(output).not.toMatch(/npm err/i);
       blocker.close();
       await rm(folder, { recursive: true });
@@ -101,13 +102,15 @@ freshTest('npm run dev serves the sources', async ({ page }) => {
 
 /**
  * Copies the sources to a temporary folder, so that a new build does not overwrite the one that the
- * other tests use.
+ * other tests use. The copy lacks `lib`, which is the cheaper build. The installation from a git
+ * URL (`package/installed.slow.test.ts`) runs the same script without either build.
  */
 async function copySources(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'lightcone-start-'));
   const folders = [
     'app',
     'cli',
+    'dist',
     'docs',
     'examples',
     'grading',

@@ -91,10 +91,11 @@ function findEvaluations(script: string): string[] {
     if ('callee' in node && node.callee.type === 'Identifier' && node.callee.name === 'Function') {
       found.push('Function');
     }
-    for (const [field, value] of Object.entries(node)) {
-      const isName = ['key', 'property'].includes(field) && 'computed' in node && !node.computed;
-      if (isName) continue;
-      for (const child of [value].flat()) if (typeof child?.type === 'string') visit(child);
+    for (const field in node) {
+      const value = node[field];
+      if (typeof value !== 'object') continue;
+      if ((field === 'key' || field === 'property') && node.computed === false) continue;
+      for (const child of Array.isArray(value) ? value : [value]) if (child?.type) visit(child);
     }
   };
   visit(parse(script, { ecmaVersion: 'latest', sourceType: 'module' }));

@@ -4,10 +4,11 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { USER_NODE } from '../cli/testing/command.ts';
 import manifest from '../package.json' with { type: 'json' };
 import { raft } from '../scenarios/live/raft.ts';
 import { toScenario } from '../scenarios/live/system.ts';
@@ -104,7 +105,7 @@ describe.concurrent.each([
   });
 
   test('its command serves the page', async () => {
-    const server = spawn(process.execPath, [join(packageFolder, 'lightcone.js'), 'serve']);
+    const server = spawn(USER_NODE, [join(packageFolder, 'lightcone.js'), 'serve']);
     const [line] = (await once(server.stdout, 'data')) as [Buffer];
     const [address = ''] = /http:\S+/.exec(line.toString()) ?? [];
     const page = await fetch(address);
@@ -115,7 +116,7 @@ describe.concurrent.each([
 
     const { port } = new URL(address);
     const args = ['serve', '--host', '127.0.0.1', '--port', port];
-    const second = spawn(process.execPath, [join(packageFolder, 'lightcone.js'), ...args]);
+    const second = spawn(USER_NODE, [join(packageFolder, 'lightcone.js'), ...args]);
     const warning = text(second.stderr);
     expect(String(await once(second.stdout, 'data'))).toContain('http://127.0.0.1:');
     second.kill('SIGINT');
@@ -132,7 +133,7 @@ describe.concurrent.each([
     const { out: generated } = await lightcone('shrink', './mine.ts', '--test');
     const runTest = async (code: string) => {
       writeFileSync(join(home, 'mine.test.mjs'), code);
-      return (await runProgram(process.execPath, ['--test', 'mine.test.mjs'], home)).exit;
+      return (await runProgram(USER_NODE, ['--test', 'mine.test.mjs'], home)).exit;
     };
     expect(documented).toContain('loadProtocol');
     expect(await runTest(documented)).toBe(0);
@@ -157,7 +158,7 @@ describe.concurrent.each([
   test('the documented library example runs and type-checks', async () => {
     const print = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
     writeFileSync(join(home, 'example.mjs'), `${example}${print}`);
-    const { out, error } = await runProgram(process.execPath, [join(home, 'example.mjs')]);
+    const { out, error } = await runProgram(USER_NODE, [join(home, 'example.mjs')]);
     expect(error).toBe('');
     expect(out).toMatch(/^#\/store\/counter\?\S+ \d+ true not linearizable\n$/);
 
@@ -184,7 +185,7 @@ test('a saved test passes in an outside project, and fails if its claim is inver
     'saved.spec.ts': saved,
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
-  const { out, exit } = await runProgram(playwright.program, playwright.args, home);
+  const { out, exit } = await runProgram(USER_NODE, playwright.args, home);
   const { suites, errors } = JSON.parse(out);
   const results = suites.map(({ specs }) => specs[0].tests[0].results[0]);
   const failure = expect.stringContaining('The claim “leader-completeness” holds.');
@@ -268,6 +269,9 @@ async function install(method: string, source: string): Promise<void> {
 /** On Windows, npm and installed commands are shell scripts. */
 const shell = process.platform === 'win32';
 
+/** npm and the installed command find Node on the PATH. */
+const env = { ...process.env, PATH: `${dirname(USER_NODE)}${delimiter}${process.env['PATH']}` };
+
 async function runOrThrow(program: string, args: readonly string[], cwd: string): Promise<void> {
   const { exit, out, error } = await runProgram(program, args, cwd);
   if (exit !== 0) throw new Error(`${program} ${args[0]} failed.\n${out}${error}`);
@@ -279,7 +283,7 @@ function runProgram(
   cwd = folder,
 ): Promise<ProcessOutput> {
   return new Promise((resolve) => {
-    execFile(program, args, { cwd, shell }, (failure, out, error) => {
+    execFile(program, args, { cwd, env, shell }, (failure, out, error) => {
       resolve({ exit: failure?.code ?? 0, out, error });
     });
   });

@@ -8,6 +8,9 @@
  *     npm test -- types lint      only the stages with one of these words in their names
  *     npm test -- cpu             also the CPU time of each file that takes under a second
  */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { formatTimes } from './test/cpu-report.ts';
 import { selectTiers } from './test/select.ts';
 import { TIERS, type Outcome, type Stage } from './test/stages.ts';
@@ -20,6 +23,11 @@ if (!tiers.ok) {
   process.stderr.write(`${tiers.error}\n`);
   process.exit(2);
 }
+
+// From version 22 on, Node keeps compiled code here for the hundreds of commands that tests start.
+const cache = mkdtempSync(join(tmpdir(), 'lightcone-compiled-'));
+process.env['NODE_COMPILE_CACHE'] = cache;
+process.on('exit', () => rmSync(cache, { recursive: true, force: true }));
 
 let total = NONE;
 for (const { name, stages } of tiers.value) {

@@ -16,15 +16,29 @@ export interface ProcessOutput {
  */
 export const COMMAND = join(ROOT, isFresh(ROOT, LIBRARY) ? 'lib/command.js' : 'lightcone.js');
 
+/**
+ * The Node that runs the installed package and the released commands. CI runs the slow tier on the
+ * newest Node, and names the oldest supported one here.
+ */
+export const USER_NODE = process.env['LIGHTCONE_USER_NODE'] ?? process.execPath;
+
+/** Node parses extra certificates at every start, and the command opens no TLS connection. */
+const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+
 export function runLightcone(
   args: readonly string[],
   cwd = ROOT,
   input?: string,
 ): Promise<ProcessOutput> {
   return new Promise((resolve) => {
-    const child = execFile(process.execPath, [COMMAND, ...args], { cwd }, (failure, out, error) => {
-      resolve({ exit: failure?.code ?? failure?.signal ?? 0, out, error });
-    });
+    const child = execFile(
+      process.execPath,
+      [COMMAND, ...args],
+      { cwd, env },
+      (failure, out, error) => {
+        resolve({ exit: failure?.code ?? failure?.signal ?? 0, out, error });
+      },
+    );
     child.stdin?.end(input);
   });
 }

@@ -50,9 +50,9 @@ export const TIERS: readonly Tier[] = [
   {
     name: 'slow',
     stages: [
-      staticCheck('test-only code', tool('knip', '--no-progress', '--production')),
       BUILD,
       { name: 'slow unit tests', run: runSlowUnitTests },
+      staticCheck('test-only code', tool('knip', '--no-progress', '--production')),
       { name: 'other browser tests', run: runOtherBrowserTests },
     ],
   },
