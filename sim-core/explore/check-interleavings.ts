@@ -46,6 +46,7 @@ export function checkInterleavings(
   const options = {
     stepper: memoizeStepper(standardStepper()),
     skipFingerprint: true,
+    skipPayloadText: true,
     skipsUnreadEvents: scenario.family?.declaresEvents ?? false,
     outcomesOnly: true,
   };

@@ -94,6 +94,7 @@ export function countOrders(config: MinimalModel, max: number): Counts | null {
         order,
         stepper,
         skipFingerprint: true,
+        skipPayloadText: true,
         skipsUnreadEvents: true,
         outcomesOnly: true,
       });

@@ -99,11 +99,10 @@ function createRunner(scenario: Scenario, spec: RunSpec): SharedRunner {
       {
         stepper,
         skipFingerprint: seed > FINGERPRINT_SEEDS,
-        skipsUnreadEvents: family?.declaresEvents ?? false,
         // `npm run update` gives a question the messages' texts, so reading one fails the sweep.
-        ...(recorder
-          ? { recorder: { ...recorder, ignoresPayloadText: true } }
-          : { outcomesOnly: true }),
+        skipPayloadText: seed > FINGERPRINT_SEEDS,
+        skipsUnreadEvents: family?.declaresEvents ?? false,
+        ...(recorder ? { recorder } : { outcomesOnly: true }),
       },
     );
     const { verdicts, measured } = result;
