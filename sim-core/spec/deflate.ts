@@ -6,10 +6,10 @@ import { Inflate, deflateSync } from 'fflate';
 import { concatenate } from '../base/bytes.ts';
 
 /**
- * DEFLATE expands a byte to at most 1,032 bytes, so one chunk exceeds the limit by at most 1.1 MB.
+ * DEFLATE expands a byte to at most 1,032 bytes, so one chunk exceeds the limit by at most 265 kB.
  * The library allocates over 100 kB for each chunk, so smaller chunks are slow.
  */
-const CHUNK_SIZE = 1024;
+const CHUNK_SIZE = 256;
 
 export function deflate(bytes: Uint8Array): Uint8Array {
   // The default `mem` depends on a logarithm, whose result differs between JavaScript engines.
