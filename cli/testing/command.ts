@@ -18,7 +18,7 @@ export const COMMAND = join(ROOT, isFresh(ROOT, LIBRARY) ? 'lib/command.js' : 'l
 
 /**
  * The Node that runs the installed package and the released commands. CI runs the slow tier on the
- * newest Node, and names the oldest supported one here.
+ * newest Node, and names the machine's own here.
  */
 export const USER_NODE = process.env['LIGHTCONE_USER_NODE'] ?? process.execPath;
 

@@ -85,7 +85,7 @@ export function matchesFields(
     (pattern.peer ?? event.peer) === event.peer &&
     (pattern.type ?? event.type) === event.type &&
     (pattern.why ?? event.why) === event.why &&
-    (pattern.data === undefined || hasFields(event.data, pattern.data))
+    (!pattern.data || hasFields(event.data, pattern.data))
   );
 }
 
