@@ -59,7 +59,7 @@ export const PAGE = {
 export const LIBRARY = {
   configFile: 'scripts/library.ts',
   outDir: 'lib',
-  sources: [...SHARED, 'cli', 'package'],
+  sources: [...SHARED, 'cli', 'package', 'programs'],
   assets: [],
 };
 

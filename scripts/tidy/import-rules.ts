@@ -210,7 +210,10 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     '@lezer/javascript',
   ],
   'grading/downloads': [...FRONT_END, 'csv-parse', 'entities', 'fflate'],
+  // The test of real node programs. It runs only in Node, and loads on demand.
+  programs: [...FRONT_END, 'node:', 'esbuild', 'xstate', 'zod'],
   cli: [
+    'programs',
     ...FRONT_END,
     'grading',
     'grading/downloads',

@@ -1,0 +1,9 @@
+/** Services: stores that every node can call by name, such as `lin-kv`. */
+import type { Draw } from '../draw.ts';
+import type { Body } from '../workloads/workload.ts';
+
+/** Returns the reply's body, without `in_reply_to`. It never throws, whatever the request is. */
+export type Service = (caller: string, request: Body) => Body;
+
+/** Creates an empty service for one run. */
+export type ServiceFactory = (draw: Draw) => Service;
