@@ -77,6 +77,8 @@ export interface Call {
   readonly ordinaryErrors?: readonly number[];
   /** An error code that is a result, such as 20 for a read. The operation succeeds with null. */
   readonly absentCode?: number;
+  /** How long the client waits before it makes this call. A script waits at most 10 s in all. */
+  readonly delay?: Micros;
 }
 
 /** A function rebuilds a large value on demand, so that a history need not hold all its values. */

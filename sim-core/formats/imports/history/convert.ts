@@ -114,8 +114,8 @@ function judgeForDiagram(
 }
 
 /** Returns one verdict for each finding, or else one for the whole history. */
-function toWorkloadVerdicts(
-  { workload, level }: WorkloadFile,
+export function toWorkloadVerdicts(
+  { workload, level }: Pick<WorkloadFile, 'workload' | 'level'>,
   { outcome, findings, sentence, extent, premises, witness }: WorkloadJudgement,
 ): RecordedVerdict[] {
   const { name, noun, property: promise, source } = workload;

@@ -1,0 +1,90 @@
+/** The conversion of a checker's result to the verdicts of a test. */
+import { formatList } from '../../sim-core/base/format.ts';
+import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
+import type { Finding, Workload } from '../../sim-core/checkers/workloads/workload.ts';
+import type { WorkloadOperation } from '../../sim-core/checkers/workloads/workload.ts';
+import type { WorkloadResult } from '../../sim-core/checkers/workloads/workload.ts';
+import { toWorkloadVerdicts } from '../../sim-core/formats/imports/history/convert.ts';
+import type { Operation, WorkloadCheck } from './workload.ts';
+
+export function report(claim: string, checker: Workload, result: WorkloadResult): WorkloadCheck {
+  const { findings, warnings, figures, extent = '' } = result;
+  const verdicts = toWorkloadVerdicts(
+    { workload: { ...checker, name: claim }, level: null },
+    {
+      ...result,
+      extent,
+      sentence: extent || result.sentence,
+      findings: findings.map((finding) => ({ ...finding, key: '' })),
+    },
+  );
+  const sentence = findings[0]?.sentence ?? result.sentence;
+  return { verdicts, findings, sentence, warnings, figures };
+}
+
+/**
+ * Removes the findings that a test does not count.
+ * @param sentence describes the run if no finding remains
+ */
+export function omitFindings(
+  result: WorkloadResult,
+  types: readonly string[],
+  sentence: string,
+): WorkloadResult {
+  const findings = result.findings.filter(({ type }) => !types.includes(type));
+  if (findings.length === result.findings.length) return result;
+  const outcome = findings.length > 0 ? 'violated' : 'holds';
+  return { ...result, outcome, findings, sentence, extent: '' };
+}
+
+/** Returns the nodes whose last final operation did not succeed. A client stops once one does. */
+export function listUnfinished(history: readonly Operation[]): string[] {
+  const last = new Map(history.filter(isMarkedFinal).map((one) => [one.server, one]));
+  return [...last.values()].filter((one) => !isOk(one)).map(({ server }) => server);
+}
+
+/** Without a violation, the outcome is unknown unless every node answered its final request. */
+export function requireFinals(
+  result: WorkloadResult,
+  history: readonly Operation[],
+  request: 'read' | 'poll',
+): WorkloadResult {
+  const nodes = listUnfinished(history);
+  if (result.outcome === 'violated' || (nodes.length === 0 && history.some(isMarkedFinal)))
+    return result;
+  const cause =
+    nodes.length === 0
+      ? `The run has no final ${request}`
+      : `The final ${request} of ${formatList(nodes)} did not succeed`;
+  const sentence = `${cause}, so it is unknown whether an update is lost.`;
+  return { ...result, outcome: 'unknown', sentence, extent: '', witness: [], warnings: [] };
+}
+
+/** Adds the nodes that the clients called to each finding's sentence. */
+export function nameServers(result: WorkloadResult, history: readonly Operation[]): WorkloadResult {
+  const name = (finding: Finding): Finding => ({
+    ...finding,
+    sentence: addServers(finding.sentence, history, finding.witness),
+  });
+  return { ...result, findings: result.findings.map(name) };
+}
+
+/** Adds "c1 called n0, and c2 called n1." for the clients that the sentence names. */
+export function addServers(
+  sentence: string,
+  history: readonly Operation[],
+  witness: readonly WorkloadOperation[] = history,
+): string {
+  if (history.every(({ server }) => server === history[0]?.server)) return sentence;
+  const words = new Set(sentence.split(/\W+/));
+  const lanes = new Set(witness.map(({ lane }) => lane).filter((lane) => words.has(lane)));
+  const calls = [...lanes].map(
+    (lane) => `${lane} called ${history.find((one) => one.lane === lane)?.server}`,
+  );
+  return calls.length === 0 ? sentence : `${sentence} ${formatList(calls)}.`;
+}
+
+/** Returns the node that an operation of the history called. */
+export function findServer(history: readonly Operation[], { begun }: WorkloadOperation): string {
+  return history.find((one) => one.begun === begun)?.server ?? 'a node';
+}

@@ -1,0 +1,120 @@
+/** The `txn-list-append` and `txn-rw-register` workloads: transactions at an isolation level. */
+import type { Fields } from '../../sim-core/base/fields.ts';
+import { formatList } from '../../sim-core/base/format.ts';
+import { canonical, type Json } from '../../sim-core/base/json.ts';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import { isList } from '../../sim-core/checkers/models/model.ts';
+import { listSteps } from '../../sim-core/checkers/transactions/steps.ts';
+import { createTransactionWorkload } from '../../sim-core/checkers/transactions/workload.ts';
+import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
+import { callOnce, DEFAULT_TIMEOUT } from './calls.ts';
+import { chooseLevel, type LevelChoice } from './consistency-models.ts';
+import { createKeyPool } from './key-pool.ts';
+import { findServer, omitFindings, report } from './report.ts';
+import type { Call, Operation, TestWorkload, WorkloadCheck } from './workload.ts';
+import type { WorkloadSettings } from './workload.ts';
+
+const CLAIM = 'transactions-are-isolated';
+
+/** The function of a step that writes. */
+type Write = 'append' | 'w';
+
+export function createTransactions(write: Write, settings: WorkloadSettings): Result<TestWorkload> {
+  const choice = chooseLevel(settings.consistencyModels);
+  if (!choice.ok) return choice;
+  return ok({
+    claim: CLAIM,
+    timeout: DEFAULT_TIMEOUT,
+    createGenerator(draw) {
+      const pool = createKeyPool(draw, settings);
+      const drawStep = (): Json => {
+        if (draw(2) === 0) return ['r', pool.drawKey(), null];
+        const { key, value } = pool.drawWrite();
+        return [write, key, value];
+      };
+      return () => ({
+        type: 'txn',
+        txn: Array.from({ length: 1 + draw(settings.maxTxnLength) }, drawStep),
+      });
+    },
+    simplify(request) {
+      const steps = getSteps(request);
+      if (steps.length < 2) return [];
+      return steps.map((_, index) => ({ ...request, txn: steps.toSpliced(index, 1) }));
+    },
+    createClient: () => callOnce((request) => toCall(request, write)),
+    check: (history) => check(history, choice.value),
+  });
+}
+
+function getSteps({ txn = null }: Fields): readonly (readonly Json[])[] {
+  return listSteps(txn);
+}
+
+function toCall(body: Fields, write: Write): Call {
+  const asked = getSteps(body);
+  return {
+    body,
+    name: 'txn',
+    input: asked,
+    ordinaryErrors: [30],
+    replyFields: ['txn'],
+    read({ txn }) {
+      if (txn === undefined) return err('"txn" is missing');
+      if (!isList(txn) || txn.length !== asked.length)
+        return err('"txn" should be a list with one step for each step of the request');
+      const expected = asked.map((step, index) => findExpected(step, txn[index] ?? null, write));
+      const wrong = expected.findIndex((one) => one !== null);
+      return wrong < 0 ? ok(txn) : err(`step ${wrong + 1} of "txn" should be ${expected[wrong]}`);
+    },
+  };
+}
+
+/** Returns the form that a completed step should have, or null if it has that form. */
+function findExpected(asked: readonly Json[], step: Json, write: Write): string | null {
+  const [kind, key] = asked;
+  const [otherKind, otherKey, value = null] = isList(step) && step.length === 3 ? step : [];
+  const isSame = otherKind === kind && otherKey === key;
+  if (kind !== 'r') return isSame && value === asked[2] ? null : canonical(asked);
+  if (isSame && (write === 'w' || value === null || isList(value))) return null;
+  return `["r",${canonical(key)},x], where x is ${write === 'w' ? 'the value' : 'a list'} or null`;
+}
+
+const ZERO = 'A key without a value is read as 0. The protocol asks for null.';
+
+function check(history: readonly Operation[], choice: LevelChoice): WorkloadCheck {
+  const { level } = choice;
+  const checker = createTransactionWorkload(level);
+  const checked = checker.check(history, {});
+  const allowed = choice.needsOwnWrites ? [] : ['internal'];
+  const result = omitFindings(checked, allowed, `The history satisfies ${level}.`);
+  const excused = checked.findings.find(({ type }) => allowed.includes(type));
+  const warnings = [
+    ...choice.warnings,
+    // The replies are validated, so the checker's only warning is its guess of the initial value.
+    ...checked.warnings.map(() => ZERO),
+    ...(excused ? [`${omitLevels(excused)} Maelstrom accepts that at ${level}.`] : []),
+  ];
+  const findings = result.findings.map((finding) => explain(finding, history));
+  const { figures } = result;
+  const isExcused = excused !== undefined && findings.length === 0;
+  return report(CLAIM, checker, {
+    ...result,
+    findings,
+    warnings,
+    figures: isExcused ? { ...figures, satisfies: level } : figures,
+  });
+}
+
+function omitLevels({ sentence }: Finding): string {
+  return sentence.replace(/ This rules out .*/, '');
+}
+
+/** Adds the anomaly's name, and the client and node of each transaction. */
+function explain(finding: Finding, history: readonly Operation[]): Finding {
+  const { title, sentence, witness, labels = [] } = finding;
+  const places = witness
+    .slice(0, 4)
+    .map((one, index) => `${one.lane} sent ${labels[index]?.name} to ${findServer(history, one)}`);
+  return { ...finding, sentence: `${title}: ${sentence} ${formatList(places)}.` };
+}
