@@ -1,0 +1,49 @@
+/** Go source as a program for virtual time: a WebAssembly module that every node instantiates. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { ok, type Result } from '../../sim-core/base/result.ts';
+import { Supervisor } from '../real-time/supervisor.ts';
+import { compileGo } from './compile.ts';
+import { patchModule } from './patch.ts';
+
+/** It can be posted to a worker thread. */
+export interface GoProgram {
+  readonly kind: 'go';
+  /** The SHA-256 hash of the binary. It depends on Go's version, but not on the machine. */
+  readonly digest: string;
+  readonly module: WebAssembly.Module;
+  /** The path of the user's module, or an empty text if there is no go.mod. */
+  readonly modulePath: string;
+  /** The environment, as `NAME=value`. */
+  readonly variables: readonly string[];
+}
+
+export async function buildGo(path: string): Promise<Result<GoProgram>> {
+  const supervisor = new Supervisor();
+  try {
+    const binary = await compileGo(path, 'wasm', supervisor);
+    if (!binary.ok) return binary;
+    const bytes = readFileSync(binary.value.path);
+    const digest = createHash('sha256').update(bytes).digest('hex');
+    patchModule(bytes);
+    const module = await WebAssembly.compile(bytes);
+    const { modulePath, sources } = binary.value;
+    const variables = selectVariables(sources);
+    return ok({ kind: 'go', digest, module, modulePath, variables });
+  } finally {
+    await supervisor.close();
+  }
+}
+
+/**
+ * Selects the environment variables that the user's source names in quotes. Any other variable
+ * would move the heap and the garbage collections, so a seed would differ between two shells.
+ */
+function selectVariables(sources: readonly string[]): string[] {
+  const text = sources.map((path) => readFileSync(path, 'utf8')).join('\n');
+  const quoted = new Set(text.match(/(?<=["`$]|\$\{)\w+(?=["`,}])/g));
+  return Object.entries(process.env)
+    .filter(([name]) => quoted.has(name))
+    .map(([name, value]) => `${name}=${value}`)
+    .sort();
+}

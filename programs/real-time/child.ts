@@ -1,0 +1,97 @@
+/** One node as a child process: its standard streams, its signals and its end. */
+import type { ChildProcess } from 'node:child_process';
+import type { Readable } from 'node:stream';
+import type { ProcessOutput } from '../output.ts';
+import type { ProcessEnd, RealProcess } from '../runtime.ts';
+import type { Supervisor } from './supervisor.ts';
+
+export interface Command {
+  readonly path: string;
+  readonly args: readonly string[];
+}
+
+export class ChildNode implements RealProcess {
+  end: ProcessEnd | null = null;
+  /** True after the end, and after `kill`. */
+  isOver = false;
+  private readonly supervisor: Supervisor;
+  private readonly output: ProcessOutput;
+  private readonly onChange: () => void;
+  private readonly child: ChildProcess;
+
+  constructor(
+    supervisor: Supervisor,
+    command: Command,
+    output: ProcessOutput,
+    onChange: () => void,
+  ) {
+    this.supervisor = supervisor;
+    this.output = output;
+    this.onChange = onChange;
+    const child = supervisor.start(command.path, command.args, { stdio: 'pipe' });
+    this.child = child;
+    // A node may close its input. Its exit or its silence is then the news.
+    child.stdin?.on('error', () => {});
+    this.collect(1, child.stdout);
+    this.collect(2, child.stderr);
+    child.on('error', (error) => this.finish(`could not start: ${error.message}`));
+    child.once('exit', (code, signal) => {
+      const finish = () =>
+        this.finish(signal === null ? `exited with code ${code}` : `was ended by ${signal}`);
+      // After a busy spell, timers fire before the pipes are read, so one more turn follows.
+      const timer = setTimeout(() => setImmediate(finish), LAST_OUTPUT_MILLIS);
+      child.once('close', () => {
+        clearTimeout(timer);
+        finish();
+      });
+    });
+  }
+
+  write(line: string): void {
+    if (!this.isOver) this.child.stdin?.write(`${line}\n`);
+  }
+
+  pause(): void {
+    this.supervisor.signal(this.child, 'SIGSTOP');
+  }
+
+  resume(): void {
+    this.supervisor.signal(this.child, 'SIGCONT');
+  }
+
+  kill(): void {
+    this.supervisor.kill(this.child);
+    this.disconnect();
+  }
+
+  readCpuMillis(): number | null {
+    const family = this.supervisor.listFamily(this.child);
+    return family.length === 0 ? null : family.reduce((sum, row) => sum + row.cpuMillis, 0);
+  }
+
+  private collect(descriptor: 1 | 2, stream: Readable | null): void {
+    stream?.setEncoding('utf8');
+    stream?.on('error', () => {});
+    stream?.on('data', (text: string) => {
+      if (this.isOver) return;
+      if (!this.output.write(descriptor, text)) stream.pause();
+      this.onChange();
+    });
+  }
+
+  private finish(text: string): void {
+    if (this.isOver) return;
+    this.disconnect();
+    this.end = { kind: 'crash', text };
+    this.onChange();
+  }
+
+  private disconnect(): void {
+    this.isOver = true;
+    for (const stream of [this.child.stdin, this.child.stdout, this.child.stderr])
+      stream?.destroy();
+  }
+}
+
+/** How long to wait for the pipes to close, which an escaped descendant can prevent. */
+const LAST_OUTPUT_MILLIS = 200;
