@@ -4,7 +4,6 @@
  */
 import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
-import { sum } from '../../sim-core/base/lists.ts';
 import { ok } from '../../sim-core/base/result.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import { isList } from '../../sim-core/checkers/models/model.ts';
@@ -16,8 +15,11 @@ import type { Call, Operation, Script } from './workload.ts';
 /** The next offset to poll, by key. */
 type Positions = Map<string, number>;
 
-/** The waits after final polls without news. Maelstrom also gives up after ten seconds. */
-const WAITS = [ms(200), ms(1800), ms(8000)];
+/** The wait before each round of final polls. Maelstrom also gives up after ten seconds. */
+const WAITS = [0, ms(200), ms(1800), ms(8000)];
+
+/** A node may call a service for each message, so a final poll of all keys could time out. */
+const KEYS_PER_POLL = 4;
 
 const MESSAGES = expectField('msgs', 'a map from keys to lists of [offset, message]', (value) =>
   isMapOf(value, (batch) => parseList(batch)?.every(isMessage) ?? false)
@@ -36,7 +38,7 @@ export function createKafkaClient(): (request: Fields) => Script {
     if (type === 'send') yield toSend(request);
     else if (type === 'poll') yield* pollAndCommit(positions);
     else if (type === 'assign') yield* assign(positions, isList(keys) ? keys.map(String) : []);
-    else if (type === 'drain') yield* drain(positions, getFields(sends));
+    else if (type === 'drain') yield* drain(getFields(sends));
     else {
       positions.clear();
       yield toLocalCall('crash', null);
@@ -88,21 +90,37 @@ function* pollAndCommit(positions: Positions): Script {
  * Polls every log from its start, until it has as many messages as sends or no more arrive.
  * @param sends the number of sends to each key. Some may have failed.
  */
-function* drain(positions: Positions, sends: Fields): Script {
-  const keys = Object.keys(sends);
-  positions.clear();
-  for (const key of keys) positions.set(key, 0);
-  yield { ...toLocalCall('assign', keys), details: { 'seek-to-beginning?': true } };
-  let missing = sum(Object.values(sends).map(Number));
-  const waits = [...WAITS];
-  for (let delay: number | undefined = 0; delay !== undefined;) {
-    const poll: Operation = yield { ...toPoll(positions), details: FINAL, delay };
-    advance(positions, poll);
-    const received = sum(listBatches(poll).map(({ messages }) => messages.length));
-    missing -= received;
-    if (!isOk(poll) || missing <= 0) return;
-    delay = received > 0 ? 0 : waits.shift();
+function* drain(sends: Fields): Script {
+  const missing = new Map(Object.entries(sends).map(([key, count]) => [key, Number(count)]));
+  const positions: Positions = new Map([...missing.keys()].map((key) => [key, 0]));
+  for (const wait of WAITS) {
+    const keys = [...missing.keys()];
+    // Without sends, one empty poll still shows that the node answers.
+    for (let first = 0; first === 0 || first < keys.length; first += KEYS_PER_POLL) {
+      const batch = keys.slice(first, first + KEYS_PER_POLL);
+      const details = { 'seek-to-beginning?': wait === 0 };
+      yield { ...toLocalCall('assign', batch), details, delay: first === 0 ? wait : 0 };
+      for (let hasNews = true; hasNews;) {
+        const asked = new Map(batch.map((key) => [key, positions.get(key) ?? 0]));
+        const poll: Operation = yield { ...toPoll(asked), details: FINAL };
+        if (!isOk(poll)) return;
+        advance(positions, poll);
+        hasNews = countDown(missing, poll) && batch.some((key) => missing.has(key));
+      }
+    }
+    if (missing.size === 0) return;
   }
+}
+
+/** Subtracts the polled messages from the missing ones. Returns false if that changes nothing. */
+function countDown(missing: Map<string, number>, poll: Operation): boolean {
+  const batches = listBatches(poll).filter(({ key }) => missing.has(key));
+  for (const { key, messages } of batches) {
+    const left = (missing.get(key) ?? 0) - messages.length;
+    if (left > 0) missing.set(key, left);
+    else missing.delete(key);
+  }
+  return batches.length > 0;
 }
 
 /** Moves the positions beyond the polled messages, and returns the highest offset of each key. */
