@@ -16,7 +16,8 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
   entry: [
     'app/{start.ts,main.tsx}!',
     'app/ui/jsx/jsx-{,dev-}runtime.ts!',
-    'cli/{main,threads/job-worker,threads/grade-worker}.ts!',
+    'cli/{main,threads/job-worker,threads/grade-worker,threads/test-worker}.ts!',
+    'programs/test-nodes.ts!',
     'package/{index,playwright/fixture}.ts!',
     'scripts/*.{js,ts}!',
     // Scripts refer to these files by path, to bundle them or open them in a browser.

@@ -12,6 +12,8 @@ export interface OptionSpec {
   readonly values: readonly string[];
   /** Repeatable options: `--param a=1 --param b=2`. */
   readonly lists?: readonly string[];
+  /** One-letter names, by option: `-w echo`. */
+  readonly letters?: Readonly<Record<string, string>>;
 }
 
 export interface Arguments {
@@ -78,10 +80,14 @@ interface OptionToken {
   readonly value?: string | undefined;
 }
 
-function tokenise(args: readonly string[], { switches, values, lists = [] }: OptionSpec) {
+function tokenise(args: readonly string[], spec: OptionSpec) {
+  const { switches, values, lists = [], letters = {} } = spec;
   const types = [
     ...switches.map((name) => [name, { type: 'boolean' as const }] as const),
-    ...[...values, ...lists].map((name) => [name, { type: 'string' as const }] as const),
+    ...[...values, ...lists].map((name) => {
+      const short = letters[name];
+      return [name, { type: 'string' as const, ...(short && { short }) }] as const;
+    }),
   ];
   const options = Object.fromEntries(types);
   // Strict mode would throw errors with Node's own wording.

@@ -120,6 +120,33 @@ lightcone judge [--consistency c] [--model m] [--initial json] [--budget n] [--s
     --budget       Limits the search steps, divided among the keys (default 20000000). A long history
                    gets more by default. Each key of a Jepsen history gets the whole budget.
     --strict       Treats a warning as a failure.`,
+  test: `
+lightcone test -w <workload> --bin <program> [Maelstrom's flags] [--seed n] [--real-time]
+               [--no-shrink] [--open] [--out file] [--cores n] [--json] [--shard 3/8] [-- args…]
+    Tests a program that speaks Maelstrom's protocol, and shrinks its first failure to a figure.
+    JavaScript, TypeScript and Go source run in virtual time, and replay exactly. Any other
+    executable runs in real time. The program has all your rights. See docs/testing-programs.md.
+    -w, --workload echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka,
+                   txn-list-append, txn-rw-register, or lin-kv (the default).
+    --node-count, --concurrency
+                   The nodes (default 5), and the clients (default 1n: one per node).
+    --time-limit, --rate
+                   The seconds of requests (default 60), and the requests per second (default 5).
+    --latency, --latency-dist
+                   The mean in ms (default 0); constant (the default), uniform or exponential.
+    --nemesis      Any of partition,kill,pause,loss,duplicate,clock (default: none).
+    --nemesis-interval, --recovery
+                   The mean seconds between faults and repairs, and the seconds before the final
+                   reads (both default to 10).
+    --topology     grid (the default), line, total, tree, tree2, tree3 or tree4.
+    --availability The share of requests that must succeed: total, or 0 to 1.
+    --consistency-models, --key-count, --max-txn-length, --max-writes-per-key
+                   As in Maelstrom. The default model is strict-serializable.
+    --test-count   The number of seeds (default: 20, fewer for large runs, and 1 in real time).
+    --seed         The first seed (default 1).
+    --real-time    Runs JavaScript or Go as processes too.
+    --open         Serves the figure until Ctrl+C, with each node's standard error.
+    --out          Writes the figure as a recording. With --shard, it writes the shard, as in check.`,
   grade: `
 lightcone grade [--pack file | --assignment id | --protocol ./assignment.ts [--role r]...]
                 [--seeds n] [--states n] [--steps] [--trust] [--cores n] [--json | --csv]
@@ -205,6 +232,8 @@ cannot be shrunk.`,
   diff: '0 if the runs are identical; 1 if they differ; 2 for invalid input.',
   judge: `0 if all histories are valid; 1 if one is not, or if a run's results.edn rejects it;
 2 for invalid input, an unknown verdict, or a warning with --strict.`,
+  test: `0 if every run holds; 1 if one is violated, or a node crashes or breaks the protocol; 2
+for invalid input, an API that virtual time lacks, an endless loop, a flood, or no verdict.`,
   grade: `0 if every submission was graded; 1 if some were unreadable; 2 for invalid input, or if
 none was readable. With --mutants, 1 if the solution does not pass, the starter passes, or a mutant
 passes without a written reason.`,
@@ -236,11 +265,12 @@ ${Object.values(ABOUT)
 
 Exit status (see "lightcone help <command>" for details):
   0   Success.
-  1   check, replay, diff, judge or explore found a violation or a difference, a run of your own
-      protocol violated a claim, shrink found no violation, or grade could not read some files.
+  1   check, replay, diff, judge, test or explore found a violation or a difference, a run of your
+      own protocol violated a claim, shrink found no violation, or grade could not read some files.
       merge exits as its command would.
   2   Invalid input, or no verdict: a run was cut off, an intervention did not apply, explore ran
-      out of memory or exercised nothing, or judge could not decide or warned under --strict.
+      out of memory or exercised nothing, judge or test could not decide, or judge warned under
+      --strict.
   70  Lightcone is not built, had an internal error, or could not write its output.`;
 
 /** @typedef {keyof typeof ABOUT} Command */
@@ -256,7 +286,9 @@ export const COMMANDS = /** @type {readonly Command[]} */ (Object.keys(ABOUT));
 export function getHelpText([command, ...args]) {
   if (command === '--version') return readVersion();
   if (command === undefined || isHelp(command)) return describeCommand(args[0]);
-  return args.some(isHelp) ? describeCommand(command) : null;
+  // The arguments after -- are a tested program's.
+  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  return own.some(isHelp) ? describeCommand(command) : null;
 }
 
 /** @param {string} word */

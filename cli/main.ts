@@ -103,6 +103,10 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
         terminal,
       );
     }
+    case 'test': {
+      const { test } = await import('./commands/test.ts');
+      return test(args, openLoggingTerminal(), countAvailableCores());
+    }
     case 'serve':
       return (await import('./commands/serve.ts')).serve(args);
     default:

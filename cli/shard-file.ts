@@ -22,7 +22,7 @@ export interface Sharding {
 
 /** Plain data. `asked` holds every input that determines the result, and is equal in all shards. */
 export interface ShardWork<Request = object, Findings = unknown> {
-  readonly command: 'check' | 'explore' | 'swarm' | 'soak';
+  readonly command: 'check' | 'explore' | 'swarm' | 'soak' | 'test';
   readonly asked: Request;
   readonly found: Findings;
   /** The protocol's file as it was typed, for the commands that `merge` suggests. */
@@ -67,7 +67,7 @@ export function parseSharding({ values }: Pick<Arguments, 'values'>): Result<Sha
     const form = `i/n, such as 3/8, with i from 1 to n and n at most ${MAX_SHARDS}`;
     return err(`--shard should be ${form}, not ${quoted(typed)}.`);
   }
-  const error = out === null ? null : tryWriting(out, () => prepareOutput(out));
+  const error = out === null ? null : checkWritable(out);
   return error === null ? ok({ shard: { part, of }, out }) : err(error);
 }
 
@@ -144,6 +144,11 @@ function escapeNonAscii(json: string): string {
   return json.replace(/[^ -~]/g, escaped);
 }
 
+/** Returns an error message if the file cannot be written. It creates the file's folder. */
+export function checkWritable(file: string): string | null {
+  return tryWriting(file, () => prepareOutput(file));
+}
+
 function prepareOutput(file: string): void {
   mkdirSync(dirname(file), { recursive: true });
   accessSync(dirname(file), constants.W_OK);
@@ -163,7 +168,7 @@ function writeAtomically(file: string, text: string): void {
   }
 }
 
-function tryWriting(file: string, write: () => void): string | null {
+export function tryWriting(file: string, write: () => void): string | null {
   try {
     write();
     return null;

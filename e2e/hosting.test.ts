@@ -115,6 +115,7 @@ async function copySources(): Promise<string> {
     'examples',
     'grading',
     'package',
+    'programs',
     'public',
     'quickjs',
     'scenarios',

@@ -9,6 +9,7 @@
  *     import { run } from 'lightcone';
  *     const { verdicts, link } = await run({ scenario: 'store/counter', seed: 7 });
  */
+import type { TestOptions, TestResult } from '../programs/options.ts';
 import { toCatalogueEntry, type CatalogueEntry as Lesson } from '../sim-core/lesson/catalogue.ts';
 import type { CheckRow } from '../sim-core/lesson/check-row.ts';
 import type { Converted, ConvertOptions, FileContent, NamedFile } from './files.ts';
@@ -38,6 +39,8 @@ export type { ShrinkOptions };
 export type { Followed, FollowOptions };
 export type { Consistency, History, JudgeOptions, Judgement, MaelstromJudgement };
 export type { Converted, ConvertOptions, FileContent, NamedFile };
+export type { TestOptions, TestResult };
+export type { CustomWorkload } from '../programs/workloads/custom-workload.ts';
 export type { HistoryEvent } from './judging.ts';
 export type { Intervention, TraceEvent, Verdict } from './runs.ts';
 
@@ -193,4 +196,15 @@ export async function convert(
   options: ConvertOptions = {},
 ): Promise<Converted> {
   return (await import('./converting.ts')).convertFiles(files, options);
+}
+
+/**
+ * Tests a program that speaks Maelstrom's protocol, as `lightcone test` does, and shrinks its first
+ * failure. It needs Node. The program runs with all the rights of the caller.
+ *
+ * @throws {InputError} if an option is invalid, the program cannot be built, or it uses an API that
+ *   virtual time lacks
+ */
+export async function testNodes(options: TestOptions): Promise<TestResult> {
+  return (await import('./programs.ts')).testProgram(options);
 }

@@ -35,6 +35,8 @@ export default defineConfig({
         command: 'cli/main.ts',
         'job-worker': 'cli/threads/job-worker.ts',
         'grade-worker': 'cli/threads/grade-worker.ts',
+        'test-worker': 'cli/threads/test-worker.ts',
+        'test-nodes': 'programs/test-nodes.ts',
       },
       // V8 folds a literal or a `const` into optimised code, but reads a `var` each time.
       optimization: { inlineConst: { mode: 'all' } },

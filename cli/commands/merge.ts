@@ -16,6 +16,7 @@ import type { Terminal } from '../terminal.ts';
 import { matchFiles } from '../wildcard.ts';
 import type { CheckShards } from './check/shards.ts';
 import type { SearchShards } from './explore.ts';
+import type { TestShards } from './test/text.ts';
 
 const MAX_SHARD_BYTES = 250_000_000;
 const MAX_LISTED = 20;
@@ -146,6 +147,10 @@ async function mergeResults(
       const searches = shards as SearchShards;
       const { mergeSearches } = await import('./explore.ts');
       return mergeSearches(searches, isJson, await load(searches.asked.id), terminal);
+    }
+    case 'test': {
+      const { mergeTest } = await import('./test/text.ts');
+      return mergeTest(shards as TestShards, isJson, terminal);
     }
     case 'soak':
       return reportSoak(asked as SoakWork['asked'], found as SoakWork['found'][], isJson);

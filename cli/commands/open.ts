@@ -5,6 +5,7 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { basename } from 'node:path';
 import { ok, type Result } from '../../sim-core/base/result.ts';
+import { toInputFile } from '../../sim-core/formats/imports/given.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { readArguments, readCount } from '../arguments.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
@@ -58,6 +59,18 @@ export async function open(
   if (!imported.ok) return inputError(imported);
   describeImport(imported.value).forEach(warn);
   return serve(await serveFiles(imported.value, port.value), '?files');
+}
+
+/** Serves a recording until Ctrl+C, and writes its address to the stream. */
+export async function serveRecording(
+  text: string,
+  stream: NodeJS.WritableStream,
+): Promise<CommandResult> {
+  const files = [toInputFile('recording.json', new TextEncoder().encode(text))];
+  const server = await serveFiles({ files, options: {} }, DEFAULT_PORT);
+  if (!server.ok) return inputError(server);
+  const greeting = `The figure is at ${server.value.address}?files until you press Ctrl+C.`;
+  return serveUntilStopped(server.value, server.value.port, greeting, stream);
 }
 
 /**

@@ -25,9 +25,10 @@ export async function serveUntilStopped(
   server: PageServer,
   requestedPort: number,
   greeting: string,
+  stream: NodeJS.WritableStream = process.stdout,
 ): Promise<CommandResult> {
   const interrupted = Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
-  process.stdout.write(`${greeting}\n`);
+  stream.write(`${greeting}\n`);
   for (const warning of listWarnings(server, requestedPort)) process.stderr.write(`${warning}\n`);
   await interrupted;
   await server.close();

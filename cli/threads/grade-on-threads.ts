@@ -1,9 +1,8 @@
 /** The terminal's executor for grading. A single task runs inline, and several run on threads. */
-import { extname } from 'node:path';
 import { shareTasks, type Grader } from '../../grading/share-tasks.ts';
 import type { GradeAll } from '../../grading/task.ts';
 import type { CodeGrade } from '../../sim-core/teaching/code-grade.ts';
-import { startWorker } from './pool.ts';
+import { findWorker, startWorker } from './pool.ts';
 
 /** A thread that needs more ends by itself, before the system has to end the whole process. */
 const MAX_HEAP_MB = 1024;
@@ -19,9 +18,7 @@ const INLINE: Grader = {
 };
 
 function startThread(): Grader {
-  const name = `grade-worker${extname(import.meta.url)}`;
-  const resourceLimits = { maxOldGenerationSizeMb: MAX_HEAP_MB };
-  const worker = startWorker(new URL(name, import.meta.url), { resourceLimits });
+  const worker = startWorker(findWorker('grade-worker'), MAX_HEAP_MB);
   const crash = new Promise<never>((_, reject) => {
     worker.on('error', reject);
     worker.on('exit', (code) => reject(new Error(`Its thread ended with exit code ${code}.`)));

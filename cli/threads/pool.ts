@@ -1,9 +1,9 @@
 /** The thread executor. It runs the tasks of any job on worker threads. */
 import { extname } from 'node:path';
-import { Worker, type WorkerOptions } from 'node:worker_threads';
+import { Worker } from 'node:worker_threads';
 import { finish } from '../../sim-core/base/computation.ts';
-import type { OpenJob } from '../../sim-core/jobs/execute.ts';
-import { runTask, TaskQueue, type Shard, type TaskResult } from '../../sim-core/jobs/job.ts';
+import { runTask, TaskQueue } from '../../sim-core/jobs/job.ts';
+import type { Job, Shard, TaskResult } from '../../sim-core/jobs/job.ts';
 import type { ProtocolOrigin } from '../protocol/load.ts';
 import { throttleProgress } from '../terminal.ts';
 import type { TaskMessage } from './serve-tasks.ts';
@@ -17,11 +17,14 @@ export interface PoolOptions {
   readonly cores: number;
   /** A script that calls `serveTasks`. Defaults to `job-worker`. */
   readonly script?: URL;
+  readonly maxHeapMb?: number;
   /** Receives the progress of one long task at a time, and '' when that task has ended. */
   readonly onProgress?: (text: string) => void;
 }
 
-interface PooledJob extends OpenJob {
+interface PooledJob extends Job<unknown> {
+  /** A thread opens the same job from this request. */
+  readonly request: object;
   /** The user's protocol, if the job is not about a lesson. */
   readonly origin?: ProtocolOrigin | null;
 }
@@ -104,14 +107,13 @@ export class ThreadPool {
   }
 
   private start(): Worker {
-    const name = `job-worker${extname(import.meta.url)}`;
-    const { script = new URL(name, import.meta.url) } = this.options;
-    const worker = startWorker(script);
+    const { script = findWorker('job-worker'), maxHeapMb } = this.options;
+    const worker = startWorker(script, maxHeapMb);
     this.workers.push(worker);
     return worker;
   }
 
-  private send(worker: Worker, message: TaskMessage): Promise<TaskResult> {
+  private send(worker: Worker, message: TaskMessage<object>): Promise<TaskResult> {
     return new Promise((resolve, reject) => {
       const receive = (reply: TaskResult | string): void => {
         if (typeof reply === 'string') {
@@ -126,11 +128,17 @@ export class ThreadPool {
   }
 }
 
+/** Returns the script of a worker in this folder, in the sources or in the build. */
+export function findWorker(name: string): URL {
+  return new URL(`${name}${extname(import.meta.url)}`, import.meta.url);
+}
+
 /**
  * In Node 20, worker threads do not inherit the TypeScript loader, so a checkout starts each worker
  * with a script that registers it. The URLs are absolute, so any working directory will do.
  */
-export function startWorker(worker: URL, options?: WorkerOptions): Worker {
+export function startWorker(worker: URL, maxHeapMb?: number): Worker {
+  const options = maxHeapMb ? { resourceLimits: { maxOldGenerationSizeMb: maxHeapMb } } : {};
   if (extname(worker.pathname) !== '.ts') return new Worker(worker, options);
   const loader = JSON.stringify(import.meta.resolve('tsx/esm/api'));
   const start = `import { register } from ${loader}; register(); await import("${worker.href}");`;

@@ -9,8 +9,8 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { ProtocolOrigin } from '../protocol/load.ts';
 import { throttleProgress } from '../terminal.ts';
 
-export interface TaskMessage {
-  readonly request: OpenJob['request'];
+export interface TaskMessage<Request = OpenJob['request']> {
+  readonly request: Request;
   /** Null for a lesson. */
   readonly origin: ProtocolOrigin | null;
   readonly task: unknown;

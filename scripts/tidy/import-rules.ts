@@ -227,7 +227,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // The library loads it too, so it imports none of Node's modules.
   'cli/bundler': ['sim-core/base', 'sim-core/spec', 'acorn', 'esbuild'],
   // The public API, which runs in Node and in browsers.
-  package: [...FRONT_END, 'quickjs', 'scenarios', 'cli/bundler'],
+  package: [...FRONT_END, 'quickjs', 'scenarios', 'cli/bundler', 'programs'],
   'package/playwright': [...FRONT_END, 'package', 'cli/page-server.ts', '@playwright/test'],
   e2e: [
     'node:',

@@ -77,7 +77,7 @@ export function buildConversion(
 }
 
 /** Adds the names that sentences use, such as T3, to the labels. A cycle draws its own names. */
-function nameWitnesses(
+export function nameWitnesses(
   events: readonly DraftEvent[],
   findings: readonly Finding[],
 ): readonly DraftEvent[] {

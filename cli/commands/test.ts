@@ -1,0 +1,138 @@
+/** `lightcone test`: tests a program that speaks Maelstrom's protocol. */
+import { writeFileSync } from 'node:fs';
+import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline } from '../../programs/prepare.ts';
+import type { OpenTest, TestRequest } from '../../programs/prepare.ts';
+import { concludeRuns, type TestPart } from '../../programs/report.ts';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import type { Shard } from '../../sim-core/jobs/job.ts';
+import { readCount } from '../arguments.ts';
+import { inputError, type CommandResult } from '../command-result.ts';
+import { checkWritable, parseSharding, tryWriting, writeShard } from '../shard-file.ts';
+import { throttleProgress, type Terminal } from '../terminal.ts';
+import { findWorker, MAX_CORES, ThreadPool } from '../threads/pool.ts';
+import { LOG_FLAGS, readTestArguments, toTypedCommand } from './test/arguments.ts';
+import type { TestArguments } from './test/arguments.ts';
+import { formatTest, type TestQuestion } from './test/text.ts';
+
+/** A thread that needs more ends by itself, before the system has to end the whole process. */
+const MAX_HEAP_MB = 2048;
+
+export async function test(
+  args: readonly string[],
+  terminal: Terminal,
+  availableCores: number,
+): Promise<CommandResult> {
+  const read = readTestArguments(args);
+  if (!read.ok) return inputError(read);
+  const { bin, settings, names, values, switches } = read.value;
+  const sharding = values.has('shard') ? parseSharding(read.value) : ok(null);
+  if (!sharding.ok) return inputError(sharding);
+  const refusal = findRefusal(read.value);
+  if (refusal !== null) return inputError(refusal);
+  const workload = values.get('workload') ?? DEFAULT_WORKLOAD;
+  const isDrawn = !sharding.value && (switches.has('open') || values.has('out'));
+  const request = await prepareTest({
+    bin,
+    args: names,
+    workload,
+    settings,
+    isRealTime: switches.has('real-time'),
+    shrinks: !switches.has('no-shrink'),
+    draws: isDrawn ? 'all' : 'none',
+  });
+  if (!request.ok) return inputError(request);
+  const { program } = request.value;
+  // Runs in real time would disturb each other's timing.
+  const usual = program.kind === 'executable' ? 1 : availableCores;
+  const cores = readCount(read.value, 'cores', MAX_CORES, Math.min(usual, MAX_CORES));
+  if (!cores.ok) return inputError(cores);
+  const part = await runTest(request.value, cores.value, sharding.value?.shard, terminal);
+  if (!part.ok) return inputError(part);
+  const digest = program.kind === 'executable' ? null : program.digest;
+  const command = toTypedCommand(read.value);
+  const asked: TestQuestion = { workload, settings, runtime: program.kind, digest, command };
+  if (sharding.value)
+    return writeShard(sharding.value, { command: 'test', asked, found: part.value });
+  const result = formatTest(part.value, asked, switches.has('json'), terminal);
+  if (isDrawn && result.out !== '') return showFigure(result, part.value, read.value);
+  const ignored = LOG_FLAGS.filter((flag) => switches.has(flag));
+  const notice = `--${ignored[0]} prints nothing here. The figure of --open has every message and log line.`;
+  return ignored.length > 0 ? { ...result, errors: [notice, ...result.errors] } : result;
+}
+
+function findRefusal({ values, switches }: TestArguments): string | null {
+  if (values.has('shard'))
+    return switches.has('open')
+      ? 'A shard has no figure. Use --open with the command that merge prints.'
+      : null;
+  const out = values.get('out');
+  return out === undefined ? null : checkWritable(out);
+}
+
+async function runTest(
+  request: TestRequest,
+  cores: number,
+  shard: Shard | undefined,
+  terminal: Terminal,
+): Promise<Result<TestPart>> {
+  const job = await openTest(request);
+  if (!job.ok) return job;
+  try {
+    if (request.program.kind !== 'executable')
+      return await runOnThreads({ ...job.value, request }, cores, shard, terminal);
+    const onProgress = throttleProgress(terminal);
+    return ok(await runInline(job.value, { shard, width: cores, onProgress }));
+  } finally {
+    terminal.progress('');
+    await job.value.close();
+  }
+}
+
+/** One core also gets a thread, so that a program that exhausts the memory gets a message. */
+async function runOnThreads(
+  job: OpenTest & { readonly request: TestRequest },
+  cores: number,
+  shard: Shard | undefined,
+  terminal: Terminal,
+): Promise<Result<TestPart>> {
+  const pool = new ThreadPool({
+    cores,
+    script: findWorker('test-worker'),
+    maxHeapMb: MAX_HEAP_MB,
+    onProgress: (text) => terminal.progress(text),
+  });
+  try {
+    // The pool returns the merged parts of this job.
+    return ok((await pool.run(job, shard)) as TestPart);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_WORKER_OUT_OF_MEMORY') throw error;
+    return err(
+      `The nodes of one run used more than ${MAX_HEAP_MB} MB of memory. Look for a loop that ` +
+        'keeps allocating, or use fewer nodes or requests.',
+    );
+  } finally {
+    await pool.close();
+  }
+}
+
+async function showFigure(
+  result: CommandResult,
+  { runs, explanations }: TestPart,
+  { values, switches }: TestArguments,
+): Promise<CommandResult> {
+  const seed = concludeRuns(runs)?.run.seed;
+  const figure =
+    explanations.find((one) => one.seed === seed)?.recording ?? err('The run did not repeat.');
+  if (!figure.ok) return { ...result, errors: [`There is no figure. ${figure.error}`] };
+  const out = values.get('out');
+  const error = out === undefined ? null : tryWriting(out, () => writeFileSync(out, figure.value));
+  if (error !== null) return { ...result, errors: [error], exit: 2 };
+  if (!switches.has('open')) return result;
+  process.stdout.write(`${result.out}\n`);
+  const { serveRecording } = await import('./open.ts');
+  const served = await serveRecording(
+    figure.value,
+    switches.has('json') ? process.stderr : process.stdout,
+  );
+  return served.exit === 0 ? { ...served, exit: result.exit } : served;
+}

@@ -1,0 +1,160 @@
+/** The output of `lightcone test`, and of a merge of its shards. */
+import type { Latencies, NodeOutput, RunSize, TestReport } from '../../../programs/options.ts';
+import { mergeParts, toReport, type TestPart } from '../../../programs/report.ts';
+import type { Settings } from '../../../programs/settings.ts';
+import { countLarge, formatNumber } from '../../../sim-core/base/format.ts';
+import { printable } from '../../../sim-core/base/quoted.ts';
+import { commandResult, inputError, toJson, type CommandResult } from '../../command-result.ts';
+import type { ShardSet, ShardWork } from '../../shard-file.ts';
+import { formatFacts, formatTable, indent, type Fact, type Terminal } from '../../terminal.ts';
+import { formatCommand, type TypedCommand } from './arguments.ts';
+
+/** Plain data. It is the same in every shard of a test. */
+export interface TestQuestion {
+  readonly workload: string;
+  readonly settings: Settings;
+  readonly runtime: TestReport['runtime'];
+  /** Identifies a program in virtual time. */
+  readonly digest: string | null;
+  readonly command: TypedCommand;
+}
+
+export type TestShards = ShardSet<ShardWork<TestQuestion, TestPart>>;
+
+const EXITS = { holds: 0, violated: 1, unknown: 2 } as const;
+
+const WAYS = {
+  javascript:
+    'JavaScript in virtual time, so every run replays exactly. A step takes no time, so this ' +
+    'cannot find a slow handler or a bug in real I/O.',
+  go:
+    'Go in virtual time, so every run replays exactly. No goroutine is preempted and a step ' +
+    'takes no time, so this cannot find a data race or a slow handler. --real-time can.',
+  executable:
+    'processes in real time, so a run neither replays nor shrinks, and a rare failure may be ' +
+    'missed. JavaScript and Go source run in virtual time.',
+};
+
+export function formatTest(
+  part: TestPart,
+  question: TestQuestion,
+  isJson: boolean,
+  terminal: Terminal,
+): CommandResult {
+  const concluded = toReport(part, question.runtime);
+  if (!concluded.ok) return inputError(concluded);
+  const report = concluded.value;
+  const { workload, settings } = question;
+  const repeating = ['--seed', String(report.seed), '--test-count', '1'];
+  const command = formatCommand(question.command, repeating);
+  if (isJson)
+    return commandResult(toJson({ ...report, workload, settings, command }), EXITS[report.outcome]);
+  const sections = [
+    formatVerdict(report, terminal),
+    ...(report.lastOutput ? [formatLastOutput(report.lastOutput, terminal)] : []),
+    formatFacts(listFacts(report, question), terminal),
+    report.outcome === 'holds' ? suggestFlags(question) : `${describeRepeat(report)}\n  ${command}`,
+  ];
+  return commandResult(sections.filter((one) => one !== '').join('\n\n'), EXITS[report.outcome]);
+}
+
+export function mergeTest({ asked, found }: TestShards, isJson: boolean, terminal: Terminal) {
+  return formatTest(mergeParts(found), asked, isJson, terminal);
+}
+
+function formatVerdict(report: TestReport, { ink, width }: Terminal): string {
+  const { outcome, claim, sentence, runs, seed } = report;
+  const heading = {
+    holds: ink.good(`✓ ${claim} holds in ${countLarge(runs, 'run')}.`),
+    violated: ink.bad(`✗ ${claim} is violated, with seed ${seed}.`),
+    unknown: ink.unsure(`? ${claim} has no verdict, with seed ${seed}.`),
+  }[outcome];
+  const prefix = outcome === 'holds' && runs > 1 ? `Seed ${seed}: ` : '';
+  const lines = (prefix + sentence).split('\n').map((line) => [printable(line)]);
+  return `${heading}\n${indent(formatTable(lines, width - 2), 2)}`;
+}
+
+function formatLastOutput({ node, stdout, stderr }: NodeOutput, { ink }: Terminal): string {
+  const format = (stream: string, lines: readonly string[]): string[] =>
+    lines.length === 0
+      ? []
+      : [
+          ink.soft(`${node}’s last lines on standard ${stream}:`),
+          ...lines.map((line) => `  ${printable(line.replaceAll('\t', '  '))}`),
+        ];
+  const lines = [...format('output', stdout.slice(-3)), ...format('error', stderr)];
+  return indent(lines.length > 0 ? lines.join('\n') : `${node} printed nothing.`, 2);
+}
+
+function listFacts(report: TestReport, { workload, settings }: TestQuestion): Fact[] {
+  const { outcome, original, shrunk, messagesPerOperation: perOperation } = report;
+  const isFailed = outcome !== 'holds';
+  const { nodeCount, concurrency, rate, timeLimit, latency, latencyDist, nemesis } = settings;
+  const test = [
+    workload,
+    countLarge(nodeCount, 'node'),
+    countLarge(concurrency, 'client'),
+    `${rate} requests per second for ${timeLimit} s`,
+    latency === 0 ? 'no latency' : `${latency} ms of ${latencyDist} latency`,
+    nemesis.length === 0 ? 'no faults' : `nemesis ${nemesis.join(',')}`,
+  ];
+  return [
+    [`seed ${report.seed}`, isFailed && formatSize(original)],
+    ['shrunk to', shrunk && formatSize(shrunk)],
+    ['test', test.join(', ')],
+    [
+      'messages',
+      perOperation !== null && `${perOperation.toFixed(2)} per operation, between servers`,
+    ],
+    ['latency', formatLatencies(report.latenciesMs)],
+    ['stable latency', formatLatencies(report.stableLatenciesMs)],
+    ['ran as', WAYS[report.runtime]],
+    [
+      'warning',
+      report.repeats === false && 'A second run of this seed differed. Report this as a bug.',
+    ],
+    ...report.warnings.map((warning): Fact => ['warning', printable(warning)]),
+  ];
+}
+
+function formatSize({ nodes, operations, faults, messages }: RunSize): string {
+  const counts = { node: nodes, operation: operations, fault: faults, message: messages };
+  return Object.entries(counts)
+    .map(([noun, number]) => countLarge(number, noun))
+    .join(', ');
+}
+
+function formatLatencies(latencies: Latencies | null): string | null {
+  if (!latencies) return null;
+  const format = (ms: number) =>
+    `${ms < 10 ? Math.round(ms * 10) / 10 : formatNumber(Math.round(ms))} ms`;
+  const { median, p95, p99, max } = latencies;
+  return `median ${format(median)}, 95% ${format(p95)}, 99% ${format(p99)}, maximum ${format(max)}`;
+}
+
+function describeRepeat({ time }: TestReport): string {
+  const what = time === 'virtual' ? 'repeats the run' : 'repeats the requests and faults';
+  return `This command ${what}. Add --open to see the figure.`;
+}
+
+/** Maelstrom's defaults are mild: one client per node, no latency and no faults. */
+function suggestFlags({ workload, settings, runtime }: TestQuestion): string {
+  const { nodeCount, concurrency, rate, latency, latencyDist, nemesis, nemesisInterval } = settings;
+  const canPartition = nodeCount > 1 && workload !== 'echo';
+  const harsher = [
+    concurrency < 2 * nodeCount && '--concurrency 2n',
+    rate < 20 && '--rate 20',
+    latency === 0 && '--latency 10',
+    latencyDist === 'constant' && '--latency-dist exponential',
+    canPartition &&
+      !nemesis.includes('partition') &&
+      `--nemesis ${['partition', ...nemesis].join(',')}`,
+    canPartition && nemesisInterval > 3 && '--nemesis-interval 3',
+  ].filter((flag) => flag !== false);
+  if (harsher.length > 0) return `Harsher flags may still find a bug:\n  ${harsher.join(' ')}`;
+  const more = [...new Set([...nemesis, 'loss', 'duplicate', 'pause'])];
+  const faults =
+    more.length > nemesis.length && nodeCount > 1 ? `--nemesis ${more.join(',')} ` : '';
+  const runs = 5 * (settings.testCount ?? (runtime === 'executable' ? 1 : 20));
+  return `Harsher flags may still find a bug:\n  ${faults}--test-count ${runs}`;
+}

@@ -1,0 +1,112 @@
+/** A journal's entries as the events of a draft, at the same indices. */
+import { getFields, type Fields } from '../../sim-core/base/fields.ts';
+import type { Json } from '../../sim-core/base/json.ts';
+import type { DraftEvent } from '../../sim-core/formats/imports/draft.ts';
+import { labelOperation } from '../../sim-core/formats/imports/history/labels.ts';
+import { nameRequest } from '../../sim-core/formats/imports/maelstrom/journal.ts';
+import type { ClientOperation } from '../run/client.ts';
+import { abridge, type Journal, type JournalEntry } from '../run/journal.ts';
+import { isClient } from '../run/run-state.ts';
+import type { Message } from '../run/wire.ts';
+
+const MAX_RESULT_ITEMS = 50;
+
+export function listEvents(
+  { entries, operationEvents }: Journal,
+  operations: readonly ClientOperation[],
+  isRealTime: boolean,
+): DraftEvent[] {
+  const events: DraftEvent[] = [];
+  for (const entry of entries) events.push(toEvent(entry, events[entry.cause]));
+  for (const operation of operations) {
+    const [begun = -1, ended = -1] = [
+      operationEvents[operation.begun],
+      operationEvents[operation.ended],
+    ];
+    const [begin, end, next] = [events[begun], events[ended], events[begun + 1]];
+    const value = abridge(operation.value, MAX_RESULT_ITEMS);
+    const request = next?.cause === begun ? (next.request ?? '') : '';
+    if (begin) events[begun] = { ...begin, ...toBegin(operation, value), request };
+    if (end) events[ended] = { ...end, ...toEnd(operation, value), cause: begun, request };
+  }
+  return isRealTime ? guessCauses(events) : events;
+}
+
+function toEvent(entry: JournalEntry, cause: DraftEvent | undefined): DraftEvent {
+  const { message, ...fields } = entry;
+  const { kind, data } = entry;
+  if (message) return { ...fields, ...describeMessage(message) };
+  if (kind === 'deliver' || kind === 'duplicate') {
+    // These inherit the body of their send.
+    const { data: _, ...others } = fields;
+    return { ...others, type: cause?.type ?? '', request: cause?.request ?? '' };
+  }
+  if (kind === 'timerFired') return { ...fields, type: 'timer' };
+  if (kind === 'crash') return { ...fields, data: null };
+  return kind === 'weather' ? { ...fields, data: summariseWeather(data) } : fields;
+}
+
+/** The ids go into the details, so that a label has room for the values. */
+function describeMessage({ src, dest, body }: Message): Partial<DraftEvent> {
+  const { type, msg_id: id, in_reply_to: answered, ...data } = body;
+  const request = nameRequest(dest, src, answered) || nameRequest(src, dest, id);
+  const details: Fields = {
+    ...(id !== undefined && { msg_id: id }),
+    ...(answered !== undefined && { in_reply_to: answered }),
+  };
+  return {
+    type: typeof type === 'string' && type !== '' ? type : 'message',
+    data,
+    request,
+    details,
+  };
+}
+
+/** The run has one rule for each pair of nodes. */
+function summariseWeather(data: Json): Json {
+  const { rules } = getFields(data);
+  const general = (Array.isArray(rules) ? rules : []).map((rule: Json) => {
+    const { type = '', chance = null } = getFields(rule);
+    return [type, { type, chance }] as const;
+  });
+  return { rules: [...new Map(general).values()] };
+}
+
+function toBegin(operation: ClientOperation, value: Json): Partial<DraftEvent> {
+  const { name, key, input, request, outcome, details } = operation;
+  const { type: _, key: _key, ...args } = request ?? { value: input };
+  const hasResult =
+    outcome === 'ok' &&
+    (input === null || JSON.stringify(value ?? input) !== JSON.stringify(input));
+  const label = labelOperation({ name, input, value }, hasResult);
+  return { type: name, key, args, label, details, data: null };
+}
+
+function toEnd({ outcome, error, errorText }: ClientOperation, value: Json): Partial<DraftEvent> {
+  if (outcome === 'ok') return { outcome, value, why: '', data: null };
+  return {
+    outcome,
+    error,
+    why: '',
+    data: null,
+    ...(errorText && { details: { error: errorText } }),
+  };
+}
+
+/**
+ * A process in real time does not say which input caused its output. A reply belongs to its
+ * request, and anything else is attributed to the node's latest input.
+ */
+function guessCauses(events: readonly DraftEvent[]): DraftEvent[] {
+  const received = new Map<string, number>();
+  return events.map((event, index) => {
+    const { kind, node = '', request = '', cause = -1 } = event;
+    if (kind === 'deliver') received.set(node, index).set(`${node} ${request}`, index);
+    if (kind === 'restart') received.delete(node);
+    if (cause >= 0 || isClient(node) || (kind !== 'send' && kind !== 'note')) return event;
+    const known = request === '' ? undefined : received.get(`${node} ${request}`);
+    const latest = received.get(node);
+    if (known !== undefined) return { ...event, cause: known };
+    return latest === undefined ? event : { ...event, cause: latest, guessed: true };
+  });
+}

@@ -1,0 +1,167 @@
+/** The parts of a test, their merger, and the report. A merge of shards loads no program. */
+import { countLarge } from '../sim-core/base/format.ts';
+import { sum } from '../sim-core/base/lists.ts';
+import { err, ok, type Result } from '../sim-core/base/result.ts';
+import { groupBy } from '../sim-core/checkers/linearizability-parts.ts';
+import type { Latencies, TestReport } from './options.ts';
+import { measureLatencies, REQUESTS_SUCCEED } from './run/judge.ts';
+import type { OperationCounts, RunSummary } from './run/judge.ts';
+
+export interface TestPart {
+  /** In the order of their seeds, up to the first failure. */
+  readonly runs: readonly RunSummary[];
+  readonly explanations: readonly Explanation[];
+}
+
+/** A closer look at one run. */
+export interface Explanation extends Pick<TestReport, 'seed' | 'repeats' | 'shrunk'> {
+  /** The run that the figure shows. */
+  readonly shown: Pick<RunSummary, 'verdict' | 'lastOutput'>;
+  readonly recording: Result<string> | null;
+}
+
+/** The verdict on a whole test, and the run that shows it. */
+export interface Conclusion extends Pick<TestReport, 'outcome' | 'claim' | 'type' | 'sentence'> {
+  readonly run: RunSummary;
+  /** The operation that never succeeded, if that is the verdict. */
+  readonly refused?: string;
+}
+
+/** Fewer calls may all fail by chance, such as before a leader is elected. */
+const ENOUGH_CALLS = 10;
+const ENOUGH_ORDINARY_ERRORS = 100;
+const MAX_WARNINGS = 6;
+
+export function endsTest({ verdict }: RunSummary): boolean {
+  return verdict.type !== null;
+}
+
+export function mergeParts(parts: readonly TestPart[]): TestPart {
+  const runs = parts.flatMap((part) => part.runs).sort((a, b) => a.seed - b.seed);
+  const failure = runs.findIndex(endsTest);
+  return {
+    runs: failure < 0 ? runs : runs.slice(0, failure + 1),
+    explanations: parts.flatMap(({ explanations }) => explanations),
+  };
+}
+
+/** Returns null if there was no run. */
+export function concludeRuns(runs: readonly RunSummary[]): Conclusion | null {
+  const [first] = runs;
+  if (!first) return null;
+  // A short run may lack any call of a kind that others have, and then proves nothing.
+  const kinds = countAll(runs).filter(({ succeeded }) => succeeded > 0).length;
+  const isOpen = ({ verdict, outcomes }: RunSummary) =>
+    verdict.outcome === 'unknown' && outcomes.length >= kinds;
+  const run =
+    runs.find(endsTest) ??
+    runs.find(isOpen) ??
+    runs.find(({ verdict }) => verdict.outcome === 'holds') ??
+    first;
+  const { outcome, claim, type, sentence } = run.verdict;
+  return (type === null && findRefusal(runs, first)) || { outcome, claim, type, sentence, run };
+}
+
+export function toReport(
+  { runs, explanations }: TestPart,
+  runtime: TestReport['runtime'],
+): Result<TestReport> {
+  const conclusion = concludeRuns(runs);
+  if (!conclusion) return err('There was no run.');
+  const { run, refused: _, ...verdict } = conclusion;
+  if (verdict.type === 'unsupported') return err(`${verdict.sentence} Use --real-time.`);
+  const explanation = explanations.find(({ seed }) => seed === run.seed);
+  const shown = explanation?.shrunk ? explanation.shown : { ...run, verdict };
+  const requests = sum(runs.map((one) => one.requests));
+  const messages = sum(runs.map(({ size }) => size.serverMessages));
+  const hasCulprit =
+    !['holds'].includes(verdict.outcome) && verdict.claim !== getWorkloadClaim(run);
+  return ok({
+    ...verdict,
+    sentence: shown.verdict.sentence,
+    time: runtime === 'executable' ? 'real' : 'virtual',
+    runtime,
+    runs: runs.length,
+    seed: run.seed,
+    repeats: explanation?.repeats ?? null,
+    fingerprints: runs.map(({ fingerprint }) => fingerprint),
+    simulatedSeconds: sum(runs.map(({ micros }) => micros)) / 1e6,
+    messagesPerOperation: requests === 0 ? null : Math.round((100 * messages) / requests) / 100,
+    latenciesMs: mergeLatencies(runs.flatMap(({ latencies }) => latencies ?? [])),
+    stableLatenciesMs: mergeLatencies(runs.flatMap(({ stableLatencies }) => stableLatencies ?? [])),
+    original: run.size,
+    shrunk: explanation?.shrunk ?? null,
+    lastOutput: hasCulprit || verdict.outcome === 'unknown' ? shown.lastOutput : null,
+    warnings: listWarnings(runs, conclusion),
+  });
+}
+
+/** Returns the claim of the run's verdict, unless it is one that every test has. */
+function getWorkloadClaim({ verdict: { claim } }: RunSummary): string | null {
+  return ['no-errors', 'run-is-bounded', REQUESTS_SUCCEED].includes(claim) ? null : claim;
+}
+
+/** As in Maelstrom, each kind of operation must succeed at least once, here in any run. */
+function findRefusal(runs: readonly RunSummary[], first: RunSummary): Conclusion | null {
+  const all = countAll(runs);
+  const common = { claim: REQUESTS_SUCCEED, run: first };
+  if (all.length === 0)
+    return { ...common, outcome: 'unknown', type: null, sentence: 'The clients made no request.' };
+  const hasAnySuccess = all.some(({ succeeded }) => succeeded > 0);
+  const isByChance = ({ calls, ordinary }: OperationCounts) =>
+    hasAnySuccess && ordinary === calls && calls < ENOUGH_ORDINARY_ERRORS;
+  const refused = all.filter((one) => one.succeeded === 0 && !isByChance(one));
+  const [worst] = refused.sort((a, b) => b.calls - a.calls);
+  if (!worst) return null;
+  const { name, calls, example } = worst;
+  const isSure = calls >= ENOUGH_CALLS;
+  return {
+    ...common,
+    outcome: isSure ? 'violated' : 'unknown',
+    type: isSure ? 'never-succeeds' : null,
+    sentence: `No ${name} succeeded, in ${countLarge(calls, 'attempt')}. ${example}`,
+    run: runs.find(({ outcomes }) => outcomes.some((one) => one.name === name)) ?? first,
+    refused: name,
+  };
+}
+
+function countAll(runs: readonly RunSummary[]): OperationCounts[] {
+  const groups = groupBy(
+    runs.flatMap(({ outcomes }) => outcomes),
+    ({ name }) => name,
+  );
+  return [...groups].map(([name, all]) => ({
+    name,
+    calls: sum(all.map(({ calls }) => calls)),
+    succeeded: sum(all.map(({ succeeded }) => succeeded)),
+    ordinary: sum(all.map(({ ordinary }) => ordinary)),
+    example: all.find(({ example }) => example !== '')?.example ?? '',
+  }));
+}
+
+/** Warnings that differ only in their numbers count as one. */
+function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion): string[] {
+  const failing = countAll(runs).flatMap(({ name, calls, succeeded, ordinary, example }) => {
+    const failed = calls - succeeded - ordinary;
+    if (outcome !== 'holds' || (failed === 0 && succeeded > 0)) return [];
+    return `Of ${countLarge(calls, `${name} request`)}, ${calls - succeeded} did not succeed. ${example}`;
+  });
+  const all = [
+    ...(outcome === 'holds' ? runs : [run]).flatMap(({ warnings }) => warnings),
+    ...failing,
+  ];
+  const kinds = groupBy(all, (warning) => warning.replace(/\d[\d,]*/g, ''));
+  return [...kinds.values()].flatMap((one) => one[0] ?? []).slice(0, MAX_WARNINGS);
+}
+
+function mergeLatencies(all: readonly Latencies[]): Latencies | null {
+  if (all.length === 0) return null;
+  const measure = (field: keyof Latencies) => measureLatencies(all.map((one) => one[field]));
+  const pick = (field: keyof Latencies) => measure(field)?.median ?? 0;
+  return {
+    median: pick('median'),
+    p95: pick('p95'),
+    p99: pick('p99'),
+    max: measure('max')?.max ?? 0,
+  };
+}

@@ -1,0 +1,204 @@
+/** A client, which calls one node and waits for each reply, and the history of all clients. */
+import type { Json } from '../../sim-core/base/json.ts';
+import { shorten } from '../../sim-core/base/packed.ts';
+import type { Effect } from '../../sim-core/kernel/effects.ts';
+import type { OperationOutcome } from '../../sim-core/trace/event.ts';
+import type { PlannedRequest } from '../options.ts';
+import type { Body, Call, Operation, Reading } from '../workloads/workload.ts';
+import type { Script, TestWorkload } from '../workloads/workload.ts';
+import { clearTimer, setTimer, type Actor } from './cluster.ts';
+import type { RunState } from './run-state.ts';
+import { rereadMessage, writeMessage } from './wire.ts';
+
+/** The input that starts the client's script. */
+export const REQUEST = 'request';
+const TIMEOUT = 'timeout';
+
+/** Maelstrom's errors, and whether each one means that the operation had no effect. */
+const ERRORS: ReadonlyMap<number, readonly [name: string, isDefinite: boolean]> = new Map([
+  [0, ['timeout', false]],
+  [1, ['node-not-found', true]],
+  [10, ['not-supported', true]],
+  [11, ['temporarily-unavailable', true]],
+  [12, ['malformed-request', true]],
+  [13, ['crash', false]],
+  [14, ['abort', true]],
+  [20, ['key-does-not-exist', true]],
+  [21, ['key-already-exists', true]],
+  [22, ['precondition-failed', true]],
+  [30, ['txn-conflict', true]],
+]);
+const COMMON_FIELDS = ['type', 'msg_id', 'in_reply_to'];
+const MAX_QUOTED = 200;
+
+export interface ClientOperation extends Operation {
+  /** The request that it belongs to, or null for a final one. */
+  readonly planned: PlannedRequest | null;
+  /** The error's name, or ''. */
+  readonly error: string;
+  /** The node's own words about the error, or ''. */
+  readonly errorText: string;
+  /** True for an error that a correct node gives in normal use. */
+  readonly isOrdinary: boolean;
+}
+
+type OpenOperation = { -readonly [Field in keyof ClientOperation]: ClientOperation[Field] };
+
+export interface History {
+  readonly operations: ClientOperation[];
+  /** The number of invocations and completions so far. */
+  events: number;
+}
+
+interface Completion {
+  readonly outcome: OperationOutcome;
+  readonly value?: Reading;
+  readonly code?: number;
+  readonly error?: string;
+  readonly errorText?: string;
+}
+
+export interface ClientContext {
+  readonly state: RunState;
+  readonly history: History;
+  readonly workload: TestWorkload;
+}
+
+export class Client {
+  /** False if a call of the latest request failed. */
+  hasSucceeded = true;
+  private script: Script | null = null;
+  private planned: PlannedRequest | null = null;
+  private open: { readonly call: Call; readonly operation: OpenOperation } | null = null;
+  private lastId = 0;
+  private unknowns = 0;
+  private readonly perform: (request: Body) => Script;
+
+  constructor(
+    readonly name: string,
+    private readonly server: string,
+    private readonly context: ClientContext,
+  ) {
+    this.perform = context.workload.createClient();
+  }
+
+  get isBusy(): boolean {
+    return this.script !== null;
+  }
+
+  /** The script starts with the input `REQUEST`. */
+  prepare(request: Body, planned: PlannedRequest | null): void {
+    [this.script, this.planned, this.hasSucceeded] = [this.perform(request), planned, true];
+    this.context.state.requests++;
+  }
+
+  readonly act: Actor = ({ type, from, line }) => {
+    if (from !== undefined) return this.receive(from, String(line));
+    if (type === TIMEOUT) return this.end(this.toError(0, 'no reply', ''));
+    return type === REQUEST ? this.begin(this.script?.next()) : [];
+  };
+
+  private begin(next: IteratorResult<Call, void> | undefined): Effect[] {
+    const { state, history, workload } = this.context;
+    if (!next || next.done || state.error) {
+      this.script = null;
+      return [];
+    }
+    const call = next.value;
+    const { body, name, input, details = {}, key = '' } = call;
+    const operation: OpenOperation = {
+      lane: this.name,
+      process: this.unknowns === 0 ? this.name : `${this.name}.${this.unknowns}`,
+      server: this.server,
+      planned: this.planned,
+      request: body,
+      name,
+      key,
+      input,
+      details,
+      outcome: 'info',
+      value: null,
+      code: null,
+      error: '',
+      errorText: '',
+      isOrdinary: false,
+      begun: history.events++,
+      ended: -1,
+      begunAt: state.readClock(),
+      endedAt: null,
+    };
+    history.operations.push(operation);
+    this.open = { call, operation };
+    const begin: Effect = { type: 'begin', params: { operation: name, key, args: {} } };
+    if (body === null) return [begin, ...this.end({ outcome: 'ok', value: input })];
+    const message = writeMessage(this.name, this.server, { ...body, msg_id: ++this.lastId });
+    return [begin, state.send(this.name, message), setTimer(TIMEOUT, workload.timeout)];
+  }
+
+  private end({ outcome, value = null, code, error = '', errorText = '' }: Completion): Effect[] {
+    if (!this.open) return [];
+    const { call, operation } = this.open;
+    const { state, history } = this.context;
+    this.open = null;
+    const isOrdinary = code !== undefined && (call.ordinaryErrors?.includes(code) ?? false);
+    const times = { ended: history.events++, endedAt: state.readClock() };
+    Object.assign(operation, { outcome, code: code ?? null, error, errorText, isOrdinary }, times);
+    if (typeof value !== 'function') operation.value = value;
+    else Object.defineProperty(operation, 'value', { get: value, enumerable: true });
+    if (outcome === 'info') this.unknowns++;
+    if (outcome !== 'ok') this.hasSucceeded = false;
+    const next = this.begin(this.script?.next(operation));
+    return [clearTimer(TIMEOUT), { type: 'end', params: { outcome } }, ...next];
+  }
+
+  private receive(from: string, line: string): Effect[] {
+    const { state } = this.context;
+    const { body } = rereadMessage(line);
+    const { type, code, text, in_reply_to: answered } = body;
+    if (typeof answered !== 'number') {
+      const describe = () =>
+        `${from} sent a client a message without a number in "in_reply_to", which the client ` +
+        `ignored: ${quote(body)}`;
+      state.warn('in_reply_to', describe);
+    }
+    if (!this.open || answered !== this.lastId) return [];
+    const { call } = this.open;
+    if (type === 'error') {
+      if (typeof code !== 'number' || !Number.isInteger(code))
+        return this.reject(from, body, '"code" should be an integer');
+      if (code === call.absentCode) return this.end({ outcome: 'ok' });
+      const words = typeof text === 'string' ? shorten(text, MAX_QUOTED) : '';
+      return this.end(this.toError(code, ERRORS.get(code)?.[0] ?? `error ${code}`, words));
+    }
+    const expected = `${String(call.body?.['type'])}_ok`;
+    if (type !== expected) return this.reject(from, body, `"type" should be "${expected}"`);
+    const reading = call.read(body);
+    if (!reading.ok) return this.reject(from, body, reading.error);
+    const isKnown = (field: string) =>
+      COMMON_FIELDS.includes(field) || call.replyFields?.includes(field);
+    const extra = call.replyFields && Object.keys(body).find((field) => !isKnown(field));
+    if (extra !== undefined) {
+      const describe = () =>
+        `${expected} has the extra field ${quote(extra)}, which Maelstrom rejects.`;
+      state.warn(`${expected} field`, describe);
+    }
+    return this.end({ outcome: 'ok', value: reading.value });
+  }
+
+  private toError(code: number, error: string, errorText: string): Completion {
+    const isDefinite = ERRORS.get(code)?.[1] || this.open?.call.isReadOnly;
+    return { outcome: isDefinite ? 'fail' : 'info', code, error, errorText };
+  }
+
+  private reject(from: string, reply: Body, problem: string): Effect[] {
+    const request = quote(this.open?.call.body ?? null);
+    const sentence = `${from} answered ${request} with ${quote(reply)}, but ${problem.replace(/\.$/, '')}.`;
+    const node = from.startsWith('n') ? from : this.server;
+    this.context.state.fail('invalid-reply', node, sentence, `${this.open?.call.name} ${problem}`);
+    return this.end({ outcome: 'info', error: 'invalid reply' });
+  }
+}
+
+function quote(value: Json): string {
+  return shorten(JSON.stringify(value), MAX_QUOTED);
+}

@@ -1,0 +1,124 @@
+/** What the actors of one run share: the messages' count and hash, warnings, and the first error. */
+import { formatNumber } from '../../sim-core/base/format.ts';
+import { Hash64 } from '../../sim-core/base/hash.ts';
+import type { Micros } from '../../sim-core/base/time.ts';
+import type { Effect } from '../../sim-core/kernel/effects.ts';
+import { PART } from './cluster.ts';
+import { SECOND } from './plan.ts';
+import { addId, type WrittenMessage } from './wire.ts';
+
+export type NodeErrorType =
+  | 'crash'
+  | 'not-json'
+  | 'invalid-message'
+  | 'invalid-reply'
+  | 'no-set-up-reply'
+  | 'endless-loop'
+  | 'flood'
+  | 'unsupported';
+
+/** A node's misbehaviour, which ends the run. */
+export interface NodeError {
+  readonly type: NodeErrorType;
+  readonly node: string;
+  readonly sentence: string;
+  /** Equal for two errors that have the same cause, so that shrinking keeps the cause. */
+  readonly signature: string;
+}
+
+/** What one node has done, to find the source of a flood. */
+export interface Activity {
+  messages: number;
+  timers: number;
+  logLines: number;
+  characters: number;
+}
+
+/** A timer or a line of a log costs less than a message. A long line costs more. */
+const COSTS: Activity = { messages: 1, timers: 1 / 4, logLines: 1 / 8, characters: 1 / 1000 };
+const NOUNS = [
+  ['messages', 'sent', 'messages'],
+  ['timers', 'fired', 'timers'],
+  ['logLines', 'logged', 'lines'],
+  ['characters', 'printed', 'characters'],
+] as const;
+const MAX_WARNINGS = 5;
+
+export class RunState {
+  error: NodeError | null = null;
+  requests = 0;
+  messages = 0;
+  /** Messages that no client sent or received. */
+  serverMessages = 0;
+  /** Steps of all processes. */
+  steps = 0;
+  readonly warnings = new Map<string, string>();
+  readonly activities = new Map<string, Activity>();
+  private readonly hash = new Hash64();
+  private cost = 0;
+
+  constructor(
+    private readonly nodeCount: number,
+    readonly readClock: () => Micros,
+  ) {}
+
+  get fingerprint(): string {
+    return this.hash.digest();
+  }
+
+  /** `sender` differs from `src` if a node forwards a client's message unchanged. */
+  send(sender: string, { dest, body, text }: WrittenMessage): Effect {
+    this.hash.number(this.readClock());
+    this.hash.text(sender);
+    this.hash.text(text);
+    if (!isClient(sender) && !isClient(dest)) this.serverMessages++;
+    const { type } = body;
+    // Latencies are drawn per link and type, so one kind of message does not shift another's.
+    const name = typeof type === 'string' && /^\w{1,40}$/.test(type) ? type : 'message';
+    const payload = { line: addId(text, this.messages++) };
+    return { type: 'send', params: [{ to: `${dest}/${PART}`, type: name, payload }] };
+  }
+
+  fail(type: NodeErrorType, node: string, sentence: string, cause = ''): void {
+    this.error ??= { type, node, sentence, signature: `${type} ${cause.replace(/\d+/g, '')}` };
+  }
+
+  /** Keeps the first warning of each kind. */
+  warn(kind: string, describe: () => string): void {
+    if (this.warnings.size < MAX_WARNINGS && !this.warnings.has(kind))
+      this.warnings.set(kind, describe());
+  }
+
+  /**
+   * Ends the run if the nodes have done too much. The limit grows with the requests and the time,
+   * and allows every node to pass every request to every other node, with retries.
+   */
+  charge(activity: Activity, kind: keyof Activity, amount: number): void {
+    activity[kind] += amount;
+    this.cost += COSTS[kind] * amount;
+    const pairs = this.nodeCount * this.nodeCount;
+    const seconds = this.readClock() / SECOND;
+    if (this.cost > 250_000 + (500 + 4 * pairs) * this.requests + 200 * pairs * seconds)
+      this.reportFlood(seconds);
+  }
+
+  private reportFlood(seconds: number): void {
+    const shares = [...this.activities].flatMap(([node, activity]) =>
+      NOUNS.map(([kind, verb, noun]) => ({
+        node,
+        cost: COSTS[kind] * activity[kind],
+        text: `${verb} ${formatNumber(activity[kind])} ${noun}`,
+      })),
+    );
+    const { node, text } = shares.reduce((most, one) => (one.cost > most.cost ? one : most));
+    const sentence =
+      `${node} floods the run: it ${text} in ${seconds.toFixed(2)} s, ` +
+      `for ${formatNumber(this.requests)} ${this.requests === 1 ? 'request' : 'requests'}. ` +
+      'Look for a loop, or for messages that cause each other without end.';
+    this.fail('flood', node, sentence);
+  }
+}
+
+export function isClient(name: string): boolean {
+  return name.startsWith('c');
+}

@@ -1,0 +1,171 @@
+/** The settings of a test: Maelstrom's flags with its meanings and defaults, and a few of ours. */
+import { suggest } from '../sim-core/base/nearest.ts';
+import { quoted } from '../sim-core/base/quoted.ts';
+import { err, ok, ProblemError, type Result } from '../sim-core/base/result.ts';
+import { MAX_SEED } from '../sim-core/base/rng.ts';
+import type { Nemesis } from './options.ts';
+import { TOPOLOGIES, type WorkloadSettings } from './workloads/workload.ts';
+
+export const NEMESES = ['partition', 'kill', 'pause', 'loss', 'duplicate', 'clock'] as const;
+const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const;
+
+export const MAX_NODES = 100;
+export const MAX_CLIENTS = 1000;
+/** A recording lasts at most 4,294 s. */
+export const MAX_SECONDS = 3600;
+const MAX_REQUESTS = 1_000_000;
+
+export interface Settings extends WorkloadSettings {
+  readonly nodeCount: number;
+  /** The number of clients. */
+  readonly concurrency: number;
+  /** In seconds, like `nemesisInterval` and `recovery`. */
+  readonly timeLimit: number;
+  readonly rate: number;
+  readonly latencyDist: (typeof DISTRIBUTIONS)[number];
+  readonly nemesis: readonly Nemesis[];
+  readonly nemesisInterval: number;
+  readonly recovery: number;
+  /** The share of operations that must succeed. */
+  readonly availability: number | null;
+  /** Null if it depends on the size of a run. */
+  readonly testCount: number | null;
+  readonly seed: number;
+}
+
+export const SETTING_NAMES: readonly (keyof Settings)[] = [
+  'nodeCount',
+  'concurrency',
+  'timeLimit',
+  'rate',
+  'latency',
+  'latencyDist',
+  'nemesis',
+  'nemesisInterval',
+  'recovery',
+  'topology',
+  'consistencyModels',
+  'availability',
+  'keyCount',
+  'maxTxnLength',
+  'maxWritesPerKey',
+  'testCount',
+  'seed',
+];
+
+/** Values from a command line are text, and those from the library may be anything. */
+export type GivenSettings = { readonly [Name in keyof Settings]?: unknown };
+
+/** @param nameOption returns an option's name as the user writes it */
+export function readSettings(
+  given: GivenSettings,
+  nameOption: (name: string) => string,
+): Result<Settings> {
+  try {
+    const settings = readAll(new SettingReader(given, nameOption));
+    if (settings.rate * settings.timeLimit > MAX_REQUESTS) {
+      const product = `${nameOption('rate')} times ${nameOption('timeLimit')}`;
+      return err(`${product} should be at most ${MAX_REQUESTS} requests.`);
+    }
+    if (settings.seed + (settings.testCount ?? 1) - 1 > MAX_SEED)
+      return err(`The last seed should be at most ${MAX_SEED}.`);
+    return ok(settings);
+  } catch (error) {
+    if (error instanceof ProblemError) return error.result;
+    throw error;
+  }
+}
+
+/** `nodeCount` gives `node-count`. */
+export function toFlagName(name: string): string {
+  return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+function readAll(read: SettingReader): Settings {
+  const nodeCount = read.integer('nodeCount', 1, MAX_NODES) ?? 5;
+  const nemesis = read.list('nemesis').map((one) => read.choose('nemesis', one, NEMESES));
+  const models = read.list('consistencyModels');
+  return {
+    nodeCount,
+    concurrency: read.concurrency(nodeCount),
+    timeLimit: read.number('timeLimit', 0.001, MAX_SECONDS) ?? 60,
+    rate: read.number('rate', 0, 100_000) ?? 5,
+    latency: read.number('latency', 0, 10_000) ?? 0,
+    latencyDist: read.keyword('latencyDist', DISTRIBUTIONS) ?? 'constant',
+    nemesis: NEMESES.filter((one) => nemesis.includes(one)),
+    nemesisInterval: read.number('nemesisInterval', 0.01, MAX_SECONDS) ?? 10,
+    recovery: read.number('recovery', 0, 300) ?? 10,
+    topology: read.keyword('topology', TOPOLOGIES) ?? 'grid',
+    consistencyModels: models.length > 0 ? models : ['strict-serializable'],
+    availability: read.availability(),
+    keyCount: read.integer('keyCount', 1, 1000),
+    maxTxnLength: read.integer('maxTxnLength', 1, 100) ?? 4,
+    maxWritesPerKey: read.integer('maxWritesPerKey', 1, 1_000_000) ?? 16,
+    testCount: read.integer('testCount', 1, 100_000),
+    seed: read.integer('seed', 0, MAX_SEED) ?? 1,
+  };
+}
+
+/** Each method returns null for an option that is not given, and throws for an invalid one. */
+class SettingReader {
+  constructor(
+    private readonly given: GivenSettings,
+    private readonly nameOption: (name: string) => string,
+  ) {}
+
+  number(name: keyof Settings, low: number, high: number): number | null {
+    return this.inRange(name, `a number from ${low} to ${high}`, (n) => n >= low && n <= high);
+  }
+
+  integer(name: keyof Settings, low: number, high: number): number | null {
+    const isValid = (n: number) => Number.isInteger(n) && n >= low && n <= high;
+    return this.inRange(name, `a whole number from ${low} to ${high}`, isValid);
+  }
+
+  keyword<Word extends string>(name: keyof Settings, words: readonly Word[]): Word | null {
+    const value = this.given[name];
+    return value === undefined ? null : this.choose(name, value, words);
+  }
+
+  choose<Word extends string>(name: keyof Settings, value: unknown, words: readonly Word[]): Word {
+    const word = words.find((one) => one === value);
+    if (word !== undefined) return word;
+    const hint = suggest(String(value), words);
+    throw new ProblemError(`${this.nameOption(name)} does not take ${quoted(value)}. ${hint}`);
+  }
+
+  list(name: keyof Settings): string[] {
+    const value = this.given[name] ?? [];
+    const items: unknown = typeof value === 'string' ? value.split(',') : value;
+    if (!Array.isArray(items)) return this.refuse(name, 'a list');
+    return items.map((item) => String(item).trim()).filter((item) => item !== '');
+  }
+
+  availability(): number | null {
+    if (this.given.availability === 'total') return 1;
+    return this.inRange('availability', 'total, or a number from 0 to 1', (n) => n >= 0 && n <= 1);
+  }
+
+  concurrency(nodeCount: number): number {
+    const [, digits, perNode] = /^(\d+)(n?)$/.exec(String(this.given.concurrency ?? '1n')) ?? [];
+    const clients = Number(digits) * (perNode ? nodeCount : 1);
+    if (clients >= 1 && clients <= MAX_CLIENTS) return clients;
+    return this.refuse(
+      'concurrency',
+      `1 to ${MAX_CLIENTS} clients, such as 10, or 2n for two per node`,
+    );
+  }
+
+  private inRange(name: keyof Settings, form: string, isValid: (n: number) => boolean) {
+    const value = this.given[name];
+    if (value === undefined) return null;
+    const isText = typeof value === 'string' && /^[\d.]+(?:e-?\d+)?$/.test(value);
+    const number = isText ? Number(value) : value;
+    return typeof number === 'number' && isValid(number) ? number : this.refuse(name, form);
+  }
+
+  private refuse(name: keyof Settings, form: string): never {
+    const value = quoted(this.given[name]);
+    throw new ProblemError(`${this.nameOption(name)} should be ${form}, not ${value}.`);
+  }
+}

@@ -1,0 +1,55 @@
+/** The library's `testNodes`. It is an entry point of its own, because only Node can load it. */
+import { fileURLToPath } from 'node:url';
+import { checkUnknownFields } from '../sim-core/base/fields.ts';
+import { err, ok, type Result } from '../sim-core/base/result.ts';
+import type { TestOptions, TestResult } from './options.ts';
+import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline, type TestInput } from './prepare.ts';
+import { readPlan } from './run/plan.ts';
+import { readSettings, SETTING_NAMES } from './settings.ts';
+import { adaptWorkload } from './workloads/custom.ts';
+
+const OPTIONS = [...SETTING_NAMES, 'bin', 'args', 'workload', 'realTime', 'noShrink', 'plan'];
+
+export async function runTest(options: TestOptions): Promise<Result<TestResult>> {
+  const input = readOptions(options);
+  const request = input.ok ? await prepareTest(input.value) : input;
+  const opened = request.ok ? await openTest(request.value) : request;
+  if (!opened.ok) return opened;
+  const job = opened.value;
+  const part = await runInline(job).finally(() => job.close());
+  const report = job.conclude(part);
+  if (!report.ok) return err(report.error.replace('--real-time', 'realTime: true'));
+  const { seed, outcome } = report.value;
+  const figure = part.explanations.find((one) => one.seed === seed)?.recording;
+  return ok({
+    ...report.value,
+    recording: figure?.ok && outcome !== 'holds' ? figure.value : null,
+  });
+}
+
+function readOptions(options: TestOptions): Result<TestInput> {
+  const { bin: given, args = [], workload: named = DEFAULT_WORKLOAD } = options ?? {};
+  const bin: unknown = typeof given === 'string' ? given : given?.href;
+  if (typeof bin !== 'string') return err('testNodes needs bin, the path of a program.');
+  const names = Object.fromEntries(Object.keys(options).map((name) => [name, null]));
+  const unknown = checkUnknownFields('testNodes has no option', names, OPTIONS);
+  if (unknown !== null) return err(unknown);
+  if (!Array.isArray(args) || args.some((arg) => typeof arg !== 'string'))
+    return err('args should be a list of strings.');
+  const settings = readSettings(options, (name) => name);
+  if (!settings.ok) return settings;
+  const workload = typeof named === 'string' ? ok(named) : adaptWorkload(named);
+  if (!workload.ok) return workload;
+  const plan = options.plan === undefined ? null : readPlan(options.plan);
+  if (plan?.ok === false) return plan;
+  return ok({
+    bin: bin.startsWith('file:') ? fileURLToPath(bin) : bin,
+    args,
+    workload: workload.value,
+    settings: settings.value,
+    isRealTime: options.realTime === true,
+    shrinks: options.noShrink !== true,
+    draws: 'failures',
+    ...(plan && { plan: plan.value }),
+  });
+}
