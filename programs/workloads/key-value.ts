@@ -2,10 +2,12 @@
 import type { Fields } from '../../sim-core/base/fields.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import type { HistoryOperation } from '../../sim-core/checkers/history.ts';
+import { groupBy } from '../../sim-core/checkers/linearizability-parts.ts';
 import { isList } from '../../sim-core/checkers/models/model.ts';
 import { casRegister } from '../../sim-core/checkers/models/register.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
 import { judgeKeys, toVerdicts } from '../../sim-core/formats/imports/history/judge.ts';
+import type { KeyVerdict } from '../../sim-core/formats/imports/history/judge.ts';
 import type { Draw } from '../draw.ts';
 import { ACKNOWLEDGEMENT, callOnce, expectAnything } from './calls.ts';
 import { addServers } from './report.ts';
@@ -58,20 +60,22 @@ function toCall(body: Fields): Call {
   return { ...call, input: [from, to], ...CAS };
 }
 
+/** Stops at the first key that is not linearizable, because explaining a violation is costly. */
 function check(history: readonly Operation[]): WorkloadCheck {
-  const file = { model: casRegister, initial: {}, operations: toCalls(history), notices: [] };
-  const keys = judgeKeys(file, {});
-  const [first = NOTHING_CHECKED, ...others] = toVerdicts(casRegister, keys).map((verdict) =>
-    verdict.outcome === 'violated'
-      ? { ...verdict, sentence: addServers(verdict.sentence, history) }
-      : verdict,
-  );
+  const judged: KeyVerdict[] = [];
+  for (const operations of groupBy(toCalls(history), ({ key }) => key).values()) {
+    judged.push(...judgeKeys({ model: casRegister, initial: {}, operations, notices: [] }, {}));
+    if (judged.at(-1)?.outcome === 'violated') break;
+  }
+  const [worst = NOTHING_CHECKED] = toVerdicts(casRegister, judged);
+  const sentence =
+    worst.outcome === 'violated' ? addServers(worst.sentence, history) : worst.sentence;
   return {
-    verdicts: [{ ...first, claim: CLAIM }, ...others],
+    verdicts: [{ ...worst, claim: CLAIM, sentence }],
     findings: [],
-    sentence: first.sentence,
+    sentence,
     warnings: [],
-    figures: { keys: keys.length },
+    figures: { keys: judged.length },
   };
 }
 

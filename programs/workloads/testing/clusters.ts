@@ -72,7 +72,7 @@ export function createLogs(options: LogOptions = {}): Cluster {
   const { toOffset = (index) => index, select = (all) => all, toListed = (one) => one } = options;
   const logs = new Map<string, Entry[]>();
   const committed: Record<string, number> = {};
-  return ({ type, key, msg = null, offsets = null }) => {
+  return ({ type, key, msg = null, offsets = null, keys }) => {
     const asked = Object.entries(getFields(offsets));
     if (type === 'send') {
       const log = logs.get(String(key)) ?? [];
@@ -86,6 +86,7 @@ export function createLogs(options: LogOptions = {}): Cluster {
       return { msgs: Object.fromEntries(asked.map(([name, from]) => [name, read(name, from)])) };
     }
     for (const [name, offset] of asked) committed[name] = toListed(Number(offset));
-    return { offsets: { ...committed } };
+    const listed = Array.isArray(keys) ? keys.filter((name) => name in committed) : [];
+    return { offsets: Object.fromEntries(listed.map((name) => [name, committed[name] ?? 0])) };
   };
 }
