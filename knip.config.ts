@@ -25,6 +25,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'scripts/test/cpu-reporter.ts',
     'scripts/update/search-worker.ts!',
     'sim-core/authoring/isolated/guest.ts!',
+    'programs/javascript/guest/main.ts!',
     'scripts/bench/paxos-protocol.ts!',
     // The playground and `init` read these files as text.
     'examples/{,real-bugs/,unseen-bugs/}*.ts!',

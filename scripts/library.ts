@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig, transformWithOxc, type Plugin } from 'vite';
+import { loadPlatformScript } from '../programs/javascript/platform-script.ts';
 import { ROOT } from './command.ts';
 import { inlineQuickJS } from './quickjs-assets.ts';
 import { parseImports } from './tidy/imports.ts';
@@ -19,7 +20,7 @@ const BUNDLED_PACKAGES = ['zod', 'fflate', 'jsonc-parser'];
 export default defineConfig({
   root: ROOT,
   publicDir: false,
-  plugins: [emitDeclarations(), inlineQuickJS()],
+  plugins: [emitDeclarations(), inlineQuickJS(), inlinePlatform()],
   ssr: { noExternal: BUNDLED_PACKAGES, resolve: { mainFields: ['module', 'main'] } },
   resolve: { alias: { fflate: 'fflate/browser' } },
   build: {
@@ -74,6 +75,21 @@ function emitDeclarations(): Plugin {
           source: declaration.replace(/(?<=from "\.[^"\n]*)\.ts(?=")/g, '.js'),
         });
       }
+    },
+  };
+}
+
+/** Replaces `platform-script.ts`, because the package lacks the sources that it bundles. */
+function inlinePlatform(): Plugin {
+  return {
+    name: 'lightcone:platform',
+    enforce: 'pre',
+    load: {
+      filter: { id: /\/programs\/javascript\/platform-script\.ts$/ },
+      async handler() {
+        const script = JSON.stringify(await loadPlatformScript());
+        return `export async function loadPlatformScript() { return ${script}; }`;
+      },
     },
   };
 }

@@ -1,0 +1,91 @@
+/** Node's globals, and replacements for the parts of JavaScript that would not repeat. */
+import { getBuffer } from './bridge/buffer.ts';
+import { structuredClone } from './bridge/clone.ts';
+import { createDate } from './dates.ts';
+import { formatStack } from './ending.ts';
+import { installLocale } from './locale.ts';
+import { queueMicrotask } from './loop/tasks.ts';
+import { getWebCrypto } from './modules/crypto.ts';
+import { readMember, require } from './modules/registry.ts';
+import { TIMER_FUNCTIONS } from './modules/timers.ts';
+import { random } from './random.ts';
+import * as events from './streams/event-target.ts';
+import { createStub, defineLazily } from './stubs.ts';
+
+/** The list is fixed, because the host's globals depend on its version and its test runner. */
+const UNSUPPORTED = `Blob BroadcastChannel ByteLengthQueuingStrategy CloseEvent CompressionStream
+  CountQueuingStrategy Crypto CryptoKey DecompressionStream File FormData Headers MessageChannel
+  MessageEvent MessagePort Performance PerformanceEntry PerformanceMark PerformanceMeasure
+  PerformanceObserver ReadableStream ReadableStreamBYOBReader ReadableStreamDefaultReader Request
+  Response SubtleCrypto TextDecoderStream TextEncoderStream TransformStream URLPattern WebSocket
+  WritableStream WritableStreamDefaultWriter fetch`;
+
+/** Each of these globals is a member of a module. */
+const MODULE_MEMBERS = {
+  url: ['URL', 'URLSearchParams'],
+  util: ['TextEncoder', 'TextDecoder'],
+  buffer: ['atob', 'btoa'],
+  perf_hooks: ['performance'],
+};
+
+export function installGlobals(): void {
+  const { AbortController, AbortSignal, CustomEvent, DOMException, Event, EventTarget } = events;
+  Object.assign(globalThis, TIMER_FUNCTIONS, {
+    ...{ AbortController, AbortSignal, CustomEvent, DOMException, Event, EventTarget },
+    ...{ global: globalThis, queueMicrotask, structuredClone, Date: createDate() },
+    ...{ WeakRef, FinalizationRegistry, console: require('console') },
+  });
+  defineLazily(globalThis, 'process', () => require('process'));
+  defineLazily(globalThis, 'Buffer', getBuffer);
+  defineLazily(globalThis, 'crypto', getWebCrypto);
+  for (const [module, names] of Object.entries(MODULE_MEMBERS))
+    for (const name of names) defineLazily(globalThis, name, () => readMember(module, name));
+  for (const name of UNSUPPORTED.split(/\s+/))
+    defineLazily(globalThis, name, () => createStub(name), false);
+  for (const name of ['dispose', 'asyncDispose'])
+    if (!(name in Symbol)) Reflect.set(Symbol, name, Symbol.for(`nodejs.${name}`));
+  Math.random = random;
+  Error.prepareStackTrace = formatStack;
+  Object.assign(Atomics, {
+    wait: createStub('Atomics.wait'),
+    waitAsync: createStub('Atomics.wait'),
+  });
+  if ('Temporal' in globalThis) defineLazily(globalThis, 'Temporal', () => createStub('Temporal'));
+  installLocale();
+  installWebAssembly();
+}
+
+/** A program must not observe the garbage collector, so this reference is strong. */
+class WeakRef {
+  readonly #target: object;
+
+  constructor(target: object) {
+    this.#target = target;
+  }
+
+  deref(): object {
+    return this.#target;
+  }
+}
+
+class FinalizationRegistry {
+  register(): void {}
+
+  unregister(): boolean {
+    return false;
+  }
+}
+
+/** The native functions compile on another thread, and would finish after the simulation. */
+function installWebAssembly(): void {
+  if (typeof WebAssembly === 'undefined') return;
+  const { Module, Instance } = WebAssembly;
+  Object.assign(WebAssembly, {
+    compile: async (bytes: BufferSource) => new Module(bytes),
+    async instantiate(source: BufferSource | WebAssembly.Module, imports?: WebAssembly.Imports) {
+      if (source instanceof Module) return new Instance(source, imports);
+      const module = new Module(source);
+      return { module, instance: new Instance(module, imports) };
+    },
+  });
+}

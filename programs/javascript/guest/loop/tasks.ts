@@ -1,0 +1,81 @@
+/**
+ * Tasks, and the work that follows each in Node: the queue of `process.nextTick`, then microtasks,
+ * then unhandled rejections, until nothing is left.
+ */
+import type { AsyncContext } from '../../boundary.ts';
+import { hasEnded } from '../ending.ts';
+import { checkFunction, type Callback } from '../errors.ts';
+import { host } from '../host.ts';
+import { reportException, reportRejection } from './failures.ts';
+
+export interface Task {
+  readonly callback: Callback;
+  readonly args: readonly unknown[];
+  readonly context: AsyncContext;
+}
+
+const { promises } = host;
+const NativePromise = Promise;
+const { then } = Promise.prototype;
+const RESOLVED = Promise.resolve();
+
+let ticks: Task[] = [];
+/** It is set only while `findRejections` runs. */
+let rejections: Map<Promise<unknown>, unknown> | null = null;
+
+export function nextTick<Args extends unknown[]>(
+  callback: (...args: Args) => unknown,
+  ...args: Args
+): void {
+  checkFunction(callback, 'callback');
+  ticks.push({ callback, args, context: promises.context });
+}
+
+export function queueMicrotask(callback: () => unknown): void {
+  checkFunction(callback, 'callback');
+  void then.call(RESOLVED, () => run({ callback, args: [], context: promises.context }));
+}
+
+export function run({ callback, args, context }: Task, receiver?: unknown): void {
+  if (hasEnded()) return;
+  promises.context = context;
+  try {
+    callback.apply(receiver, args as unknown[]);
+  } catch (error) {
+    reportException(error);
+  }
+}
+
+export function runUntilIdle(): void {
+  for (;;) {
+    while (ticks.length > 0) {
+      const batch = ticks;
+      ticks = [];
+      for (const tick of batch) run(tick);
+    }
+    if (!hasEnded()) host.drain();
+    if (ticks.length > 0) continue;
+    const found = findRejections();
+    if (found === null || found.size === 0 || hasEnded()) return;
+    for (const [promise, reason] of found) reportRejection(reason, promise);
+  }
+}
+
+/** Adds a handler to each unobserved promise, which also hides its rejection from the host. */
+function findRejections(): Map<Promise<unknown>, unknown> | null {
+  const unobserved = promises.takeUnobserved();
+  if (unobserved.length === 0) return null;
+  const found = (rejections = new Map());
+  promises.isOn = false;
+  for (const promise of unobserved) {
+    // A promise that follows another is still pending, and is reported again when it settles.
+    void then.call(promise, undefined, (reason) => {
+      // The tracker cannot see the handlers of a subclass's instance.
+      if (promise.constructor === NativePromise) rejections?.set(promise, reason);
+    });
+  }
+  host.drain();
+  promises.isOn = true;
+  rejections = null;
+  return found;
+}

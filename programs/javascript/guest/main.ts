@@ -1,0 +1,70 @@
+/**
+ * The entry point of the platform that stands in for Node inside a program's realm. One step is one
+ * turn of the event loop. The platform cannot use Node's globals, because the realm has none.
+ */
+import type { Guest, Main } from '../boundary.ts';
+import { hasEnded } from './ending.ts';
+import { installGlobals } from './globals.ts';
+import { host } from './host.ts';
+import { markStart, setClocks } from './loop/clock.ts';
+import { exit, processEvents, reportException } from './loop/failures.ts';
+import { runImmediates } from './loop/immediates.ts';
+import { queueMicrotask, run, runUntilIdle } from './loop/tasks.ts';
+import { fireEarliestTimer, getEarliestDeadline, hasReferencedTimer } from './loop/timers.ts';
+import { mainModule, require } from './modules/registry.ts';
+import { isReadingInput, receiveLine } from './streams/standard.ts';
+
+/** Node's exit code for a top-level `await` that never settles. */
+const UNSETTLED_AWAIT = 13;
+
+let isStarted = false;
+let isAwaiting = false;
+
+installGlobals();
+
+export const step: Guest['step'] = (main, line, steady, wall) => {
+  setClocks(steady, wall);
+  host.promises.isOn = true;
+  if (!isStarted) start(main);
+  if (line === null) fireEarliestTimer();
+  else run({ callback: () => receiveLine(line), args: [], context: undefined });
+  runUntilIdle();
+  let nextRound = runImmediates();
+  if (nextRound === null && !isWaiting()) nextRound = finish();
+  host.promises.isOn = false;
+  host.promises.context = undefined;
+  const deadline = getEarliestDeadline();
+  return nextRound === null ? deadline : Math.min(nextRound, deadline ?? nextRound);
+};
+
+function start(main: Main): void {
+  isStarted = true;
+  markStart();
+  const evaluate = () => {
+    const result = main(require, mainModule);
+    if (!(result instanceof Promise)) return;
+    isAwaiting = true;
+    void result.catch(reportException).then(() => (isAwaiting = false));
+  };
+  // Node evaluates a module in a microtask, so its promises run before its ticks.
+  runTask(host.isModule ? () => queueMicrotask(evaluate) : evaluate);
+  runImmediates();
+}
+
+function isWaiting(): boolean {
+  return hasEnded() || isReadingInput() || hasReferencedTimer();
+}
+
+/** Exits, unless a listener for `beforeExit` finds more to do. */
+function finish(): number | null {
+  runTask(() => processEvents.emit('beforeExit', processEvents.exitCode ?? 0));
+  const nextRound = runImmediates();
+  if (nextRound === null && !isWaiting())
+    runTask(() => exit(processEvents.exitCode ?? (isAwaiting ? UNSETTLED_AWAIT : 0)));
+  return nextRound;
+}
+
+function runTask(callback: () => unknown): void {
+  run({ callback, args: [], context: undefined });
+  runUntilIdle();
+}
