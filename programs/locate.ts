@@ -54,9 +54,8 @@ function locateFile(bin: string, path: string): Result<ProgramLocation> {
   if (canExecute(path)) return ok({ kind: 'executable', path });
   const interpreter = INTERPRETERS[extension] ?? 'python3';
   const flags = `--bin ${interpreter}${interpreter.includes(' -- ') ? '' : ' --'} ${bin}`;
-  const example = extension in INTERPRETERS ? '' : ', as in';
   return err(
-    `${bin} is not executable. Run “chmod +x ${bin}”, or name its interpreter${example}: ${flags}`,
+    `${bin} is not executable. Run “chmod +x ${bin}”, or name its interpreter, as in: ${flags}`,
   );
 }
 
@@ -105,9 +104,9 @@ function readEntries(manifest: string): string[] | null {
 function explainMissing(bin: string, path: string): string {
   const [command = '', ...args] = bin.trim().split(/\s+/);
   if (args.length > 0 && findCommand(command) !== null)
-    return `There is no file “${bin}”. Put arguments last: --bin ${command} -- ${args.join(' ')}`;
-  const place = basename(bin) === bin ? 'in this folder or on the PATH' : `at ${path}`;
-  return `There is no program ${bin === path ? '' : `${bin} `}${place}. Check the path, or build it.`;
+    return `${bin} is not a file. Put arguments last: --bin ${command} -- ${args.join(' ')}`;
+  const place = basename(bin) === bin ? `${bin} in this folder or on the PATH` : `at ${path}`;
+  return `There is no program ${place}. Check the path, or build the program.`;
 }
 
 function explainRust(subject: string): string {

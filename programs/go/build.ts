@@ -1,10 +1,10 @@
 /** Go source as a program for virtual time: a WebAssembly module that every node instantiates. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { ok, type Result } from '../../sim-core/base/result.ts';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { Supervisor } from '../real-time/supervisor.ts';
 import { compileGo } from './compile.ts';
-import { patchModule } from './patch.ts';
+import { patchFunctions } from './patch.ts';
 
 /** It can be posted to a worker thread. */
 export interface GoProgram {
@@ -25,8 +25,9 @@ export async function buildGo(path: string): Promise<Result<GoProgram>> {
     if (!binary.ok) return binary;
     const bytes = readFileSync(binary.value.path);
     const digest = createHash('sha256').update(bytes).digest('hex');
-    patchModule(bytes);
-    const module = await WebAssembly.compile(bytes);
+    const patched = patchFunctions(bytes);
+    if (!patched) return err('Virtual time does not know this version of Go. Use --real-time.');
+    const module = await WebAssembly.compile(patched);
     const { modulePath, sources } = binary.value;
     const variables = selectVariables(sources);
     return ok({ kind: 'go', digest, module, modulePath, variables });

@@ -25,7 +25,7 @@ export async function compileGo(
   const go = findCommand('go');
   if (go === null)
     return err(
-      `${basename(path)} is Go source, but “go” is not on the PATH. Install Go, or name a built program.`,
+      `${showPath(path)} needs “go”, which is not on the PATH. Install Go, or name a binary.`,
     );
   const folder = statSync(path).isDirectory() ? path : dirname(path);
   const run: RunGo = (to, args) => runGo(supervisor, { go, folder, target: to }, args);
@@ -45,16 +45,14 @@ export async function compileGo(
   const errors = tidyErrors(failures[0]?.stderr ?? '', folder);
   if (target === 'wasm' && mayBePlatformError(errors, folder))
     for (const files of choices.value)
-      if ((await build('native', files)).isOk)
-        return err(
-          `${shown} does not build for js/wasm, which virtual time needs. Use --real-time.\n${errors}`,
-        );
+      if ((await build('native', files)).isOk) return err(`${shown} ${NOT_FOR_WASM}\n${errors}`);
   return err(`${shown} does not compile.\n${errors}`, { code: 'syntax-error' });
 }
 
 /** These flags leave out the paths and the state of this machine, and keep the functions' names. */
 const REPEATABLE = ['-trimpath', '-buildvcs=false', '-ldflags=-buildid='];
 
+const NOT_FOR_WASM = 'does not build for js/wasm, which virtual time needs. Use --real-time.';
 const MAX_ERROR_LINES = 12;
 
 interface GoOutput {

@@ -18,7 +18,7 @@ export function describeExit(exit: GoExit): ProcessEnd {
   const report = findReport(exit);
   const last = exit.code !== 0 ? exit.stderr.trimEnd().split('\n').at(-1) : '';
   const line = shorten((report?.split('\n')[0] ?? last ?? '').replace(LOG_TIME, ''));
-  if (PLATFORM_LIMIT.test(line))
+  if (PLATFORM_LIMITS.some((limit) => limit.test(line)))
     return { kind: 'unsupported', text: `something that Go lacks on js/wasm (${line})` };
   if (report === null)
     return { kind: 'crash', text: `exited with code ${exit.code}${line && ` after “${line}”`}` };
@@ -27,11 +27,12 @@ export function describeExit(exit: GoExit): ProcessEnd {
 }
 
 /**
- * Finds the innermost call in the user's source. In a traceback, a function's line is followed by
+ * Finds the first goroutine's innermost call in the user's source. A function's line is followed by
  * its file's. Files of other modules have a version, and those of package main may have no folder.
  */
 export function findLocation(traceback: string, modulePath: string): string | null {
-  for (const [, call = '', file = '', line] of traceback.matchAll(/^(.+)\n\t(.+\.go):(\d+)/gm)) {
+  const stack = /^goroutine \d+ (?:.+\n)+/m.exec(traceback)?.[0] ?? '';
+  for (const [, call = '', file = '', line] of stack.matchAll(/^(.+)\n\t(.+\.go):(\d+)/gm)) {
     if (modulePath !== '' && file.startsWith(`${modulePath}/`) && !file.includes('@'))
       return `${file.slice(modulePath.length + 1)}:${line}`;
     if (/^(?:created by )?main\./.test(call)) return `${file.split('/').at(-1)}:${line}`;
@@ -40,8 +41,14 @@ export function findLocation(traceback: string, modulePath: string): string | nu
 }
 
 const LOG_TIME = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)? /;
-const PLATFORM_LIMIT =
-  /not (?:implemented|supported) (?:on|by) (?:js|wasm)\b|^fatal error: out of memory|user: Current requires/i;
+/** Go's library returns these errors on js/wasm without calling the host. */
+const PLATFORM_LIMITS = [
+  /not (?:implemented|supported) (?:on|by) js\b/i,
+  /user: Current requires cgo/,
+  /lookup \S+: Protocol not available/,
+  /executable file not found in \$PATH/,
+  /^fatal error: (?:runtime: )?out of memory/,
+];
 const MAX_LENGTH = 200;
 
 function shorten(line: string): string {

@@ -1,6 +1,6 @@
 /**
  * The functions that Go's WebAssembly imports, in place of Go's `wasm_exec.js`. They have been the
- * same since Go 1.17. Each takes Go's stack pointer, above which lie its arguments and results.
+ * same since Go 1.18. Each takes Go's stack pointer, above which lie its arguments and results.
  * None of them calls back into Go, so the stack does not move.
  */
 import { EPOCH_MILLIS } from '../runtime.ts';

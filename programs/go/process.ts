@@ -115,13 +115,13 @@ export class GoProcess implements VirtualProcess, GoHost {
     throw STOP;
   }
 
-  /** A malformed event makes the calling goroutine panic, and so print its stack. */
+  /** Makes Go print the calling goroutine's stack. Unlike a panic, it runs no deferred calls. */
   private provokeTraceback(): string {
     this.stderr = '';
     try {
-      this.resume({});
+      this.exports?.getsp();
     } catch {
-      // The panic ends in another exit.
+      // The fatal error ends in another exit.
     }
     return this.stderr;
   }
@@ -162,19 +162,21 @@ interface GoExports {
   readonly mem: WebAssembly.Memory;
   run(argumentCount: number, argumentsAt: number): void;
   resume(): void;
+  /** `patch.ts` turns this into a fatal error. */
+  getsp(): void;
 }
 
 /** A call of a Go function. A timer resumes Go without an event. */
 interface GoEvent {
-  readonly id?: number;
-  readonly args?: readonly unknown[];
+  readonly id: number;
+  readonly args: readonly unknown[];
 }
 
 /** Tells Go that no event can follow. Go then reports that all goroutines are asleep. */
-const DEADLOCK: GoEvent = { id: 0 };
+const DEADLOCK: GoEvent = { id: 0, args: [] };
 
 const STOP = new Error('The Go program has ended.');
-const MAX_TRACEBACK = 1_000_000;
+const MAX_TRACEBACK = 100_000;
 
 /** Go's linker leaves this range of memory free. */
 const ARGUMENTS_START = 4096;

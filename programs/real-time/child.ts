@@ -1,8 +1,10 @@
 /** One node as a child process: its standard streams, its signals and its end. */
 import type { ChildProcess } from 'node:child_process';
+import { closeSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import type { ProcessOutput } from '../output.ts';
 import type { ProcessEnd, RealProcess } from '../runtime.ts';
+import { openPipes } from './pipes.ts';
 import type { Supervisor } from './supervisor.ts';
 
 export interface Command {
@@ -18,6 +20,7 @@ export class ChildNode implements RealProcess {
   private readonly output: ProcessOutput;
   private readonly onChange: () => void;
   private readonly child: ChildProcess;
+  private readonly streams: Pick<ChildProcess, 'stdin' | 'stdout' | 'stderr'>;
 
   constructor(
     supervisor: Supervisor,
@@ -28,19 +31,25 @@ export class ChildNode implements RealProcess {
     this.supervisor = supervisor;
     this.output = output;
     this.onChange = onChange;
-    const child = supervisor.start(command.path, command.args, { stdio: 'pipe' });
-    this.child = child;
-    // A node may close its input. Its exit or its silence is then the news.
-    child.stdin?.on('error', () => {});
-    this.collect(1, child.stdout);
-    this.collect(2, child.stderr);
-    child.on('error', (error) => this.finish(`could not start: ${error.message}`));
-    child.once('exit', (code, signal) => {
+    const pipes = openPipes(supervisor);
+    this.child = supervisor.start(command.path, command.args, {
+      stdio: pipes?.childEnds ?? 'pipe',
+    });
+    for (const descriptor of pipes?.childEnds ?? []) closeSync(descriptor);
+    this.streams = pipes ?? this.child;
+    // A node may close its input. The simulator then notices its exit or its silence.
+    this.streams.stdin?.on('error', () => {});
+    const closed = Promise.all([
+      this.collect(1, this.streams.stdout),
+      this.collect(2, this.streams.stderr),
+    ]);
+    this.child.on('error', (error) => this.finish(`could not start: ${error.message}`));
+    this.child.once('exit', (code, signal) => {
       const finish = () =>
         this.finish(signal === null ? `exited with code ${code}` : `was ended by ${signal}`);
       // After a busy spell, timers fire before the pipes are read, so one more turn follows.
       const timer = setTimeout(() => setImmediate(finish), LAST_OUTPUT_MILLIS);
-      child.once('close', () => {
+      void closed.then(() => {
         clearTimeout(timer);
         finish();
       });
@@ -48,7 +57,7 @@ export class ChildNode implements RealProcess {
   }
 
   write(line: string): void {
-    if (!this.isOver) this.child.stdin?.write(`${line}\n`);
+    if (!this.isOver) this.streams.stdin?.write(`${line}\n`);
   }
 
   pause(): void {
@@ -60,6 +69,7 @@ export class ChildNode implements RealProcess {
   }
 
   kill(): void {
+    if (this.isOver) return;
     this.supervisor.kill(this.child);
     this.disconnect();
   }
@@ -69,7 +79,8 @@ export class ChildNode implements RealProcess {
     return family.length === 0 ? null : family.reduce((sum, row) => sum + row.cpuMillis, 0);
   }
 
-  private collect(descriptor: 1 | 2, stream: Readable | null): void {
+  /** The result settles when the stream closes. */
+  private collect(descriptor: 1 | 2, stream: Readable | null): Promise<void> {
     stream?.setEncoding('utf8');
     stream?.on('error', () => {});
     stream?.on('data', (text: string) => {
@@ -77,6 +88,7 @@ export class ChildNode implements RealProcess {
       if (!this.output.write(descriptor, text)) stream.pause();
       this.onChange();
     });
+    return new Promise((resolve) => stream?.once('close', () => resolve()));
   }
 
   private finish(text: string): void {
@@ -88,8 +100,8 @@ export class ChildNode implements RealProcess {
 
   private disconnect(): void {
     this.isOver = true;
-    for (const stream of [this.child.stdin, this.child.stdout, this.child.stderr])
-      stream?.destroy();
+    const { stdin, stdout, stderr } = this.streams;
+    for (const stream of [stdin, stdout, stderr]) stream?.destroy();
   }
 }
 

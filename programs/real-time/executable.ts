@@ -63,7 +63,7 @@ function explainShebang(name: string, { words, hasCarriageReturn }: Shebang): st
   );
   if (missing === undefined) return null;
   const shown = missing === command ? command : interpreter;
-  return `The first line of ${name} names “${shown}”, which is missing. Install it, or correct the line.`;
+  return `${name} asks for “${shown}”, which is missing. Install it, or correct the “#!” line.`;
 }
 
 function isExecutableFile(path: string): boolean {

@@ -23,6 +23,7 @@ export function startReaper(mark: string): ChildProcess {
   // Without a reaper, the other ways to clean up still work.
   reaper.on('error', () => {});
   reaper.stdin?.on('error', () => {});
+  reaper.unref();
   return reaper;
 }
 

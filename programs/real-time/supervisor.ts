@@ -1,7 +1,7 @@
 /**
  * Supervision of child processes, so that none outlives this one. Each child leads a process group,
- * and has a mark in its environment. Children are killed by `close`, on exit, on a fatal signal, and
- * as a last resort by the reaper.
+ * and has a mark in its environment. Children are killed by `close`, on exit, on a fatal signal,
+ * and as a last resort by the reaper.
  */
 import { spawn, spawnSync, type ChildProcess, type SpawnOptions } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -84,6 +84,7 @@ export class Supervisor {
     await Promise.all(exits);
     for (let round = 0; round < MAX_ROUNDS && this.killMarked(); round++) await sleep(5);
     const { reaper } = this;
+    reaper?.ref();
     this.cleanUp();
     if (reaper) await waitForExit(reaper);
   }

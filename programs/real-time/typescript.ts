@@ -14,7 +14,7 @@ export async function bundleTypeScript(entry: string, folder: string): Promise<R
     const format = (await isModule(entry)) ? 'esm' : 'cjs';
     const outfile = join(folder, format === 'esm' ? 'node.mjs' : 'node.cjs');
     const path = JSON.stringify(entry);
-    const addRequire = `globalThis.require ??= (await import('node:module')).createRequire(${path});`;
+    const addRequire = `globalThis.require ??= (await import('module')).createRequire(${path});`;
     await build({
       ...describeBuild(entry),
       format,

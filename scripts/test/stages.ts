@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findBrowser, findOrInstallFirefox } from '../browser.ts';
 import { runCommand, tool, type ToolCommand } from '../command.ts';
+import { findOrInstallGo } from '../go.ts';
 import { readPlaywrightTimes, readVitestTimes, type FileTimes } from './cpu-report.ts';
 import { ONE_FAILED, countCheck, countPlaywright, countVitest, type TestCounts } from './tally.ts';
 
@@ -80,10 +81,11 @@ function check(name: string, command: ToolCommand): Stage {
   };
 }
 
-/** The tests of the benchmark, the soak and `test:engines` start browsers. */
+/** The tests of the benchmark, the soak and `test:engines` start browsers. Others need Go. */
 async function runSlowUnitTests(): Promise<Outcome> {
   const { path } = await findBrowser();
   await findOrInstallFirefox();
+  await findOrInstallGo();
   return runVitest('--project=slow*', path === null ? {} : { LIGHTCONE_BROWSER: path });
 }
 
