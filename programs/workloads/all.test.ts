@@ -133,6 +133,13 @@ describe('transactions', () => {
     expect(run('read-committed', 'strong-serializable')).toBe('violated');
   });
 
+  it('explains each edge of a short cycle, and names the nodes', () => {
+    const requests = [{ txn: [['w', 1, 1]] }, { txn: [['r', 1, null]] }];
+    expect(check('txn-rw-register', separate(createDatabase), requests).sentence).toMatch(
+      /T2 must precede T1, because T2 read key 1 = nil.* c2 sent T2 to n1/,
+    );
+  });
+
   it('only warns of a missed own write at the levels at which Maelstrom accepts it', () => {
     const txn = [
       ['w', 1, 1],

@@ -21,6 +21,9 @@ const WAITS = [0, ms(200), ms(1800), ms(8000)];
 /** A node may call a service for each message, so a final poll of all keys could time out. */
 const KEYS_PER_POLL = 4;
 
+/** Maelstrom's own demo refuses a request if its compare-and-set fails. */
+const CONFLICT = { ordinaryErrors: [30] };
+
 const MESSAGES = expectField('msgs', 'a map from keys to lists of [offset, message]', (value) =>
   isMapOf(value, (batch) => parseList(batch)?.every(isMessage) ?? false)
     ? [['poll', value ?? {}]]
@@ -51,7 +54,7 @@ function toSend(body: Fields): Call {
   const reader = expectField('offset', 'an integer', (offset) =>
     isInteger(offset) ? [['send', key, [offset, msg]]] : undefined,
   );
-  return { body, name: 'send', input: [['send', key, msg]], ...reader };
+  return { body, name: 'send', input: [['send', key, msg]], ...CONFLICT, ...reader };
 }
 
 function toPoll(positions: Positions): Call {
@@ -83,7 +86,7 @@ function* pollAndCommit(positions: Positions): Script {
   const polled = advance(positions, yield toPoll(positions));
   if (polled.size === 0) return;
   const [name, offsets] = ['commit_offsets', Object.fromEntries(polled)];
-  yield { body: { type: name, offsets }, name, input: offsets, ...ACKNOWLEDGEMENT };
+  yield { body: { type: name, offsets }, name, input: offsets, ...CONFLICT, ...ACKNOWLEDGEMENT };
 }
 
 /**
@@ -93,16 +96,20 @@ function* pollAndCommit(positions: Positions): Script {
 function* drain(sends: Fields): Script {
   const missing = new Map(Object.entries(sends).map(([key, count]) => [key, Number(count)]));
   const positions: Positions = new Map([...missing.keys()].map((key) => [key, 0]));
+  let assigned: string | null = null;
   for (const wait of WAITS) {
+    let delay = wait;
     const keys = [...missing.keys()];
     // Without sends, one empty poll still shows that the node answers.
     for (let first = 0; first === 0 || first < keys.length; first += KEYS_PER_POLL) {
       const batch = keys.slice(first, first + KEYS_PER_POLL);
       const details = { 'seek-to-beginning?': wait === 0 };
-      yield { ...toLocalCall('assign', batch), details, delay: first === 0 ? wait : 0 };
+      if (batch.join() !== assigned) yield { ...toLocalCall('assign', batch), details };
+      assigned = batch.join();
       for (let hasNews = true; hasNews;) {
         const asked = new Map(batch.map((key) => [key, positions.get(key) ?? 0]));
-        const poll: Operation = yield { ...toPoll(asked), details: FINAL };
+        const poll: Operation = yield { ...toPoll(asked), details: FINAL, delay };
+        delay = 0;
         if (!isOk(poll)) return;
         advance(positions, poll);
         hasNews = countDown(missing, poll) && batch.some((key) => missing.has(key));

@@ -1,4 +1,5 @@
 /** The `broadcast` and `g-set` workloads: at the end, every node has every added value. */
+import { countLarge, formatNumber } from '../../sim-core/base/format.ts';
 import { formatJson, isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
 import { broadcast, growOnlySet } from '../../sim-core/checkers/workloads/sets.ts';
 import type { Finding, Workload } from '../../sim-core/checkers/workloads/workload.ts';
@@ -63,13 +64,14 @@ function checkEveryNode(checker: Workload, history: readonly Operation[]): Workl
   const result = nameServers(omitFindings(checked, ['lost-value'], ''), history);
   const missing = Number(checked.figures['missingFromFinalReads']);
   const loss = missing > 0 ? findLoss(checker, history) : undefined;
-  if (loss === undefined) return result;
+  if (loss === undefined)
+    return result.outcome === 'holds' ? { ...result, sentence: describePass(history) } : result;
   const values = Number(checked.figures['values']);
   return {
     ...result,
     outcome: 'violated',
     findings: [{ ...loss, sentence: describeLoss(loss, history) }, ...result.findings],
-    extent: `Final reads lack ${missing} of ${values} ${values === 1 ? 'value' : 'values'}.`,
+    extent: `Final reads lack ${formatNumber(missing)} of ${countLarge(values, 'value')}.`,
     warnings: [],
     figures: { ...result.figures, lost: missing, stable: countStable(checked, missing) },
   };
@@ -91,6 +93,12 @@ function findLoss(checker: Workload, history: readonly Operation[]): Finding | u
     }
   }
   return undefined;
+}
+
+function describePass(history: readonly Operation[]): string {
+  const acknowledged = history.filter((one) => one.name !== 'read' && isOk(one)).length;
+  const values = countLarge(acknowledged, 'acknowledged value');
+  return `No value is lost: at the end, every node has the ${values}.`;
 }
 
 function describeLoss(loss: Finding, history: readonly Operation[]): string {

@@ -16,6 +16,9 @@ import type { WorkloadSettings } from './workload.ts';
 
 const CLAIM = 'transactions-are-isolated';
 
+/** The most transactions that a sentence explains one by one. */
+const MAX_NAMED = 4;
+
 /** The function of a step that writes. */
 type Write = 'append' | 'w';
 
@@ -95,15 +98,23 @@ function check(history: readonly Operation[], choice: LevelChoice): WorkloadChec
     ...checked.warnings.map(() => ZERO),
     ...(excused ? [`${omitLevels(excused)} Maelstrom accepts that at ${level}.`] : []),
   ];
-  const findings = result.findings.map((finding) => explain(finding, history));
+  const findings = result.findings.map((finding) => ({
+    ...finding,
+    sentence: explain(finding, omitLevels(finding), history),
+  }));
   const { figures } = result;
   const isExcused = excused !== undefined && findings.length === 0;
-  return report(CLAIM, checker, {
+  const reported = report(CLAIM, checker, {
     ...result,
     findings,
     warnings,
     figures: isExcused ? { ...figures, satisfies: level } : figures,
   });
+  // The page shows a cycle's edges beside the verdict, and a terminal needs them in the sentence.
+  const [first] = result.findings;
+  if (!first?.cycle || first.cycle.length > MAX_NAMED) return reported;
+  const edges = first.cycle.map(({ sentence }) => sentence).join(' ');
+  return { ...reported, sentence: explain(first, `${omitLevels(first)} ${edges}`, history) };
 }
 
 function omitLevels({ sentence }: Finding): string {
@@ -111,10 +122,11 @@ function omitLevels({ sentence }: Finding): string {
 }
 
 /** Adds the anomaly's name, and the client and node of each transaction. */
-function explain(finding: Finding, history: readonly Operation[]): Finding {
-  const { title, sentence, witness, labels = [] } = finding;
-  const places = witness
-    .slice(0, 4)
-    .map((one, index) => `${one.lane} sent ${labels[index]?.name} to ${findServer(history, one)}`);
-  return { ...finding, sentence: `${title}: ${sentence} ${formatList(places)}.` };
+function explain(finding: Finding, reason: string, history: readonly Operation[]): string {
+  const { title, witness, labels = [] } = finding;
+  if (witness.length > MAX_NAMED) return `${title}: ${reason}`;
+  const places = witness.map(
+    (one, index) => `${one.lane} sent ${labels[index]?.name} to ${findServer(history, one)}`,
+  );
+  return `${title}: ${reason} ${formatList(places)}.`;
 }
