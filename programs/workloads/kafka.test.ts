@@ -49,3 +49,25 @@ it('has no verdict if the final polls fail', () => {
   ]);
   expect(KAFKA.check(history).sentence).toContain('The final poll of n0 and n1 did not succeed');
 });
+
+it('does not take an empty poll for a final one', () => {
+  const requests = [
+    { type: 'send', key: '0', msg: 1 },
+    { type: 'assign', keys: ['0'] },
+    { type: 'crash' },
+    { type: 'poll' },
+  ];
+  let polls = 0;
+  const cluster: Cluster = ({ type }) =>
+    type === 'poll' && polls++ > 0 ? 0 : { offset: 0, offsets: {}, msgs: {} };
+  expect(KAFKA.check(drive(KAFKA, cluster, requests)).verdicts[0]?.outcome).toBe('unknown');
+});
+
+it('does not let a failed poll excuse a skip', () => {
+  const logs = createLogs({ toListed: (offset) => offset + 2 });
+  let polls = 0;
+  const { findings } = check((request, server) =>
+    request['type'] === 'poll' && polls++ === 0 ? 0 : logs(request, server),
+  );
+  expect(findings.map(({ type }) => type)).toContain('skip-after-assign');
+});

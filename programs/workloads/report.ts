@@ -1,5 +1,6 @@
 /** The conversion of a checker's result to the verdicts of a test. */
 import { formatList } from '../../sim-core/base/format.ts';
+import { groupBy } from '../../sim-core/checkers/linearizability-parts.ts';
 import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
 import type { Finding, Workload } from '../../sim-core/checkers/workloads/workload.ts';
 import type { WorkloadOperation } from '../../sim-core/checkers/workloads/workload.ts';
@@ -78,10 +79,11 @@ export function addServers(
   if (history.every(({ server }) => server === history[0]?.server)) return sentence;
   const words = new Set(sentence.split(/\W+/));
   const lanes = new Set(witness.map(({ lane }) => lane).filter((lane) => words.has(lane)));
-  const calls = [...lanes].map(
-    (lane) => `${lane} called ${history.find((one) => one.lane === lane)?.server}`,
+  const getServer = (lane: string) => history.find((one) => one.lane === lane)?.server ?? '';
+  const calls = [...groupBy([...lanes], getServer)].map(
+    ([server, clients]) => `${formatList(clients)} called ${server}`,
   );
-  return calls.length === 0 ? sentence : `${sentence} ${formatList(calls)}.`;
+  return calls.length === 0 ? sentence : `${sentence} ${calls.join(', and ')}.`;
 }
 
 /** Returns the node that an operation of the history called. */

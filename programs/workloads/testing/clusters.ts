@@ -59,7 +59,7 @@ export function createDatabase(): Cluster {
   });
 }
 
-export type Entry = [offset: number, message: Json];
+type Entry = [offset: number, message: Json];
 
 export interface LogOptions {
   readonly toOffset?: (index: number) => number;

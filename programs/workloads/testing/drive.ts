@@ -7,7 +7,7 @@ import type { Body, Call, Operation, TestWorkload, WorkloadSettings } from '../w
 /** Returns the fields of the reply, or an error code. The code 0 is a timeout. */
 export type Cluster = (request: Body, server: string) => Body | number;
 
-export const SETTINGS: WorkloadSettings = {
+const SETTINGS: WorkloadSettings = {
   latency: 0,
   topology: 'grid',
   consistencyModels: ['strict-serializable'],
