@@ -54,6 +54,8 @@ export interface PromiseTracker {
   context: AsyncContext;
   /** Removes and returns the promises that were resolved or rejected without running a handler. */
   takeUnobserved(): readonly Promise<unknown>[];
+  /** Keeps the host from reporting the promise's rejection. */
+  silence(promise: Promise<unknown>): void;
 }
 
 export type AsyncContext = ReadonlyMap<object, unknown> | undefined;

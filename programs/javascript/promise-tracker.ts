@@ -21,6 +21,13 @@ export class HookedPromiseTracker implements PromiseTracker {
     return promises;
   }
 
+  silence(promise: Promise<unknown>): void {
+    // `then` would call the constructor of a subclass, which is the program's code.
+    Reflect.defineProperty(promise, 'constructor', { value: undefined, configurable: true });
+    void Promise.prototype.then.call(promise, undefined, () => {});
+    Reflect.deleteProperty(promise, 'constructor');
+  }
+
   /** Installs the hooks for the duration of a call. */
   track<Value>(steps: () => Value): Value {
     const stop = promiseHooks.createHook({
@@ -43,8 +50,7 @@ export class HookedPromiseTracker implements PromiseTracker {
       this.isOn = false;
       stop();
       // An aborted step leaves its rejections behind.
-      for (const promise of this.takeUnobserved())
-        void Promise.prototype.then.call(promise, undefined, () => {});
+      for (const promise of this.takeUnobserved()) this.silence(promise);
     }
   }
 }

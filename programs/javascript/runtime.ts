@@ -51,7 +51,7 @@ const EMPTY_SCRIPT = new Script('');
 class JavaScriptProcess implements VirtualProcess {
   wakeAt: VirtualProcess['wakeAt'] = null;
   end: ProcessEnd | null = null;
-  private readonly guest: Guest;
+  private readonly takeStep: Guest['step'];
   private readonly main: Main;
 
   constructor({ program, args, platform, main, promises, stacks }: Shared, start: ProcessStart) {
@@ -74,13 +74,13 @@ class JavaScriptProcess implements VirtualProcess {
       load,
       formatFrames: (frames) => stacks.formatFrames(frames),
     };
-    this.guest = platform.runInContext(realm)(host);
+    this.takeStep = platform.runInContext(realm)(host).step;
     this.main = main.runInContext(realm);
   }
 
   step(line: string | null, steady: number, wall: number): void {
     if (this.end) return;
-    const wakeAt = this.guest.step(this.main, line, steady, wall);
+    const wakeAt = this.takeStep(this.main, line, steady, wall);
     this.wakeAt = this.end ? null : wakeAt;
   }
 }

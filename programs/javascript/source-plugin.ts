@@ -2,10 +2,11 @@
  * The esbuild plugin that loads a program's sources. It leaves Node's modules to the platform,
  * refuses imports that cannot be bundled, and tells each file where it is.
  */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
-import { basename, dirname, extname, posix, relative, sep } from 'node:path';
-import { transform, type Loader, type OnLoadResult, type Plugin } from 'esbuild';
+import { basename, dirname, extname, join, posix, relative, sep } from 'node:path';
+import { build, type Loader, type OnLoadResult, type Plugin } from 'esbuild';
 
 export function createSourcePlugin(mainFile: string): Plugin {
   return {
@@ -26,6 +27,16 @@ export function createSourcePlugin(mainFile: string): Plugin {
       plugin.onLoad({ filter: /\.node$/ }, ({ path }) =>
         refuse(`loads the native addon ${basename(path)}`),
       );
+      plugin.onLoad({ filter: AUTOMERGE_ENTRY }, ({ path }) => {
+        const inline = `./${basename(path).replace('node', 'base64')}`;
+        if (!existsSync(join(dirname(path), inline))) return null;
+        const isCommonJs = path.endsWith('.cjs');
+        return {
+          contents: isCommonJs
+            ? `module.exports = require("${inline}")`
+            : `export * from "${inline}"`,
+        };
+      });
       plugin.onLoad({ filter: /./, namespace: 'file' }, ({ path }) => loadSource(path, mainFile));
     },
   };
@@ -35,6 +46,9 @@ export function createSourcePlugin(mainFile: string): Plugin {
 export function toVirtualPath(fromMainFolder: string): string {
   return posix.join('/program', fromMainFolder.replaceAll(sep, '/'));
 }
+
+/** This entry reads its WebAssembly from a file. The package has another that contains it. */
+const AUTOMERGE_ENTRY = /automerge.*fullfat_node\.c?js$/;
 
 const USES_OWN_PLACE = /import\.meta|__dirname|__filename|require\.main|module\.parent/;
 
@@ -54,10 +68,19 @@ async function loadSource(path: string, mainFile: string): Promise<OnLoadResult 
   const unchanged = hasKnownExtension ? null : { contents: source, loader };
   if (!USES_OWN_PLACE.test(source)) return unchanged;
   const define = definePlace(toVirtualPath(relative(dirname(mainFile), path)), isMain);
-  const options = { loader, define, sourcefile: basename(path), keepNames: true };
-  return transform(source, { ...options, sourcemap: 'inline', logLevel: 'silent' }).then(
-    ({ code }) => ({ contents: code, loader: 'js' }),
-    // The build then finds the same error, and reports it with the file's path.
+  // Unlike `transform`, `build` follows the file's `tsconfig.json`.
+  return build({
+    entryPoints: [path],
+    absWorkingDir: dirname(path),
+    loader: { [extname(path)]: loader },
+    define,
+    keepNames: true,
+    sourcemap: 'inline',
+    write: false,
+    logLevel: 'silent',
+  }).then(
+    ({ outputFiles }) => ({ contents: outputFiles[0]?.text ?? '', loader: 'js' }),
+    // The bundling then finds the same error, and reports it with the file's path.
     () => unchanged,
   );
 }

@@ -10,6 +10,8 @@ export function createDate(): object {
     if (!new.target) return new NativeDate(readWallMillis()).toString();
     return Reflect.construct(NativeDate, [toTime(args)], new.target);
   }
+  // The bundler renames a function that shadows a global.
+  Object.defineProperty(Date, 'name', { value: 'Date' });
   const { prototype } = NativeDate;
   const methods: Record<string, unknown> = {
     constructor: Date,

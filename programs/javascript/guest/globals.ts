@@ -9,7 +9,14 @@ import { getWebCrypto } from './modules/crypto.ts';
 import { readMember, require } from './modules/registry.ts';
 import { TIMER_FUNCTIONS } from './modules/timers.ts';
 import { random } from './random.ts';
-import * as events from './streams/event-target.ts';
+import {
+  AbortController,
+  AbortSignal,
+  CustomEvent,
+  DOMException,
+  Event,
+  EventTarget,
+} from './streams/event-target.ts';
 import { createStub, defineLazily } from './stubs.ts';
 
 /** The list is fixed, because the host's globals depend on its version and its test runner. */
@@ -29,7 +36,6 @@ const MODULE_MEMBERS = {
 };
 
 export function installGlobals(): void {
-  const { AbortController, AbortSignal, CustomEvent, DOMException, Event, EventTarget } = events;
   Object.assign(globalThis, TIMER_FUNCTIONS, {
     ...{ AbortController, AbortSignal, CustomEvent, DOMException, Event, EventTarget },
     ...{ global: globalThis, queueMicrotask, structuredClone, Date: createDate() },

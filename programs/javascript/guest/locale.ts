@@ -36,7 +36,7 @@ function fixIntl(intl: typeof Intl): object {
   const formatToParts = Reflect.get(prototype, 'formatToParts');
   Object.defineProperty(prototype, 'format', {
     get(this: unknown) {
-      return (date: unknown) => getFormat?.call(this)(date ?? readWallMillis());
+      return (date?: Date) => getFormat?.call(this)(date ?? readWallMillis());
     },
   });
   Reflect.set(prototype, 'formatToParts', function (this: unknown, date?: Date) {

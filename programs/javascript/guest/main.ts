@@ -27,7 +27,7 @@ export const step: Guest['step'] = (main, line, steady, wall) => {
   host.promises.isOn = true;
   if (!isStarted) start(main);
   if (line === null) fireEarliestTimer();
-  else run({ callback: () => receiveLine(line), args: [], context: undefined });
+  else receive(line);
   runUntilIdle();
   let nextRound = runImmediates();
   if (nextRound === null && !isWaiting()) nextRound = finish();
@@ -49,6 +49,15 @@ function start(main: Main): void {
   // Node evaluates a module in a microtask, so its promises run before its ticks.
   runTask(host.isModule ? () => queueMicrotask(evaluate) : evaluate);
   runImmediates();
+}
+
+function receive(line: string): void {
+  host.promises.context = undefined;
+  try {
+    if (!hasEnded()) receiveLine(line);
+  } catch (error) {
+    reportException(error);
+  }
 }
 
 function isWaiting(): boolean {

@@ -19,20 +19,32 @@ export function createStub(name: string): object {
   });
 }
 
-/** The stubs are in the prototype, because a bundler's copy of a module keeps only that. */
-export function createStubModule(name: string): object {
-  const members = new Proxy({}, { get: (target, key) => readMember(target, key, name) });
-  return Object.setPrototypeOf(() => refuse(name), members);
+/**
+ * Puts stubs behind a module's own members, without listing them. They are in the prototype, which
+ * esbuild's copy of a module keeps. `__esModule` keeps TypeScript's output from making a copy.
+ *
+ * @param exists tells whether Node's own module has a member
+ */
+export function inheritStubs(name: string, ours: object, exists = (_key: string) => true): object {
+  const stubs = new Proxy(Object.create(Object.getPrototypeOf(ours)), {
+    get(target: object, key, receiver) {
+      if (key === '__esModule') return true;
+      if (key === 'default') return ours;
+      if (typeof key === 'symbol' || key in target) return Reflect.get(target, key, receiver);
+      return exists(key) ? readMember(target, key, name) : undefined;
+    },
+  });
+  return Object.setPrototypeOf(ours, stubs);
 }
 
-/** Adds a stub for each public member of Node's own object that ours lacks. */
+/** Adds a stub for each public member of Node's own object that ours lacks, or its constant. */
 export function addStubs<Ours extends object>(name: string, ours: Ours, real: object): Ours {
   for (const key of Object.keys(real)) {
     if (key in ours || key.startsWith('_')) continue;
     const { value, get } = Object.getOwnPropertyDescriptor(real, key) ?? {};
     const path = `${name}.${key}`;
     if (get || Object(value) === value) defineLazily(ours, key, () => createStub(path));
-    else if (value !== undefined) defineLazily(ours, key, () => refuse(path), false);
+    else Reflect.set(ours, key, value);
   }
   return ours;
 }

@@ -26,6 +26,8 @@ function createBuffer(): BufferConstructor {
     if (typeof args[0] === 'number') return alloc(args[0]);
     return callHost(() => Reflect.apply(Reflect.get(real, 'from'), real, args));
   }
+  // The bundler renames a function that shadows a global.
+  Object.defineProperty(Buffer, 'name', { value: 'Buffer' });
   Buffer.prototype = Bytes.prototype;
   Object.defineProperty(Bytes.prototype, 'constructor', { value: Buffer });
   Object.setPrototypeOf(Buffer, Uint8Array);

@@ -53,7 +53,8 @@ export function runUntilIdle(): void {
       ticks = [];
       for (const tick of batch) run(tick);
     }
-    if (!hasEnded()) host.drain();
+    // This also applies after the end, because a pending microtask keeps the realm in memory.
+    host.drain();
     if (ticks.length > 0) continue;
     const found = findRejections();
     if (found === null || found.size === 0 || hasEnded()) return;
@@ -68,11 +69,10 @@ function findRejections(): Map<Promise<unknown>, unknown> | null {
   const found = (rejections = new Map());
   promises.isOn = false;
   for (const promise of unobserved) {
+    // The tracker cannot see the handlers of a subclass's instance.
+    if (promise.constructor !== NativePromise) promises.silence(promise);
     // A promise that follows another is still pending, and is reported again when it settles.
-    void then.call(promise, undefined, (reason) => {
-      // The tracker cannot see the handlers of a subclass's instance.
-      if (promise.constructor === NativePromise) rejections?.set(promise, reason);
-    });
+    else void then.call(promise, undefined, (reason) => rejections?.set(promise, reason));
   }
   host.drain();
   promises.isOn = true;

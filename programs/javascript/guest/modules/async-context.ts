@@ -1,4 +1,4 @@
-/** `node:async_hooks`: `AsyncLocalStorage` and `AsyncResource`, on the promise tracker's context. */
+/** `AsyncLocalStorage` and `AsyncResource`, on the promise tracker's context. */
 import type { AsyncContext } from '../../boundary.ts';
 import type { Callback } from '../errors.ts';
 import { host } from '../host.ts';

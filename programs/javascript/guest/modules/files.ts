@@ -5,7 +5,7 @@
 import { getBuffer } from '../bridge/buffer.ts';
 import { adopt } from '../bridge/values.ts';
 import { refuse } from '../ending.ts';
-import { checkFunction, isFunction, isObject } from '../errors.ts';
+import { checkFunction, createError, isFunction, isObject } from '../errors.ts';
 import { host } from '../host.ts';
 import { setImmediate } from '../loop/immediates.ts';
 import { stdin, writeChunk } from '../streams/standard.ts';
@@ -28,7 +28,7 @@ const OPERATIONS: Record<string, (...args: never[]) => unknown> = {
   ...{ close: ignore, fsync: ignore, fdatasync: ignore, mkdir: ignore, truncate: ignore },
   ...{ unlink: ignore, rm: ignore },
   ...{ read: refuseRead, readFile: refuseRead, readdir: refuseRead },
-  ...{ stat: refuseRead, access: refuseRead },
+  ...{ stat: findNoLog, access: findNoLog },
 };
 
 export function createFiles(require: (name: string) => unknown): object {
@@ -44,7 +44,11 @@ export function createFiles(require: (name: string) => unknown): object {
     Reflect.set(fs, name, (...args: unknown[]) => {
       const done = args.pop();
       checkFunction(done, 'cb');
-      setImmediate(done, null, Reflect.apply(operation, undefined, args));
+      try {
+        setImmediate(done, null, Reflect.apply(operation, undefined, args));
+      } catch (error) {
+        setImmediate(done, error);
+      }
     });
   }
   defineLazily(fs, 'constants', () => adopt({ ...real.constants }));
@@ -70,6 +74,11 @@ function ignore(): void {}
 function refuseRead(file: unknown): never {
   const name = String(file).replace(/^(?:file:\/\/)?\/program\//, '');
   return refuse(STANDARD_INPUT.test(name) ? 'fs to read standard input' : `the file ${name}`);
+}
+
+function findNoLog(path: unknown): never {
+  if (!LOG_PATH.test(String(path))) refuseRead(path);
+  throw createError('ENOENT', `ENOENT: no such file or directory, stat '${String(path)}'`);
 }
 
 function open(path: unknown, flags: unknown = 'r'): number {

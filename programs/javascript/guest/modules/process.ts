@@ -7,14 +7,17 @@ import { setImmediate } from '../loop/immediates.ts';
 import { nextTick } from '../loop/tasks.ts';
 import { drawWord } from '../random.ts';
 import { stderr, stdin, stdout } from '../streams/standard.ts';
-import { addStubs, defineLazily } from '../stubs.ts';
+import { defineLazily, inheritStubs } from '../stubs.ts';
 
 const NODE_PATH = '/usr/bin/node';
 const VERSION = '20.19.0';
 const MEBIBYTE = 2 ** 20;
 
-/** These members depend on how the host was started, and a plain Node process lacks them. */
-const ABSENT = ['send', 'connected', 'channel', 'disconnect', 'mainModule', 'domain', 'permission'];
+/** The list is fixed, because the host's members depend on how the host was started. */
+const UNSUPPORTED = `allowedNodeEnvironmentFlags availableMemory chdir config dlopen execve
+  constrainedMemory finalization getActiveResourcesInfo getegid geteuid getgid getgroups getuid
+  hasUncaughtExceptionCaptureCallback initgroups loadEnvFile reallyExit ref report resourceUsage
+  setUncaughtExceptionCaptureCallback setegid seteuid setgid setgroups setuid threadCpuUsage unref`;
 
 const pid = 1000 + (drawWord() >>> 10);
 
@@ -36,13 +39,14 @@ export function createProcess(require: (name: string) => unknown): object {
     cpuUsage: () => ({ user: 0, system: 0 }),
     umask: () => 0o22,
     setSourceMapsEnabled() {},
+    // Lodash takes its type checks from here.
+    binding: (name: string) =>
+      name === 'util' ? require('util/types') : refuse('process.binding'),
     getBuiltinModule: (name: string) => (host.isBuiltin(name) ? require(name) : undefined),
-    ...{ noDeprecation: undefined, throwDeprecation: undefined, traceDeprecation: undefined },
-    ...Object.fromEntries(ABSENT.map((key) => [key, undefined])),
     [Symbol.toStringTag]: 'process',
   });
   defineLazily(process, 'env', () => ({ ...host.load('process').env }));
-  return addStubs('process', process, host.load('process'));
+  return inheritStubs('process', process, (key) => UNSUPPORTED.split(/\s+/).includes(key));
 }
 
 function hrtime([seconds, nanos] = [0, 0]): [number, number] {

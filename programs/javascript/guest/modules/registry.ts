@@ -2,9 +2,9 @@
 import { getBuffer } from '../bridge/buffer.ts';
 import { adoptMembers } from '../bridge/values.ts';
 import { refuse } from '../ending.ts';
-import { createError } from '../errors.ts';
+import { createError, type Callback } from '../errors.ts';
 import { host } from '../host.ts';
-import { addStubs, createStub, createStubModule, defineLazily } from '../stubs.ts';
+import { addStubs, createStub, defineLazily, inheritStubs } from '../stubs.ts';
 import { createAsyncHooks } from './async-context.ts';
 import { createGlobalConsole } from './console.ts';
 import { createCrypto } from './crypto.ts';
@@ -24,17 +24,18 @@ const FACTORIES: Readonly<Record<string, () => object>> = {
     borrow('buffer', /^(?:atob|btoa|isUtf8|isAscii|constants|kMaxLength|kStringMaxLength)$/, {
       Buffer: getBuffer(),
     }),
-  cluster: () => withStubs('cluster', { isPrimary: true, isMaster: true, isWorker: false }),
+  cluster: () => inheritStubs('cluster', { isPrimary: true, isMaster: true, isWorker: false }),
   console: createGlobalConsole,
   crypto: createCrypto,
+  diagnostics_channel: createDiagnostics,
   events: createEvents,
   fs: () => createFiles(require),
   'fs/promises': createFilePromises,
-  module: () => withStubs('module', { createRequire: () => require }),
+  module: () => inheritStubs('module', { createRequire: () => require }),
   os: createOs,
   path: createPath,
   'path/posix': () => require('path'),
-  perf_hooks: () => withStubs('perf_hooks', { performance: createPerformance() }),
+  perf_hooks: () => inheritStubs('perf_hooks', { performance: createPerformance() }),
   process: () => createProcess(require),
   querystring: () => borrow('querystring', /./),
   readline: () => createReadline(require),
@@ -48,12 +49,12 @@ const FACTORIES: Readonly<Record<string, () => object>> = {
     return timers;
   },
   'timers/promises': createTimerPromises,
-  tty: () => withStubs('tty', { isatty: () => false }),
+  tty: () => inheritStubs('tty', { isatty: () => false }),
   url: createUrl,
   util: createUtil,
   'util/types': () => readMember('util', 'types'),
   worker_threads: () =>
-    withStubs('worker_threads', { isMainThread: true, parentPort: null, threadId: 0 }),
+    inheritStubs('worker_threads', { isMainThread: true, parentPort: null, threadId: 0 }),
   zlib: () => borrow('zlib', /Sync$|^crc32$|^constants$/),
 };
 
@@ -70,7 +71,7 @@ export function require(specifier: string): object {
     throw createError('MODULE_NOT_FOUND', `Cannot find module '${specifier}'`);
   if (name === specifier && !host.isBuiltin(name))
     refuse(`require or import with a name that is computed at run time (${specifier})`);
-  const module = FACTORIES[name]?.() ?? createStubModule(name);
+  const module = FACTORIES[name]?.() ?? inheritStubs(name, () => refuse(name));
   modules.set(name, module);
   return module;
 }
@@ -81,8 +82,13 @@ export function readMember(name: string, key: string): object {
   return Reflect.get(require(name), key);
 }
 
-function withStubs(name: string, members: object): object {
-  return Object.setPrototypeOf(members, Object.getPrototypeOf(createStubModule(name)));
+/** Loggers such as Pino create channels when they load. A channel never has a subscriber. */
+function createDiagnostics(): object {
+  const traceSync = (work: Callback, _: unknown, receiver: unknown, ...args: unknown[]) =>
+    work.apply(receiver, args);
+  const members = { hasSubscribers: false, publish() {}, traceSync, tracePromise: traceSync };
+  const channel = () => inheritStubs('diagnostics_channel', { ...members });
+  return inheritStubs('diagnostics_channel', { channel, tracingChannel: channel });
 }
 
 /** Takes the host's members whose names match. They must be synchronous and deterministic. */

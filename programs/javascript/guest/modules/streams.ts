@@ -5,7 +5,7 @@ import { on, once } from '../streams/awaited-events.ts';
 import { ERROR_MONITOR, EventEmitter, REJECTION_HANDLER } from '../streams/emitter.ts';
 import { onAbort, type AbortSignal } from '../streams/event-target.ts';
 import { pipeline } from '../streams/pipeline.ts';
-import { initReadable, Readable } from '../streams/readable.ts';
+import { initReadable, isStandardStream, Readable } from '../streams/readable.ts';
 import {
   Stream,
   whenFinished,
@@ -21,6 +21,9 @@ import { PROMISIFIED } from './timers.ts';
 const READABLE_STUBS = ['compose', 'drop', 'every', 'find', 'iterator', 'reduce', 'some', 'take'];
 
 export function createEvents(): object {
+  // Old code also mixes in the methods with `Object.assign`.
+  for (const key of Object.getOwnPropertyNames(EventEmitter.prototype))
+    Object.defineProperty(EventEmitter.prototype, key, { enumerable: key !== 'constructor' });
   const events = makeCallable(EventEmitter, () => {});
   Object.assign(events, {
     ...{ EventEmitter: events, once, on, defaultMaxListeners: 10, usingDomains: false },
@@ -46,8 +49,15 @@ export function createStreams(): object {
     Object.assign(Kind, { toWeb: createStub('web streams'), fromWeb: createStub('web streams') });
   Object.defineProperty(Writable, Symbol.hasInstance, { value: isWritableInstance });
   const promises = { pipeline: awaitPipeline, finished: awaitFinished };
-  // The members must not be on `Stream` itself, because its subclasses would inherit them.
-  const stream = makeCallable(class extends Stream {}, () => {});
+  Object.assign(Duplex, { from: createStub('Duplex.from') });
+  class LegacyStream extends Stream {
+    pipe(target: Writable): Writable {
+      this.on('data', (chunk: unknown) => target.write(chunk));
+      if (!isStandardStream(target)) this.on('end', () => target.end());
+      return target;
+    }
+  }
+  const stream = makeCallable(LegacyStream, () => {});
   Object.defineProperty(stream, Symbol.hasInstance, { value: isStreamInstance });
   Object.assign(stream, {
     Stream: stream,

@@ -16,7 +16,7 @@ const NO_LISTENERS: readonly Registered[] = [];
 
 export class EventEmitter {
   /** A list is replaced and never changed, so `emit` need not copy it. */
-  declare _events: Map<EventName, readonly Registered[]> | undefined;
+  declare _listenersByEvent: Map<EventName, readonly Registered[]> | undefined;
   declare _maxListeners: number | undefined;
   declare _capturesRejections: boolean | undefined;
   declare addListener: this['on'];
@@ -47,9 +47,9 @@ export class EventEmitter {
     const list = getListeners(this, name);
     const index = list.findLastIndex((one) => one === listener || one.listener === listener);
     if (index < 0) return this;
-    if (list.length === 1) this._events?.delete(name);
-    else this._events?.set(name, list.toSpliced(index, 1));
-    if (this._events?.has('removeListener'))
+    if (list.length === 1) this._listenersByEvent?.delete(name);
+    else this._listenersByEvent?.set(name, list.toSpliced(index, 1));
+    if (this._listenersByEvent?.has('removeListener'))
       this.emit('removeListener', name, list[index]?.listener ?? listener);
     return this;
   }
@@ -62,8 +62,9 @@ export class EventEmitter {
   }
 
   emit(name: EventName, ...args: unknown[]): boolean {
-    if (name === 'error' && this._events?.has(ERROR_MONITOR)) this.emit(ERROR_MONITOR, ...args);
-    const list = this._events?.get(name);
+    if (name === 'error' && this._listenersByEvent?.has(ERROR_MONITOR))
+      this.emit(ERROR_MONITOR, ...args);
+    const list = this._listenersByEvent?.get(name);
     if (list === undefined) {
       if (name === 'error') throw toUnhandledError(args[0]);
       return false;
@@ -90,7 +91,7 @@ export class EventEmitter {
   }
 
   eventNames(): EventName[] {
-    return [...(this._events?.keys() ?? [])];
+    return [...(this._listenersByEvent?.keys() ?? [])];
   }
 
   setMaxListeners(count: number): this {
@@ -109,7 +110,7 @@ Object.assign(EventEmitter.prototype, {
 });
 
 export function getListeners(emitter: EventEmitter, name: EventName): readonly Registered[] {
-  return emitter._events?.get(name) ?? NO_LISTENERS;
+  return emitter._listenersByEvent?.get(name) ?? NO_LISTENERS;
 }
 
 function add<Emitter extends EventEmitter>(
@@ -121,10 +122,10 @@ function add<Emitter extends EventEmitter>(
   const original = listener?.listener ?? listener;
   checkFunction(original, 'listener');
   // `Child.prototype = new EventEmitter()` must not share listeners between instances.
-  if (!Object.hasOwn(emitter, '_events')) emitter._events = new Map();
-  if (emitter._events?.has('newListener')) emitter.emit('newListener', name, original);
+  if (!Object.hasOwn(emitter, '_listenersByEvent')) emitter._listenersByEvent = new Map();
+  if (emitter._listenersByEvent?.has('newListener')) emitter.emit('newListener', name, original);
   const list = getListeners(emitter, name);
-  emitter._events?.set(name, isFirst ? [listener, ...list] : [...list, listener]);
+  emitter._listenersByEvent?.set(name, isFirst ? [listener, ...list] : [...list, listener]);
   return emitter;
 }
 

@@ -30,6 +30,7 @@ class StandardInput extends Readable {
 /** A pipe's writes are synchronous, so they bypass the buffer. */
 class StandardOutput extends Writable {
   readonly _isStdio = true;
+  readonly _handle = { setBlocking() {} };
   readonly fd: 1 | 2;
 
   constructor(fd: 1 | 2) {
