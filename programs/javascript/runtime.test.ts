@@ -115,6 +115,8 @@ describe('a JavaScript process', () => {
     ['fetch("a")', 'fetch'],
     ['net.createServer()', 'net.createServer'],
     ['new (class extends net.Socket {})()', 'net.Socket'],
+    // This is how TypeScript's CommonJS output imports a module.
+    ['((m) => (m.__esModule ? m : { ...m }))(require("net")).connect()', 'net.connect'],
     ['fs.readFileSync("data.json")', 'the file data.json'],
     ['fs.readSync(0)', 'fs to read standard input'],
     ['process.chdir("a")', 'process.chdir'],

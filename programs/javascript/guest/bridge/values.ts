@@ -49,7 +49,7 @@ export function adoptMembers(source: object, names: readonly string[]): Record<s
   return target;
 }
 
-export function mirrorProperties(source: object, target: object, skip: readonly PropertyKey[]) {
+function mirrorProperties(source: object, target: object, skip: readonly PropertyKey[]) {
   for (const key of Reflect.ownKeys(source)) {
     const descriptor = Reflect.getOwnPropertyDescriptor(source, key);
     if (skip.includes(key) || !descriptor) continue;

@@ -20,8 +20,7 @@ const { then } = Promise.prototype;
 const RESOLVED = Promise.resolve();
 
 let ticks: Task[] = [];
-/** It is set only while `findRejections` runs. */
-let rejections: Map<Promise<unknown>, unknown> | null = null;
+const rejections = new Map<Promise<unknown>, unknown>();
 
 export function nextTick<Args extends unknown[]>(
   callback: (...args: Args) => unknown,
@@ -56,26 +55,25 @@ export function runUntilIdle(): void {
     // This also applies after the end, because a pending microtask keeps the realm in memory.
     host.drain();
     if (ticks.length > 0) continue;
-    const found = findRejections();
-    if (found === null || found.size === 0 || hasEnded()) return;
+    findRejections();
+    if (rejections.size === 0 || hasEnded()) return;
+    const found = [...rejections];
+    rejections.clear();
     for (const [promise, reason] of found) reportRejection(reason, promise);
   }
 }
 
 /** Adds a handler to each unobserved promise, which also hides its rejection from the host. */
-function findRejections(): Map<Promise<unknown>, unknown> | null {
+function findRejections(): void {
   const unobserved = promises.takeUnobserved();
-  if (unobserved.length === 0) return null;
-  const found = (rejections = new Map());
+  if (unobserved.length === 0) return;
   promises.isOn = false;
   for (const promise of unobserved) {
     // The tracker cannot see the handlers of a subclass's instance.
     if (promise.constructor !== NativePromise) promises.silence(promise);
     // A promise that follows another is still pending, and is reported again when it settles.
-    else void then.call(promise, undefined, (reason) => rejections?.set(promise, reason));
+    else void then.call(promise, undefined, (why) => promises.isOn || rejections.set(promise, why));
   }
   host.drain();
   promises.isOn = true;
-  rejections = null;
-  return found;
 }
