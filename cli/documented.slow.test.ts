@@ -33,6 +33,7 @@ const EXIT_WITH_1 = [
   'some-other-program | node lightcone judge -',
   'node lightcone judge history.edn',
   'node lightcone judge examples/postgres/read-committed.edn',
+  'node lightcone test -w broadcast --bin broadcast.mjs --nemesis partition --open',
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));

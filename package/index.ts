@@ -40,7 +40,12 @@ export type { Followed, FollowOptions };
 export type { Consistency, History, JudgeOptions, Judgement, MaelstromJudgement };
 export type { Converted, ConvertOptions, FileContent, NamedFile };
 export type { TestOptions, TestResult };
-export type { CustomWorkload } from '../programs/workloads/custom-workload.ts';
+export type {
+  CustomOperation,
+  CustomVerdict,
+  CustomWorkload,
+  MessageBody,
+} from '../programs/workloads/custom-workload.ts';
 export type { HistoryEvent } from './judging.ts';
 export type { Intervention, TraceEvent, Verdict } from './runs.ts';
 

@@ -104,6 +104,19 @@ describe.concurrent.each([
     expect(judged).toMatchObject({ exit: 1, error: '' });
   });
 
+  test('its command and its library test the guide’s echo node', async () => {
+    const node = extract('docs/testing-programs.md', /^```js echo\.mjs\n(.*?)^```$/ms);
+    writeFileSync(join(home, 'echo.mjs'), node);
+    const args = 'test -w echo --bin echo.mjs --time-limit 1 --test-count 1 --json'.split(' ');
+    const { fingerprints } = JSON.parse((await runProgram(command, args, home)).out);
+    const script =
+      "import { testNodes } from 'lightcone'; " +
+      "const options = { bin: 'echo.mjs', workload: 'echo', timeLimit: 1, testCount: 1 }; " +
+      'console.log(JSON.stringify(await testNodes(options)));';
+    const { out } = await runProgram(USER_NODE, ['--input-type=module', '--eval', script], home);
+    expect(JSON.parse(out)).toMatchObject({ outcome: 'holds', fingerprints });
+  });
+
   test('its command serves the page', async () => {
     const server = spawn(USER_NODE, [join(packageFolder, 'lightcone.js'), 'serve']);
     const [line] = (await once(server.stdout, 'data')) as [Buffer];

@@ -1,5 +1,5 @@
 /** The parts of a test, their merger, and the report. A merge of shards loads no program. */
-import { countLarge } from '../sim-core/base/format.ts';
+import { countLarge, formatNumber } from '../sim-core/base/format.ts';
 import { sum } from '../sim-core/base/lists.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { groupBy } from '../sim-core/checkers/linearizability-parts.ts';
@@ -31,6 +31,8 @@ export interface Conclusion extends Pick<TestReport, 'outcome' | 'claim' | 'type
 const ENOUGH_CALLS = 10;
 const ENOUGH_ORDINARY_ERRORS = 100;
 const MAX_WARNINGS = 6;
+/** The claims that every test has, besides its workload's. */
+const COMMON_CLAIMS = ['no-errors', 'run-is-bounded', REQUESTS_SUCCEED];
 
 export function endsTest({ verdict }: RunSummary): boolean {
   return verdict.type !== null;
@@ -74,8 +76,7 @@ export function toReport(
   const shown = explanation?.shrunk ? explanation.shown : { ...run, verdict };
   const requests = sum(runs.map((one) => one.requests));
   const messages = sum(runs.map(({ size }) => size.serverMessages));
-  const hasCulprit =
-    !['holds'].includes(verdict.outcome) && verdict.claim !== getWorkloadClaim(run);
+  const isAboutNode = verdict.outcome === 'unknown' || COMMON_CLAIMS.includes(verdict.claim);
   return ok({
     ...verdict,
     sentence: shown.verdict.sentence,
@@ -91,14 +92,9 @@ export function toReport(
     stableLatenciesMs: mergeLatencies(runs.flatMap(({ stableLatencies }) => stableLatencies ?? [])),
     original: run.size,
     shrunk: explanation?.shrunk ?? null,
-    lastOutput: hasCulprit || verdict.outcome === 'unknown' ? shown.lastOutput : null,
+    lastOutput: isAboutNode ? shown.lastOutput : null,
     warnings: listWarnings(runs, conclusion),
   });
-}
-
-/** Returns the claim of the run's verdict, unless it is one that every test has. */
-function getWorkloadClaim({ verdict: { claim } }: RunSummary): string | null {
-  return ['no-errors', 'run-is-bounded', REQUESTS_SUCCEED].includes(claim) ? null : claim;
 }
 
 /** As in Maelstrom, each kind of operation must succeed at least once, here in any run. */
@@ -144,7 +140,8 @@ function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion)
   const failing = countAll(runs).flatMap(({ name, calls, succeeded, ordinary, example }) => {
     const failed = calls - succeeded - ordinary;
     if (outcome !== 'holds' || (failed === 0 && succeeded > 0)) return [];
-    return `Of ${countLarge(calls, `${name} request`)}, ${calls - succeeded} did not succeed. ${example}`;
+    const share = `${formatNumber(failed || calls)} of ${countLarge(calls, `${name} request`)}`;
+    return `${share} failed or timed out. ${example}`;
   });
   const all = [
     ...(outcome === 'holds' ? runs : [run]).flatMap(({ warnings }) => warnings),

@@ -7,8 +7,8 @@ import { SECTIONS } from './bench/sections.ts';
 import { runNpmScript } from './testing/npm-script.ts';
 
 const USAGE =
-  'Usage: npm run bench -- [kernel|checkers|explore|bugs|page|imports|legibility]... [--json] ' +
-  '[--against commit] [--seed n] [--speed-ups] [--tiny]';
+  'Usage: npm run bench -- [kernel|checkers|explore|bugs|programs|page|imports|legibility]... ' +
+  '[--json] [--against commit] [--seed n] [--speed-ups] [--tiny]';
 
 const MEASURED: unknown = expect.any(Number);
 
@@ -42,6 +42,11 @@ const EXPECTED: Record<string, object> = {
     'bugs.three-phase.no-quorum.guided.foundByDefault': 1,
     'bugs.three-phase.no-quorum.guided.medianSeconds': MEASURED,
     'bugs.three-phase.no-quorum.swarm.found': MEASURED,
+  },
+  programs: {
+    'programs.javascript.5nodes.simulatedSecondsPerCpuSecond': MEASURED,
+    'programs.go.5nodes.simulatedSecondsPerCpuSecond': MEASURED,
+    'programs.long.1s.peakMegabytes': MEASURED,
   },
   page: {
     'timeline.layout.100k.of10k': MEASURED,

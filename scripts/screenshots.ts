@@ -3,9 +3,11 @@
  * icons from the current page. Review them before you commit.
  */
 import { chromium, type Browser } from '@playwright/test';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer } from 'vite';
+import { runTest } from '../programs/test-nodes.ts';
 import { raft } from '../scenarios/live/raft.ts';
 import { toScenario } from '../scenarios/live/system.ts';
 import { assert } from '../sim-core/base/assert.ts';
@@ -77,6 +79,7 @@ async function takeAll(executablePath: string): Promise<void> {
   const address = server.resolvedUrls?.local[0] ?? '';
   try {
     await takeScreenshots(browser, address);
+    await takeFailure(browser, address);
     await takeCard(browser, address);
     await takeIcons(browser);
   } finally {
@@ -97,6 +100,24 @@ async function takeScreenshots(browser: Browser, address: string): Promise<void>
     await page.locator('body[data-idle][data-fingerprint]').waitFor();
     await page.screenshot({ path: join(ROOT, file) });
   }
+}
+
+/** The figure of the guide's wrong broadcast. */
+async function takeFailure(browser: Browser, address: string): Promise<void> {
+  const guide = readFileSync(join(ROOT, 'docs/testing-programs.md'), 'utf8');
+  const folder = mkdtempSync(join(tmpdir(), 'lightcone-guide-'));
+  const bin = join(folder, 'broadcast.mjs');
+  writeFileSync(bin, /^```js broadcast\.mjs\n(.*?)^```/ms.exec(guide)?.[1] ?? '');
+  const report = await runTest({ bin, workload: 'broadcast', nemesis: ['partition'] });
+  rmSync(folder, { recursive: true });
+  assert(report.ok, 'the guide’s program runs');
+  const page = await browser.newPage({ viewport: { width: 1360, height: 700 } });
+  const json = { names: ['recording.json'], options: {} };
+  await page.route('**/files', (route) => route.fulfill({ json }));
+  await page.route('**/files/0', (route) => route.fulfill({ body: report.value.recording ?? '' }));
+  await page.goto(new URL('?files', address).href);
+  await page.locator('body[data-idle] canvas').first().waitFor();
+  await page.screenshot({ path: join(ROOT, 'docs/broadcast.png') });
 }
 
 async function takeCard(browser: Browser, address: string): Promise<void> {

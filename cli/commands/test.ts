@@ -56,7 +56,7 @@ export async function test(
   const result = formatTest(part.value, asked, switches.has('json'), terminal);
   if (isDrawn && result.out !== '') return showFigure(result, part.value, read.value);
   const ignored = LOG_FLAGS.filter((flag) => switches.has(flag));
-  const notice = `--${ignored[0]} prints nothing here. The figure of --open has every message and log line.`;
+  const notice = `--${ignored[0]} prints nothing here. The figure of --open has those logs.`;
   return ignored.length > 0 ? { ...result, errors: [notice, ...result.errors] } : result;
 }
 

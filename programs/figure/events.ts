@@ -1,15 +1,18 @@
 /** A journal's entries as the events of a draft, at the same indices. */
 import { getFields, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
+import { shorten } from '../../sim-core/base/packed.ts';
 import type { DraftEvent } from '../../sim-core/formats/imports/draft.ts';
-import { labelOperation } from '../../sim-core/formats/imports/history/labels.ts';
+import { format, labelOperation } from '../../sim-core/formats/imports/history/labels.ts';
 import { nameRequest } from '../../sim-core/formats/imports/maelstrom/journal.ts';
-import type { ClientOperation } from '../run/client.ts';
+import { ERRORS, type ClientOperation } from '../run/client.ts';
 import { abridge, type Journal, type JournalEntry } from '../run/journal.ts';
 import { isClient } from '../run/run-state.ts';
 import type { Message } from '../run/wire.ts';
+import type { Body } from '../workloads/workload.ts';
 
 const MAX_RESULT_ITEMS = 50;
+const MAX_VALUE = 8;
 
 export function listEvents(
   { entries, operationEvents }: Journal,
@@ -59,7 +62,17 @@ function describeMessage({ src, dest, body }: Message): Partial<DraftEvent> {
     data,
     request,
     details,
+    label: labelMessage(body),
   };
+}
+
+/** The page's own labels omit the values of these messages. Others get ''. */
+function labelMessage({ type, key, value, from, to, code }: Body): string {
+  const show = (one: Json | undefined) => shorten(format(one ?? null), MAX_VALUE);
+  if (type === 'error' && typeof code === 'number') return `error ${ERRORS.get(code)?.[0] ?? code}`;
+  if (key === undefined) return '';
+  if (type === 'write' && value !== undefined) return `write ${show(key)}=${show(value)}`;
+  return type === 'cas' && to !== undefined ? `cas ${show(key)} ${show(from)}→${show(to)}` : '';
 }
 
 /** The run has one rule for each pair of nodes. */

@@ -11,9 +11,10 @@ import { addLostMessages } from '../../sim-core/formats/imports/maelstrom/losses
 import { renumberVerdict } from '../../sim-core/formats/imports/renumber.ts';
 import type { FinishedRun } from '../run/execute.ts';
 import type { Journal } from '../run/journal.ts';
+import { ERROR_TITLES } from '../run/judge.ts';
 import { isClient, type NodeError } from '../run/run-state.ts';
 import { listEvents } from './events.ts';
-import { keepNearWitness } from './trim.ts';
+import { keepNearWitness, omitFinalPhase, omitRepeats } from './trim.ts';
 
 export interface Caption {
   readonly title: string;
@@ -38,6 +39,9 @@ export function drawFigure(
   const findings = finished.findings.map((finding) => ({
     ...finding,
     witness: finding.witness.map((one) => ({ ...one, begun: positions[one.begun] ?? -1 })),
+    ...(finding.cycle && {
+      cycle: finding.cycle.map((edge) => ({ ...edge, from: positions[edge.from] ?? -1 })),
+    }),
   }));
   const events = listEvents(journal, run.history.operations, run.subject.runtime.time === 'real');
   let draft: Draft = {
@@ -50,10 +54,13 @@ export function drawFigure(
     verdicts: finished.verdicts.map((verdict) => renumberVerdict(verdict, positions)),
   };
   if (error) draft = showError(draft, error, lastInput, run.cluster.now);
+  const final = run.history.operations.find(({ planned }) => planned === null);
+  if (caption.isShrunk && final) draft = omitFinalPhase(draft, positions[final.begun] ?? 0);
   const plain = draft;
+  // A value is only found to be lost in the final phase, so the findings' indices still hold.
   draft = addLostMessages(draft, findings);
   if (caption.isShrunk && draft.verdicts[0] === plain.verdicts[0]) draft = addAllLosses(draft);
-  draft = keepNearWitness(draft);
+  draft = keepNearWitness(caption.isShrunk ? omitRepeats(draft) : draft);
   const nodes = listLanes(run.servers, draft.events);
   const recording = buildRecording({ ...draft, nodes }, caption.title, 0);
   if (!recording.ok) return recording;
@@ -63,7 +70,7 @@ export function drawFigure(
 
 /** The witness is the input that led to the error. For a flood, it is the first messages. */
 function showError(draft: Draft, error: NodeError, lastInput: number, now: number): Draft {
-  const { type, node, sentence } = error;
+  const { type, node } = error;
   const { events } = draft;
   if (type === 'flood') {
     const sends = listIndices(events, ({ kind }) => kind === 'send').slice(0, FLOOD_MESSAGES);
@@ -78,8 +85,9 @@ function showError(draft: Draft, error: NodeError, lastInput: number, now: numbe
   const isOwn = (event: DraftEvent) => event.node === node && event.kind === 'deliver';
   const cause = events[lastInput]?.node === node ? lastInput : events.findLastIndex(isOwn);
   const crash = last?.kind === 'crash' && last.node === node;
-  const note: DraftEvent = { at: now, kind: 'note', node, cause, data: sentence };
-  const all = crash ? events : [...events, note];
+  const note: DraftEvent = { at: now, kind: 'note', node, cause, data: ERROR_TITLES[type] };
+  const start: DraftEvent[] = events.length === 0 ? [{ at: 0, kind: 'start', node }] : [];
+  const all = crash ? events : [...events, ...start, note];
   const witness = [events[cause]?.cause ?? -1, cause, all.length - 1].filter((index) => index >= 0);
   return editVerdict({ ...draft, events: all }, () => ({ witness, culprit: all.length - 1 }));
 }
@@ -88,7 +96,8 @@ function addAllLosses(draft: Draft): Draft {
   const { events } = draft;
   const losses = listIndices(events, ({ kind }) => kind === 'lose');
   if (losses.length === 0) return draft;
-  const shown = losses
+  const later = losses.filter((loss) => loss > (draft.verdicts[0]?.witness[0] ?? 0));
+  const shown = (later.length > 0 ? later : losses)
     .slice(0, MAX_SHOWN_LOSSES)
     .flatMap((loss) => [events[loss]?.cause ?? loss, loss]);
   return editVerdict(draft, ({ sentence, witness }) => ({

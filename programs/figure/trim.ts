@@ -1,13 +1,17 @@
-/** Trimming of a figure that is too large for a recording. Messages and operations stay whole. */
-import { formatNumber } from '../../sim-core/base/format.ts';
+/** Trimming of a figure. Messages and operations stay whole. */
+import { countLarge, formatNumber } from '../../sim-core/base/format.ts';
 import type { Draft, DraftEvent } from '../../sim-core/formats/imports/draft.ts';
 import { renumberEvent, renumberVerdict } from '../../sim-core/formats/imports/renumber.ts';
+import { isClient } from '../run/run-state.ts';
 
 const MAX_EVENTS = 40_000;
+const FEW_MESSAGES = 30;
+/** A time or a message's id in a line of a log. */
+const TIME = /\d[\d:./TZ -]{6,}|(?:\b|_)(?:id|reply_to)\W{1,4}\d+/gi;
 const ENDS = new Set(['deliver', 'lose', 'duplicate', 'end']);
 const FREQUENT = new Set([...ENDS, 'send', 'begin', 'note', 'timerFired']);
 
-/** Keeps every fault, and the events around each event of the first verdict's witness. */
+/** Of a large run, keeps every fault and the events around the first verdict's witness. */
 export function keepNearWitness(draft: Draft): Draft {
   const { events, verdicts } = draft;
   if (events.length <= MAX_EVENTS) return draft;
@@ -15,8 +19,45 @@ export function keepNearWitness(draft: Draft): Draft {
   const radius = Math.ceil(MAX_EVENTS / centres.length / 2);
   const isKept = Uint8Array.from(events, ({ kind }) => Number(!FREQUENT.has(kind)));
   for (const centre of centres) isKept.fill(1, Math.max(0, centre - radius), centre + radius);
-  const notice = `The run has ${formatNumber(events.length)} events. Only those near the witness are shown.`;
+  const notice = `Of ${formatNumber(events.length)} events, only those near the witness are shown.`;
   return keepEvents(draft, isKept, notice);
+}
+
+/** A witness that ends before the final requests does not need them, or the wait for them. */
+export function omitFinalPhase(draft: Draft, firstFinal: number): Draft {
+  const { events, verdicts } = draft;
+  const last = Math.max(...(verdicts[0]?.witness ?? []));
+  if (last < 0 || last >= firstFinal) return draft;
+  const isKept = Uint8Array.from(events, (_, index) => Number(index <= last));
+  const shown = { ...draft, verdicts: verdicts.slice(0, 1) };
+  return keepEvents(shown, isKept, 'The run goes on after the failure.');
+}
+
+/**
+ * Shrinking cannot remove periodic gossip. This omits each message and each line of a log that
+ * repeats an earlier one since the latest fault or repair, unless it leads to something new.
+ */
+export function omitRepeats(draft: Draft): Draft {
+  const { events, verdicts } = draft;
+  const sends = events.filter(({ kind }) => kind === 'send').length;
+  if (sends <= FEW_MESSAGES) return draft;
+  const lost = new Set(events.flatMap(({ kind, cause }) => (kind === 'lose' ? [cause] : [])));
+  const seen = new Set<string>();
+  const isKept = Uint8Array.from(events, ({ kind, node = '', peer = '', type, data }, index) => {
+    if (!FREQUENT.has(kind)) seen.clear();
+    if (kind !== 'send' && kind !== 'note') return Number(!FREQUENT.has(kind) || kind === 'begin');
+    const content = kind === 'note' ? String(data).replace(TIME, '') : data;
+    const key = JSON.stringify([node, peer, type, content, lost.has(index)]);
+    return Number(seen.size < seen.add(key).size || isClient(node) || isClient(peer));
+  });
+  for (const event of verdicts.flatMap(({ witness }) => witness)) isKept[event] = 1;
+  for (let index = events.length - 1; index >= 0; index--) {
+    const { cause = -1 } = events[index] ?? {};
+    if (isKept[index] && cause >= 0) isKept[cause] = 1;
+  }
+  const omitted = events.filter(({ kind }, index) => kind === 'send' && !isKept[index]).length;
+  if (omitted === 0) return draft;
+  return keepEvents(draft, isKept, `The figure omits ${countLarge(omitted, 'repeated message')}.`);
 }
 
 function keepEvents(draft: Draft, isKept: Uint8Array, notice: string): Draft {
@@ -24,7 +65,9 @@ function keepEvents(draft: Draft, isKept: Uint8Array, notice: string): Draft {
   const getStart = ({ kind, cause = -1 }: DraftEvent) => (ENDS.has(kind) ? cause : -1);
   for (const [index, event] of events.entries())
     if (isKept[index] && getStart(event) >= 0) isKept[getStart(event)] = 1;
-  for (const [index, event] of events.entries()) if (isKept[getStart(event)]) isKept[index] = 1;
+  // A step that stays keeps its log.
+  for (const [index, { kind, cause = -1 }] of events.entries())
+    if (isKept[cause] && (ENDS.has(kind) || kind === 'note')) isKept[index] = 1;
   let next = 0;
   const positions = Int32Array.from(isKept, (one) => (one ? next++ : -1));
   return {

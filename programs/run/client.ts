@@ -13,9 +13,10 @@ import { rereadMessage, writeMessage } from './wire.ts';
 /** The input that starts the client's script. */
 export const REQUEST = 'request';
 const TIMEOUT = 'timeout';
+const DELAY = 'delay';
 
 /** Maelstrom's errors, and whether each one means that the operation had no effect. */
-const ERRORS: ReadonlyMap<number, readonly [name: string, isDefinite: boolean]> = new Map([
+export const ERRORS: ReadonlyMap<number, readonly [name: string, isDefinite: boolean]> = new Map([
   [0, ['timeout', false]],
   [1, ['node-not-found', true]],
   [10, ['not-supported', true]],
@@ -70,6 +71,7 @@ export class Client {
   private script: Script | null = null;
   private planned: PlannedRequest | null = null;
   private open: { readonly call: Call; readonly operation: OpenOperation } | null = null;
+  private delayed: Call | null = null;
   private lastId = 0;
   private unknowns = 0;
   private readonly perform: (request: Body) => Script;
@@ -95,16 +97,22 @@ export class Client {
   readonly act: Actor = ({ type, from, line }) => {
     if (from !== undefined) return this.receive(from, String(line));
     if (type === TIMEOUT) return this.end(this.toError(0, 'no reply', ''));
-    return type === REQUEST ? this.begin(this.script?.next()) : [];
+    if (type === DELAY && this.delayed) return this.begin(this.delayed);
+    return type === REQUEST ? this.follow(this.script?.next()) : [];
   };
 
-  private begin(next: IteratorResult<Call, void> | undefined): Effect[] {
-    const { state, history, workload } = this.context;
-    if (!next || next.done || state.error) {
+  private follow(next: IteratorResult<Call, void> | undefined): Effect[] {
+    if (!next || next.done || this.context.state.error) {
       this.script = null;
       return [];
     }
-    const call = next.value;
+    if (!next.value.delay) return this.begin(next.value);
+    this.delayed = next.value;
+    return [setTimer(DELAY, next.value.delay)];
+  }
+
+  private begin(call: Call): Effect[] {
+    const { state, history, workload } = this.context;
     const { body, name, input, details = {}, key = '' } = call;
     const operation: OpenOperation = {
       lane: this.name,
@@ -147,7 +155,7 @@ export class Client {
     else Object.defineProperty(operation, 'value', { get: value, enumerable: true });
     if (outcome === 'info') this.unknowns++;
     if (outcome !== 'ok') this.hasSucceeded = false;
-    const next = this.begin(this.script?.next(operation));
+    const next = this.follow(this.script?.next(operation));
     return [clearTimer(TIMEOUT), { type: 'end', params: { outcome } }, ...next];
   }
 
@@ -192,7 +200,8 @@ export class Client {
 
   private reject(from: string, reply: Body, problem: string): Effect[] {
     const request = quote(this.open?.call.body ?? null);
-    const sentence = `${from} answered ${request} with ${quote(reply)}, but ${problem.replace(/\.$/, '')}.`;
+    const reason = problem.replace(/\.$/, '');
+    const sentence = `${from} answered ${request} with ${quote(reply)}, but ${reason}.`;
     const node = from.startsWith('n') ? from : this.server;
     this.context.state.fail('invalid-reply', node, sentence, `${this.open?.call.name} ${problem}`);
     return this.end({ outcome: 'info', error: 'invalid reply' });

@@ -5,7 +5,7 @@
  */
 import { createMachine } from 'xstate';
 import { assert } from '../../sim-core/base/assert.ts';
-import { keyedRng } from '../../sim-core/base/rng.ts';
+import type { Choices } from '../../sim-core/base/choices.ts';
 import { at, type Micros } from '../../sim-core/base/time.ts';
 import { wallClock } from '../../sim-core/kernel/clock.ts';
 import type { Effect } from '../../sim-core/kernel/effects.ts';
@@ -38,7 +38,7 @@ const UNBOUNDED = {
 };
 
 export interface ClusterSpec {
-  readonly seed: number;
+  readonly choices: Choices;
   /** Creates a node's actor, at its start and after each restart. */
   readonly actors: ReadonlyMap<string, () => Actor>;
   readonly rules: readonly Rule[];
@@ -49,14 +49,14 @@ export class Cluster {
   private readonly world: World;
   private shouldStop = (): boolean => false;
 
-  constructor({ seed, actors, rules, recorder }: ClusterSpec) {
+  constructor({ choices, actors, rules, recorder }: ClusterSpec) {
     this.world = newWorld({
       nodes: [...actors.keys()].map((name) => defineNode(name, '', PARTS)),
       network: { links: 'unordered', rules },
       script: [],
       interventions: [],
       bounds: UNBOUNDED,
-      choices: keyedRng(seed),
+      choices,
       stepper: createStepper(actors),
       recorder,
       skipPayloadText: true,

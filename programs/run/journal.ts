@@ -1,4 +1,4 @@
-/** The journal of a run: the events that its figure needs. A step is left out, and its input stays. */
+/** The journal of a run: the events that its figure needs. A step's input stands for the step. */
 import { getFields, isObject } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { shorten } from '../../sim-core/base/packed.ts';
@@ -18,6 +18,7 @@ export interface JournalEntry extends Pick<TraceEvent, 'kind' | 'node' | 'peer' 
   readonly message: Message | null;
 }
 
+/** Beyond this many entries, only operations and faults are kept. */
 const MAX_ENTRIES = 1_000_000;
 /** Longer messages are abridged, so that replies that keep growing need only linear memory. */
 const MAX_WHOLE_LINE = 1000;
@@ -34,9 +35,6 @@ export class Journal implements Recorder {
   /** The cause of the current step's output. A timer gets an entry only if it has any. */
   private input: number | TraceEvent = -1;
 
-  /** @param limit beyond this many entries, only operations and faults are kept */
-  constructor(private readonly limit = MAX_ENTRIES) {}
-
   /** The entry that caused the latest step, or -1. */
   get lastInput(): number {
     if (typeof this.input !== 'number') this.input = this.add(this.input, -1, 'timerFired');
@@ -46,7 +44,7 @@ export class Journal implements Recorder {
   event(event: TraceEvent): void {
     const { kind, index, node } = event;
     const cause = this.positions.get(event.cause) ?? -1;
-    const isFull = this.entries.length >= this.limit;
+    const isFull = this.entries.length >= MAX_ENTRIES;
     switch (kind) {
       case 'step':
         this.input = event.type === TIMER && !isFull ? event : cause;

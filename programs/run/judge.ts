@@ -47,13 +47,13 @@ export interface OperationCounts {
   readonly succeeded: number;
   /** Errors that a correct node gives in normal use. */
   readonly ordinary: number;
-  /** Describes the first call that did not succeed, or is ''. */
+  /** Describes a call that did not succeed, or is ''. */
   readonly example: string;
 }
 
 export const REQUESTS_SUCCEED = 'requests-succeed';
 
-const ERRORS: Readonly<Record<NodeErrorType, string>> = {
+export const ERROR_TITLES: Readonly<Record<NodeErrorType, string>> = {
   crash: 'crashed',
   'not-json': 'printed text that is not JSON',
   'invalid-message': 'sent an invalid message',
@@ -79,8 +79,8 @@ export function judgeRun(run: Run): Judged {
   const type = outcome === 'violated' ? (findings[0]?.type ?? claim) : null;
   const verdict = { outcome, claim, type, sentence, signature: `${type}`, isShrinkable: true };
   const unavailable = outcome === 'violated' ? null : judgeAvailability(run);
-  const judged = unavailable ?? { verdict, verdicts, findings };
-  return { ...judged, summary: summarise(run, judged.verdict, check) };
+  if (unavailable) return { ...unavailable, summary: summarise(run, unavailable.verdict, null) };
+  return { verdict, verdicts, findings, summary: summarise(run, verdict, check) };
 }
 
 /** Returns the figure's verdict for a claim about all requests, at one that did not succeed. */
@@ -104,7 +104,7 @@ function judgeError({ type, node, sentence, signature }: NodeError): Omit<Judged
     claim: isDecided ? 'no-errors' : 'run-is-bounded',
     sentence,
   } as const;
-  const title = `${node} ${ERRORS[type]}`;
+  const title = `${node} ${ERROR_TITLES[type]}`;
   return {
     verdict: { ...common, type, signature, isShrinkable: isDecided },
     verdicts: [{ ...common, kind: 'always', title, witness: [], premises: 1 }],
@@ -120,9 +120,13 @@ function judgeAvailability({ subject, history }: Run): Omit<Judged, 'summary'> |
   const failed = calls.filter(({ outcome }) => outcome !== 'ok');
   const [first] = failed;
   if (!first || (calls.length - failed.length) / calls.length >= required) return null;
-  const share = `${formatNumber(calls.length - failed.length)} of ${countLarge(calls.length, 'request')}`;
-  const needed = required === 1 ? 'all' : `${Math.round(required * 1e4) / 100}%`;
-  const sentence = `${share} succeeded, but ${needed} must. ${describeFailure(first)}`;
+  const done = formatNumber(calls.length - failed.length);
+  const share = `${done} of ${countLarge(calls.length, 'request')}`;
+  const percent = Math.round(required * 1e4) / 100;
+  const sentence =
+    required === 1
+      ? `Every request must succeed, but ${describeFailure(first)}`
+      : `${share} succeeded, but ${percent}% must. ${describeFailure(first)}`;
   const verdict: RunVerdict = {
     outcome: 'violated',
     claim: REQUESTS_SUCCEED,
@@ -181,12 +185,13 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
 
 function countOutcomes(name: string, calls: readonly ClientOperation[]): OperationCounts {
   const failed = calls.filter(({ outcome }) => outcome !== 'ok');
+  const example = failed.find(({ isOrdinary }) => !isOrdinary) ?? failed[0];
   return {
     name,
     calls: calls.length,
     succeeded: calls.length - failed.length,
     ordinary: failed.filter(({ isOrdinary }) => isOrdinary).length,
-    example: failed[0] ? describeFailure(failed[0]) : '',
+    example: example ? describeFailure(example) : '',
   };
 }
 

@@ -1,4 +1,4 @@
-/** The kernel's rules and faults for a plan. As in Maelstrom, no fault cuts off a client or service. */
+/** The kernel's rules and faults for a plan. No fault cuts off a client or a service. */
 import { ratio } from '../../sim-core/base/integers.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import { crash, heal, partition, pause, restart, resume } from '../../sim-core/network/faults.ts';

@@ -1,4 +1,4 @@
-/** What the actors of one run share: the messages' count and hash, warnings, and the first error. */
+/** The shared state of a run: its messages' count and hash, its warnings, and its first error. */
 import { formatNumber } from '../../sim-core/base/format.ts';
 import { Hash64 } from '../../sim-core/base/hash.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
@@ -67,16 +67,13 @@ export class RunState {
   }
 
   /** `sender` differs from `src` if a node forwards a client's message unchanged. */
-  send(sender: string, { dest, body, text }: WrittenMessage): Effect {
+  send(sender: string, { dest, text }: WrittenMessage): Effect {
     this.hash.number(this.readClock());
     this.hash.text(sender);
     this.hash.text(text);
     if (!isClient(sender) && !isClient(dest)) this.serverMessages++;
-    const { type } = body;
-    // Latencies are drawn per link and type, so one kind of message does not shift another's.
-    const name = typeof type === 'string' && /^\w{1,40}$/.test(type) ? type : 'message';
     const payload = { line: addId(text, this.messages++) };
-    return { type: 'send', params: [{ to: `${dest}/${PART}`, type: name, payload }] };
+    return { type: 'send', params: [{ to: `${dest}/${PART}`, type: 'message', payload }] };
   }
 
   fail(type: NodeErrorType, node: string, sentence: string, cause = ''): void {

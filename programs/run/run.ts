@@ -5,9 +5,10 @@
  *
  * `schedule` says how long to wait for what. `virtual-time.ts` and `real-time.ts` pass the time.
  */
+import { uniformBelow } from '../../sim-core/base/integers.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';
-import { createDraw } from '../draw.ts';
+import { createDraw, createTimedChoices, type Draw } from '../draw.ts';
 import type { Plan, PlannedFault, PlannedRequest } from '../options.ts';
 import type { Runtime } from '../runtime.ts';
 import { SERVICES } from '../services/all.ts';
@@ -19,7 +20,7 @@ import { Cluster, type Actor } from './cluster.ts';
 import type { Journal } from './journal.ts';
 import { listRules, toFaults } from './network.ts';
 import { listIndices, SECOND, toMicros } from './plan.ts';
-import { RunState } from './run-state.ts';
+import { RunState, type NodeError } from './run-state.ts';
 import { Server, type ServerContext } from './server.ts';
 import { rereadMessage, writeMessage } from './wire.ts';
 
@@ -34,8 +35,8 @@ export interface RunOptions {
   readonly journal?: Journal | undefined;
   /** True to go on until the time limit, even if the plan ends earlier. */
   readonly isFullLength?: boolean;
-  /** The number of a step that is known never to end. The run stops before it. */
-  readonly endlessStep?: number | undefined;
+  /** Ends the run before this step, with an error that is already known. */
+  readonly cutOff?: (Omit<NodeError, 'signature'> & { readonly step: number }) | undefined;
 }
 
 export interface Wait {
@@ -65,7 +66,7 @@ export class Run {
   constructor(
     readonly subject: Subject,
     readonly plan: Plan,
-    private readonly options: RunOptions,
+    readonly options: RunOptions,
   ) {
     const { settings, workload, runtime } = subject;
     const { seed, nodeCount, clientCount } = plan;
@@ -90,14 +91,11 @@ export class Run {
     this.servers = nodes.map((name) => new Server(name, context, createDraw(seed, name)));
     const actors = new Map<string, () => Actor>();
     for (const one of [...this.servers, ...this.clients]) actors.set(one.name, () => one.act);
-    for (const [name, create] of SERVICES)
-      actors.set(name, () => serve(name, create(createDraw(seed, name)), state));
+    const choices = createTimedChoices(seed, state.readClock);
+    const draw: Draw = (count) => uniformBelow(count, choices.u32('service', '', 0));
+    for (const [name, create] of SERVICES) actors.set(name, () => serve(name, create(draw), state));
     const rules = listRules(settings, clients, runtime.time);
-    this.cluster = new Cluster({ seed, actors, rules, recorder: options.journal ?? null });
-  }
-
-  get isFullLength(): boolean {
-    return this.options.isFullLength ?? false;
+    this.cluster = new Cluster({ choices, actors, rules, recorder: options.journal ?? null });
   }
 
   /** The caller stops at the run's first error. */
@@ -109,7 +107,7 @@ export class Run {
       act();
     }
     const { settings, workload } = this.subject;
-    if (this.isFullLength) yield { until: origin + toMicros(settings.timeLimit) };
+    if (this.options.isFullLength) yield { until: origin + toMicros(settings.timeLimit) };
     yield* this.awaitReplies();
     if (!workload.createFinal) return;
     yield { until: this.cluster.now + toMicros(settings.recovery) };
@@ -195,8 +193,9 @@ export class Run {
 
   private beforeStep(server: Server): boolean {
     this.current = server;
-    if (++this.state.steps !== this.options.endlessStep) return true;
-    this.reportEndlessLoop(server);
+    const { cutOff } = this.options;
+    if (++this.state.steps !== cutOff?.step) return true;
+    this.state.fail(cutOff.type, cutOff.node, cutOff.sentence);
     return false;
   }
 }

@@ -164,7 +164,7 @@ export class Server {
     if (!read.ok) {
       const advice = 'Standard output is only for messages, one per line. Log to standard error.';
       const type = read.error.endsWith('not JSON') ? 'not-json' : 'invalid-message';
-      const sentence = `${name} ${read.error}: ${shorten(line, MAX_QUOTED)}`;
+      const sentence = `${name} ${read.error}: ${quote(line)}`;
       return state.fail(
         type,
         name,
@@ -176,7 +176,7 @@ export class Server {
     this.silentSince = null;
     for (const field of ['src', 'dest'] as const) {
       if (names.has(message[field]) || message[field] === SET_UP_CLIENT) continue;
-      const sentence = `${name} sent a message whose "${field}" is no node: ${shorten(line, MAX_QUOTED)}`;
+      const sentence = `${name} sent a message with an unknown "${field}": ${quote(line)}`;
       return state.fail('invalid-message', name, sentence, field);
     }
     if (message.dest === SET_UP_CLIENT) this.readSetUpReply(message);
@@ -187,7 +187,7 @@ export class Server {
     const { name, awaited } = this;
     if (awaited === null || body['in_reply_to'] !== this.setUp[0]?.['msg_id']) return;
     if (body['type'] !== `${awaited}_ok`) {
-      const sentence = `${name} answered ${awaited} without ${awaited}_ok: ${shorten(text, MAX_QUOTED)}`;
+      const sentence = `${name} answered ${awaited} without ${awaited}_ok: ${quote(text)}`;
       return this.context.state.fail('invalid-reply', name, sentence, awaited);
     }
     this.setUp.shift();
@@ -206,8 +206,12 @@ export class Server {
   /** Completes a sentence about the current step. */
   describeInput(): string {
     if (this.lastInput === null) return ' after a timer fired';
-    return ` after it received ${shorten(this.lastInput.replace(/"id":\d+,/, ''), MAX_QUOTED)}`;
+    return ` after it received ${quote(this.lastInput.replace(/"id":\d+,/, ''))}`;
   }
+}
+
+function quote(line: string): string {
+  return shorten(line, MAX_QUOTED);
 }
 
 function describeEnd(node: string, { kind, text, location }: ProcessEnd): string {

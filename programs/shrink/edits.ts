@@ -50,17 +50,6 @@ export function moveEarlier(plan: Plan, from: Micros, by: Micros): Plan {
   };
 }
 
-/** Ends the plan at this time, and repairs its faults then. */
-export function cutAt(plan: Plan, end: Micros): Plan {
-  return {
-    ...plan,
-    requests: plan.requests.filter(({ at }) => at < end),
-    faults: plan.faults
-      .filter(({ at }) => at < end)
-      .map((fault) => ({ ...fault, until: Math.min(fault.until, end) })),
-  };
-}
-
 function hasEffect({ type, nodes }: PlannedFault, nodeCount: number): boolean {
   if (type === 'loss' || type === 'duplicate') return nodeCount > 1;
   if (type === 'ring') return nodeCount >= 4;

@@ -11,14 +11,14 @@ import { executePlan, type FinishedRun } from '../run/execute.ts';
 import { drawPlan, listIndices, SECOND } from '../run/plan.ts';
 import type { Subject } from '../run/run.ts';
 import type { Work } from '../work.ts';
-import { cutAt, listSimplerFaults, listTimes, moveEarlier, removeNode } from './edits.ts';
+import { listSimplerFaults, listTimes, moveEarlier, removeNode } from './edits.ts';
 
 /** The start of a process costs about as much as this many steps. */
 const START_COST = 200;
 const BUDGET = 1_500_000;
 /** The requests of a new plan on fewer nodes. */
 const REDRAWN_REQUESTS = 300;
-/** An edit shifts the random draws, so a plan of up to this many requests gets several seeds. */
+/** An edit may shift the random draws, so a plan of up to this many requests gets several seeds. */
 const MAX_RESEEDED = 30;
 const OTHER_SEEDS = 3;
 /** The gaps between a plan's times are shortened to one of these. */
@@ -83,11 +83,16 @@ class Shrinker {
     const requests = plan.requests.filter((one) => named.has(one));
     const [first, last] = [requests[0], requests.at(-1)];
     if (!first || !last || (yield* this.attempt({ ...plan, requests }))) return;
-    const cut = cutAt(plan, last.at + SECOND);
+    const ends = witness.flatMap(({ planned, begunAt, endedAt }) =>
+      planned ? planned.at + (endedAt ?? 0) - (begunAt ?? 0) : [],
+    );
+    // The faults stay, because the failure may need one that starts later.
+    const end = Math.max(last.at, ...ends);
+    const earlier = plan.requests.filter(({ at }) => at <= end);
     const start = plan.requests.indexOf(first);
-    for (let length = 4; length < 4 * plan.requests.length; length *= 4) {
-      const near = cut.requests.slice(Math.max(0, start - length));
-      if ((yield* this.attempt({ ...cut, requests: near })) || length >= start) return;
+    for (let length = 4; ; length *= 4) {
+      const near = earlier.slice(Math.max(0, start - length));
+      if ((yield* this.attempt({ ...plan, requests: near })) || length >= start) return;
     }
   }
 
@@ -149,7 +154,7 @@ class Shrinker {
 
   /** Periodic messages would fill an idle gap. */
   private *closeGaps(): Work<void> {
-    this.otherSeeds = 0;
+    this.otherSeeds = this.subject.settings.latencyDist === 'constant' ? 1 : OTHER_SEEDS;
     for (let index = listTimes(this.plan).length - 1; index > 0; index--) {
       const [from = 0, to = 0] = listTimes(this.plan).slice(index - 1);
       const least = 2000 * this.subject.settings.latency;

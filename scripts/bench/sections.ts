@@ -9,6 +9,7 @@ import { withBuilds } from './compare.ts';
 import type { Figures } from './figure.ts';
 import { benchJudge } from './judge.ts';
 import { benchLauncher } from './launcher.ts';
+import { benchPrograms } from './programs.ts';
 import { runProgram } from './run-program.ts';
 import { compareRuns, compareSearches } from './speed-ups.ts';
 import { benchTimeline } from './timeline.ts';
@@ -52,6 +53,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
     yield* runProgram('seeds');
   },
   bugs: ({ seed }) => runProgram('bugs', join(ROOT, 'examples/real-bugs'), String(seed)),
+  programs: benchPrograms,
   async *page() {
     yield* runProgram('layout');
     yield* benchInBrowser(async function* (browser) {

@@ -251,6 +251,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'scenarios/classics',
     'app/*',
     'quickjs',
+    'programs',
     'cli/command-result.ts',
     'cli/arguments.ts',
     'cli/shard-file.ts',

@@ -1,5 +1,6 @@
 /** The alternative labels of each message and call. They are the same in every frame, so cached. */
 import type { Json } from '../../../sim-core/base/json.ts';
+import { readText } from '../../../sim-core/trace/annotations.ts';
 import { displayValues } from '../../../sim-core/trace/display-message.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -56,7 +57,10 @@ function computeLabels(trace: Trace, sent: number): MessageLabels {
   const texts = custom.length > 0 ? custom : getMessageLabels(type, data, short);
   // A bare number could be a value, a log index or a step.
   const named = texts.map((text) => (/^[\d.]+$/.test(text) ? `${type} ${text}` : text));
-  return { texts: named, isError: isErrorReply(type, data) };
+  const { annotations } = trace.data;
+  const own = annotations ? readText(annotations.label, sent) : '';
+  const all = own === '' ? named : [own, ...named.filter(({ length }) => length < own.length)];
+  return { texts: all, isError: isErrorReply(type, data) };
 }
 
 /** More receivers are counted. */

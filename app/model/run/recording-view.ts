@@ -9,6 +9,7 @@ import { getTimeScale } from '../axis/time-scale.ts';
 import { clamp, getViewEnd, isWhole, type TimeView } from '../axis/view.ts';
 import { listKeys } from '../figure/bar-labels.ts';
 import { createExcerpt, type Excerpt, type Filter } from '../figure/recording/excerpt.ts';
+import { isSmallRun } from '../figure/recording/label-axis.ts';
 import { isPhone } from '../../ui/page/phone.ts';
 import { arrangeAround, type Arrangement } from './arrangement.ts';
 import type { OpenRecording } from './open-run.ts';
@@ -118,6 +119,7 @@ function findLogStart(trace: Trace): TimeView | null {
  */
 function chooseExcerpt(run: OpenRecording, verdict: DisplayVerdict): Excerpt | null {
   if (verdict.cycle) return createExcerpt(run, { by: 'witness', name: verdict.claim });
+  if (isSmallRun(run)) return null;
   const key = findCulprit(run, verdict)?.key ?? '';
   const hasOtherKeys = key !== '' && listKeys(run.spans).length > 1;
   const ofKey = hasOtherKeys ? createExcerpt(run, { by: 'key', name: key }) : null;
@@ -140,9 +142,12 @@ function frameFailure(
   const isShownWhole = cycle || (isAlone && last - first < MAX_SQUEEZE * measurePlot());
   // Only the arrows between two transactions on their own never go around a bar.
   const margin = cycle && (cycle.length > 2 || !isAlone) ? MARGIN.arrow : MARGIN.before;
-  const view = isShownWhole
-    ? frameRange(shown.trace, first - (isAlone ? MARGIN.before : margin), last + margin)
-    : frameCulprit(shown, verdict, verdict.evidence ? 0 : last);
+  const view =
+    !excerpt && isSmallRun(run) && !isPhone()
+      ? null
+      : isShownWhole
+        ? frameRange(shown.trace, first - (isAlone ? MARGIN.before : margin), last + margin)
+        : frameCulprit(shown, verdict, verdict.evidence ? 0 : last);
   const leading = cycle?.map(({ from }) => from) ?? [culprit];
   const lanes = arrangeLanes(run, shown, view, [...leading, ...witness.toReversed()]);
   return { ...selectCulprit(run, verdict), claim, excerpt, axis: 'story', view, lanes };

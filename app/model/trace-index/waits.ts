@@ -7,6 +7,7 @@
  *       ┌ first ────────┐
  *     ──●──●──────●─────┴──────┴──┴──   the lane
  */
+import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
 import type { Spans, StatusInterval } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -26,6 +27,8 @@ export interface Wait {
 }
 
 export function findWaits(trace: Trace, { intervals }: Spans): Wait[] {
+  // A recording without steps does not say when a message was taken.
+  if (trace.data.annotations && !trace.data.kind.includes(EVENT_KINDS.indexOf('step'))) return [];
   const inboxes = new Inboxes(trace);
   const waits: Wait[] = [];
   const finish = (wait: OpenWait, until: number): void => {

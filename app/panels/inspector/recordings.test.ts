@@ -16,6 +16,8 @@ import { describeVerdict, formatMarkLabel, labelVerdict } from '../../model/text
 import { shorten } from '../../model/text/recorded-sentences.ts';
 import { describeEvent, describeTimedEvent } from '../../model/text/sentences.ts';
 import { listReasons } from '../../model/trace-index/causes.ts';
+import { findWaits } from '../../model/trace-index/waits.ts';
+import { getLabelsOfMessage } from '../../model/figure/message-labels.ts';
 import { parseQuery } from '../tables/query.ts';
 import { startSearch, validateQuery } from '../tables/search.ts';
 import { getRecordedDetails } from './about/recorded-rows.ts';
@@ -235,6 +237,22 @@ it('explains the end of an operation by its reply first', () => {
     { at: 3, kind: 'end', node: 'p0', cause: 0, outcome: 'ok' },
   ]);
   expect(explain(run, 5)).toEqual(['cause 3', 'cause 0']);
+});
+
+it('shows what a node logged in a step, at its input and at its effects', () => {
+  const run = open('messages', [
+    { at: 0, kind: 'send', node: 'n0', peer: 'n1', type: 'cas', label: 'cas x 1→2' },
+    { at: 1, kind: 'deliver', node: 'n1', peer: 'n0', type: 'cas', cause: 0 },
+    { at: 1, kind: 'note', node: 'n1', cause: 1, data: 'Error: no x\n  at node.js:3' },
+    { at: 2, kind: 'note', node: 'n1', data: 'of another step' },
+    { at: 3, kind: 'crash', node: 'n1', cause: 1 },
+  ]);
+  const readLog = (event: number) => listRows(run, event).filter((row) => row.startsWith(': '));
+  const lines = [': Error: no x', ':   at node.js:3'];
+  expect([0, 1, 2, 4].map(readLog)).toEqual([[], lines, lines, lines]);
+  expect(getLabelsOfMessage(run.trace, 0).texts).toEqual(['cas x 1→2', 'cas']);
+  // Nothing says that the message was still queued at the crash.
+  expect(findWaits(run.trace, run.spans)).toEqual([]);
 });
 
 it('does not cut a text inside a surrogate pair', () => {

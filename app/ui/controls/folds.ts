@@ -9,6 +9,7 @@ export type FoldName =
   | 'context'
   | 'why'
   | 'file'
+  | 'log'
   | 'hand';
 
 /** Sections that the user has toggled. The others use their default. */

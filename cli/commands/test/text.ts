@@ -87,7 +87,7 @@ function formatLastOutput({ node, stdout, stderr }: NodeOutput, { ink }: Termina
 }
 
 function listFacts(report: TestReport, { workload, settings }: TestQuestion): Fact[] {
-  const { outcome, original, shrunk, messagesPerOperation: perOperation } = report;
+  const { outcome, original, shrunk } = report;
   const isFailed = outcome !== 'holds';
   const { nodeCount, concurrency, rate, timeLimit, latency, latencyDist, nemesis } = settings;
   const test = [
@@ -102,18 +102,22 @@ function listFacts(report: TestReport, { workload, settings }: TestQuestion): Fa
     [`seed ${report.seed}`, isFailed && formatSize(original)],
     ['shrunk to', shrunk && formatSize(shrunk)],
     ['test', test.join(', ')],
-    [
-      'messages',
-      perOperation !== null && `${perOperation.toFixed(2)} per operation, between servers`,
-    ],
-    ['latency', formatLatencies(report.latenciesMs)],
-    ['stable latency', formatLatencies(report.stableLatenciesMs)],
+    ...(['no-errors', 'run-is-bounded'].includes(report.claim) ? [] : listFigures(report)),
     ['ran as', WAYS[report.runtime]],
     [
       'warning',
       report.repeats === false && 'A second run of this seed differed. Report this as a bug.',
     ],
     ...report.warnings.map((warning): Fact => ['warning', printable(warning)]),
+  ];
+}
+
+function listFigures(report: TestReport): Fact[] {
+  const perOperation = report.messagesPerOperation?.toFixed(2);
+  return [
+    ['messages', perOperation && `${perOperation} per operation, between servers`],
+    ['latency', formatLatencies(report.latenciesMs)],
+    ['stable latency', formatLatencies(report.stableLatenciesMs)],
   ];
 }
 

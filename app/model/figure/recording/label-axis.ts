@@ -11,8 +11,20 @@ export type AxisSource = Omit<FigureSource, 'beats'>;
 
 /** Room in a bar beside its label: the padding, and the tick and number of an order. */
 const BAR = { padding: 14, tick: 18, digit: 6 } as const;
-/** Width of a message, and of a message in a witness. */
-const ARROW = { plain: 14, witness: 90 } as const;
+/** Width of a message, of one in a small run, and of one in a witness. */
+const ARROW = { plain: 14, small: 60, witness: 90 } as const;
+const SMALL_RUN = { messages: 48, operations: 12 } as const;
+
+/** True for a run with so few messages that the diagram shows it whole, such as a shrunk one. */
+export function isSmallRun({
+  spans: { messages, operations },
+}: Pick<AxisSource, 'spans'>): boolean {
+  return (
+    messages.length > 0 &&
+    messages.length <= SMALL_RUN.messages &&
+    operations.length <= SMALL_RUN.operations
+  );
+}
 
 /** True for a history, and for a run whose operations have labels of their own. */
 export function needsLabelAxis({ trace, spans }: AxisSource): boolean {
@@ -58,10 +70,11 @@ function demandForBars(run: AxisSource): EventDemand[] {
 function demandForMessages({ trace, spans, verdicts }: AxisSource): EventDemand[] {
   const owners = findOwners(trace);
   const witnesses = new Set(verdicts.flatMap(({ witness }) => witness));
+  const plain = isSmallRun({ spans }) ? ARROW.small : ARROW.plain;
   return spans.messages.flatMap(({ sent, until }) => {
     const isWitness = witnesses.has(sent) || witnesses.has(until);
     if (until < 0) return [];
-    const width = isWitness ? ARROW.witness : ARROW.plain;
+    const width = isWitness ? ARROW.witness : plain;
     return { first: sent, last: until, width, isSoft: !isWitness && owners[sent] === -1 };
   });
 }

@@ -9,7 +9,7 @@ import { Tree } from '../context/Tree.tsx';
 import { Fold } from '../../../ui/controls/Fold.tsx';
 import { getFields, getFormatter, joinUnits } from '../../../model/text/format-data.ts';
 import { LongList, LongText } from './Expandable.tsx';
-import { getRecordedDetails } from './recorded-rows.ts';
+import { getRecordedDetails, LOG } from './recorded-rows.ts';
 import type { DetailGroup, DetailRow } from './rows.ts';
 import styles from './about.module.css';
 
@@ -22,12 +22,21 @@ export interface AboutEventProps {
 
 export function AboutEvent({ run, event }: AboutEventProps) {
   const topics = useMemo(() => getRecordedDetails(run, event), [run, event]);
-  return topics.map((about, place) => (
+  const first = topics.find(({ title }) => title !== LOG);
+  const nameFold = (about: DetailGroup) =>
+    about.title === FILE
+      ? 'file'
+      : about.title === LOG
+        ? 'log'
+        : about === first
+          ? 'about'
+          : 'operation';
+  return topics.map((about) => (
     <Fold
       key={about.title}
-      name={about.title === FILE ? 'file' : place === 0 ? 'about' : 'operation'}
+      name={nameFold(about)}
       title={about.title}
-      defaultOpen={place === 0 || about.title === FILE || about.title === 'Span'}
+      defaultOpen={about === first || [FILE, LOG, 'Span'].includes(about.title)}
     >
       <Topic run={run} about={about} />
     </Fold>
@@ -43,14 +52,18 @@ function Topic({
 }) {
   return (
     <LongList items={rows}>
-      {(shown) => (
-        <dl className={styles['about']} data-file={title === FILE || undefined}>
-          {shown.map((row, place) => (
-            <Row key={`${row.name} ${place}`} run={run} row={row} />
-          ))}
-          <Payload run={run} data={data} />
-        </dl>
-      )}
+      {(shown) =>
+        title === LOG ? (
+          <pre className={styles['log']}>{shown.map(({ words }) => words).join('\n')}</pre>
+        ) : (
+          <dl className={styles['about']} data-file={title === FILE || undefined}>
+            {shown.map((row, place) => (
+              <Row key={`${row.name} ${place}`} run={run} row={row} />
+            ))}
+            <Payload run={run} data={data} />
+          </dl>
+        )
+      }
     </LongList>
   );
 }

@@ -29,12 +29,32 @@ export function getRecordedDetails(run: OpenRecording, event: number): readonly 
         ? [group('Entry', getEntryRows(trace, event))]
         : getEventDetails(run, event);
   const isInferred = content === 'spans' && ['send', 'deliver'].includes(trace.kind(event));
+  const log = content === 'messages' ? getLogRows(trace, event) : [];
   const all = [
+    group(LOG, log),
     ...(isInferred ? [group('Message', [INFERRED])] : []),
     ...groups,
-    group('From the file', getFileRows(trace, event)),
+    group('From the file', getFileRows(trace, event, log.length > 0)),
   ];
   return all.filter(({ rows }) => rows.length > 0);
+}
+
+export const LOG: DetailGroup['title'] = 'Log of this step';
+
+/** The number of events after an input in which to look for its notes. */
+const MAX_LOG_SEARCH = 5000;
+
+/** Returns the lines that a node logged for one input, given the input or any of its effects. */
+function getLogRows(trace: Trace, event: number): readonly DetailRow[] {
+  const isInput = (one: number) => one >= 0 && ['deliver', 'timerFired'].includes(trace.kind(one));
+  const input = [event, trace.cause(event)].find(isInput);
+  if (input === undefined) return [];
+  const rows: DetailRow[] = [];
+  for (let one = input; one < Math.min(trace.length, input + MAX_LOG_SEARCH); one++) {
+    if (trace.kind(one) !== 'note' || trace.cause(one) !== input) continue;
+    for (const line of formatValue(trace.event(one).data).split('\n')) rows.push(row('', line));
+  }
+  return rows;
 }
 
 const INFERRED = row('source', 'Inferred from the spans at its ends. A trace records no messages.');
@@ -91,11 +111,11 @@ function getEntryRows(trace: Trace, entry: number): readonly DetailRow[] {
 }
 
 /** An `end` adds its details to those of its `begin`. A note has its text, if that was cut. */
-function getFileRows(trace: Trace, event: number): readonly DetailRow[] {
+function getFileRows(trace: Trace, event: number, isInLog: boolean): readonly DetailRow[] {
   const { kind, cause, data, recorded } = trace.event(event);
   const { details = {} } = readAnnotation(trace.data, event);
   const inherited = kind === 'end' ? readAnnotation(trace.data, cause).details : {};
-  const text = kind === 'note' && recorded?.content !== 'log' ? formatValue(data) : '';
+  const text = kind === 'note' && recorded?.content !== 'log' && !isInLog ? formatValue(data) : '';
   return [
     ...(shorten(text) === text ? [] : [row('text', text)]),
     ...Object.entries({ ...inherited, ...details }).map(([name, value]) =>

@@ -47,6 +47,7 @@ export interface DetailGroup {
     | 'Details'
     | 'Span'
     | 'Entry'
+    | 'Log of this step'
     | 'From the file';
   readonly rows: readonly DetailRow[];
   readonly data: Json;

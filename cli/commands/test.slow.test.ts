@@ -1,0 +1,72 @@
+/** `lightcone test` as a process: its output, threads, shards and files. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { afterAll, expect, it } from 'vitest';
+import { ROOT } from '../../scripts/command.ts';
+import { COMMAND, runLightcone } from '../testing/command.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'lightcone-test-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const NODES = join(ROOT, 'programs/testdata');
+const run = (line: string, ...more: string[]) => runLightcone([...line.split(' '), ...more], NODES);
+const LOSS = 'test -w broadcast --bin broadcast.mts once --nemesis partition --time-limit 5';
+
+it('gives equal results for twenty seeds on any cores, and from shards', async () => {
+  const line =
+    'test -w broadcast --bin broadcast.mts --nemesis partition --node-count 2 --time-limit 2';
+  const one = await run(`${line} --json --cores 1`);
+  expect(new Set(JSON.parse(one.out).fingerprints).size).toBe(20);
+  expect(await run(`${line} --json --cores 2`)).toMatchObject({ exit: 0, out: one.out });
+  const files = [1, 2].map((part) => join(folder, `${part}.json`));
+  for (const [index, file] of files.entries())
+    await run(`${line} --shard ${index + 1}/2 --out`, file);
+  expect(await run('merge --json', ...files)).toMatchObject({ exit: 0, out: one.out });
+});
+
+it('prints a command that repeats a failure, and writes the same figure', async () => {
+  const files = ['first.json', 'second.json'].map((name) => join(folder, name));
+  const first = await run(`${LOSS} --seed 4 --out`, files[0]);
+  expect(first.exit).toBe(1);
+  expect(first.out).toContain('2 nodes, 3 operations, 1 fault, 7 messages');
+  const [command, args] = /lightcone (.*)$/m.exec(first.out)[1].split(' -- ');
+  expect(await run(`${command} --out`, files[1], '--', args)).toMatchObject({ out: first.out });
+  expect(readFileSync(files[1], 'utf8')).toBe(readFileSync(files[0], 'utf8'));
+});
+
+it('serves the figure until Ctrl+C, and then exits with the verdict', async () => {
+  const child = spawn(process.execPath, [COMMAND, ...LOSS.split(' '), '--open'], { cwd: NODES });
+  const closed = once(child, 'close');
+  for await (const line of createInterface(child.stdout)) {
+    const address = /^The figure is at (\S+)\?files/.exec(line)?.[1];
+    if (address === undefined) continue;
+    const served = await fetch(`${address}files/0`).finally(() => child.kill('SIGINT'));
+    expect(served.status).toBe(200);
+  }
+  expect(await closed).toEqual([1, null]);
+  expect.assertions(2);
+});
+
+it('stops an endless loop, with exit code 2', async () => {
+  const { exit, out } = await run(
+    'test -w echo --bin echo.mjs loops --node-count 1 --test-count 1',
+  );
+  expect(exit).toBe(2);
+  expect(out).toMatch(/n0 seems to be in an endless loop[^]*request 3/);
+});
+
+it('suggests real time for an API that virtual time lacks, and passes there', async () => {
+  const line = 'test -w echo --bin echo.mjs listens --node-count 1 --time-limit 0.3 --rate 50';
+  expect(await run(line)).toMatchObject({
+    exit: 2,
+    out: '',
+    error: expect.stringContaining('--real-time'),
+  });
+  const { exit, out } = await run(`${line} --real-time`);
+  expect(exit).toBe(0);
+  expect(out).toMatch(/in real time[^]*Harsher flags/);
+});

@@ -1,0 +1,31 @@
+// A key-value store, a counter and a log on the service that the first argument names. The log
+// appends without a cas, which is wrong on any service.
+import { call, mode as service, serve } from './node.mjs';
+
+const pass = ({ msg_id: _, ...body }) => call(service, body);
+const read = async (key, empty) => (await pass({ type: 'read', key })).value ?? empty;
+
+serve({
+  read: async (body) => ('key' in body ? pass(body) : { value: await read('total', 0) }),
+  write: pass,
+  cas: pass,
+  async add({ delta }) {
+    for (;;) {
+      const from = await read('total', 0);
+      const change = { key: 'total', from, to: from + delta, create_if_not_exists: true };
+      if ((await pass({ type: 'cas', ...change })).type === 'cas_ok') return;
+    }
+  },
+  async send({ key, msg }) {
+    const log = await read(key, []);
+    await pass({ type: 'write', key, value: [...log, msg] });
+    return { offset: log.length };
+  },
+  async poll({ offsets }) {
+    const msgs = {};
+    for (const [key, from] of Object.entries(offsets))
+      msgs[key] = (await read(key, [])).map((msg, offset) => [offset, msg]).slice(from);
+    return { msgs };
+  },
+  list_committed_offsets: () => ({ offsets: {} }),
+});
