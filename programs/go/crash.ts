@@ -43,7 +43,7 @@ export function findLocation(traceback: string, modulePath: string): string | nu
 const LOG_TIME = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)? /;
 /** Go's library returns these errors on js/wasm without calling the host. */
 const PLATFORM_LIMITS = [
-  /not (?:implemented|supported) (?:on|by) js\b/i,
+  /not (?:implemented|supported) (?:on|by|for) js\b/i,
   /user: Current requires cgo/,
   /lookup \S+: Protocol not available/,
   /executable file not found in \$PATH/,

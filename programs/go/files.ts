@@ -65,10 +65,12 @@ export class GoFiles {
   private open(path: string, flags: number, done: Callback): void {
     const standard = this.files.slice(0, 3).find((file) => file.path === path);
     const isWritten = (flags & (FLAGS.O_WRONLY | FLAGS.O_RDWR)) !== 0;
+    // An exclusive file may be a lock, which another node would notice.
+    const isLog = isWritten && (!(flags & FLAGS.O_EXCL) || LOG_PATH.test(path));
     let file: OpenFile;
     if (standard) file = standard;
     else if (path === '/dev/null') file = { path, unread: Buffer.alloc(0) };
-    else if (isWritten && !(flags & FLAGS.O_EXCL)) file = { path, stream: 2 };
+    else if (isLog) file = { path, stream: 2 };
     else if (path === '/etc/hosts') file = { path, unread: Buffer.from('127.0.0.1 localhost\n') };
     else if (NETWORK_SETTINGS.test(path)) return done(NOT_FOUND);
     else return this.refusePath(path);

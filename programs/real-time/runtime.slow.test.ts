@@ -1,4 +1,4 @@
-/** Programs in real time that misbehave, cannot start, or need compiling. Most need a POSIX shell. */
+/** Programs in real time that misbehave, cannot start, or need compiling. They need a shell. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createRealRuntime } from './runtime.ts';

@@ -25,7 +25,8 @@ const HOST = `
   else {
     var supervisor = new Supervisor();
     const child = supervisor.start('/bin/sh', ['-c', ${JSON.stringify(WRAPPER)}], {});
-    child.stdout.once('data', (ids) => console.log(JSON.stringify([supervisor.getFolder(), '' + ids])));
+    const folder = supervisor.getFolder();
+    child.stdout.once('data', (ids) => console.log(JSON.stringify([folder, String(ids)])));
   }`;
 
 it.each([
