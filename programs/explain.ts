@@ -22,7 +22,7 @@ export interface ExplainOptions {
 }
 
 /** A longer run that holds is not repeated, because that would take as long again. */
-const MAX_REPEATED_STEPS = 50_000;
+const MAX_REPEATED_STEPS = 10_000;
 /** The figure of a flood shows only its start. */
 const MAX_FLOOD_STEPS = 300;
 

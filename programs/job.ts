@@ -37,7 +37,8 @@ export function createTestJob(subject: Subject, spec: TestSpec): TestJob {
 
   function* runSeed(seed: number): Work<TestPart> {
     const journal = runtime.time === 'real' && spec.draws !== 'none' ? new Journal() : undefined;
-    const options = { title: `Seed ${seed}`, journal, isFullLength: !spec.plan };
+    const title = `Run ${seeds.indexOf(seed) + 1} of ${seeds.length}`;
+    const options = { title, journal, isFullLength: !spec.plan };
     const finished = yield* executePlan(subject, getPlan(seed), options);
     const runs = [finished.summary];
     const conclusion = journal && concludeRuns(runs);

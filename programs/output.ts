@@ -1,4 +1,5 @@
 /** The standard output and standard error of one process, as lines, with a limit on floods. */
+import { shorten } from '../sim-core/base/packed.ts';
 
 /** Limits on the output that nobody has taken yet. In virtual time, that is one step's. */
 const MAX_LINES = 200_000;
@@ -6,6 +7,10 @@ const MAX_CHARACTERS = 64_000_000;
 
 const TAIL_LINES = 8;
 const TAIL_WIDTH = 300;
+const KEPT_LINES = 40;
+/** The first line of an error in JavaScript, Go, Rust and Java, and a frame of Node's own. */
+const HEADLINE = /^(?:\w*Error\b|panic:|fatal error:|thread '.*panicked|Exception in thread)/;
+const INTERNAL_FRAME = /^\s+at .*\bnode:\w/;
 
 export interface LastOutput {
   readonly stdout: readonly string[];
@@ -58,8 +63,8 @@ class LineBuffer {
     if (lines.length === 0) return NO_LINES;
     this.lines = [];
     this.characters = this.unfinished.length;
-    if (this.taken.length >= 4 * TAIL_LINES) this.taken = this.taken.slice(-TAIL_LINES);
-    for (let n = Math.max(0, lines.length - TAIL_LINES); n < lines.length; n++)
+    if (this.taken.length >= 2 * KEPT_LINES) this.taken = this.taken.slice(-KEPT_LINES);
+    for (let n = Math.max(0, lines.length - KEPT_LINES); n < lines.length; n++)
       this.taken.push(lines[n] ?? '');
     return lines;
   }
@@ -69,10 +74,13 @@ class LineBuffer {
   }
 
   readLast(): string[] {
-    const all = [...this.taken, ...this.lines.slice(-TAIL_LINES), this.unfinished];
-    return all
-      .map((line) => (line.length > TAIL_WIDTH ? `${line.slice(0, TAIL_WIDTH)}…` : line).trimEnd())
-      .filter((line) => line !== '')
-      .slice(-TAIL_LINES);
+    const all = [...this.taken, ...this.lines.slice(-KEPT_LINES), this.unfinished]
+      .map((line) => shorten(line, TAIL_WIDTH).trimEnd())
+      .filter((line) => line !== '' && !INTERNAL_FRAME.test(line));
+    const start = Math.max(0, all.length - TAIL_LINES);
+    const headline = all.findLastIndex((line) => HEADLINE.test(line));
+    // A long stack trace would hide its own error.
+    if (headline < 0 || headline >= start) return all.slice(start);
+    return [...all.slice(headline, headline + 3), '…', ...all.slice(start + 4)];
   }
 }

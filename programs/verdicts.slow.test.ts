@@ -55,6 +55,28 @@ it('does not shrink a share of requests, which a correct program could then miss
   expect(report).toMatchObject({ type: 'unavailable', shrunk: null });
 });
 
+it('says that a service’s stale reply is allowed', async () => {
+  const report = await testNode('stores.mjs seq-kv', { workload: 'g-counter', timeLimit: 3 });
+  expect(report.sentence).toMatch(/ seq-kv gave 1 stale reply, as it may\.$/);
+});
+
+it('omits periodic messages from a shrunk figure', async () => {
+  const options = { workload: 'broadcast', nemesis: ['partition'], nodeCount: 2, timeLimit: 3 };
+  const { shrunk, recording } = await testNode('broadcast.mts chatty', options);
+  const { events, summary, verdicts } = JSON.parse(recording);
+  const drawn = events.filter(({ kind }) => kind === 'send').length;
+  expect(drawn).toBeLessThan(15);
+  expect(summary).toContain(`omits ${shrunk.messages - drawn} repeated messages`);
+  expect(verdicts[0].witness.map((id) => events[id].kind)).toContain('lose');
+});
+
+it('waits for a log that a node loads in the background', async () => {
+  const options = { workload: 'kafka', nodeCount: 2, latency: 100, timeLimit: 3, rate: 2 };
+  expect(
+    await testNode('stores.mjs lin-kv lazy', { ...options, concurrency: 1, testCount: 2 }),
+  ).toMatchObject({ outcome: 'holds' });
+});
+
 it('stops a flood of output', async () => {
   const report = await testNode('echo.mjs floods', { workload: 'echo', nodeCount: 1 });
   expect(report).toMatchObject({ outcome: 'unknown', type: 'flood', lastOutput: { node: 'n0' } });

@@ -1,7 +1,7 @@
 /** Work: a computation that can also wait, because a run in real time waits for its processes. */
 import { setImmediate } from 'node:timers/promises';
 
-export interface WorkProgress {
+interface WorkProgress {
   readonly text?: (() => string) | undefined;
   /** The work may continue only when this has settled. */
   readonly pause?: Promise<unknown> | undefined;

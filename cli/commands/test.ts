@@ -1,5 +1,6 @@
 /** `lightcone test`: tests a program that speaks Maelstrom's protocol. */
 import { writeFileSync } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
 import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline } from '../../programs/prepare.ts';
 import type { OpenTest, TestRequest } from '../../programs/prepare.ts';
 import { concludeRuns, type TestPart } from '../../programs/report.ts';
@@ -95,6 +96,7 @@ async function runOnThreads(
   shard: Shard | undefined,
   terminal: Terminal,
 ): Promise<Result<TestPart>> {
+  tuneV8();
   const pool = new ThreadPool({
     cores,
     script: findWorker('test-worker'),
@@ -113,6 +115,15 @@ async function runOnThreads(
   } finally {
     await pool.close();
   }
+}
+
+/**
+ * Messages die young, so a larger young generation copies fewer. Every node's realm also optimises
+ * its own copy of the code, which the V8 of Node 20 does too early to repay.
+ */
+function tuneV8(): void {
+  setFlagsFromString('--min-semi-space-size=16');
+  if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=400000');
 }
 
 async function showFigure(

@@ -25,6 +25,7 @@ export interface Caption {
 
 const MAX_SHOWN_LOSSES = 6;
 const FLOOD_MESSAGES = 12;
+const LOOP_EVENTS = 150;
 
 /** Returns the text of the recording. */
 export function drawFigure(
@@ -60,7 +61,9 @@ export function drawFigure(
   // A value is only found to be lost in the final phase, so the findings' indices still hold.
   draft = addLostMessages(draft, findings);
   if (caption.isShrunk && draft.verdicts[0] === plain.verdicts[0]) draft = addAllLosses(draft);
-  draft = keepNearWitness(caption.isShrunk ? omitRepeats(draft) : draft);
+  if (caption.isShrunk) draft = omitRepeats(draft);
+  // The page opens a run without a violation at its start.
+  draft = keepNearWitness(draft, error?.type === 'endless-loop' ? LOOP_EVENTS : undefined);
   const nodes = listLanes(run.servers, draft.events);
   const recording = buildRecording({ ...draft, nodes }, caption.title, 0);
   if (!recording.ok) return recording;

@@ -12,11 +12,11 @@ const ENDS = new Set(['deliver', 'lose', 'duplicate', 'end']);
 const FREQUENT = new Set([...ENDS, 'send', 'begin', 'note', 'timerFired']);
 
 /** Of a large run, keeps every fault and the events around the first verdict's witness. */
-export function keepNearWitness(draft: Draft): Draft {
+export function keepNearWitness(draft: Draft, limit = MAX_EVENTS): Draft {
   const { events, verdicts } = draft;
-  if (events.length <= MAX_EVENTS) return draft;
+  if (events.length <= limit) return draft;
   const centres = verdicts[0]?.witness.length ? verdicts[0].witness : [0];
-  const radius = Math.ceil(MAX_EVENTS / centres.length / 2);
+  const radius = Math.ceil(limit / centres.length / 2);
   const isKept = Uint8Array.from(events, ({ kind }) => Number(!FREQUENT.has(kind)));
   for (const centre of centres) isKept.fill(1, Math.max(0, centre - radius), centre + radius);
   const notice = `Of ${formatNumber(events.length)} events, only those near the witness are shown.`;

@@ -13,6 +13,9 @@ export class HookedPromiseTracker implements PromiseTracker {
   isOn = false;
   context: AsyncContext;
   private unobserved = new Set<Promise<unknown>>();
+  /** For a promise that `then` or `await` derived. Fields would be slower, with many realms. */
+  private readonly parents = new WeakMap<Promise<unknown>, Promise<unknown>>();
+  private contexts: WeakMap<Promise<unknown>, AsyncContext> | undefined;
 
   takeUnobserved(): readonly Promise<unknown>[] {
     if (this.unobserved.size === 0) return NONE;
@@ -32,13 +35,17 @@ export class HookedPromiseTracker implements PromiseTracker {
   track<Value>(steps: () => Value): Value {
     const stop = promiseHooks.createHook({
       init: (promise, parent: Promise<unknown> | undefined) => {
-        if (this.isOn && (parent || this.context)) new Reaction(promise, parent, this.context);
+        if (!this.isOn) return;
+        if (parent) this.parents.set(promise, parent);
+        if (this.context) (this.contexts ??= new WeakMap()).set(promise, this.context);
       },
       before: (promise) => {
         if (!this.isOn) return;
-        this.context = Reaction.getContext(promise);
-        const parent = Reaction.takeParent(promise);
-        if (parent) this.unobserved.delete(parent);
+        this.context = this.contexts?.get(promise);
+        const parent = this.parents.get(promise);
+        if (!parent) return;
+        this.parents.delete(promise);
+        this.unobserved.delete(parent);
       },
       settled: (promise) => {
         if (this.isOn) this.unobserved.add(promise);
@@ -52,35 +59,5 @@ export class HookedPromiseTracker implements PromiseTracker {
       // An aborted step leaves its rejections behind.
       for (const promise of this.takeUnobserved()) this.silence(promise);
     }
-  }
-}
-
-/** Its constructor returns its argument, so a subclass adds private fields to any object. */
-class Stamp {
-  constructor(target: object) {
-    return target;
-  }
-}
-
-/** Hidden fields of a promise that `then` or `await` derived. */
-class Reaction extends Stamp {
-  #parent: Promise<unknown> | undefined;
-  readonly #context: AsyncContext;
-
-  constructor(promise: object, parent: Promise<unknown> | undefined, context: AsyncContext) {
-    super(promise);
-    this.#parent = parent;
-    this.#context = context;
-  }
-
-  static getContext(promise: object): AsyncContext {
-    return #context in promise ? promise.#context : undefined;
-  }
-
-  static takeParent(promise: object): Promise<unknown> | undefined {
-    if (!(#parent in promise)) return undefined;
-    const parent = promise.#parent;
-    promise.#parent = undefined;
-    return parent;
   }
 }

@@ -24,7 +24,7 @@ import type { Rule } from '../../sim-core/network/rules.ts';
 export type Actor = (input: Input) => readonly Effect[];
 
 export const START = 'start';
-export const PART = 'main';
+const PART = 'main';
 
 const MACHINE = createMachine({ id: PART });
 const PARTS = [definePart({ name: PART, machine: MACHINE, durable: [], timers: {} })];
@@ -113,6 +113,13 @@ export class Cluster {
     assert(node !== undefined, 'a test uses only its own nodes');
     return node;
   }
+}
+
+const ADDRESSES = new Map<string, string>();
+
+/** The kernel looks an address up, which is slow for a string that was just built. */
+export function toAddress(node: string): string {
+  return ADDRESSES.get(node) ?? ADDRESSES.set(node, `${node}/${PART}`).get(node) ?? '';
 }
 
 export function setTimer(name: string, after: Micros): Effect {

@@ -10,7 +10,7 @@ import type { ClientOperation } from './client.ts';
 import type { NodeError, NodeErrorType } from './run-state.ts';
 import type { Run } from './run.ts';
 
-export interface RunVerdict extends Pick<TestReport, 'outcome' | 'claim' | 'type' | 'sentence'> {
+interface RunVerdict extends Pick<TestReport, 'outcome' | 'claim' | 'type' | 'sentence'> {
   /** Equal for two failures of the same kind. */
   readonly signature: string;
   /** False if a correct program could fail a smaller plan in the same way. */
@@ -73,8 +73,15 @@ export function judgeRun(run: Run): Judged {
     return { ...judged, summary: summarise(run, judged.verdict, null) };
   }
   const check = subject.workload.check(history.operations);
-  const { verdicts, findings, sentence } = check;
-  const outcome = verdicts[0]?.outcome ?? 'unknown';
+  const { findings } = check;
+  const outcome = check.verdicts[0]?.outcome ?? 'unknown';
+  const hint = [...(outcome === 'violated' ? state.staleReplies : [])]
+    .map(([service, count]) => ` ${service} gave ${countLarge(count, 'stale reply')}, as it may.`)
+    .join('');
+  const sentence = check.sentence + hint;
+  const verdicts = check.verdicts.map((one, index) =>
+    index === 0 ? { ...one, sentence: one.sentence + hint } : one,
+  );
   const { claim } = subject.workload;
   const type = outcome === 'violated' ? (findings[0]?.type ?? claim) : null;
   const verdict = { outcome, claim, type, sentence, signature: `${type}`, isShrinkable: true };

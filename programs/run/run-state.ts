@@ -1,9 +1,9 @@
 /** The shared state of a run: its messages' count and hash, its warnings, and its first error. */
+import { createHash } from 'node:crypto';
 import { formatNumber } from '../../sim-core/base/format.ts';
-import { Hash64 } from '../../sim-core/base/hash.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Effect } from '../../sim-core/kernel/effects.ts';
-import { PART } from './cluster.ts';
+import { toAddress } from './cluster.ts';
 import { SECOND } from './plan.ts';
 import { addId, type WrittenMessage } from './wire.ts';
 
@@ -43,6 +43,7 @@ const NOUNS = [
   ['characters', 'printed', 'characters'],
 ] as const;
 const MAX_WARNINGS = 5;
+const MAX_UNHASHED = 8000;
 
 export class RunState {
   error: NodeError | null = null;
@@ -52,9 +53,13 @@ export class RunState {
   serverMessages = 0;
   /** Steps of all processes. */
   steps = 0;
+  /** By service. */
+  readonly staleReplies = new Map<string, number>();
   readonly warnings = new Map<string, string>();
   readonly activities = new Map<string, Activity>();
-  private readonly hash = new Hash64();
+  private readonly hash = createHash('sha256');
+  /** Hashing many messages at once is faster. */
+  private unhashed = '';
   private cost = 0;
 
   constructor(
@@ -63,17 +68,19 @@ export class RunState {
   ) {}
 
   get fingerprint(): string {
-    return this.hash.digest();
+    return this.hash.copy().update(this.unhashed).digest('hex').slice(0, 16);
   }
 
   /** `sender` differs from `src` if a node forwards a client's message unchanged. */
   send(sender: string, { dest, text }: WrittenMessage): Effect {
-    this.hash.number(this.readClock());
-    this.hash.text(sender);
-    this.hash.text(text);
+    this.unhashed += `${this.readClock()} ${sender} ${text}\n`;
+    if (this.unhashed.length > MAX_UNHASHED) {
+      this.hash.update(this.unhashed);
+      this.unhashed = '';
+    }
     if (!isClient(sender) && !isClient(dest)) this.serverMessages++;
     const payload = { line: addId(text, this.messages++) };
-    return { type: 'send', params: [{ to: `${dest}/${PART}`, type: 'message', payload }] };
+    return { type: 'send', params: [{ to: toAddress(dest), type: 'message', payload }] };
   }
 
   fail(type: NodeErrorType, node: string, sentence: string, cause = ''): void {

@@ -7,6 +7,7 @@
  */
 import { uniformBelow } from '../../sim-core/base/integers.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
+import type { Effect } from '../../sim-core/kernel/effects.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';
 import { createDraw, createTimedChoices, type Draw } from '../draw.ts';
 import type { Plan, PlannedFault, PlannedRequest } from '../options.ts';
@@ -206,7 +207,12 @@ function serve(name: string, service: Service, state: RunState): Actor {
     const { src, body } = rereadMessage(String(line), true);
     // Nobody waits for a reply to the set-up's client, or to a service.
     if (src === 'c0' || SERVICES.has(src)) return [];
-    const reply = { ...service(src, body), in_reply_to: body['msg_id'] ?? null };
-    return [state.send(name, writeMessage(name, src, reply))];
+    const effects: Effect[] = [];
+    const answer = service(src, body, () => {
+      state.staleReplies.set(name, (state.staleReplies.get(name) ?? 0) + 1);
+      effects.push({ type: 'note', params: 'answers from an old state' });
+    });
+    const reply = { ...answer, in_reply_to: body['msg_id'] ?? null };
+    return [...effects, state.send(name, writeMessage(name, src, reply))];
   };
 }

@@ -10,7 +10,7 @@ import type { Draw } from '../draw.ts';
 import { ProcessOutput } from '../output.ts';
 import type { ProcessEnd, RealProcess, Runtime, VirtualProcess } from '../runtime.ts';
 import type { Body } from '../workloads/workload.ts';
-import { clearTimer, setTimer, START, type Actor } from './cluster.ts';
+import { setTimer, START, type Actor } from './cluster.ts';
 import { isClient, type Activity, type RunState } from './run-state.ts';
 import { addId, readMessage, writeMessage, type WrittenMessage } from './wire.ts';
 
@@ -39,7 +39,7 @@ export interface ServerContext {
 export class Server {
   output = new ProcessOutput();
   real: RealProcess | null = null;
-  /** The latest line of standard input, or null if a timer has fired since. */
+  /** The latest input, or null for a timer. In real time, it is the first that got no output. */
   lastInput: string | null = null;
   /** When the process got a client's request, if it has sent nothing since. */
   silentSince: Micros | null = null;
@@ -82,12 +82,17 @@ export class Server {
   private accept({ type, from, line }: Input): void {
     if (from !== undefined) {
       const isRequest = isClient(from);
-      if (isRequest) this.silentSince ??= this.context.state.readClock();
+      if (isRequest && this.silentSince === null) {
+        this.silentSince = this.context.state.readClock();
+        this.lastInput = String(line);
+      }
       (isRequest && this.setUp.length > 0 ? this.held : this.inbox).push(String(line));
     } else if (type === START) this.spawn();
     else if (type === TIMER) {
       this.armed = null;
-      this.context.state.charge(this.activity, 'timers', 1);
+      const { state } = this.context;
+      if ((this.virtual?.wakeAt ?? Infinity) > state.readClock()) return;
+      state.charge(this.activity, 'timers', 1);
       this.inbox.push(null);
     }
   }
@@ -115,8 +120,8 @@ export class Server {
   }
 
   private feed(line: string | null): void {
-    this.lastInput = line;
     const { virtual, real, context } = this;
+    if (!real || this.silentSince === null) this.lastInput = line;
     if (real && line !== null) return real.write(line);
     if (!virtual || !context.beforeStep(this)) return;
     virtual.step(line, context.state.readClock(), context.readWallClock(this.name));
@@ -194,13 +199,13 @@ export class Server {
     this.continueSetUp();
   }
 
+  /** A timer that is too early stays, because most deadlines are cancelled before they are due. */
   private arm(): void {
     const { state } = this.context;
-    const wakeAt = this.virtual?.wakeAt ?? null;
-    if (wakeAt === this.armed || state.error) return;
+    const wakeAt = this.virtual?.wakeAt ?? Infinity;
+    if (wakeAt >= (this.armed ?? Infinity) || state.error) return;
     this.armed = wakeAt;
-    const after = Math.max(0, (wakeAt ?? 0) - state.readClock());
-    this.effects.push(wakeAt === null ? clearTimer(TIMER) : setTimer(TIMER, after));
+    this.effects.push(setTimer(TIMER, Math.max(0, wakeAt - state.readClock())));
   }
 
   /** Completes a sentence about the current step. */

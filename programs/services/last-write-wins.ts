@@ -18,10 +18,13 @@ interface Replica {
 export function createLastWriteWinsStore(draw: Draw): Service {
   const [first, second] = [createReplica(), createReplica()];
   const pick = (): Replica => (draw(2) === 0 ? first : second);
-  return (_, request) => {
+  return (_, request, onStale) => {
     merge(pick(), pick());
     const [replica, key] = [pick(), getKey(request)];
     const { reply, written } = execute(request, replica.writes.get(key)?.value);
+    const other = replica === first ? second : first;
+    const isBehind = (other.writes.get(key)?.time ?? -1) > (replica.writes.get(key)?.time ?? -1);
+    if (isBehind && request['type'] !== 'write') onStale?.();
     if (written !== undefined) {
       replica.writes.set(key, { time: replica.clock++, value: written });
       replica.unsent.add(key);

@@ -23,7 +23,7 @@ export function createSequentialStore(draw: Draw): Service {
   const changes: Change[] = [];
   const seen = new Map<string, number>();
   let newest = 0;
-  return (caller, request) => {
+  return (caller, request, onStale) => {
     const key = getKey(request);
     const current = values.get(key);
     const lag = draw(Math.min(MAX_LAG, newest - (seen.get(caller) ?? 0)) + 1);
@@ -32,6 +32,7 @@ export function createSequentialStore(draw: Draw): Service {
     const tried = execute(request, past);
     if (tried.written === undefined || (past !== undefined && isEqualJson(past, tried.written))) {
       seen.set(caller, newest - lag);
+      if (missed && missed.before !== current) onStale?.();
       return tried.reply;
     }
     const { reply, written } = missed ? execute(request, current) : tried;

@@ -1,4 +1,4 @@
-// Retries each value until every peer has it. The variants `once` and `storm` are wrong.
+// Retries each value until every peer has it. The variants `once`, `chatty` and `storm` are wrong.
 import { call, mode, self, send, serve } from './node.mjs';
 
 const values = new Set<number>();
@@ -12,6 +12,9 @@ async function share(peer: string, value: number): Promise<void> {
 function spread(value: number): void {
   for (const peer of self.peers) void share(peer, value);
 }
+
+if (mode === 'chatty')
+  setInterval(() => self.peers.forEach((peer) => send(peer, { type: 'ping' })), 200);
 
 serve({
   broadcast({ message }: { message: number }) {

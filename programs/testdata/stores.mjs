@@ -1,9 +1,10 @@
 // A key-value store, a counter and a log on the service that the first argument names. The log
-// appends without a cas, which is wrong on any service.
+// appends without a cas, which is wrong on any service. With `lazy`, a poll returns a cached log.
 import { call, mode as service, serve } from './node.mjs';
 
 const pass = ({ msg_id: _, ...body }) => call(service, body);
 const read = async (key, empty) => (await pass({ type: 'read', key })).value ?? empty;
+const logs = {};
 
 serve({
   read: async (body) => ('key' in body ? pass(body) : { value: await read('total', 0) }),
@@ -23,8 +24,11 @@ serve({
   },
   async poll({ offsets }) {
     const msgs = {};
-    for (const [key, from] of Object.entries(offsets))
-      msgs[key] = (await read(key, [])).map((msg, offset) => [offset, msg]).slice(from);
+    for (const [key, from] of Object.entries(offsets)) {
+      const loading = read(key, []).then((log) => (logs[key] = log));
+      const log = process.argv.includes('lazy') ? (logs[key] ?? []) : await loading;
+      msgs[key] = log.map((msg, offset) => [offset, msg]).slice(from);
+    }
     return { msgs };
   },
   list_committed_offsets: () => ({ offsets: {} }),

@@ -2,7 +2,7 @@
  * Benchmark of `lightcone judge` as a whole process: start-up, parsing and checking. The commands
  * of a comparison take turns, so that background load affects both. Times are median CPU times.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { ROOT } from '../command.ts';
 import { extractCommit } from './baseline.ts';
 import { median, type Figures } from './figure.ts';
 import { generateKeyValue, generateListAppend, generateRegister } from './jepsen-files.ts';
+import { measureCommand } from './measure-command.ts';
 import { pickSize } from './workload.ts';
 
 /** The last commit before `judge` was optimised. A tiny run does not build it. */
@@ -104,22 +105,10 @@ function measure(jobs: readonly Job[]): number[] {
   return jobs.map((_, job) => median(rounds.map((round) => round[job]!.cpuSeconds)));
 }
 
-/** A module that reports the CPU time of all threads on file descriptor 3. */
-const REPORT_CPU = `data:text/javascript,${encodeURIComponent(`
-  import { writeSync } from 'node:fs';
-  process.on('exit', () => writeSync(3, JSON.stringify(process.cpuUsage())));
-`)}`;
-
 function judge({ root, file, verdict }: Job) {
-  const args = ['--import', REPORT_CPU, 'lightcone.js', 'judge', file, '--json'];
-  const { stdout, stderr, output } = spawnSync(process.execPath, args, {
-    cwd: root,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-  });
+  const { stdout, stderr, cpuSeconds } = measureCommand(root, ['judge', file, '--json']);
   const [row] = JSON.parse(stdout || '[]') as { verdict: string; sentence: string }[];
   if (row?.verdict !== verdict)
     throw new Error(`${file} should be ${verdict}.\n${stdout}${stderr}`);
-  const { user, system } = JSON.parse(output[3] ?? '') as NodeJS.CpuUsage;
-  return { file, sentence: row.sentence, cpuSeconds: (user + system) / 1e6 };
+  return { file, sentence: row.sentence, cpuSeconds };
 }

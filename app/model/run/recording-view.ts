@@ -119,7 +119,7 @@ function findLogStart(trace: Trace): TimeView | null {
  */
 function chooseExcerpt(run: OpenRecording, verdict: DisplayVerdict): Excerpt | null {
   if (verdict.cycle) return createExcerpt(run, { by: 'witness', name: verdict.claim });
-  if (isSmallRun(run)) return null;
+  if (isShownInFull(run)) return null;
   const key = findCulprit(run, verdict)?.key ?? '';
   const hasOtherKeys = key !== '' && listKeys(run.spans).length > 1;
   const ofKey = hasOtherKeys ? createExcerpt(run, { by: 'key', name: key }) : null;
@@ -128,6 +128,10 @@ function chooseExcerpt(run: OpenRecording, verdict: DisplayVerdict): Excerpt | n
   const isKept = verdict.witness.every((event) => ofKey?.has(event) ?? true);
   const fits = isKept && last - first < measurePlot() / 2;
   return fits ? ofKey : createExcerpt(run, { by: 'witness', name: verdict.claim });
+}
+
+function isShownInFull(run: OpenRecording): boolean {
+  return isSmallRun(run) && !isPhone();
 }
 
 function frameFailure(
@@ -143,7 +147,7 @@ function frameFailure(
   // Only the arrows between two transactions on their own never go around a bar.
   const margin = cycle && (cycle.length > 2 || !isAlone) ? MARGIN.arrow : MARGIN.before;
   const view =
-    !excerpt && isSmallRun(run) && !isPhone()
+    !excerpt && isShownInFull(run)
       ? null
       : isShownWhole
         ? frameRange(shown.trace, first - (isAlone ? MARGIN.before : margin), last + margin)

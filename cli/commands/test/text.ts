@@ -35,6 +35,9 @@ const WAYS = {
     'missed. JavaScript and Go source run in virtual time.',
 };
 
+const SPINNING =
+  'A goroutine that spins until another one acts never ends in virtual time. Use --real-time.';
+
 export function formatTest(
   part: TestPart,
   question: TestQuestion,
@@ -104,6 +107,7 @@ function listFacts(report: TestReport, { workload, settings }: TestQuestion): Fa
     ['test', test.join(', ')],
     ...(['no-errors', 'run-is-bounded'].includes(report.claim) ? [] : listFigures(report)),
     ['ran as', WAYS[report.runtime]],
+    ['advice', report.type === 'endless-loop' && report.runtime === 'go' && SPINNING],
     [
       'warning',
       report.repeats === false && 'A second run of this seed differed. Report this as a bug.',

@@ -157,7 +157,8 @@ function place(
         title: `Offset ${offset} has two messages`,
         sentence:
           `${known.shownBy.lane} saw ${formatJson(known.value)} at ${formatPlace(log, offset)}, ` +
-          `but ${operation.lane} saw ${formatJson(value)} there.`,
+          `but ${operation.lane} ${known.shownBy.lane === operation.lane ? 'also ' : ''}saw ` +
+          `${formatJson(value)} there.`,
         culprit: operation,
         others: [known.shownBy],
       }));
