@@ -18,7 +18,7 @@ it.each([
   ['broadcast.mts once', 'broadcast', {}],
   ['broadcast.mts', 'broadcast', { nemesis: ['partition', 'loss', 'duplicate', 'pause', 'clock'] }],
   ['stores.mjs lin-kv', 'lin-kv', { nemesis: ['partition', 'kill'] }],
-  ['stores.mjs lin-kv', 'pn-counter', { nemesis: ['partition'] }],
+  ['stores.mjs lin-kv mute', 'pn-counter', { nemesis: ['partition'] }],
   ['snapshots.mjs', 'txn-list-append', { ...SNAPSHOTS, consistencyModels: 'snapshot-isolation' }],
   ['ids.cjs', 'unique-ids', { availability: 'total', nemesis: ['partition'] }],
 ])('%s passes %s with %j', async (program, workload, options) => {

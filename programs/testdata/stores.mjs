@@ -1,5 +1,6 @@
 // A key-value store, a counter and a log on the service that the first argument names. The log
 // appends without a cas, which is wrong on any service. With `lazy`, a poll returns a cached log.
+// With `mute`, an add of 3 takes effect and gets no reply.
 import { call, mode as service, serve } from './node.mjs';
 
 const pass = ({ msg_id: _, ...body }) => call(service, body);
@@ -14,8 +15,9 @@ serve({
     for (;;) {
       const from = await read('total', 0);
       const change = { key: 'total', from, to: from + delta, create_if_not_exists: true };
-      if ((await pass({ type: 'cas', ...change })).type === 'cas_ok') return;
+      if ((await pass({ type: 'cas', ...change })).type === 'cas_ok') break;
     }
+    return process.argv.includes('mute') && delta === 3 ? null : {};
   },
   async send({ key, msg }) {
     const log = await read(key, []);
