@@ -63,7 +63,7 @@ function locateInFolder(bin: string, path: string): Result<ProgramLocation> {
   const names = listFolder(path);
   if (names.some((name) => name.endsWith('.go') && !name.endsWith('_test.go')))
     return ok({ kind: 'go', path });
-  if (names.includes('Cargo.toml')) return err(explainRust(`${bin} is a Cargo project`));
+  if (names.includes('Cargo.toml')) return err(explainRust(`${bin} is a Cargo project`, bin));
   if (names.includes('package.json')) return locateInPackage(bin, path);
   if (names.includes('go.mod'))
     return err(`${bin} has a go.mod but no .go files. Name the folder of the main package.`);
@@ -109,8 +109,9 @@ function explainMissing(bin: string, path: string): string {
   return `There is no program ${place}. Check the path, or build the program.`;
 }
 
-function explainRust(subject: string): string {
-  return `${subject}. Run “cargo build”, and name the binary: --bin target/debug/<name>`;
+function explainRust(subject: string, folder = '.'): string {
+  const binary = join(folder, 'target', 'debug', '<name>');
+  return `${subject}. Run “cargo build”, and name the binary: --bin ${binary}`;
 }
 
 function canExecute(path: string): boolean {

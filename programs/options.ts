@@ -40,6 +40,8 @@ export interface TestOptions {
 
 /** The requests and faults of one run. Times are microseconds after every node has started. */
 export interface Plan {
+  /** The workload's name, or the claim of a custom one. */
+  readonly workload: string;
   /** It decides latencies, losses, stale reads and the programs' random numbers. */
   readonly seed: number;
   readonly nodeCount: number;

@@ -8,6 +8,7 @@ import { createTestJob, type TestJob, type TestSpec, type TestTask } from './job
 import type { Plan } from './options.ts';
 import { loadProgram, openRuntime, type Program } from './program.ts';
 import type { TestPart } from './report.ts';
+import type { NamedWorkload } from './run/plan.ts';
 import type { Settings } from './settings.ts';
 import { completeWork } from './work.ts';
 import { WORKLOADS } from './workloads/all.ts';
@@ -38,6 +39,9 @@ export interface OpenTest extends TestJob {
 export async function prepareTest(input: TestInput): Promise<Result<TestRequest>> {
   const workload = createWorkload(input);
   if (!workload.ok) return workload;
+  const [planned, { name }] = [input.plan?.workload, workload.value];
+  if (planned !== undefined && planned !== name)
+    return err(`The plan is for the workload ${planned}, not ${name}. Repeat its test’s options.`);
   const program = await loadProgram(input.bin, input.isRealTime);
   if (!program.ok) return program;
   if (program.value.kind === 'executable' && input.settings.nemesis.includes('clock'))
@@ -83,9 +87,10 @@ export async function runInline(job: TestJob, options: InlineOptions = {}): Prom
   return job.merge([first, await runAll(job.planFollowUps?.(first).flat() ?? [])]);
 }
 
-function createWorkload({ workload, settings }: TestInput): Result<TestWorkload> {
-  if (typeof workload !== 'string') return ok(workload);
+function createWorkload({ workload, settings }: TestInput): Result<NamedWorkload> {
+  if (typeof workload !== 'string') return ok({ ...workload, name: workload.claim });
   const create = WORKLOADS.get(workload);
-  if (create) return create(settings);
+  const created = create?.(settings);
+  if (created) return created.ok ? ok({ ...created.value, name: workload }) : created;
   return err(`Unknown workload ${quoted(workload)}. ${suggest(workload, [...WORKLOADS.keys()])}`);
 }

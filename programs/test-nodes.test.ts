@@ -23,6 +23,8 @@ it('shrinks a lost broadcast to a figure, and a correct program passes that plan
   const replay = (program) => testNode(program, { ...options, plan: shrunk.plan, noShrink: true });
   expect((await replay('broadcast.mts once')).outcome).toBe('violated');
   expect((await replay('broadcast.mts')).outcome).toBe('holds');
+  const other = await runTest({ ...toOptions('broadcast.mts once'), plan: shrunk.plan });
+  expect(other.error).toMatch(/^The plan is for the workload broadcast, not lin-kv\./);
 });
 
 it('counts messages between servers, and delays only those', async () => {
@@ -37,6 +39,7 @@ it.each([
   ['prints', 'not-json', /^n0 printed a line that is not JSON: hello/],
   ['misaddresses', 'invalid-message', /unknown "dest"/],
   ['forgets', 'invalid-reply', /"echo" is missing/],
+  ['misnumbers', 'unavailable', /"in_reply_to": 1, but the "msg_id" was 3/],
   ['ignores', 'unavailable', /n0 did not reply to c1’s echo/],
 ])('reports a node that %s, with its last output', async (mode, type, sentence) => {
   const report = await testNode(`echo.mjs ${mode}`, { ...ECHO, noShrink: true });
@@ -84,7 +87,7 @@ it('runs and shrinks a custom workload', async () => {
 it.each([
   [{ nodes: 3 }, 'testNodes has no option “nodes”.'],
   [{ workload: 'ecko' }, 'Did you mean echo'],
-  [{ plan: { seed: 1 } }, 'plan.nodeCount is invalid.'],
+  [{ plan: { seed: 1 } }, 'plan.workload is invalid.'],
   [{ realTime: true, nemesis: ['clock'] }, 'needs virtual time'],
 ])('rejects %j', async (options, problem) => {
   expect((await runTest({ ...toOptions('echo.mjs'), ...options })).error).toContain(problem);

@@ -91,7 +91,7 @@ it('stops a storm of messages', async () => {
 it('draws a failure in real time, with its lost message', async () => {
   const requests = [{ at: 0, client: 0, request: { type: 'broadcast', message: 7 } }];
   const faults = [{ type: 'partition', at: 0, until: 2_000_000, nodes: [0] }];
-  const plan = { seed: 1, nodeCount: 2, clientCount: 2, requests, faults };
+  const plan = { workload: 'broadcast', seed: 1, nodeCount: 2, clientCount: 2, requests, faults };
   const options = { workload: 'broadcast', realTime: true, recovery: 0, plan };
   const report = await testNode('broadcast.mts once', options);
   expect(report).toMatchObject({ type: 'lost-value', time: 'real', repeats: null, shrunk: null });

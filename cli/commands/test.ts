@@ -8,6 +8,7 @@ import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Shard } from '../../sim-core/jobs/job.ts';
 import { readCount } from '../arguments.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
+import { formatCommand } from '../protocol/format-command.ts';
 import { checkWritable, parseSharding, tryWriting, writeShard } from '../shard-file.ts';
 import { throttleProgress, type Terminal } from '../terminal.ts';
 import { findWorker, MAX_CORES, ThreadPool } from '../threads/pool.ts';
@@ -138,7 +139,11 @@ async function showFigure(
   const out = values.get('out');
   const error = out === undefined ? null : tryWriting(out, () => writeFileSync(out, figure.value));
   if (error !== null) return { ...result, errors: [error], exit: 2 };
-  if (!switches.has('open')) return result;
+  if (!switches.has('open'))
+    return {
+      ...result,
+      errors: [`Wrote the figure. To see it: ${formatCommand('open', out ?? '')}`],
+    };
   process.stdout.write(`${result.out}\n`);
   const { serveRecording } = await import('./open.ts');
   const served = await serveRecording(

@@ -1,5 +1,5 @@
 /** A journal's entries as the events of a draft, at the same indices. */
-import { getFields, type Fields } from '../../sim-core/base/fields.ts';
+import { getFields, getOwn, isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { shorten } from '../../sim-core/base/packed.ts';
 import type { DraftEvent } from '../../sim-core/formats/imports/draft.ts';
@@ -7,12 +7,13 @@ import { format, labelOperation } from '../../sim-core/formats/imports/history/l
 import { nameRequest } from '../../sim-core/formats/imports/maelstrom/journal.ts';
 import { ERRORS, type ClientOperation } from '../run/client.ts';
 import { abridge, type Journal, type JournalEntry } from '../run/journal.ts';
-import { isClient } from '../run/run-state.ts';
+import { isClient, STALE_NOTE } from '../run/run-state.ts';
 import type { Message } from '../run/wire.ts';
 import type { Body } from '../workloads/workload.ts';
 
 const MAX_RESULT_ITEMS = 50;
 const MAX_VALUE = 8;
+const MAX_LABEL = 30;
 
 export function listEvents(
   { entries, operationEvents }: Journal,
@@ -20,19 +21,40 @@ export function listEvents(
   isRealTime: boolean,
 ): DraftEvent[] {
   const events: DraftEvent[] = [];
-  for (const entry of entries) events.push(toEvent(entry, events[entry.cause]));
+  for (const entry of entries) {
+    const event = toEvent(entry, events[entry.cause]);
+    const isStale = event.kind === 'send' && events.at(-1)?.data === STALE_NOTE;
+    events.push(isStale ? { ...event, label: labelStaleReply(event) } : event);
+  }
   for (const operation of operations) {
     const [begun = -1, ended = -1] = [
       operationEvents[operation.begun],
       operationEvents[operation.ended],
     ];
     const [begin, end, next] = [events[begun], events[ended], events[begun + 1]];
-    const value = abridge(operation.value, MAX_RESULT_ITEMS);
+    const reply = end && events[events[ended - 1]?.cause ?? -1];
+    const value = abridge(findResult(operation, reply), MAX_RESULT_ITEMS);
     const request = next?.cause === begun ? (next.request ?? '') : '';
     if (begin) events[begun] = { ...begin, ...toBegin(operation, value), request };
     if (end) events[ended] = { ...end, ...toEnd(operation, value), cause: begun, request };
   }
   return isRealTime ? guessCauses(events) : events;
+}
+
+/** The history has lost the order in which a node listed a set. */
+function findResult({ name, value }: ClientOperation, reply: DraftEvent | undefined): Json {
+  const [list, other] = Object.values(getFields(reply?.data ?? null)).filter(Array.isArray);
+  const isSet = name === 'read' && Array.isArray(value) && list?.length === value.length && !other;
+  return isSet ? list : value;
+}
+
+function labelStaleReply({ type, data = null }: DraftEvent): string {
+  const { value, code } = getFields(data);
+  return `stale ${value !== undefined ? show(value) : code === 20 ? 'absent' : type}`;
+}
+
+function show(value: Json | undefined): string {
+  return shorten(format(value ?? null), MAX_VALUE);
 }
 
 function toEvent(entry: JournalEntry, cause: DraftEvent | undefined): DraftEvent {
@@ -67,8 +89,10 @@ function describeMessage({ src, dest, body }: Message): Partial<DraftEvent> {
 }
 
 /** The page's own labels omit the values of these messages. Others get ''. */
-function labelMessage({ type, key, value, from, to, code }: Body): string {
-  const show = (one: Json | undefined) => shorten(format(one ?? null), MAX_VALUE);
+function labelMessage(body: Body): string {
+  const { type, key, value, from, to, code } = body;
+  const namesake = getOwn(body, String(type).replace(/_ok$/, ''));
+  if (namesake !== undefined) return shorten(`${String(type)} ${format(namesake)}`, MAX_LABEL);
   if (type === 'error' && typeof code === 'number') return `error ${ERRORS.get(code)?.[0] ?? code}`;
   if (key === undefined) return '';
   if (type === 'write' && value !== undefined) return `write ${show(key)}=${show(value)}`;
@@ -91,12 +115,17 @@ function toBegin(operation: ClientOperation, value: Json): Partial<DraftEvent> {
   const hasResult =
     outcome === 'ok' &&
     (input === null || JSON.stringify(value ?? input) !== JSON.stringify(input));
-  const label = labelOperation({ name, input, value }, hasResult);
+  const label =
+    hasResult && isObject(input)
+      ? shorten(`${name} ${format(input)}→${format(value)}`, 2 * MAX_LABEL)
+      : labelOperation({ name, input, value }, hasResult);
   return { type: name, key, args, label, details, data: null };
 }
 
-function toEnd({ outcome, error, errorText }: ClientOperation, value: Json): Partial<DraftEvent> {
-  if (outcome === 'ok') return { outcome, value, why: '', data: null };
+function toEnd(operation: ClientOperation, value: Json): Partial<DraftEvent> {
+  const { outcome, input, error, errorText } = operation;
+  const result = value === null && input !== null ? {} : { value };
+  if (outcome === 'ok') return { outcome, ...result, why: '', data: null };
   return {
     outcome,
     error,

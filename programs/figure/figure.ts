@@ -1,7 +1,5 @@
 /** The figure of a run: a recording with its verdict, its lost messages and its standard error. */
-import { count } from '../../sim-core/base/format.ts';
 import { ok, type Result } from '../../sim-core/base/result.ts';
-import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
 import { writeRecording } from '../../sim-core/formats/exchange/recording/write.ts';
 import { buildRecording } from '../../sim-core/formats/imports/build-recording.ts';
 import type { Draft, DraftEvent, DraftNode } from '../../sim-core/formats/imports/draft.ts';
@@ -11,10 +9,11 @@ import { addLostMessages } from '../../sim-core/formats/imports/maelstrom/losses
 import { renumberVerdict } from '../../sim-core/formats/imports/renumber.ts';
 import type { FinishedRun } from '../run/execute.ts';
 import type { Journal } from '../run/journal.ts';
-import { ERROR_TITLES } from '../run/judge.ts';
-import { isClient, type NodeError } from '../run/run-state.ts';
+import { isClient } from '../run/run-state.ts';
+import type { Operation } from '../workloads/workload.ts';
 import { listEvents } from './events.ts';
 import { keepNearWitness, omitFinalPhase, omitRepeats } from './trim.ts';
+import { addAllLosses, addCarriers, addOperations, showError } from './witness.ts';
 
 export interface Caption {
   readonly title: string;
@@ -23,8 +22,6 @@ export interface Caption {
   readonly isShrunk: boolean;
 }
 
-const MAX_SHOWN_LOSSES = 6;
-const FLOOD_MESSAGES = 12;
 const LOOP_EVENTS = 150;
 
 /** Returns the text of the recording. */
@@ -55,12 +52,23 @@ export function drawFigure(
     verdicts: finished.verdicts.map((verdict) => renumberVerdict(verdict, positions)),
   };
   if (error) draft = showError(draft, error, lastInput, run.cluster.now);
+  else if (caption.isShrunk) {
+    const planned = run.history.operations.filter((one) => one.planned !== null);
+    const toEvents = ({ begun, ended }: Operation) => [
+      positions[begun] ?? -1,
+      positions[ended] ?? -1,
+    ];
+    draft = addOperations(draft, planned.map(toEvents));
+  }
   const final = run.history.operations.find(({ planned }) => planned === null);
   if (caption.isShrunk && final) draft = omitFinalPhase(draft, positions[final.begun] ?? 0);
   const plain = draft;
   // A value is only found to be lost in the final phase, so the findings' indices still hold.
   draft = addLostMessages(draft, findings);
-  if (caption.isShrunk && draft.verdicts[0] === plain.verdicts[0]) draft = addAllLosses(draft);
+  const isUnexplained = () => draft.verdicts[0] === plain.verdicts[0];
+  if (caption.isShrunk && isUnexplained()) draft = addAllLosses(draft);
+  const lost = findings[0]?.lost;
+  if (lost !== undefined && isUnexplained()) draft = addCarriers(draft, lost);
   if (caption.isShrunk) draft = omitRepeats(draft);
   // The page opens a run without a violation at its start.
   draft = keepNearWitness(draft, error?.type === 'endless-loop' ? LOOP_EVENTS : undefined);
@@ -69,56 +77,6 @@ export function drawFigure(
   if (!recording.ok) return recording;
   const text = writeRecording(recording.value);
   return text.ok ? ok(`${text.value}\n`) : text;
-}
-
-/** The witness is the input that led to the error. For a flood, it is the first messages. */
-function showError(draft: Draft, error: NodeError, lastInput: number, now: number): Draft {
-  const { type, node } = error;
-  const { events } = draft;
-  if (type === 'flood') {
-    const sends = listIndices(events, ({ kind }) => kind === 'send').slice(0, FLOOD_MESSAGES);
-    return editVerdict(draft, () => ({ witness: sends }));
-  }
-  const last = events.at(-1);
-  if (type === 'invalid-reply' && last?.cause !== undefined) {
-    const reply = events.findLastIndex(({ kind }) => kind === 'deliver');
-    const witness = [last.cause, events[reply]?.cause ?? reply, reply, events.length - 1];
-    return editVerdict(draft, () => ({ witness, culprit: last.cause ?? reply }));
-  }
-  const isOwn = (event: DraftEvent) => event.node === node && event.kind === 'deliver';
-  const cause = events[lastInput]?.node === node ? lastInput : events.findLastIndex(isOwn);
-  const crash = last?.kind === 'crash' && last.node === node;
-  const note: DraftEvent = { at: now, kind: 'note', node, cause, data: ERROR_TITLES[type] };
-  const start: DraftEvent[] = events.length === 0 ? [{ at: 0, kind: 'start', node }] : [];
-  const all = crash ? events : [...events, ...start, note];
-  const witness = [events[cause]?.cause ?? -1, cause, all.length - 1].filter((index) => index >= 0);
-  return editVerdict({ ...draft, events: all }, () => ({ witness, culprit: all.length - 1 }));
-}
-
-function addAllLosses(draft: Draft): Draft {
-  const { events } = draft;
-  const losses = listIndices(events, ({ kind }) => kind === 'lose');
-  if (losses.length === 0) return draft;
-  const later = losses.filter((loss) => loss > (draft.verdicts[0]?.witness[0] ?? 0));
-  const shown = (later.length > 0 ? later : losses)
-    .slice(0, MAX_SHOWN_LOSSES)
-    .flatMap((loss) => [events[loss]?.cause ?? loss, loss]);
-  return editVerdict(draft, ({ sentence, witness }) => ({
-    sentence: `${sentence} The network lost ${count(losses.length, 'message')}.`,
-    witness: [...witness, ...shown],
-  }));
-}
-
-function editVerdict(
-  draft: Draft,
-  edit: (verdict: RecordedVerdict) => Partial<RecordedVerdict>,
-): Draft {
-  const [first, ...others] = draft.verdicts;
-  return first ? { ...draft, verdicts: [{ ...first, ...edit(first) }, ...others] } : draft;
-}
-
-function listIndices(events: readonly DraftEvent[], matches: (event: DraftEvent) => boolean) {
-  return events.flatMap((event, index) => (matches(event) ? index : []));
 }
 
 /** Lists the clients and services that took part, and all servers between them. */

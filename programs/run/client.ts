@@ -12,6 +12,7 @@ import { rereadMessage, writeMessage } from './wire.ts';
 
 /** The input that starts the client's script. */
 export const REQUEST = 'request';
+export const NO_REPLY = 'no reply';
 const TIMEOUT = 'timeout';
 const DELAY = 'delay';
 
@@ -37,7 +38,7 @@ export interface ClientOperation extends Operation {
   readonly planned: PlannedRequest | null;
   /** The error's name, or ''. */
   readonly error: string;
-  /** The node's own words about the error, or ''. */
+  /** The node's own words about the error, the likely cause of a timeout, or ''. */
   readonly errorText: string;
   /** True for an error that a correct node gives in normal use. */
   readonly isOrdinary: boolean;
@@ -72,6 +73,9 @@ export class Client {
   private planned: PlannedRequest | null = null;
   private open: { readonly call: Call; readonly operation: OpenOperation } | null = null;
   private delayed: Call | null = null;
+  /** The ids of the requests that timed out, and a wrong reply to the current one. */
+  private readonly abandoned = new Set<number>();
+  private stray = '';
   private lastId = 0;
   private unknowns = 0;
   private readonly perform: (request: Body) => Script;
@@ -96,7 +100,10 @@ export class Client {
 
   readonly act: Actor = ({ type, from, line }) => {
     if (from !== undefined) return this.receive(from, String(line));
-    if (type === TIMEOUT) return this.end(this.toError(0, 'no reply', ''));
+    if (type === TIMEOUT) {
+      this.abandoned.add(this.lastId);
+      return this.end(this.toError(0, NO_REPLY, this.stray));
+    }
     if (type === DELAY && this.delayed) return this.begin(this.delayed);
     return type === REQUEST ? this.follow(this.script?.next()) : [];
   };
@@ -136,7 +143,7 @@ export class Client {
       endedAt: null,
     };
     history.operations.push(operation);
-    this.open = { call, operation };
+    [this.open, this.stray] = [{ call, operation }, ''];
     const begin: Effect = { type: 'begin', params: { operation: name, key, args: {} } };
     if (body === null) return [begin, ...this.end({ outcome: 'ok', value: input })];
     const message = writeMessage(this.name, this.server, { ...body, msg_id: ++this.lastId });
@@ -160,16 +167,12 @@ export class Client {
   }
 
   private receive(from: string, line: string): Effect[] {
-    const { state } = this.context;
     const { body } = rereadMessage(line);
     const { type, code, text, in_reply_to: answered } = body;
-    if (typeof answered !== 'number') {
-      const describe = () =>
-        `${from} sent a client a message without a number in "in_reply_to", which the client ` +
-        `ignored: ${quote(body)}`;
-      state.warn('in_reply_to', describe);
+    if (!this.open || answered !== this.lastId) {
+      if (this.open && !this.abandoned.delete(Number(answered))) this.noteStray(from, answered);
+      return [];
     }
-    if (!this.open || answered !== this.lastId) return [];
     const { call } = this.open;
     if (type === 'error') {
       if (typeof code !== 'number' || !Number.isInteger(code))
@@ -188,9 +191,15 @@ export class Client {
     if (extra !== undefined) {
       const describe = () =>
         `${expected} has the extra field ${quote(extra)}, which Maelstrom rejects.`;
-      state.warn(`${expected} field`, describe);
+      this.context.state.warn(`${expected} field`, describe);
     }
     return this.end({ outcome: 'ok', value: reading.value });
+  }
+
+  /** Maelstrom ignores such a message too. It explains the timeout that usually follows. */
+  private noteStray(from: string, answered: Json | undefined): void {
+    const id = answered === undefined ? 'no "in_reply_to"' : `"in_reply_to": ${quote(answered)}`;
+    this.stray ||= `${from} sent a message with ${id}, but the "msg_id" was ${this.lastId}.`;
   }
 
   private toError(code: number, error: string, errorText: string): Completion {

@@ -6,7 +6,7 @@ import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
 import type { Latencies, NodeOutput, RunSize, TestReport } from '../options.ts';
 import type { WorkloadCheck } from '../workloads/workload.ts';
-import type { ClientOperation } from './client.ts';
+import { NO_REPLY, type ClientOperation } from './client.ts';
 import type { NodeError, NodeErrorType } from './run-state.ts';
 import type { Run } from './run.ts';
 
@@ -148,7 +148,8 @@ function judgeAvailability({ subject, history }: Run): Omit<Judged, 'summary'> |
 
 function describeFailure(operation: ClientOperation): string {
   const { lane, name, server, code, error, errorText } = operation;
-  if (error === 'no reply') return `${server} did not reply to ${lane}’s ${name} in time.`;
+  if (error === NO_REPLY && errorText !== '') return `${lane}’s ${name} got no reply: ${errorText}`;
+  if (error === NO_REPLY) return `${server} did not reply to ${lane}’s ${name} in time.`;
   const words = errorText === '' ? '.' : `: ${errorText}`;
   const reply = error === `error ${code}` ? error : `error ${code} (${error})`;
   return `${server} answered ${lane}’s ${name} with ${reply}${words}`;

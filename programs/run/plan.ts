@@ -10,11 +10,13 @@ import type { Nemesis, Plan, PlannedFault, PlannedRequest } from '../options.ts'
 import { MAX_CLIENTS, MAX_NODES, MAX_SECONDS, NEMESES, type Settings } from '../settings.ts';
 import type { TestWorkload } from '../workloads/workload.ts';
 
+export type NamedWorkload = TestWorkload & { readonly name: string };
+
 export const SECOND = 1_000_000;
 const MAX_CLOCK_JUMP = 2 * SECOND;
 
 /** As in Jepsen's `stagger`, each gap is uniform between zero and twice its mean. */
-export function drawPlan(settings: Settings, workload: TestWorkload, seed: number): Plan {
+export function drawPlan(settings: Settings, workload: NamedWorkload, seed: number): Plan {
   const { nodeCount, concurrency: clientCount, rate } = settings;
   const end = toMicros(settings.timeLimit);
   const draw = createDraw(seed, 'schedule');
@@ -23,7 +25,14 @@ export function drawPlan(settings: Settings, workload: TestWorkload, seed: numbe
   for (let at = 0; rate > 0 && at < end; at += drawGap(draw, SECOND / rate))
     requests.push({ at, client: draw(clientCount), request: generate() });
   const faults = settings.nemesis.flatMap((nemesis) => drawFaults(nemesis, settings, seed));
-  return { seed, nodeCount, clientCount, requests, faults: faults.sort((a, b) => a.at - b.at) };
+  return {
+    workload: workload.name,
+    seed,
+    nodeCount,
+    clientCount,
+    requests,
+    faults: faults.sort((a, b) => a.at - b.at),
+  };
 }
 
 export function toMicros(seconds: number): Micros {
@@ -41,6 +50,7 @@ export function readPlan(given: unknown): Result<Plan> {
   const request = z.custom<Fields>((value) => isObject(value as Fields));
   const parsed = z
     .object({
+      workload: z.string(),
       seed: upTo(0, MAX_SEED),
       nodeCount: upTo(1, MAX_NODES),
       clientCount: upTo(1, MAX_CLIENTS),

@@ -42,6 +42,7 @@ const NOUNS = [
   ['logLines', 'logged', 'lines'],
   ['characters', 'printed', 'characters'],
 ] as const;
+export const STALE_NOTE = 'answers from an old state';
 const MAX_WARNINGS = 5;
 const MAX_UNHASHED = 8000;
 

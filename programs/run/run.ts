@@ -15,20 +15,19 @@ import type { Runtime } from '../runtime.ts';
 import { SERVICES } from '../services/all.ts';
 import type { Service } from '../services/service.ts';
 import type { Settings } from '../settings.ts';
-import type { TestWorkload } from '../workloads/workload.ts';
 import { Client, REQUEST, type History } from './client.ts';
 import { Cluster, type Actor } from './cluster.ts';
 import type { Journal } from './journal.ts';
 import { listRules, toFaults } from './network.ts';
-import { listIndices, SECOND, toMicros } from './plan.ts';
-import { RunState, type NodeError } from './run-state.ts';
+import { listIndices, SECOND, toMicros, type NamedWorkload } from './plan.ts';
+import { RunState, STALE_NOTE, type NodeError } from './run-state.ts';
 import { Server, type ServerContext } from './server.ts';
 import { rereadMessage, writeMessage } from './wire.ts';
 
 /** Everything about a test that its runs share. */
 export interface Subject {
   readonly settings: Settings;
-  readonly workload: TestWorkload;
+  readonly workload: NamedWorkload;
   readonly runtime: Runtime;
 }
 
@@ -110,7 +109,9 @@ export class Run {
     const { settings, workload } = this.subject;
     if (this.options.isFullLength) yield { until: origin + toMicros(settings.timeLimit) };
     yield* this.awaitReplies();
-    if (!workload.createFinal) return;
+    // The messages in flight arrive, so that the figure shows where they went.
+    if (!workload.createFinal)
+      return yield { until: this.cluster.now + Math.round(5000 * settings.latency) };
     yield { until: this.cluster.now + toMicros(settings.recovery) };
     const request = workload.createFinal(this.made.map((one) => one.request));
     let readers = this.clients.slice(0, this.plan.nodeCount);
@@ -210,7 +211,7 @@ function serve(name: string, service: Service, state: RunState): Actor {
     const effects: Effect[] = [];
     const answer = service(src, body, () => {
       state.staleReplies.set(name, (state.staleReplies.get(name) ?? 0) + 1);
-      effects.push({ type: 'note', params: 'answers from an old state' });
+      effects.push({ type: 'note', params: STALE_NOTE });
     });
     const reply = { ...answer, in_reply_to: body['msg_id'] ?? null };
     return [...effects, state.send(name, writeMessage(name, src, reply))];

@@ -10,6 +10,7 @@ const MISTAKES = {
   forgets: () => ({}),
   alters: () => ({ echo: 'other' }),
   ignores: () => null,
+  misnumbers: () => (send('c1', { type: 'echo_ok', in_reply_to: 1 }), null),
   listens: (echo) => (net.createServer(), { echo }),
   loops() {
     for (;;);

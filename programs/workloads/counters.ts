@@ -44,7 +44,8 @@ function check(history: readonly Operation[]): WorkloadCheck {
     const named = sentence
       .replace(`${culprit.lane}'s final read`, `The final read of ${server}`)
       .replace(new RegExp(`^${culprit.lane} read \\S+(?=,)`), `$& from ${server}`);
-    return { ...finding, sentence: named };
+    const isFinal = finding.type === 'wrong-final-read';
+    return { ...finding, sentence: named, ...(isFinal && { title: `${server}’s total is wrong` }) };
   };
   const named = { ...result, findings: result.findings.map(nameServer) };
   return report(CLAIM, pnCounter, requireFinals(named, history, 'read'));

@@ -46,6 +46,7 @@ const CONTEXT = 12;
 const MAX_ZOOM = 1.8;
 /** A witness is squeezed into the plot if it is at most this many times as wide, or a cycle. */
 const MAX_SQUEEZE = 2;
+const MAX_SMALL_SQUEEZE = 1.15;
 /** A log opens on this many steps, or entries if it has times. A little more is shown whole. */
 const LOG_START = { steps: 16, entries: 40, onPhone: 0.4, whole: 1.25 } as const;
 /** More servers may not fit on the screen, so those of the witness go first. */
@@ -134,6 +135,11 @@ function isShownInFull(run: OpenRecording): boolean {
   return isSmallRun(run) && !isPhone();
 }
 
+/** True if the whole run has room for its labels. */
+function isNarrow({ trace }: OpenRecording): boolean {
+  return getTimeScale(trace, 'story').position(trace.length) < MAX_SMALL_SQUEEZE * measurePlot();
+}
+
 function frameFailure(
   run: OpenRecording,
   verdict: DisplayVerdict,
@@ -147,7 +153,7 @@ function frameFailure(
   // Only the arrows between two transactions on their own never go around a bar.
   const margin = cycle && (cycle.length > 2 || !isAlone) ? MARGIN.arrow : MARGIN.before;
   const view =
-    !excerpt && isShownInFull(run)
+    !excerpt && isShownInFull(run) && isNarrow(run)
       ? null
       : isShownWhole
         ? frameRange(shown.trace, first - (isAlone ? MARGIN.before : margin), last + margin)

@@ -6,8 +6,8 @@ import {
   type Settings,
 } from '../../../programs/settings.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
-import { quoteArgument } from '../../../sim-core/base/shell.ts';
 import { readArguments, type Arguments } from '../../arguments.ts';
+import { formatCommand } from '../../protocol/format-command.ts';
 import { SHARD_OPTIONS } from '../../shard-file.ts';
 
 /** Maelstrom prints what these ask for. Here, the figure has every message and log line. */
@@ -30,6 +30,9 @@ const NOT_REPEATED = [
   ...LOG_FLAGS,
 ];
 
+const NO_NODE_LIST = 'The nodes are always n0, n1 and so on. Give their number with --node-count.';
+const isNodeList = (arg: string): boolean => /^(?:-n|--nodes?|--nodes-file)(?:=|$)/.test(arg);
+
 export interface TestArguments extends Arguments {
   readonly bin: string;
   readonly settings: Settings;
@@ -37,7 +40,7 @@ export interface TestArguments extends Arguments {
 
 export function readTestArguments(args: readonly string[]): Result<TestArguments> {
   const read = readArguments(args, FLAGS);
-  if (!read.ok) return read;
+  if (!read.ok) return args.some(isNodeList) ? err(NO_NODE_LIST) : read;
   const { values } = read.value;
   const bin = values.get('bin');
   if (bin === undefined)
@@ -67,8 +70,8 @@ export function toTypedCommand({ values, switches, names }: Arguments): TypedCom
   };
 }
 
-export function formatCommand({ flags, args }: TypedCommand, more: readonly string[]): string {
-  const all = [...flags, ...more, ...(args.length > 0 ? ['--', ...args] : [])];
-  const isPosix = process.platform !== 'win32';
-  return `lightcone test ${all.map((arg) => quoteArgument(arg, isPosix)).join(' ')}`;
+/** Returns the command that runs only this seed. */
+export function formatRepeat({ flags, args }: TypedCommand, seed: number): string {
+  const own = [...flags, '--seed', String(seed), '--test-count', '1'];
+  return formatCommand('test', ...own, ...(args.length > 0 ? ['--', ...args] : []));
 }

@@ -7,7 +7,7 @@ import { printable } from '../../../sim-core/base/quoted.ts';
 import { commandResult, inputError, toJson, type CommandResult } from '../../command-result.ts';
 import type { ShardSet, ShardWork } from '../../shard-file.ts';
 import { formatFacts, formatTable, indent, type Fact, type Terminal } from '../../terminal.ts';
-import { formatCommand, type TypedCommand } from './arguments.ts';
+import { formatRepeat, type TypedCommand } from './arguments.ts';
 
 /** Plain data. It is the same in every shard of a test. */
 export interface TestQuestion {
@@ -48,8 +48,7 @@ export function formatTest(
   if (!concluded.ok) return inputError(concluded);
   const report = concluded.value;
   const { workload, settings } = question;
-  const repeating = ['--seed', String(report.seed), '--test-count', '1'];
-  const command = formatCommand(question.command, repeating);
+  const command = formatRepeat(question.command, report.seed);
   if (isJson)
     return commandResult(toJson({ ...report, workload, settings, command }), EXITS[report.outcome]);
   const sections = [
@@ -142,7 +141,7 @@ function formatLatencies(latencies: Latencies | null): string | null {
 
 function describeRepeat({ time }: TestReport): string {
   const what = time === 'virtual' ? 'repeats the run' : 'repeats the requests and faults';
-  return `This command ${what}. Add --open to see the figure.`;
+  return `This command ${what}. With --open, it shows the figure.`;
 }
 
 /** Maelstrom's defaults are mild: one client per node, no latency and no faults. */

@@ -13,7 +13,8 @@ export type AxisSource = Omit<FigureSource, 'beats'>;
 const BAR = { padding: 14, tick: 18, digit: 6 } as const;
 /** Width of a message, of one in a small run, and of one in a witness. */
 const ARROW = { plain: 14, small: 60, witness: 90 } as const;
-const SMALL_RUN = { messages: 48, operations: 12 } as const;
+/** The messages of a small run share `width`. */
+const SMALL_RUN = { messages: 48, operations: 12, width: 700 } as const;
 
 /** True for a run with so few messages that the diagram shows it whole, such as a shrunk one. */
 export function isSmallRun({
@@ -70,7 +71,9 @@ function demandForBars(run: AxisSource): EventDemand[] {
 function demandForMessages({ trace, spans, verdicts }: AxisSource): EventDemand[] {
   const owners = findOwners(trace);
   const witnesses = new Set(verdicts.flatMap(({ witness }) => witness));
-  const plain = isSmallRun({ spans }) ? ARROW.small : ARROW.plain;
+  const plain = isSmallRun({ spans })
+    ? Math.min(ARROW.small, SMALL_RUN.width / spans.messages.length)
+    : ARROW.plain;
   return spans.messages.flatMap(({ sent, until }) => {
     const isWitness = witnesses.has(sent) || witnesses.has(until);
     if (until < 0) return [];

@@ -35,7 +35,7 @@ export function addLostMessages(draft: Draft, findings: readonly Finding[]): Dra
 }
 
 /** True if the value is in the body, other than as an id. The reader limits the depth. */
-function carries(data: Json, value: Json): boolean {
+export function carries(data: Json, value: Json): boolean {
   if (Array.isArray(data)) return data.some((item) => carries(item, value));
   if (!isObject(data)) return data === value;
   return Object.entries(data).some(
