@@ -2,6 +2,7 @@
  * The job of a test. Each seed is a task, and the first failure ends the test. A follow-up then
  * explains that run. A run in real time does not repeat, so it draws its own figure.
  */
+import { MAX_SEED } from '../sim-core/base/rng.ts';
 import { takeShard, type Job } from '../sim-core/jobs/job.ts';
 import { drawRun, explainRun, type ExplainOptions } from './explain.ts';
 import type { TestReport } from './options.ts';
@@ -32,7 +33,9 @@ export function createTestJob(subject: Subject, spec: TestSpec): TestJob {
   const { settings, workload, runtime } = subject;
   const seeds = spec.plan
     ? [spec.plan.seed]
-    : listIndices(countRuns(settings, spec.runtime)).map((index) => settings.seed + index);
+    : listIndices(countRuns(settings, spec.runtime))
+        .map((index) => settings.seed + index)
+        .filter((seed) => seed <= MAX_SEED);
   const getPlan = (seed: number) => spec.plan ?? drawPlan(settings, workload, seed);
 
   function* runSeed(seed: number): Work<TestPart> {

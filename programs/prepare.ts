@@ -29,6 +29,7 @@ export interface TestInput extends Pick<TestSpec, 'shrinks' | 'draws'> {
 /** With a workload's name, it can be posted to another thread, which opens the same job. */
 export interface TestRequest extends TestInput {
   readonly program: Program;
+  readonly watchdogMillis?: number;
 }
 
 export interface OpenTest extends TestJob {
@@ -50,7 +51,7 @@ export async function prepareTest(input: TestInput): Promise<Result<TestRequest>
 }
 
 export async function openTest(request: TestRequest): Promise<Result<OpenTest>> {
-  const { bin, args, settings, program, shrinks, draws, plan } = request;
+  const { bin, args, settings, program, shrinks, draws, plan, watchdogMillis } = request;
   const workload = createWorkload(request);
   if (!workload.ok) return workload;
   const opened = await openRuntime(program, args);
@@ -58,7 +59,7 @@ export async function openTest(request: TestRequest): Promise<Result<OpenTest>> 
   const runtime = opened.value;
   const title = [basename(bin), ...args].join(' ');
   const spec = { title, runtime: program.kind, shrinks, draws, ...(plan && { plan }) };
-  const job = createTestJob({ settings, workload: workload.value, runtime }, spec);
+  const job = createTestJob({ settings, workload: workload.value, runtime, watchdogMillis }, spec);
   return ok({ ...job, close: async () => (runtime.time === 'real' ? runtime.close() : undefined) });
 }
 

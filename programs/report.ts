@@ -29,7 +29,12 @@ export interface Conclusion extends Pick<TestReport, 'outcome' | 'claim' | 'type
 
 /** Fewer calls may all fail by chance, such as before a leader is elected. */
 const ENOUGH_CALLS = 10;
-const ENOUGH_ORDINARY_ERRORS = 100;
+/** Most calls of `cas` find another value. This many may all do so by chance, or rarely. */
+const MISMATCHES = { often: 20, rarely: 100 };
+const TOO_SHORT = {
+  outcome: 'unknown',
+  sentence: 'No run had a result that could be wrong. Raise the rate or the time limit.',
+} as const;
 const MAX_WARNINGS = 6;
 /** The claims that every test has, besides its workload's. */
 const COMMON_CLAIMS = ['no-errors', 'run-is-bounded', REQUESTS_SUCCEED];
@@ -51,17 +56,17 @@ export function mergeParts(parts: readonly TestPart[]): TestPart {
 export function concludeRuns(runs: readonly RunSummary[]): Conclusion | null {
   const [first] = runs;
   if (!first) return null;
-  // A short run may lack any call of a kind that others have, and then proves nothing.
-  const kinds = countAll(runs).filter(({ succeeded }) => succeeded > 0).length;
-  const isOpen = ({ verdict, outcomes }: RunSummary) =>
-    verdict.outcome === 'unknown' && outcomes.length >= kinds;
   const run =
     runs.find(endsTest) ??
-    runs.find(isOpen) ??
-    runs.find(({ verdict }) => verdict.outcome === 'holds') ??
+    runs.find(({ verdict }) => verdict.outcome === 'unknown') ??
+    runs.find(({ isExercised }) => isExercised) ??
     first;
   const { outcome, claim, type, sentence } = run.verdict;
-  return (type === null && findRefusal(runs, first)) || { outcome, claim, type, sentence, run };
+  const conclusion = { outcome, claim, type, sentence, run };
+  // A shrunk plan has too few requests to say anything about the ones that fail.
+  if (type !== null || first.isPlanGiven) return conclusion;
+  const isVacuous = outcome === 'holds' && !run.isExercised;
+  return findRefusal(runs, first) ?? (isVacuous ? { ...conclusion, ...TOO_SHORT } : conclusion);
 }
 
 export function toReport(
@@ -101,16 +106,14 @@ export function toReport(
 function findRefusal(runs: readonly RunSummary[], first: RunSummary): Conclusion | null {
   const all = countAll(runs);
   const common = { claim: REQUESTS_SUCCEED, run: first };
-  if (all.length === 0)
-    return { ...common, outcome: 'unknown', type: null, sentence: 'The clients made no request.' };
-  const hasAnySuccess = all.some(({ succeeded }) => succeeded > 0);
-  const isByChance = ({ calls, ordinary }: OperationCounts) =>
-    hasAnySuccess && ordinary === calls && calls < ENOUGH_ORDINARY_ERRORS;
+  const isMismatch = ({ name, calls, ordinary }: OperationCounts) =>
+    name === 'cas' && ordinary === calls;
+  const isByChance = (one: OperationCounts) => isMismatch(one) && one.calls < MISMATCHES.often;
   const refused = all.filter((one) => one.succeeded === 0 && !isByChance(one));
   const [worst] = refused.sort((a, b) => b.calls - a.calls);
   if (!worst) return null;
   const { name, calls, example } = worst;
-  const isSure = calls >= ENOUGH_CALLS;
+  const isSure = calls >= (isMismatch(worst) ? MISMATCHES.rarely : ENOUGH_CALLS);
   return {
     ...common,
     outcome: isSure ? 'violated' : 'unknown',

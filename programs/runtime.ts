@@ -43,7 +43,7 @@ export interface VirtualProcess {
   readonly end: ProcessEnd | null;
 }
 
-/** The same starts and steps give the same output, in any thread and on any machine. */
+/** The same starts and steps give the same output, in any thread and process. */
 export interface VirtualRuntime {
   readonly time: 'virtual';
   spawn(start: ProcessStart): VirtualProcess;

@@ -27,6 +27,21 @@ it('shrinks a lost broadcast to a figure, and a correct program passes that plan
   expect(other.error).toMatch(/^The plan is for the workload broadcast, not lin-kv\./);
 });
 
+it('reads every node at the end, even with one client', async () => {
+  const options = { ...SHORT, workload: 'broadcast', concurrency: 1, noShrink: true };
+  const report = await testNode('broadcast.mts once', { ...options, nemesis: ['partition'] });
+  expect(report.type).toBe('lost-value');
+});
+
+it('passes a given plan in which nothing succeeds, but no run without a result', async () => {
+  const request = { type: 'cas', key: 0, from: 1, to: 2 };
+  const shape = { seed: 1, nodeCount: 1, clientCount: 1, faults: [] };
+  const plan = { ...shape, workload: 'lin-kv', requests: [{ at: 0, client: 0, request }] };
+  expect((await testNode('stores.mjs lin-kv', { plan })).outcome).toBe('holds');
+  const idle = await testNode('broadcast.mts', { ...SHORT, workload: 'broadcast', rate: 0 });
+  expect(idle.outcome).toBe('unknown');
+});
+
 it('counts messages between servers, and delays only those', async () => {
   const options = { ...SHORT, workload: 'lin-kv', latency: 100, rate: 10 };
   const report = await testNode('stores.mjs lin-kv', options);
@@ -76,6 +91,7 @@ it('runs and shrinks a custom workload', async () => {
       return { outcome: witness.length > 0 ? 'violated' : 'holds', sentence: 'Checked.', witness };
     },
   };
+  expect((await testNode('echo.mjs', { ...ECHO, workload })).outcome).toBe('holds');
   const report = await testNode('echo.mjs alters', { ...ECHO, workload });
   expect(report).toMatchObject({
     claim: 'no-other',

@@ -14,7 +14,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const NODES = join(ROOT, 'programs/testdata');
 const run = (line: string, ...more: string[]) => runLightcone([...line.split(' '), ...more], NODES);
-const LOSS = 'test -w broadcast --bin broadcast.mts once --nemesis partition --time-limit 5';
+/** The en dash is as in the text of the last Gossip Glomers challenge. */
+const LOSS = 'test -w broadcast --bin broadcast.mts once –-nemesis partition --time-limit 5';
 
 it('gives equal results for twenty seeds on any cores, and from shards', async () => {
   const line =
@@ -31,7 +32,10 @@ it('gives equal results for twenty seeds on any cores, and from shards', async (
 it('prints a command that repeats a failure, and writes the same figure', async () => {
   const files = ['first.json', 'second.json'].map((name) => join(folder, name));
   const first = await run(`${LOSS} --seed 4 --out`, files[0]);
-  expect(first.exit).toBe(1);
+  expect(first).toMatchObject({
+    exit: 1,
+    error: expect.stringContaining('“once” belongs to no flag'),
+  });
   expect(first.out).toContain('2 nodes, 3 operations, 1 fault, 7 messages');
   const [command, args] = /lightcone (.*)$/m.exec(first.out)[1].split(' -- ');
   expect(await run(`${command} --out`, files[1], '--', args)).toMatchObject({ out: first.out });

@@ -1,5 +1,6 @@
 /** `lightcone test`: tests a program that speaks Maelstrom's protocol. */
 import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline } from '../../programs/prepare.ts';
 import type { OpenTest, TestRequest } from '../../programs/prepare.ts';
@@ -12,12 +13,13 @@ import { formatCommand } from '../protocol/format-command.ts';
 import { checkWritable, parseSharding, tryWriting, writeShard } from '../shard-file.ts';
 import { throttleProgress, type Terminal } from '../terminal.ts';
 import { findWorker, MAX_CORES, ThreadPool } from '../threads/pool.ts';
-import { LOG_FLAGS, readTestArguments, toTypedCommand } from './test/arguments.ts';
+import { readTestArguments, toTypedCommand } from './test/arguments.ts';
 import type { TestArguments } from './test/arguments.ts';
 import { formatTest, type TestQuestion } from './test/text.ts';
 
 /** A thread that needs more ends by itself, before the system has to end the whole process. */
 const MAX_HEAP_MB = 2048;
+const SHORT_WATCHDOG_MILLIS = 700;
 
 export async function test(
   args: readonly string[],
@@ -26,7 +28,8 @@ export async function test(
 ): Promise<CommandResult> {
   const read = readTestArguments(args);
   if (!read.ok) return inputError(read);
-  const { bin, settings, names, values, switches } = read.value;
+  const { bin, settings, names, values, switches, notices } = read.value;
+  for (const notice of notices) process.stderr.write(`${notice}\n`);
   const sharding = values.has('shard') ? parseSharding(read.value) : ok(null);
   if (!sharding.ok) return inputError(sharding);
   const refusal = findRefusal(read.value);
@@ -56,18 +59,17 @@ export async function test(
   if (sharding.value)
     return writeShard(sharding.value, { command: 'test', asked, found: part.value });
   const result = formatTest(part.value, asked, switches.has('json'), terminal);
-  if (isDrawn && result.out !== '') return showFigure(result, part.value, read.value);
-  const ignored = LOG_FLAGS.filter((flag) => switches.has(flag));
-  const notice = `--${ignored[0]} prints nothing here. The figure of --open has those logs.`;
-  return ignored.length > 0 ? { ...result, errors: [notice, ...result.errors] } : result;
+  return isDrawn && result.out !== '' ? showFigure(result, part.value, read.value) : result;
 }
 
-function findRefusal({ values, switches }: TestArguments): string | null {
+function findRefusal({ bin, names, values, switches }: TestArguments): string | null {
+  const out = values.get('out');
+  if (out !== undefined && [bin, ...names].some((path) => resolve(path) === resolve(out)))
+    return '--out names the program. Name another file, such as failure.json.';
   if (values.has('shard'))
     return switches.has('open')
       ? 'A shard has no figure. Use --open with the command that merge prints.'
       : null;
-  const out = values.get('out');
   return out === undefined ? null : checkWritable(out);
 }
 
@@ -109,6 +111,12 @@ async function runOnThreads(
     return ok((await pool.run(job, shard)) as TestPart);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_WORKER_OUT_OF_MEMORY') throw error;
+    await pool.close();
+    // A loop that allocates is faster than the watchdog. A shorter one finds its node.
+    if (job.request.watchdogMillis === undefined) {
+      const request = { ...job.request, watchdogMillis: SHORT_WATCHDOG_MILLIS };
+      return await runOnThreads({ ...job, request }, cores, shard, terminal);
+    }
     return err(
       `The nodes of one run used more than ${MAX_HEAP_MB} MB of memory. Look for a loop that ` +
         'keeps allocating, or use fewer nodes or requests.',

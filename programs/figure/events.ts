@@ -110,7 +110,7 @@ function summariseWeather(data: Json): Json {
 }
 
 function toBegin(operation: ClientOperation, value: Json): Partial<DraftEvent> {
-  const { name, key, input, request, outcome, details } = operation;
+  const { name, key, input, request, outcome } = operation;
   const { type: _, key: _key, ...args } = request ?? { value: input };
   const hasResult =
     outcome === 'ok' &&
@@ -119,7 +119,7 @@ function toBegin(operation: ClientOperation, value: Json): Partial<DraftEvent> {
     hasResult && isObject(input)
       ? shorten(`${name} ${format(input)}→${format(value)}`, 2 * MAX_LABEL)
       : labelOperation({ name, input, value }, hasResult);
-  return { type: name, key, args, label, details, data: null };
+  return { type: name, key, args, label, data: null };
 }
 
 function toEnd(operation: ClientOperation, value: Json): Partial<DraftEvent> {

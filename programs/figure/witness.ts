@@ -17,7 +17,7 @@ export function showError(draft: Draft, error: NodeError, lastInput: number, now
   const { type, node } = error;
   const { events } = draft;
   if (type === 'flood') {
-    const sends = listIndices(events, ({ kind }) => kind === 'send').slice(0, FLOOD_MESSAGES);
+    const sends = findEvents(events, ({ kind }) => kind === 'send').slice(0, FLOOD_MESSAGES);
     return editVerdict(draft, () => ({ witness: sends }));
   }
   const last = events.at(-1);
@@ -39,7 +39,7 @@ export function showError(draft: Draft, error: NodeError, lastInput: number, now
 /** In a shrunk run, the failure needs the faults, so their losses explain it. */
 export function addAllLosses(draft: Draft): Draft {
   const { events } = draft;
-  const losses = listIndices(events, ({ kind }) => kind === 'lose');
+  const losses = findEvents(events, ({ kind }) => kind === 'lose');
   if (losses.length === 0) return draft;
   const later = losses.filter((loss) => loss > (draft.verdicts[0]?.witness[0] ?? 0));
   const shown = (later.length > 0 ? later : losses)
@@ -58,7 +58,7 @@ export function addAllLosses(draft: Draft): Draft {
 export function addCarriers(draft: Draft, lost: Json): Draft {
   const { events, verdicts } = draft;
   const [start = 0] = verdicts[0]?.witness ?? [];
-  const between = listIndices(events, ({ kind, node = '', peer = '' }) => {
+  const between = findEvents(events, ({ kind, node = '', peer = '' }) => {
     return kind === 'send' && !isClient(node) && !isClient(peer);
   }).filter((index) => index > start);
   const carriers = between.filter((index) => carries(events[index]?.data ?? null, lost));
@@ -93,6 +93,6 @@ function editVerdict(
   return first ? { ...draft, verdicts: [{ ...first, ...edit(first) }, ...others] } : draft;
 }
 
-function listIndices(events: readonly DraftEvent[], matches: (event: DraftEvent) => boolean) {
+function findEvents(events: readonly DraftEvent[], matches: (event: DraftEvent) => boolean) {
   return events.flatMap((event, index) => (matches(event) ? index : []));
 }

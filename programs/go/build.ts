@@ -36,6 +36,9 @@ export async function buildGo(path: string): Promise<Result<GoProgram>> {
   }
 }
 
+/** Go's library needs these, as in `os.UserHomeDir`. */
+const USUAL_VARIABLES = { HOME: '/program', USER: 'user' };
+
 /**
  * Selects the environment variables that the user's source names in quotes. Any other variable
  * would move the heap and the garbage collections, so a seed would differ between two shells.
@@ -43,8 +46,8 @@ export async function buildGo(path: string): Promise<Result<GoProgram>> {
 function selectVariables(sources: readonly string[]): string[] {
   const text = sources.map((path) => readFileSync(path, 'utf8')).join('\n');
   const quoted = new Set(text.match(/(?<=["`$]|\$\{)\w+(?=["`,}])/g));
-  return Object.entries(process.env)
-    .filter(([name]) => quoted.has(name))
+  const named = Object.entries(process.env).filter(([name]) => quoted.has(name));
+  return Object.entries({ ...USUAL_VARIABLES, ...Object.fromEntries(named) })
     .map(([name, value]) => `${name}=${value}`)
     .sort();
 }

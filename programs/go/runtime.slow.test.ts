@@ -63,8 +63,8 @@ describe('a Go process', () => {
     expect(start().ask('wait')).toEqual(['waited']);
   });
 
-  it('has its arguments, and only the environment variables that its source names', () => {
-    expect(start(1, ['-n', 'é']).ask('settings')).toEqual(['[-n é] 7 1']);
+  it('has its arguments, HOME, USER and the variables that its source names', () => {
+    expect(start(1, ['-n', 'é']).ask('settings')).toEqual(['[-n é] 7 3']);
   });
 
   it('writes a log file to standard error, and may listen for a profiler', () => {

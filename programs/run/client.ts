@@ -1,6 +1,5 @@
 /** A client, which calls one node and waits for each reply, and the history of all clients. */
 import type { Json } from '../../sim-core/base/json.ts';
-import { shorten } from '../../sim-core/base/packed.ts';
 import type { Effect } from '../../sim-core/kernel/effects.ts';
 import type { OperationOutcome } from '../../sim-core/trace/event.ts';
 import type { PlannedRequest } from '../options.ts';
@@ -8,7 +7,7 @@ import type { Body, Call, Operation, Reading } from '../workloads/workload.ts';
 import type { Script, TestWorkload } from '../workloads/workload.ts';
 import { clearTimer, setTimer, type Actor } from './cluster.ts';
 import type { RunState } from './run-state.ts';
-import { rereadMessage, writeMessage } from './wire.ts';
+import { quoteLine, rereadMessage, writeMessage } from './wire.ts';
 
 /** The input that starts the client's script. */
 export const REQUEST = 'request';
@@ -31,7 +30,6 @@ export const ERRORS: ReadonlyMap<number, readonly [name: string, isDefinite: boo
   [30, ['txn-conflict', true]],
 ]);
 const COMMON_FIELDS = ['type', 'msg_id', 'in_reply_to'];
-const MAX_QUOTED = 200;
 
 export interface ClientOperation extends Operation {
   /** The request that it belongs to, or null for a final one. */
@@ -178,13 +176,20 @@ export class Client {
       if (typeof code !== 'number' || !Number.isInteger(code))
         return this.reject(from, body, '"code" should be an integer');
       if (code === call.absentCode) return this.end({ outcome: 'ok' });
-      const words = typeof text === 'string' ? shorten(text, MAX_QUOTED) : '';
+      const words = typeof text === 'string' ? quoteLine(text) : '';
       return this.end(this.toError(code, ERRORS.get(code)?.[0] ?? `error ${code}`, words));
     }
     const expected = `${String(call.body?.['type'])}_ok`;
     if (type !== expected) return this.reject(from, body, `"type" should be "${expected}"`);
     const reading = call.read(body);
-    if (!reading.ok) return this.reject(from, body, reading.error);
+    if (!reading.ok) {
+      // The reply may be wrong only because its long integers were read as strings.
+      if (call.read(rereadMessage(line.replace(/\d{16,}/g, '1')).body).ok) {
+        const sentence = `${expected} has an integer beyond 2^53, which cannot be checked.`;
+        this.context.state.fail('large-integer', this.server, `${this.server}’s ${sentence}`);
+      }
+      return this.reject(from, body, reading.error);
+    }
     const isKnown = (field: string) =>
       COMMON_FIELDS.includes(field) || call.replyFields?.includes(field);
     const extra = call.replyFields && Object.keys(body).find((field) => !isKnown(field));
@@ -218,5 +223,5 @@ export class Client {
 }
 
 function quote(value: Json): string {
-  return shorten(JSON.stringify(value), MAX_QUOTED);
+  return quoteLine(JSON.stringify(value));
 }

@@ -29,6 +29,9 @@ export interface Judged {
 export interface RunSummary {
   readonly seed: number;
   readonly verdict: RunVerdict;
+  /** False if the workload's checker had nothing that it could reject. */
+  readonly isExercised: boolean;
+  readonly isPlanGiven: boolean;
   readonly fingerprint: string;
   readonly size: RunSize;
   readonly requests: number;
@@ -62,9 +65,15 @@ export const ERROR_TITLES: Readonly<Record<NodeErrorType, string>> = {
   'endless-loop': 'is in an endless loop',
   flood: 'floods the run',
   unsupported: 'needs real time',
+  'large-integer': 'sent a very large integer',
 };
 /** These errors may be due to Lightcone's own limits, so they give no verdict. */
-const UNDECIDED: readonly NodeErrorType[] = ['endless-loop', 'flood', 'unsupported'];
+const UNDECIDED: readonly NodeErrorType[] = [
+  'endless-loop',
+  'flood',
+  'unsupported',
+  'large-integer',
+];
 
 export function judgeRun(run: Run): Judged {
   const { state, history, subject } = run;
@@ -170,6 +179,8 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
   return {
     seed: plan.seed,
     verdict,
+    isExercised: (check?.verdicts[0]?.premises ?? 0) > 0,
+    isPlanGiven: !run.options.isFullLength,
     fingerprint: state.fingerprint,
     size: {
       nodes: plan.nodeCount,

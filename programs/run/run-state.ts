@@ -15,7 +15,8 @@ export type NodeErrorType =
   | 'no-set-up-reply'
   | 'endless-loop'
   | 'flood'
-  | 'unsupported';
+  | 'unsupported'
+  | 'large-integer';
 
 /** A node's misbehaviour, which ends the run. */
 export interface NodeError {

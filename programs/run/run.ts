@@ -21,7 +21,7 @@ import type { Journal } from './journal.ts';
 import { listRules, toFaults } from './network.ts';
 import { listIndices, SECOND, toMicros, type NamedWorkload } from './plan.ts';
 import { RunState, STALE_NOTE, type NodeError } from './run-state.ts';
-import { Server, type ServerContext } from './server.ts';
+import { Server, SET_UP_CLIENT, type ServerContext } from './server.ts';
 import { rereadMessage, writeMessage } from './wire.ts';
 
 /** Everything about a test that its runs share. */
@@ -29,6 +29,8 @@ export interface Subject {
   readonly settings: Settings;
   readonly workload: NamedWorkload;
   readonly runtime: Runtime;
+  /** The real time after which a step in virtual time counts as endless, if not the usual one. */
+  readonly watchdogMillis?: number | undefined;
 }
 
 export interface RunOptions {
@@ -73,7 +75,8 @@ export class Run {
     const state = (this.state = new RunState(nodeCount, () => this.cluster.now));
     const nodes = (this.nodes = listIndices(nodeCount).map((index) => `n${index}`));
     const shared = { state, workload, history: this.history };
-    this.clients = listIndices(clientCount).map(
+    // Every node gets a final request, even one that has no client before.
+    this.clients = listIndices(Math.max(clientCount, nodeCount)).map(
       (index) => new Client(`c${index + 1}`, `n${index % nodeCount}`, shared),
     );
     const clients = this.clients.map(({ name }) => name);
@@ -162,10 +165,10 @@ export class Run {
   }
 
   private dispatch({ at, client: wanted, request }: PlannedRequest): void {
-    const { clients } = this;
-    for (let offset = 0; offset < clients.length; offset++) {
-      const index = (wanted + offset) % clients.length;
-      const client = clients[index];
+    const { clientCount } = this.plan;
+    for (let offset = 0; offset < clientCount; offset++) {
+      const index = (wanted + offset) % clientCount;
+      const client = this.clients[index];
       if (!client || client.isBusy) continue;
       const made = { at, client: index, request };
       this.made.push(made);
@@ -207,7 +210,7 @@ function serve(name: string, service: Service, state: RunState): Actor {
     if (from === undefined) return [];
     const { src, body } = rereadMessage(String(line), true);
     // Nobody waits for a reply to the set-up's client, or to a service.
-    if (src === 'c0' || SERVICES.has(src)) return [];
+    if (src === SET_UP_CLIENT || SERVICES.has(src)) return [];
     const effects: Effect[] = [];
     const answer = service(src, body, () => {
       state.staleReplies.set(name, (state.staleReplies.get(name) ?? 0) + 1);

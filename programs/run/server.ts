@@ -12,13 +12,12 @@ import type { ProcessEnd, RealProcess, Runtime, VirtualProcess } from '../runtim
 import type { Body } from '../workloads/workload.ts';
 import { setTimer, START, type Actor } from './cluster.ts';
 import { isClient, type Activity, type RunState } from './run-state.ts';
-import { addId, readMessage, writeMessage, type WrittenMessage } from './wire.ts';
+import { addId, quoteLine, readMessage, writeMessage, type WrittenMessage } from './wire.ts';
 
 export const TIMER = 'timer';
 /** The input that tells a server in real time to collect its process's output. */
 export const OUTPUT = 'output';
-const SET_UP_CLIENT = 'c0';
-const MAX_QUOTED = 200;
+export const SET_UP_CLIENT = 'c0';
 
 export interface ServerContext {
   readonly state: RunState;
@@ -169,7 +168,7 @@ export class Server {
     if (!read.ok) {
       const advice = 'Standard output is only for messages, one per line. Log to standard error.';
       const type = read.error.endsWith('not JSON') ? 'not-json' : 'invalid-message';
-      const sentence = `${name} ${read.error}: ${quote(line)}`;
+      const sentence = `${name} ${read.error}: ${quoteLine(line)}`;
       return state.fail(
         type,
         name,
@@ -181,7 +180,7 @@ export class Server {
     this.silentSince = null;
     for (const field of ['src', 'dest'] as const) {
       if (names.has(message[field]) || message[field] === SET_UP_CLIENT) continue;
-      const sentence = `${name} sent a message with an unknown "${field}": ${quote(line)}`;
+      const sentence = `${name} sent a message with an unknown "${field}": ${quoteLine(line)}`;
       return state.fail('invalid-message', name, sentence, field);
     }
     if (message.dest === SET_UP_CLIENT) this.readSetUpReply(message);
@@ -192,7 +191,7 @@ export class Server {
     const { name, awaited } = this;
     if (awaited === null || body['in_reply_to'] !== this.setUp[0]?.['msg_id']) return;
     if (body['type'] !== `${awaited}_ok`) {
-      const sentence = `${name} answered ${awaited} without ${awaited}_ok: ${quote(text)}`;
+      const sentence = `${name} answered ${awaited} without ${awaited}_ok: ${quoteLine(text)}`;
       return this.context.state.fail('invalid-reply', name, sentence, awaited);
     }
     this.setUp.shift();
@@ -211,12 +210,8 @@ export class Server {
   /** Completes a sentence about the current step. */
   describeInput(): string {
     if (this.lastInput === null) return ' after a timer fired';
-    return ` after it received ${quote(this.lastInput.replace(/"id":\d+,/, ''))}`;
+    return ` after it received ${quoteLine(this.lastInput.replace(/"id":\d+,/, ''))}`;
   }
-}
-
-function quote(line: string): string {
-  return shorten(line, MAX_QUOTED);
 }
 
 function describeEnd(node: string, { kind, text, location }: ProcessEnd): string {

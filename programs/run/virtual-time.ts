@@ -19,6 +19,7 @@ export function* runInVirtualTime(
   text: () => string,
 ): Work<void> {
   const { cluster, state } = run;
+  const timeout = run.subject.watchdogMillis ?? WATCHDOG_MILLIS;
   const schedule = run.schedule();
   let wait: Wait | null = { until: 0 };
   const slice = (): void => {
@@ -33,7 +34,7 @@ export function* runInVirtualTime(
   while (wait && !state.error) {
     try {
       WATCHDOG['slice'] = slice;
-      runtime.enter(() => CALL.runInContext(WATCHDOG, { timeout: WATCHDOG_MILLIS }));
+      runtime.enter(() => CALL.runInContext(WATCHDOG, { timeout }));
     } catch (error) {
       const isTimeout =
         (error as NodeJS.ErrnoException | null)?.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';

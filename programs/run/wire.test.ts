@@ -20,6 +20,11 @@ it('lets a service return a long integer as a number, and a long string as a str
   expect(rereadMessage(wrap(body)).body['a']).toEqual(['18446744073709551615']);
 });
 
+it('keeps a number that overflows', () => {
+  const { body } = rereadMessage(wrap('{"a":-1e999}'), true);
+  expect(writeMessage('n0', 'n1', body).text).toBe(wrap('{"a":-1e999}'));
+});
+
 it('accepts any body between nodes', () => {
   expect(readMessage(wrap('[1]'))).toMatchObject({ ok: true, value: { body: {} } });
 });

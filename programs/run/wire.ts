@@ -4,6 +4,7 @@
  */
 import { isObject } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
+import { shorten } from '../../sim-core/base/packed.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Body } from '../workloads/workload.ts';
 
@@ -20,8 +21,8 @@ export interface WrittenMessage extends Message {
 }
 
 const TAG = '\u{f8ff}integer ';
-const TAGGED = new RegExp(`"${TAG}(-?\\d+)"`, 'g');
-const LONG_NUMBER = /\d{16}/;
+const TAGGED = new RegExp(`"${TAG}([-+.\\deE]+)"`, 'g');
+const LONG_NUMBER = /\d{16}|\d[eE]\+?\d{3}/;
 /** The opening quote of a string, or a number. */
 const TOKEN = /"|-?\d[\d.eE+-]*/g;
 /** Recursive code handles a message later, so deeper data would overflow the stack. */
@@ -65,6 +66,11 @@ export function rereadMessage(line: string, isTagged = false): Message {
   return { src, dest, body: isObject(body) ? body : {} };
 }
 
+/** Returns the start of a program's line, for a sentence. */
+export function quoteLine(line: string): string {
+  return shorten(line, 200);
+}
+
 function formatLine(value: Json): string {
   const text = JSON.stringify(value);
   return text.includes(TAG) ? text.replace(TAGGED, '$1') : text;
@@ -80,12 +86,17 @@ function quoteIntegers(line: string, tag: string): string {
   for (let match = TOKEN.exec(line); match !== null; match = TOKEN.exec(line)) {
     const [token] = match;
     if (token === '"') TOKEN.lastIndex = skipString(line, match.index);
-    else if (/^-?[1-9]\d{15,}$/.test(token) && !Number.isSafeInteger(Number(token))) {
+    else if (isTooLarge(token)) {
       quoted += `${line.slice(copied, match.index)}"${tag}${token}"`;
       copied = TOKEN.lastIndex;
     }
   }
   return quoted + line.slice(copied);
+}
+
+function isTooLarge(token: string): boolean {
+  const isLong = /^-?[1-9]\d{15,}$/.test(token) && !Number.isSafeInteger(Number(token));
+  return isLong || Math.abs(Number(token)) === Infinity;
 }
 
 /** Returns the index after the string. A regular expression would overflow on a long one. */

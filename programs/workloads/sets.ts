@@ -52,7 +52,11 @@ function createSet(checker: Workload, { add, item, items }: Names): TestWorkload
       );
     },
     check(history) {
-      const result = requireFinals(checkEveryNode(checker, history), history, 'read');
+      const checked = checkEveryNode(checker, history);
+      const isIdle =
+        checked.outcome !== 'violated' && !history.some((one) => one.name === add && isOk(one));
+      const idle = { outcome: 'holds', sentence: `No ${add} succeeded.`, premises: 0 } as const;
+      const result = requireFinals(isIdle ? { ...checked, ...idle } : checked, history, 'read');
       return report(CLAIM, { ...checker, property: PROPERTY }, result);
     },
   };

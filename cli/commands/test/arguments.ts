@@ -5,13 +5,14 @@ import {
   toFlagName,
   type Settings,
 } from '../../../programs/settings.ts';
+import { quoted } from '../../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { readArguments, type Arguments } from '../../arguments.ts';
 import { formatCommand } from '../../protocol/format-command.ts';
 import { SHARD_OPTIONS } from '../../shard-file.ts';
 
 /** Maelstrom prints what these ask for. Here, the figure has every message and log line. */
-export const LOG_FLAGS = ['log-stderr', 'log-net-send', 'log-net-recv'];
+const LOG_FLAGS = ['log-stderr', 'log-net-send', 'log-net-recv'];
 
 const FLAGS = {
   switches: ['json', 'open', 'real-time', 'no-shrink', ...LOG_FLAGS],
@@ -36,12 +37,16 @@ const isNodeList = (arg: string): boolean => /^(?:-n|--nodes?|--nodes-file)(?:=|
 export interface TestArguments extends Arguments {
   readonly bin: string;
   readonly settings: Settings;
+  readonly notices: readonly string[];
 }
 
-export function readTestArguments(args: readonly string[]): Result<TestArguments> {
+export function readTestArguments(typed: readonly string[]): Result<TestArguments> {
+  const end = typed.includes('--') ? typed.indexOf('--') : typed.length;
+  // The text of the last Gossip Glomers challenge has an en dash in front of “nemesis”.
+  const args = typed.map((arg, n) => (n < end ? arg.replace(/^[–—]-?(?=[a-z])/, '--') : arg));
   const read = readArguments(args, FLAGS);
   if (!read.ok) return args.some(isNodeList) ? err(NO_NODE_LIST) : read;
-  const { values } = read.value;
+  const { values, names, switches } = read.value;
   const bin = values.get('bin');
   if (bin === undefined)
     return err('Name the program with --bin, as in: lightcone test -w echo --bin ./echo.js');
@@ -49,29 +54,42 @@ export function readTestArguments(args: readonly string[]): Result<TestArguments
     SETTING_NAMES.map((name) => [name, values.get(toFlagName(name))]),
   );
   const settings = readSettings(given, (name) => `--${toFlagName(name)}`);
-  return settings.ok ? ok({ ...read.value, bin, settings: settings.value }) : settings;
+  if (!settings.ok) return settings;
+  const stray = names.slice(0, names.length - typed.slice(end + 1).length).join(' ');
+  const ignored = LOG_FLAGS.find((flag) => switches.has(flag));
+  const notices = [
+    ...(stray ? [`${quoted(stray)} belongs to no flag, so it goes to the program.`] : []),
+    ...(ignored ? [`--${ignored} prints nothing here. The figure of --open has that log.`] : []),
+  ];
+  return ok({ ...read.value, bin, settings: settings.value, notices });
 }
 
 /** The flags that decide the runs, and the program's arguments. */
 export interface TypedCommand {
-  readonly flags: readonly string[];
+  readonly values: Readonly<Record<string, string>>;
+  readonly switches: readonly string[];
   readonly args: readonly string[];
 }
 
 export function toTypedCommand({ values, switches, names }: Arguments): TypedCommand {
   const isKept = (name: string) => !NOT_REPEATED.includes(name);
-  const pairs = [...values].filter(([name]) => isKept(name));
   return {
-    flags: [
-      ...pairs.flatMap(([name, value]) => [name === 'workload' ? '-w' : `--${name}`, value]),
-      ...[...switches].filter(isKept).map((name) => `--${name}`),
-    ],
+    values: Object.fromEntries([...values].filter(([name]) => isKept(name))),
+    switches: [...switches].filter(isKept),
     args: names,
   };
 }
 
-/** Returns the command that runs only this seed. */
-export function formatRepeat({ flags, args }: TypedCommand, seed: number): string {
-  const own = [...flags, '--seed', String(seed), '--test-count', '1'];
-  return formatCommand('test', ...own, ...(args.length > 0 ? ['--', ...args] : []));
+/** Returns the command with some flags added or replaced. */
+export function formatVariant(
+  { values, switches, args }: TypedCommand,
+  changes: Readonly<Record<string, string | number>>,
+): string {
+  const pairs = Object.entries({ ...values, ...changes });
+  return formatCommand(
+    'test',
+    ...pairs.flatMap(([name, value]) => [name === 'workload' ? '-w' : `--${name}`, String(value)]),
+    ...switches.map((name) => `--${name}`),
+    ...(args.length > 0 ? ['--', ...args] : []),
+  );
 }

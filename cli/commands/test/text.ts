@@ -7,7 +7,7 @@ import { printable } from '../../../sim-core/base/quoted.ts';
 import { commandResult, inputError, toJson, type CommandResult } from '../../command-result.ts';
 import type { ShardSet, ShardWork } from '../../shard-file.ts';
 import { formatFacts, formatTable, indent, type Fact, type Terminal } from '../../terminal.ts';
-import { formatRepeat, type TypedCommand } from './arguments.ts';
+import { formatVariant, type TypedCommand } from './arguments.ts';
 
 /** Plain data. It is the same in every shard of a test. */
 export interface TestQuestion {
@@ -48,14 +48,20 @@ export function formatTest(
   if (!concluded.ok) return inputError(concluded);
   const report = concluded.value;
   const { workload, settings } = question;
-  const command = formatRepeat(question.command, report.seed);
+  // That no call succeeded is a verdict on all runs together.
+  const [seed, runs] =
+    report.type === 'never-succeeds' ? [settings.seed, report.runs] : [report.seed, 1];
+  const command = formatVariant(question.command, { seed, 'test-count': runs });
   if (isJson)
     return commandResult(toJson({ ...report, workload, settings, command }), EXITS[report.outcome]);
+  const harsher = formatVariant(question.command, suggestFlags(question, report.runs));
   const sections = [
     formatVerdict(report, terminal),
     ...(report.lastOutput ? [formatLastOutput(report.lastOutput, terminal)] : []),
     formatFacts(listFacts(report, question), terminal),
-    report.outcome === 'holds' ? suggestFlags(question) : `${describeRepeat(report)}\n  ${command}`,
+    report.outcome === 'holds'
+      ? `Harsher flags may still find a bug:\n  ${harsher}`
+      : `${describeRepeat(report)}\n  ${command}`,
   ];
   return commandResult(sections.filter((one) => one !== '').join('\n\n'), EXITS[report.outcome]);
 }
@@ -145,23 +151,18 @@ function describeRepeat({ time }: TestReport): string {
 }
 
 /** Maelstrom's defaults are mild: one client per node, no latency and no faults. */
-function suggestFlags({ workload, settings, runtime }: TestQuestion): string {
+function suggestFlags({ workload, settings }: TestQuestion, runs: number) {
   const { nodeCount, concurrency, rate, latency, latencyDist, nemesis, nemesisInterval } = settings;
-  const canPartition = nodeCount > 1 && workload !== 'echo';
-  const harsher = [
-    concurrency < 2 * nodeCount && '--concurrency 2n',
-    rate < 20 && '--rate 20',
-    latency === 0 && '--latency 10',
-    latencyDist === 'constant' && '--latency-dist exponential',
-    canPartition &&
-      !nemesis.includes('partition') &&
-      `--nemesis ${['partition', ...nemesis].join(',')}`,
-    canPartition && nemesisInterval > 3 && '--nemesis-interval 3',
-  ].filter((flag) => flag !== false);
-  if (harsher.length > 0) return `Harsher flags may still find a bug:\n  ${harsher.join(' ')}`;
-  const more = [...new Set([...nemesis, 'loss', 'duplicate', 'pause'])];
-  const faults =
-    more.length > nemesis.length && nodeCount > 1 ? `--nemesis ${more.join(',')} ` : '';
-  const runs = 5 * (settings.testCount ?? (runtime === 'executable' ? 1 : 20));
-  return `Harsher flags may still find a bug:\n  ${faults}--test-count ${runs}`;
+  const hasNetwork = nodeCount > 1 && workload !== 'echo';
+  const add = (...faults: string[]) => ({ nemesis: [...new Set([...nemesis, ...faults])].join() });
+  const harsher = {
+    ...(concurrency < 2 * nodeCount && { concurrency: '2n' }),
+    ...(rate < 20 && { rate: 20 }),
+    ...(latency === 0 && { latency: 10 }),
+    ...(latencyDist === 'constant' && { 'latency-dist': 'exponential' }),
+    ...(hasNetwork && !nemesis.includes('partition') && add('partition')),
+    ...(hasNetwork && nemesisInterval > 3 && { 'nemesis-interval': 3 }),
+  };
+  if (Object.keys(harsher).length > 0) return harsher;
+  return { ...(hasNetwork && add('loss', 'duplicate')), 'test-count': 5 * runs };
 }
