@@ -4,7 +4,7 @@ import { checkUnknownFields } from '../sim-core/base/fields.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import type { TestOptions, TestResult } from './options.ts';
 import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline, type TestInput } from './prepare.ts';
-import { readPlan } from './run/plan.ts';
+import { readPlan } from './read-plan.ts';
 import { readSettings, SETTING_NAMES } from './settings.ts';
 import { adaptWorkload } from './workloads/custom.ts';
 

@@ -1,13 +1,8 @@
 /** Plans: the requests and faults of one seed as data, so that shrinking can remove any of them. */
-import * as z from 'zod/mini';
-import type { Fields } from '../../sim-core/base/fields.ts';
-import { isObject } from '../../sim-core/base/fields.ts';
-import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import { createDraw, type Draw } from '../draw.ts';
 import type { Nemesis, Plan, PlannedFault, PlannedRequest } from '../options.ts';
-import { MAX_CLIENTS, MAX_NODES, MAX_SECONDS, NEMESES, type Settings } from '../settings.ts';
+import type { Settings } from '../settings.ts';
 import type { TestWorkload } from '../workloads/workload.ts';
 
 export type NamedWorkload = TestWorkload & { readonly name: string };
@@ -41,41 +36,6 @@ export function toMicros(seconds: number): Micros {
 
 export function listIndices(count: number): number[] {
   return Array.from({ length: count }, (_, index) => index);
-}
-
-/** Validates a plan that a caller of the library has stored. */
-export function readPlan(given: unknown): Result<Plan> {
-  const upTo = (low: number, high: number) => z.int().check(z.gte(low), z.lte(high));
-  const time = upTo(0, MAX_SECONDS * SECOND);
-  const request = z.custom<Fields>((value) => isObject(value as Fields));
-  const parsed = z
-    .object({
-      workload: z.string(),
-      seed: upTo(0, MAX_SEED),
-      nodeCount: upTo(1, MAX_NODES),
-      clientCount: upTo(1, MAX_CLIENTS),
-      requests: z.array(z.object({ at: time, client: upTo(0, MAX_CLIENTS), request })),
-      faults: z.array(
-        z.object({
-          type: z.enum([...NEMESES, 'ring']),
-          at: time,
-          until: time,
-          nodes: z.array(upTo(0, MAX_NODES)),
-          by: z.optional(z.int()),
-        }),
-      ),
-    })
-    .safeParse(given);
-  const advice = 'Pass the shrunk.plan of a report.';
-  if (!parsed.success)
-    return err(
-      `${['plan', ...(parsed.error.issues[0]?.path ?? [])].join('.')} is invalid. ${advice}`,
-    );
-  const { nodeCount, clientCount, requests, faults } = parsed.data;
-  const fits =
-    requests.every(({ client }) => client < clientCount) &&
-    faults.every(({ at, until, nodes }) => at < until && nodes.every((node) => node < nodeCount));
-  return fits ? ok(parsed.data) : err(`The plan’s clients, nodes or times do not fit. ${advice}`);
 }
 
 function drawGap(draw: Draw, mean: Micros): Micros {
