@@ -52,8 +52,8 @@ var commands = map[string]func(){
 	},
 	"settings": func() { fmt.Println(os.Args[1:], os.Getenv("PROBE_BATCH"), len(os.Environ())) },
 	"log": func() {
-		os.MkdirAll("/tmp/logs", 0o777)
-		file, _ := os.OpenFile("/tmp/logs/node.log", os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o666)
+		os.MkdirAll("logs", 0o777)
+		file, _ := os.OpenFile("logs/node.log", os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o666)
 		log.New(file, "", 0).Print("logged")
 		file.Close()
 	},
