@@ -60,6 +60,13 @@ it('says that a service’s stale reply is allowed', async () => {
   expect(report.sentence).toMatch(/ seq-kv gave 1 stale reply, as it may\.$/);
 });
 
+it('shows the kill that a shrunk failure needs', async () => {
+  const options = { ...HARSH, workload: 'broadcast', nemesis: ['kill'] };
+  const { events, verdicts } = JSON.parse((await testNode('broadcast.mts', options)).recording);
+  expect(verdicts[0].sentence).toMatch(/ The test killed n\d\.$/);
+  expect(verdicts[0].witness.map((id) => events[id].kind)).toContain('crash');
+});
+
 it('omits periodic messages from a shrunk figure', async () => {
   const options = { workload: 'broadcast', nemesis: ['partition'], nodeCount: 2, timeLimit: 3 };
   const { shrunk, recording } = await testNode('broadcast.mts chatty', options);

@@ -13,7 +13,7 @@ import { isClient } from '../run/run-state.ts';
 import type { Operation } from '../workloads/workload.ts';
 import { listEvents } from './events.ts';
 import { keepNearWitness, omitFinalPhase, omitRepeats } from './trim.ts';
-import { addAllLosses, addCarriers, addOperations, showError } from './witness.ts';
+import { addAllLosses, addCarriers, addNodeFaults, addOperations, showError } from './witness.ts';
 
 export interface Caption {
   readonly title: string;
@@ -67,6 +67,7 @@ export function drawFigure(
   draft = addLostMessages(draft, findings);
   const isUnexplained = () => draft.verdicts[0] === plain.verdicts[0];
   if (caption.isShrunk && isUnexplained()) draft = addAllLosses(draft);
+  if (caption.isShrunk && !error) draft = addNodeFaults(draft);
   const lost = findings[0]?.lost;
   if (lost !== undefined && isUnexplained()) draft = addCarriers(draft, lost);
   if (caption.isShrunk) draft = omitRepeats(draft);

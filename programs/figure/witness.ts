@@ -1,5 +1,5 @@
 /** Additions to a verdict's witness: the errors, messages and operations that explain it. */
-import { count } from '../../sim-core/base/format.ts';
+import { count, formatList } from '../../sim-core/base/format.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { formatJson } from '../../sim-core/checkers/workloads/results.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
@@ -11,6 +11,11 @@ import { isClient, type NodeError } from '../run/run-state.ts';
 const MAX_MESSAGES = 6;
 const FLOOD_MESSAGES = 12;
 const MAX_OPERATIONS = 6;
+const NODE_FAULTS = new Map([
+  ['crash', 'killed'],
+  ['pause', 'paused'],
+  ['clock', 'changed the clock of'],
+]);
 
 /** The witness is the input that led to the error. For a flood, it is the first messages. */
 export function showError(draft: Draft, error: NodeError, lastInput: number, now: number): Draft {
@@ -51,12 +56,29 @@ export function addAllLosses(draft: Draft): Draft {
   }));
 }
 
+/** Names the faults of single nodes in a shrunk run, and adds them to the witness. */
+export function addNodeFaults(draft: Draft): Draft {
+  const { events, verdicts } = draft;
+  const last = Math.max(...(verdicts[0]?.witness ?? []));
+  const faults = findEvents(events, ({ kind }) => NODE_FAULTS.has(kind)).filter((at) => at < last);
+  const phrases = new Set<string>();
+  for (const { kind, node } of faults.flatMap((index) => events[index] ?? []))
+    phrases.add(`${NODE_FAULTS.get(kind)} ${node}`);
+  if (phrases.size === 0) return draft;
+  return editVerdict(draft, ({ sentence, witness }) => ({
+    sentence: `${sentence} The test ${formatList([...phrases])}.`,
+    witness: [...witness, ...faults],
+  }));
+}
+
 /**
  * For a value that the network did not lose: the first messages between nodes that contain it, or
  * else the first after it was added. They show how the value should have spread.
  */
 export function addCarriers(draft: Draft, lost: Json): Draft {
   const { events, verdicts } = draft;
+  const nodes = new Set(events.flatMap(({ node }) => (node && !isClient(node) ? node : [])));
+  if (nodes.size < 2) return draft;
   const [start = 0] = verdicts[0]?.witness ?? [];
   const between = findEvents(events, ({ kind, node = '', peer = '' }) => {
     return kind === 'send' && !isClient(node) && !isClient(peer);
