@@ -21,7 +21,7 @@ A git URL provides only the sources. Bun does not build them, and --ignore-scrip
 Install the packed file instead, which needs no build:
   1. In a clone of Lightcone, run “npm ci” and “npm pack”.
   2. In your project, remove lightcone and add that .tgz file with npm, pnpm or Bun.
-See ${fileURLToPath(new URL('docs/install.md', import.meta.url))}`;
+See ${fileURLToPath(new URL('docs/guide/install.md', import.meta.url))}`;
 
 handleWriteErrors();
 

@@ -9,7 +9,7 @@ import { availableParallelism, totalmem } from 'node:os';
 
 const MEBIBYTE = 2 ** 20;
 
-/** Memory budgets, with a margin over the peaks in docs/many-machines.md. */
+/** Memory budgets, with a margin over the peaks in docs/guide/many-machines.md. */
 const MAIN_THREAD_BYTES = 128 * MEBIBYTE;
 const WORKER_BYTES = 128 * MEBIBYTE;
 

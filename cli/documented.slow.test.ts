@@ -27,7 +27,7 @@ const EXIT_WITH_1 = [
   'node lightcone diff "#/store/counter?seed=7" "#/store/counter?seed=8"',
   'node lightcone judge history.json docs/stale-read.json',
   'node lightcone explore raft/forgotten-vote',
-  // The example in docs/history-format.md is not linearizable.
+  // The example in docs/reference/history-format.md is not linearizable.
   'node lightcone judge history.json',
   'node lightcone judge --model cas-register --json one.json two.json',
   'some-other-program | node lightcone judge -',
@@ -37,7 +37,9 @@ const EXIT_WITH_1 = [
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const docs = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
+const docs = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) =>
+  name.endsWith('.md'),
+);
 const pages = ['README.md', ...docs.map((name) => `docs/${name}`)].map((name) => {
   const text = readFileSync(join(root, name), 'utf8');
   return { name, text, commands: findBlocks(text, 'sh').flatMap((block) => block.split('\n')) };

@@ -8,7 +8,7 @@ const ABOUT = {
   init: `
 lightcone init [file] [--assignment id] [--list]
     Writes a small protocol to start from (default: mine.ts), and never overwrites a file.
-    docs/writing-protocols.md is the tutorial.
+    docs/guide/writing-protocols.md is the tutorial.
     --assignment   Writes the starter file of a coding assignment instead (default: <id>.ts).
     --list         Lists the coding assignments.`,
   open: `
@@ -24,7 +24,7 @@ lightcone convert files… [--to recording | mermaid | edn] [--claim c | --view]
                   [--expression regex] [--from t] [--until t]
     Prints files as a recording, as a Mermaid sequence diagram or as Jepsen EDN. It reads histories,
     Jepsen and Maelstrom folders, spans (OTLP, Jaeger, Zipkin), ShiViz logs and recordings, also
-    with gzip; - is standard input. Standard error says what it assumed. See docs/importing.md.
+    with gzip; - is standard input. Standard error says what it assumed. See docs/guide/importing.md.
     It also converts one link or run file, without the other flags.
     --claim        Draws this claim's witness in Mermaid (default: that of the first failure).
     --view         Draws all events instead, up to 100 messages. --lanes, --from and --until do too.
@@ -103,10 +103,10 @@ lightcone diff "<link>" "<link>" [--json]
   judge: `
 lightcone judge [--consistency c] [--model m] [--initial json] [--budget n] [--strict] [--json]
                 [--nil-means-empty] files…
-    Checks whether histories are linearizable. A history has the format of docs/history-format.md,
+    Checks whether histories are linearizable. A history has the format of docs/reference/history-format.md,
     or is Jepsen's (EDN, JSON or log lines), or a Jepsen or Maelstrom folder. Gzip works, - is
     standard input, and *.json works in every shell. It also recognises and checks the workloads of
-    docs/workloads.md: transactions, bank, g-set, broadcast, pn-counter, unique-ids, echo and kafka.
+    docs/reference/workloads.md: transactions, bank, g-set, broadcast, pn-counter, unique-ids, echo and kafka.
     It warns about whatever it skipped or guessed that could change the verdict. A history that
     needs more than half a gigabyte of memory gets the verdict unknown.
     --consistency  linearizable (the default), sequential, or causal (reads and writes only).
@@ -125,7 +125,7 @@ lightcone test -w <workload> --bin <program> [Maelstrom's flags] [--seed n] [--r
                [--no-shrink] [--open] [--out file] [--cores n] [--json] [--shard 3/8] [-- args…]
     Tests a program that speaks Maelstrom's protocol, and shrinks its first failure to a figure.
     JavaScript, TypeScript and Go source run in virtual time, and replay exactly. Any other
-    executable runs in real time. The program has all your rights. See docs/testing-programs.md.
+    executable runs in real time. The program has all your rights. See docs/guide/testing-programs.md.
     -w, --workload echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka,
                    txn-list-append, txn-rw-register, or lin-kv (the default).
     --node-count, --concurrency
@@ -154,7 +154,7 @@ lightcone grade [--pack file | --assignment id | --protocol ./assignment.ts [--r
     Grades students' submissions. Prints a class table, and the three most common wrong answers with
     a link to each run. Accepts answers files, links, folders, and tables, exports or chat logs that
     contain links (CSV, HTML, JSON, text); *.json works in every shell. Every row and link is graded
-    or reported as unreadable. See docs/teaching.md.
+    or reported as unreadable. See docs/guide/teaching.md.
     --pack         The course: a pack file with its solutions, ninety-minutes, semester or syllabus.
                    A pack among the files is found automatically. Its assignments are graded too.
     --csv          Prints one row per student, for a gradebook.
@@ -203,7 +203,7 @@ lightcone explore <id | ./mine.ts> [--variant v] [--claim c]... [--json] [--memo
 lightcone merge [--json] [--strict] files…
     Combines the shards of one command, and prints the result that a single machine would. Files
     that are not shards are reported and skipped; *.json works in every shell.
-    docs/many-machines.md has a CI matrix and a Kubernetes Job.
+    docs/guide/many-machines.md has a CI matrix and a Kubernetes Job.
     --strict       As for check.`,
   serve: `
 lightcone serve [--port n] [--host h]

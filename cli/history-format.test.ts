@@ -1,4 +1,4 @@
-/** Checks the example, tables and limits in `docs/history-format.md` against the code. */
+/** Checks the example, tables and limits in `docs/reference/history-format.md` against the code. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { canonical, type Json } from '../sim-core/base/json.ts';
@@ -12,7 +12,7 @@ import {
 } from '../sim-core/formats/exchange/history-file.ts';
 import { MAX_DEPTH } from '../sim-core/base/json-text.ts';
 
-const page = readFileSync(new URL('../docs/history-format.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../docs/reference/history-format.md', import.meta.url), 'utf8');
 
 test('the example is not linearizable, as the page says', () => {
   const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';

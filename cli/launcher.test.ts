@@ -44,7 +44,7 @@ test.each([
   ['Bun, which keeps the sources', ['cli/main.ts', 'scripts/build-stamp.js']],
 ])('an unbuilt install by %s says how to get a built one', (_, sources) => {
   const installed = join(mkdtempSync(join(folder, 'project-')), 'node_modules/lightcone');
-  const packed = ['package.json', 'lightcone.js', 'cli/help.js', 'docs/install.md'];
+  const packed = ['package.json', 'lightcone.js', 'cli/help.js', 'docs/guide/install.md'];
   for (const path of [...packed, ...sources]) cpSync(join(root, path), join(installed, path));
   const args = [join(installed, 'lightcone.js'), 'run', 'store/counter'];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });

@@ -1,6 +1,6 @@
 /**
- * Runs the CI matrix and the Kubernetes Job from docs/many-machines.md on one machine. The commands
- * run verbatim, with one process per shard. One shard is killed and run again.
+ * Runs the CI matrix and the Kubernetes Job from docs/guide/many-machines.md on one machine. The
+ * commands run verbatim, with one process per shard. One shard is killed and run again.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,7 +15,7 @@ import { COMMAND } from './testing/command.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-machines-'));
-const page = readFileSync(join(root, 'docs/many-machines.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/guide/many-machines.md'), 'utf8');
 const [workflow = '', job = '', mergeJob = ''] = page.match(/(?<=^```yaml\n).*?(?=^```)/gms) ?? [];
 
 interface Launch {

@@ -44,7 +44,7 @@ describe('the list of corrections', () => {
   });
 
   test('is in the documentation, with the same lessons and descriptions', () => {
-    const page = read('../docs/compatibility.md');
+    const page = read('../docs/reference/compatibility.md');
     const section = page.split(/^## /m).find((one) => one.startsWith('Corrected lessons'));
     const first = CORRECTIONS.filter(({ after }) => after === '45537a2');
     const ids = [...new Set(first.flatMap(({ lessons }) => lessons))].sort();
@@ -52,7 +52,7 @@ describe('the list of corrections', () => {
     for (const { sentence } of first) expect(section).toContain(sentence);
   });
 
-  test('has its later entries in docs/corrections.md', async () => {
+  test('has its later entries in docs/reference/corrections.md', async () => {
     const later = CORRECTIONS.filter(({ after }) => after !== '45537a2');
     const families = new Set(later.flatMap(({ lessons }) => lessons.map((id) => id.split('/')[0])));
     const sections = [...families].toSorted().map((family) => {
@@ -63,9 +63,12 @@ describe('the list of corrections', () => {
       });
       return `## ${family}\n\n${rows.toSorted().join('')}`;
     });
-    const [lead] = read('../docs/corrections.md').split(/^## /m);
-    const page = await formatSource('docs/corrections.md', `${lead}${sections.join('\n')}`);
-    await expect(page).toMatchFileSnapshot('../docs/corrections.md');
+    const [lead] = read('../docs/reference/corrections.md').split(/^## /m);
+    const page = await formatSource(
+      'docs/reference/corrections.md',
+      `${lead}${sections.join('\n')}`,
+    );
+    await expect(page).toMatchFileSnapshot('../docs/reference/corrections.md');
   });
 });
 

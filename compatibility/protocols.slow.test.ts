@@ -20,7 +20,8 @@ test('each stored link keeps its source, fingerprint and verdicts', async () => 
       const kind = spec.interventions.length > 0 ? 'steps' : `seed=${spec.seed}`;
       return `${[file, spec.variant, kind, fingerprint, ...outcomes].join(' ')}\n`;
     });
-  const advice = 'A change to a released run needs a new API version. See docs/compatibility.md.';
+  const advice =
+    'A change to a released run needs a new API version. See docs/reference/compatibility.md.';
   await expect(results.join('')).toMatchFileSnapshot(join(FOLDER, 'results.txt'), advice);
 });
 

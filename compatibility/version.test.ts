@@ -28,7 +28,7 @@ test('runs and formats change only with a higher package version', async () => {
   }
   // New lessons and variants are not in the record, and need no new version.
   const changed = lines.filter((line) => !now.includes(line));
-  const advice = `Raise the version in package.json, then ${UPDATE}. See docs/compatibility.md.`;
+  const advice = `Raise the version, then ${UPDATE}. See docs/reference/compatibility.md.`;
   expect(lines.length).toBeGreaterThan(listFormats().length);
   expect(changed, `These have changed since ${recorded}. ${advice}`).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Embedded runs. Checks the size and behaviour that docs/embedding.md promises. */
+/** Embedded runs. Checks the size and behaviour that docs/guide/embedding.md promises. */
 import { expect, type FrameLocator, type Page } from '@playwright/test';
 import { freshTest, plainTest } from './fixtures.ts';
 import { pauseClock } from './page-actions.ts';
@@ -122,7 +122,7 @@ plainTest('a sandbox that is too strict shows the missing flag', async ({ page }
 });
 
 // Without `allow-popups-to-escape-sandbox`, the opened tab could not download files (see
-// docs/embedding.md).
+// docs/guide/embedding.md).
 plainTest('a file can be saved in the tab that a sandboxed frame opens', async ({ page }) => {
   const flags = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
   await embed(page, RUN, flags);

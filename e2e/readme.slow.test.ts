@@ -7,10 +7,10 @@ import { plainTest, test } from './fixtures.ts';
 import { expectSeed } from './header-actions.ts';
 import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts';
 
-const lessons = readFileSync('docs/lessons.md', 'utf8');
+const lessons = readFileSync('docs/guide/lessons.md', 'utf8');
 
 plainTest('the three-line test passes in an ordinary project', async ({ browser, baseURL }) => {
-  const [example = ''] = findCodeBlocks('ts', readFileSync('docs/api.md', 'utf8'));
+  const [example = ''] = findCodeBlocks('ts', readFileSync('docs/reference/api.md', 'utf8'));
   expect(example.split('\n')).toHaveLength(3);
   const page = await browser.newPage({ baseURL: baseURL ?? '', reducedMotion: 'reduce' });
   const run = new Function('page', 'expect', `return (async () => { ${example} })();`);
@@ -18,7 +18,7 @@ plainTest('the three-line test passes in an ordinary project', async ({ browser,
   await page.close();
 });
 
-test('the links in docs/lessons.md open as described', async ({ page }) => {
+test('the links in docs/guide/lessons.md open as described', async ({ page }) => {
   const links = findCodeBlocks('').filter((text) => text.startsWith('#/'));
   const [duplicated = '', explored = '', shared = '', ...more] = links;
   expect(more).toEqual([]);

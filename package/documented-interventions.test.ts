@@ -1,11 +1,14 @@
-/** Checks the interventions and faults in docs/run-format.md against the schemas, and runs them. */
+/**
+ * Checks the interventions and faults in docs/reference/run-format.md against the schemas, and runs
+ * them.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fault } from '../sim-core/spec/fault-schema.ts';
 import { interventions } from '../sim-core/spec/intervention-schema.ts';
 import { run } from './index.ts';
 
-const manual = readFileSync(new URL('../docs/run-format.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../docs/reference/run-format.md', import.meta.url), 'utf8');
 const examples = manual.match(/^\{ "scenario".*?^\] \}$/gms) ?? [];
 
 /** Returns the fields of each member of a union, by its kind. */

@@ -104,6 +104,6 @@ test('a history has a line only if it is given as text', () => {
 });
 
 test('the docs explain every code', () => {
-  const docs = readFileSync(new URL('../docs/api.md', import.meta.url), 'utf8');
+  const docs = readFileSync(new URL('../docs/reference/api.md', import.meta.url), 'utf8');
   for (const code of [...ERROR_CODES, ...VERDICT_CODES]) expect(docs).toContain(`| \`${code}\``);
 });

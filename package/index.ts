@@ -164,8 +164,8 @@ export async function shrink(
  * its response. The search is Wing and Gong's (1993) with Lowe's memoization (2017). The option
  * `consistency` checks sequential or causal consistency instead.
  *
- * @param history an object in the format of `docs/history-format.md`, or a file in that format or
- *   one of Jepsen's
+ * @param history an object in the format of `docs/reference/history-format.md`, or a file in that
+ * format or one of Jepsen's
  * @throws {InputError} if the history is malformed; the message names the first invalid event
  */
 export function judge<Checked extends Consistency = 'linearizable'>(

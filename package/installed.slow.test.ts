@@ -20,8 +20,8 @@ import { writeSavedTest } from '../sim-core/run/live/saved-test.ts';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-installed-'));
 
-/** The library example in docs/api.md. */
-const example = extract('docs/api.md', /^```js\n(.*?)^```$/ms);
+/** The library example in docs/reference/api.md. */
+const example = extract('docs/reference/api.md', /^```js\n(.*?)^```$/ms);
 
 /** The stored fingerprint of this lesson's first seed. */
 const fingerprint = extract(
@@ -99,13 +99,13 @@ describe.concurrent.each([
     const checked = await runProgram(command, ['check', 'store/counter', '--seeds', '5']);
     expect(checked).toMatchObject({ exit: 0, error: '' });
     expect(checked.out).toMatch(/\nAll \d+ expectations are met\.\n$/);
-    const history = extract('docs/install.md', /^npx lightcone judge (\S+)$/m);
+    const history = extract('docs/guide/install.md', /^npx lightcone judge (\S+)$/m);
     const judged = await runProgram(command, ['judge', history], home);
     expect(judged).toMatchObject({ exit: 1, error: '' });
   });
 
   test('its command and its library test the guide’s echo node', async () => {
-    const node = extract('docs/testing-programs.md', /^```js echo\.mjs\n(.*?)^```$/ms);
+    const node = extract('docs/guide/testing-programs.md', /^```js echo\.mjs\n(.*?)^```$/ms);
     writeFileSync(join(home, 'echo.mjs'), node);
     const args = 'test -w echo --bin echo.mjs --time-limit 1 --test-count 1 --json'.split(' ');
     const { fingerprints } = JSON.parse((await runProgram(command, args, home)).out);
@@ -142,7 +142,7 @@ describe.concurrent.each([
     const lightcone = (...args: string[]) => runProgram(command, args, home);
     expect((await lightcone('init')).out).toContain('npx lightcone check ./mine.ts');
     expect((await lightcone('check', './mine.ts')).out).toMatch(/\nAll 6 expectations are met/);
-    const documented = extract('docs/api.md', /^```js\n(import assert.*?)^```$/ms);
+    const documented = extract('docs/reference/api.md', /^```js\n(import assert.*?)^```$/ms);
     const { out: generated } = await lightcone('shrink', './mine.ts', '--test');
     const runTest = async (code: string) => {
       writeFileSync(join(home, 'mine.test.mjs'), code);
@@ -193,7 +193,7 @@ test('a saved test passes in an outside project, and fails if its claim is inver
   const saved = writeSavedTest({ ...unwrap(player.finish()), spec: player.spec });
   const claim = "('leader-completeness')";
   const home = createPlaywrightProject({
-    'documented.spec.ts': extract('docs/api.md', /^### scenario\n+```ts\n(.*?)^```$/ms),
+    'documented.spec.ts': extract('docs/reference/api.md', /^### scenario\n+```ts\n(.*?)^```$/ms),
     'inverted.spec.ts': saved.replace(`toHold${claim}`, `toViolate${claim}`),
     'saved.spec.ts': saved,
   });
@@ -274,7 +274,7 @@ async function install(method: string, source: string): Promise<void> {
   const home = join(folder, method);
   mkdirSync(home);
   writeFileSync(join(home, 'package.json'), '{}');
-  // The opt-in that docs/install.md gives for npm 12.
+  // The opt-in that docs/guide/install.md gives for npm 12.
   if (method === 'git') writeFileSync(join(home, '.npmrc'), 'allow-git=root\n');
   await runOrThrow('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
 }

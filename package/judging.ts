@@ -16,7 +16,7 @@ import type { FileContent, NamedFile } from './files.ts';
 import { validateCount, unwrap } from './input-error.ts';
 import { MAX_STEPS, toInputFiles } from './input-files.ts';
 
-/** `docs/history-format.md` describes every field, and lists the models. */
+/** `docs/reference/history-format.md` describes every field, and lists the models. */
 export interface History {
   /** `format` and `version` may be omitted. */
   readonly format?: 'lightcone-history';

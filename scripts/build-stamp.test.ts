@@ -69,7 +69,7 @@ test.each([
   'scenarios/a/testdata/run.json',
   'scenarios/a/fingerprints.txt',
   'cli/.main.ts.swp',
-  'docs/explore.md',
+  'docs/guide/explore.md',
   'app/main.tsx',
 ])('the library stays fresh after %s is written', (path) => {
   write(path);

@@ -1,6 +1,6 @@
 /**
  * Detection rate: the share of the safety mutants of Raft, the ring and the locks that `check` and
- * `explore` catch without any unit test. See docs/detection.md.
+ * `explore` catch without any unit test. See docs/internals/detection.md.
  *
  *     npm run detection                          all safety mutants; exits with 1 below 95%
  *     npm run detection -- lease ring:           those with one of these words in their names

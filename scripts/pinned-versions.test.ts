@@ -29,7 +29,7 @@ test('the lock file has the version of the package', () => {
 });
 
 test('the install guide names the tarball of this version', () => {
-  const text = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
+  const text = readFileSync(join(ROOT, 'docs/guide/install.md'), 'utf8');
   const names = new Set(text.match(/lightcone-[\d.]+tgz/g));
   expect([...names]).toEqual([`lightcone-${manifest.version}.tgz`]);
 });

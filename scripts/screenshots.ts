@@ -20,9 +20,12 @@ import { ROOT } from './command.ts';
 
 const LESSON = '#/store/put-versus-update?variant=both-update';
 
-/** The edits of the link in docs/lessons.md: duplicate A's update, and delay the copy by 10 ms. */
+/**
+ * The edits of the link in docs/guide/lessons.md: duplicate A's update, and delay the copy by 10
+ * ms.
+ */
 const LATE_COPY =
-  readFileSync(join(ROOT, 'docs/lessons.md'), 'utf8').match(/&(x=2\.[\w-]+)/)?.[1] ?? '';
+  readFileSync(join(ROOT, 'docs/guide/lessons.md'), 'utf8').match(/&(x=2\.[\w-]+)/)?.[1] ?? '';
 
 const SCREENSHOTS: Readonly<Record<string, string>> = {
   'docs/live.png': playSplit(),
@@ -104,7 +107,7 @@ async function takeScreenshots(browser: Browser, address: string): Promise<void>
 
 /** The figure of the guide's wrong broadcast. */
 async function takeFailure(browser: Browser, address: string): Promise<void> {
-  const guide = readFileSync(join(ROOT, 'docs/testing-programs.md'), 'utf8');
+  const guide = readFileSync(join(ROOT, 'docs/guide/testing-programs.md'), 'utf8');
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-guide-'));
   const bin = join(folder, 'broadcast.mjs');
   writeFileSync(bin, /^```js broadcast\.mjs\n(.*?)^```/ms.exec(guide)?.[1] ?? '');

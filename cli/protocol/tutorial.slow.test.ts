@@ -1,4 +1,4 @@
-/** Follows the tutorial in `docs/writing-protocols.md`, with its own code and commands. */
+/** Follows the tutorial in `docs/guide/writing-protocols.md`, with its own code and commands. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-tutorial-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const manual = readFileSync(join(root, 'docs/writing-protocols.md'), 'utf8');
+const manual = readFileSync(join(root, 'docs/guide/writing-protocols.md'), 'utf8');
 
 const tutorial = manual.slice(0, manual.indexOf('## Reference'));
 

@@ -1,4 +1,4 @@
-/** The runs that `docs/semester.md` cites end as it says. */
+/** The runs that `docs/guide/semester.md` cites end as it says. */
 import { expect, it } from 'vitest';
 import { run } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';

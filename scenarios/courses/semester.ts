@@ -14,7 +14,7 @@ interface Week {
   readonly family: string;
   /** Lesson names in order, separated by spaces. */
   readonly lessons: string;
-  /** Its model answer is in `docs/semester.md`. */
+  /** Its model answer is in `docs/guide/semester.md`. */
   readonly task: string;
 }
 

@@ -9,7 +9,7 @@ export type Result<T, E = string> =
   | { readonly ok: true; readonly value: T }
   | ({ readonly ok: false } & Problem<E>);
 
-/** docs/api.md explains each code. */
+/** docs/reference/api.md explains each code. */
 export const ERROR_CODES = [
   'invalid-input',
   'missing-file',

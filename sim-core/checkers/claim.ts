@@ -120,7 +120,7 @@ export interface RunEnd {
   readonly lastEventAt?: Instant;
 }
 
-/** docs/api.md explains each code. */
+/** docs/reference/api.md explains each code. */
 export const VERDICT_CODES = [
   'handler-error',
   'claim-error',

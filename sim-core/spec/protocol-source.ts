@@ -1,6 +1,6 @@
 /**
  * A protocol's source is one text: the protocol's own file and, if that imports other code, a last
- * line that carries this code as JSON in a comment (docs/run-format.md).
+ * line that carries this code as JSON in a comment (docs/reference/run-format.md).
  */
 import { utf8Length } from '../base/utf8.ts';
 

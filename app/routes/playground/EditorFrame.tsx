@@ -9,7 +9,7 @@ import type { LineError } from './editor/code-editor.ts';
 import { languageStatus, type LanguageStatus } from './language/client.ts';
 import styles from './playground.module.css';
 
-const GUIDE = new URL('../../../docs/writing-protocols.md', import.meta.url).href;
+const GUIDE = new URL('../../../docs/guide/writing-protocols.md', import.meta.url).href;
 
 export interface EditorFrameProps {
   readonly editor: CheckedEditor;

@@ -23,7 +23,7 @@ import { listReadings } from './readings.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './parts/teach.module.css';
 
-const MODEL_ANSWERS = new URL('../../../docs/semester.md', import.meta.url).href;
+const MODEL_ANSWERS = new URL('../../../docs/guide/semester.md', import.meta.url).href;
 const OWN_ROUTES = /(#\/tour|#\/assignments\?open=[a-z-]+)/;
 
 export interface CourseViewProps {

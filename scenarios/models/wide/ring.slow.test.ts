@@ -1,4 +1,4 @@
-/** A small case of the liveness search in docs/ring.md. D’s messages arrive at once. */
+/** A small case of the liveness search in docs/systems/ring.md. D’s messages arrive at once. */
 import { expect, it } from 'vitest';
 import { LivenessSearch } from '../../../sim-core/explore/liveness/search.ts';
 import { getLivenessModel } from '../../../sim-core/lesson/scenario.ts';

@@ -1,6 +1,6 @@
 /**
  * The legibility rules. They read only traces and what is painted, so a lesson's author cannot tune
- * them. `docs/performance.md` states the rules.
+ * them. `docs/internals/performance.md` states the rules.
  */
 import { count } from '../../../sim-core/base/format.ts';
 import { isInWindow, listHiddenCauses } from './causes.ts';

@@ -1,4 +1,7 @@
-/** The entry point of the API for writing protocols. `docs/writing-protocols.md` is its manual. */
+/**
+ * The entry point of the API for writing protocols. `docs/guide/writing-protocols.md` is its
+ * manual.
+ */
 import { API_VERSION } from '../../base/api-version.ts';
 import { findCallingFile } from '../program/errors.ts';
 import type { AnyMessages } from './node.ts';

@@ -149,7 +149,10 @@ describe('JSON Lines', () => {
   });
 
   it('are read as the manual shows them', () => {
-    const page = readFileSync(new URL('../../../docs/history-format.md', import.meta.url), 'utf8');
+    const page = readFileSync(
+      new URL('../../../docs/reference/history-format.md', import.meta.url),
+      'utf8',
+    );
     expect(read(/```jsonl\n([^`]*)/.exec(page)?.[1] ?? '').operations).toHaveLength(2);
   });
 });

@@ -1,6 +1,7 @@
 /**
- * History files: Lightcone's format in JSON or JSON Lines, described in `docs/history-format.md`.
- * An invalid file is rejected as a whole, with the position of its first error.
+ * History files: Lightcone's format in JSON or JSON Lines, described in
+ * `docs/reference/history-format.md`. An invalid file is rejected as a whole, with the position of
+ * its first error.
  */
 import { count } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';

@@ -1,6 +1,7 @@
 /**
  * Draft: a recording as a reader of another tool's file produces it. The fields mean the same as in
- * `docs/recording-format.md`, but an event refers to another event by its index in `events`.
+ * `docs/reference/recording-format.md`, but an event refers to another event by its index in
+ * `events`.
  *
  * Nothing is repaired or implied later, so a draft cannot be falsified on its way to the page. A
  * reader must therefore end every message (`deliver`, `lose`, or nothing if it is in flight), and

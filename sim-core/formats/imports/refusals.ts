@@ -1,6 +1,6 @@
 /** Files that Lightcone recognises and does not draw. Each message says what to do instead. */
 
-const WRITE_RECORDING = 'write a recording, as docs/recording-format.md describes';
+const WRITE_RECORDING = 'write a recording, as docs/reference/recording-format.md describes';
 
 export const REFUSALS = {
   itf:
@@ -12,7 +12,7 @@ export const REFUSALS = {
     `line and an empty line below it. Otherwise ${WRITE_RECORDING}.`,
   'etcd-raft':
     'This is a trace of etcd-raft, which Lightcone does not read directly. ' +
-    'docs/recording-format.md has a short script that converts it to a recording.',
+    'docs/reference/recording-format.md has a short script that converts it to a recording.',
   protobuf: 'This is OTLP as protobuf. Export it as JSON, with the collector’s file exporter.',
   'console-spans':
     'These spans come from a console exporter that Lightcone does not read. It reads those of ' +

@@ -14,7 +14,9 @@ import { canonical } from '../../base/json.ts';
 /** `<hash>-<hex>`. This model uses its own 64-bit hash, where Flux uses SHA-1. */
 export type Blobref = string;
 
-/** RFC 11 also specifies `symlink`, which is explicitly rejected here. See `docs/flux.md`. */
+/**
+ * RFC 11 also specifies `symlink`, which is explicitly rejected here. See `docs/systems/flux.md`.
+ */
 export type TreeObj = Val | Valref | Dir | Dirref;
 
 export type Val = { readonly type: 'val'; readonly data: string };

@@ -11,7 +11,7 @@ import type {
   Version,
 } from './messages.ts';
 
-/** Flags of `flux_kvs_lookup`. Their numbers are in `docs/flux.md`. */
+/** Flags of `flux_kvs_lookup`. Their numbers are in `docs/systems/flux.md`. */
 export type WatchFlag =
   /** Responds whenever a commit names the key. */
   | 'WATCH'

@@ -1,6 +1,6 @@
 /**
  * Error codes of the C API from 0.7 to 1.x, by name without the prefix (`wrpme_e_`, later
- * `qdb_e_`). Most do not occur in a simulation. `docs/wrpme.md` lists those that do.
+ * `qdb_e_`). Most do not occur in a simulation. `docs/systems/wrpme.md` lists those that do.
  */
 export const ERRORS = {
   ok: 0,

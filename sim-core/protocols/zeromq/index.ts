@@ -51,8 +51,8 @@ export function socket(name: string, type: SocketType, options: SocketOptions = 
 /**
  * Creates the simplified socket that the built-in protocols use, so that their released runs do not
  * change. It does not announce its type. A simplified XPUB reports neither repeated subscriptions
- * nor the cancel when a subscriber leaves. docs/zeromq.md lists the lessons that depend on this.
- * New protocols use `socket`.
+ * nor the cancel when a subscriber leaves. docs/systems/zeromq.md lists the lessons that depend on
+ * this. New protocols use `socket`.
  */
 export function simplifiedSocket(
   name: string,

@@ -1,6 +1,6 @@
 /**
- * The story of a run, told from its trace. `docs/stories.md` has the rules. An edited run is
- * compared with the unedited run, which costs one more simulation.
+ * The story of a run, told from its trace. `docs/internals/stories.md` has the rules. An edited run
+ * is compared with the unedited run, which costs one more simulation.
  */
 import { isLiveId, isLiveSpec } from '../../lesson/live.ts';
 import { isModelId } from '../../lesson/model-id.ts';

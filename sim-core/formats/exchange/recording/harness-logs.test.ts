@@ -153,7 +153,7 @@ it('the error for a truncated last line names the line', () => {
 
 it('the JSON Lines example of the manual opens', () => {
   const page = readFileSync(
-    new URL('../../../../docs/recording-format.md', import.meta.url),
+    new URL('../../../../docs/reference/recording-format.md', import.meta.url),
     'utf8',
   );
   const [, delivery] = listEvents(/```jsonl\n([^`]*)/.exec(page)?.[1] ?? '');

@@ -1,6 +1,6 @@
 /**
  * Recording: the displayable content of a run from any source, without a lesson, variant or seed.
- * `docs/recording-format.md` describes the file format.
+ * `docs/reference/recording-format.md` describes the file format.
  */
 import type { ConflictOutcome, Verdict } from '../../../checkers/claim.ts';
 import type { CycleEdge } from '../../../checkers/evidence.ts';

@@ -1,6 +1,6 @@
 /**
- * Checks `docs/recording-format.md` and `docs/recording.schema.json` against the reader. The schema
- * is a file snapshot: `vitest -u` regenerates it from the reader's shapes and the field
+ * Checks `docs/reference/recording-format.md` and `docs/recording.schema.json` against the reader.
+ * The schema is a file snapshot: `vitest -u` regenerates it from the reader's shapes and the field
  * descriptions in the manual.
  */
 import { readFileSync } from 'node:fs';
@@ -41,7 +41,7 @@ import { writeRecording } from './write.ts';
 type Schema = { readonly [keyword: string]: Json };
 
 const docs = (name: string) => new URL(`../../../../docs/${name}`, import.meta.url);
-const page = readFileSync(docs('recording-format.md'), 'utf8');
+const page = readFileSync(docs('reference/recording-format.md'), 'utf8');
 const [inFile = [], inNode = [], ...tables] = findTables('field');
 const [ofEvent = [], ofCall = [], ofState = [], ofAnnotation = [], inVerdict = []] = tables;
 const inEvent = [...ofEvent, ...ofAnnotation];
