@@ -5,19 +5,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
+import { loadProtocol, run, trace } from '../../package/index.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-tutorial-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const manual = readFileSync(join(root, 'docs/guide/writing-protocols.md'), 'utf8');
-
-const tutorial = manual.slice(0, manual.indexOf('## Reference'));
+const tutorial = readFileSync(join(root, 'docs/guide/writing-protocols.md'), 'utf8');
 
 function listBlocks(language) {
-  return [...tutorial.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms'))].map(
-    ([, code]) => code,
-  );
+  const block = new RegExp(`^\`\`\`${language}(?: \\S+)?\n(.*?)^\`\`\``, 'gms');
+  return [...tutorial.matchAll(block)].map(([, code]) => code);
 }
 
 function runNode(...args) {
@@ -25,17 +23,26 @@ function runNode(...args) {
 }
 
 const [skeleton, ...additions] = listBlocks('ts');
-writeFileSync(
-  join(folder, 'copy.ts'),
-  skeleton.replace(/\}\);\n$/, () => `${additions.join('\n')}});\n`),
+
+/** The file after each block. A block goes before the last line of the first one. */
+const versions = ['', ...additions].map((_, count) =>
+  skeleton.replace(/\}\);\n$/, () => `${additions.slice(0, count).join('\n')}});\n`),
 );
+writeFileSync(join(folder, 'copy.ts'), versions.at(-1));
 mkdirSync(join(folder, 'node_modules'));
 symlinkSync(root, join(folder, 'node_modules/lightcone'), 'junction');
 
 const squeeze = (text) => text.replace(/\s+/g, ' ').trim();
 
+test.for(versions)('the code so far exchanges messages without an error: %#', async (source) => {
+  const protocol = await loadProtocol(source);
+  const [{ events }, { verdicts }] = [await trace(protocol), await run(protocol)];
+  expect(events.filter(({ kind }) => kind === 'deliver').length).toBeGreaterThan(1);
+  expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
+});
+
 test.for(listBlocks('console'))('a command prints what the tutorial quotes: %#', (block) => {
-  const [command, ...quoted] = block.trim().split('\n');
+  const [command, ...quoted] = block.split('\n').filter((line) => line && line !== '…');
   const args = command.replace('$ npx lightcone ', '').split(' ');
   const output = squeeze(runNode(join(root, 'lightcone.js'), ...args));
   expect(quoted.length).toBeGreaterThan(0);
@@ -56,9 +63,12 @@ test('the protocol passes a strict type check against the published types', () =
   expect(runNode(tsc, ...flags, 'copy.ts')).toBe('');
 });
 
-test('the test at the end of the tutorial passes', () => {
-  writeFileSync(join(folder, 'copy.test.mjs'), listBlocks('js')[0]);
-  expect(runNode('--test-reporter=tap', 'copy.test.mjs')).toContain('# pass 1');
+test('the test that the tutorial links to passes', () => {
+  const page = readFileSync(join(root, 'docs/reference/api.md'), 'utf8');
+  const [, example] = /^```js.*\n(import assert[^]*?)^```$/m.exec(page);
+  writeFileSync(join(folder, 'copy.test.mjs'), example);
+  runNode(join(root, 'lightcone.js'), 'init');
+  expect(runNode('--test-reporter=tap', 'copy.test.mjs')).toMatch(/# pass [1-9]\n# fail 0/);
 });
 
 test('the reference names every member of the API', () => {
@@ -66,7 +76,7 @@ test('the reference names every member of the API', () => {
     const source = readFileSync(join(root, `sim-core/authoring/api/${file}.ts`), 'utf8');
     return [...source.matchAll(/^ {2}(?:readonly )?(\w+)\??[(<:]/gm)].map(([, name]) => name);
   });
-  const reference = manual.slice(manual.indexOf('## Reference'));
+  const reference = readFileSync(join(root, 'docs/reference/protocol-api.md'), 'utf8');
   const code = reference.match(/`[^`\n]+`/g).join(' ');
   const missing = members.filter((name) => !new RegExp(`\\b${name}\\b`).test(code));
   expect(members.length).toBeGreaterThan(60);

@@ -1,7 +1,4 @@
-/**
- * The entry point of the API for writing protocols. `docs/guide/writing-protocols.md` is its
- * manual.
- */
+/** The entry point of the API for writing protocols. See `docs/reference/protocol-api.md`. */
 import { API_VERSION } from '../../base/api-version.ts';
 import { findCallingFile } from '../program/errors.ts';
 import type { AnyMessages } from './node.ts';
