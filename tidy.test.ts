@@ -253,11 +253,11 @@ describe('the name and line length rules', () => {
 });
 
 describe('a document is reported if it names', () => {
-  const check = (source: string) =>
+  const check = (source: string, path = 'README.md') =>
     checkDocuments([
       { path: 'package.json', source: '{ "scripts": { "bench": "tsx scripts/bench.ts" } }' },
       { path: 'app/main.tsx', source: '' },
-      { path: 'README.md', source },
+      { path, source },
     ]).map(({ sentence }) => sentence);
 
   it('a missing file', () => {
@@ -266,6 +266,13 @@ describe('a document is reported if it names', () => {
 
   it('a missing command', () => {
     expect(check('`npm run bench`, `npm run -s dance`')).toEqual(['dance: no such command']);
+    expect(check('`npm run bench:all`')).toEqual(['bench:all: no such command']);
+  });
+
+  it('a missing file in the internals, but not in a guide', () => {
+    const source = 'See `app/gone.ts`.';
+    expect(check(source, 'docs/internals/code-map.md')).toEqual(['app/gone.ts: no such file']);
+    expect(check(source, 'docs/guide/install.md')).toEqual([]);
   });
 });
 

@@ -3,7 +3,6 @@ import { lineAt } from './code.ts';
 import type { Finding } from './finding.ts';
 import type { File } from './repository.ts';
 
-/** Checks only the documents in the repository root. */
 export function checkDocuments(files: readonly File[]): readonly Finding[] {
   const paths = new Set(files.map(({ path }) => path));
   const manifest = files.find(({ path }) => path === 'package.json')?.source ?? '{}';
@@ -17,13 +16,16 @@ export function checkDocuments(files: readonly File[]): readonly Finding[] {
     { pattern: COMMAND, isKnown: (name) => name in scripts, sentence: 'no such command' },
   ];
   return files
-    .filter(({ path }) => /^[A-Z]+\.md$/.test(path))
+    .filter(({ path }) => CHECKED.test(path))
     .flatMap((file) => searches.flatMap((search) => findMissing(file, search)));
 }
 
+/** The documents for contributors. The other pages also name a user's own files and scripts. */
+const CHECKED = /^(?:[A-Z]+|docs\/internals\/[\w-]+)\.md$/;
+
 /** A path in backticks, such as `sim-core/kernel/part.ts`. `my-` and `<…>` are placeholders. */
 const NAMED_FILE = /`((?:[\w.-]+\/)+[\w.-]+\.(?:tsx?|css|json|md|html))`/g;
-const COMMAND = /\bnpm (?:run (?:-s )?)(\w+)/g;
+const COMMAND = /\bnpm (?:run (?:-s )?)(\w+(?::\w+)*)/g;
 
 /** True if the path exists, relative to the root or to any folder. */
 function pathExists(name: string, paths: ReadonlySet<string>): boolean {
