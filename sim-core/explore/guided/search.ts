@@ -9,6 +9,9 @@
  *
  * A search has its own state space, and counts steps and not time. Its result therefore depends on
  * neither the machine nor the searches that ran before it.
+ *
+ * Priority schedules and partial-order reduction within a burst are left out, because each needed
+ * more work to find Raft's Figure 8. Bursts without coverage needed six times as much.
  */
 import type { Computation } from '../../base/computation.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
