@@ -60,7 +60,8 @@ function launch(name: 'Chromium' | 'Firefox'): Promise<Browser> {
     return puppeteer.launch({ executablePath, args: BROWSER_ARGS });
   }
   const executablePath = findSystemFirefox();
-  if (executablePath === null) throw new Error('These tests need Firefox. See CONTRIBUTING.md.');
+  if (executablePath === null)
+    throw new Error('These tests need Firefox. See docs/internals/tests.md.');
   const extraPrefsFirefox = { 'ui.prefersReducedMotion': 1 };
   return puppeteer.launch({ browser: 'firefox', executablePath, extraPrefsFirefox });
 }
