@@ -102,7 +102,8 @@ export const ringRecovery: Model = defineWideModel(
 /**
  * Timers fire any number of times, but only when nothing else can happen. Without serial numbers,
  * the states are then finite. Health checks never end, so a lost job or a stall is a fair cycle,
- * which the liveness search finds.
+ * which the liveness search finds. `join` has 151,475 states, and `leave` has 326,815. The Master
+ * drops no member here; `ring/false-suspicion` and `models/ring-faults` cover that case.
  */
 function buildRecovery(options: RingOptions): MinimalModel {
   const model: MinimalModel = {

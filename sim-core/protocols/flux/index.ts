@@ -1,6 +1,11 @@
 /**
  * Flux's message layer: a tree of brokers, their modules and their clients. Follows RFC 3
  * (messages), RFC 6 (RPC) and flux-core.
+ *
+ * Not modelled: keys, users and roles (RFC 12), `overlay.goodbye`, `torpid` children, the reuse of
+ * matchtags, `event.unsubscribe`, and the warning after three missed heartbeats. A broker leaves a
+ * silent parent only after a broken connection. RFC 3 gives 39 for ENOSYS in one place, but RFC 6
+ * and Linux use 38.
  */
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/names.ts';

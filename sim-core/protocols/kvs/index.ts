@@ -1,6 +1,10 @@
 /**
  * Flux's key-value store: the modules `kvs` and `kvs-watch` on every rank, and the client API.
  * Follows flux-core, RFC 10 and RFC 11.
+ *
+ * Not modelled: `symlink` and `READLINK`, `hdir` (which Flux never creates), `TXN_COMPACT`,
+ * `checkpoint-period`, `kvs.disconnect`, the owners of namespaces, and the eviction of unused
+ * objects and namespaces. flux-core calls EOPNOTSUPP by its other name, ENOTSUP.
  */
 import type { AnyStateMachine } from 'xstate';
 import type { Range } from '../../base/integers.ts';

@@ -24,6 +24,7 @@ export const ERRORS = {
   /** The node is joining or looking for a neighbour. Called `unstable_cluster` since 2.0. */
   unstable_hive: 18,
   protocol_error: 19,
+  /** Never returned here. It means the same to a client as `wrong_peer`. */
   outdated_topology: 20,
   /** "Wrong node". The entry belongs to another node. */
   wrong_peer: 21,

@@ -2,6 +2,9 @@
  * A hive, wrpme's term for a cluster: several `wrpmed` daemons on one ring, and clients that locate
  * the daemon that owns an entry. Each node has two parts. Its `ring` tracks its neighbours, and its
  * `store` holds the entries.
+ *
+ * Not modelled: a ring that overrides a new node's settings, and the client of version 2, which
+ * reconnects once and waits a limited time for a stable ring.
  */
 import { assert } from '../../base/assert.ts';
 import { hashToId, type Peer } from '../../base/circle.ts';
