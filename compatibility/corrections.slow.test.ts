@@ -43,32 +43,12 @@ describe('the list of corrections', () => {
     expect(corrected).toEqual(expect.arrayContaining(changed));
   });
 
-  test('is in the documentation, with the same lessons and descriptions', () => {
-    const page = read('../docs/reference/compatibility.md');
-    const section = page.split(/^## /m).find((one) => one.startsWith('Corrected lessons'));
-    const first = CORRECTIONS.filter(({ after }) => after === '45537a2');
-    const ids = [...new Set(first.flatMap(({ lessons }) => lessons))].sort();
-    expect([...new Set(section.match(/\b[a-z]+\/[\w-]+(?=`)/g))].sort()).toEqual(ids);
-    for (const { sentence } of first) expect(section).toContain(sentence);
-  });
-
-  test('has its later entries in docs/reference/corrections.md', async () => {
-    const later = CORRECTIONS.filter(({ after }) => after !== '45537a2');
-    const families = new Set(later.flatMap(({ lessons }) => lessons.map((id) => id.split('/')[0])));
-    const sections = [...families].toSorted().map((family) => {
-      const rows = later.flatMap(({ lessons, sentence }) => {
-        const own = lessons.filter((id) => id.startsWith(`${family}/`));
-        const names = own.map((id) => `\`${id.split('/')[1]}\``).join(', ');
-        return own.length === 0 ? [] : `- ${own.length > 3 ? '' : `${names}: `}${sentence}\n`;
-      });
-      return `## ${family}\n\n${rows.toSorted().join('')}`;
-    });
-    const [lead] = read('../docs/reference/corrections.md').split(/^## /m);
-    const page = await formatSource(
-      'docs/reference/corrections.md',
-      `${lead}${sections.join('\n')}`,
-    );
-    await expect(page).toMatchFileSnapshot('../docs/reference/corrections.md');
+  test('is indexed in the documentation, by release and family', async () => {
+    const path = 'docs/reference/corrections.md';
+    const [lead] = read(`../${path}`).split(/^## /m);
+    const releases = new Set(CORRECTIONS.map(({ after }) => after).toReversed());
+    const page = await formatSource(path, lead + [...releases].map(formatIndex).join('\n'));
+    await expect(page).toMatchFileSnapshot(`../${path}`);
   });
 });
 
@@ -200,6 +180,19 @@ describe('an edit of a released link', () => {
     });
   });
 });
+
+/** Each row counts its corrections, so that a new one always changes the page. */
+function formatIndex(release: string): string {
+  const corrections = CORRECTIONS.filter(({ after }) => after === release);
+  const ids = [...new Set(corrections.flatMap(({ lessons }) => lessons))].toSorted();
+  const rows = [...new Set(ids.map((id) => id.split('/')[0]))].map((family) => {
+    const isOwn = (id: string) => id.startsWith(`${family}/`);
+    const count = corrections.filter(({ lessons }) => lessons.some(isOwn)).length;
+    const names = ids.filter(isOwn).map((id) => `\`${id.split('/')[1]}\``);
+    return `| \`${family}\` | ${count} | ${names.join(', ')} |\n`;
+  });
+  return `## After ${release}\n\n| Family | Corrections | Lessons |\n|-|-|-|\n${rows.join('')}`;
+}
 
 function edited(scenario: string, variant: string, interventions: readonly Intervention[]): string {
   return writeLink({ spec: { scenario, variant, parameters: {}, interventions }, view: {} });

@@ -1,6 +1,6 @@
 /**
  * Corrections that changed a released run or verdict. A new correction needs an entry in
- * `corrections/` and a row in docs/reference/corrections.md.
+ * `corrections/`, from which a test generates the index in docs/reference/corrections.md.
  */
 import type { RunSpec } from '../spec/spec.ts';
 import type { Correction } from './corrections/correction.ts';
