@@ -26,7 +26,7 @@ See ${fileURLToPath(new URL('docs/guide/install.md', import.meta.url))}`;
 handleWriteErrors();
 
 const args = process.argv.slice(2);
-const helpText = getHelpText(args);
+const helpText = await getHelpText(args);
 if (helpText !== null) process.stdout.write(`${helpText}\n`);
 else if (existsSync(SOURCE) && (await needsSources())) {
   if (await registerLoader()) await import(SOURCE.href);

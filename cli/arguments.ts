@@ -14,6 +14,8 @@ export interface OptionSpec {
   readonly lists?: readonly string[];
   /** One-letter names, by option: `-w echo`. */
   readonly letters?: Readonly<Record<string, string>>;
+  /** Ends the error for an unknown option. */
+  readonly advice?: string;
 }
 
 export interface Arguments {
@@ -103,5 +105,6 @@ function validateOption({ name, rawName, value }: OptionToken, options: OptionSp
     return value === undefined ? `${rawName} needs a value.` : null;
   }
   const known = [...options.switches, ...withValue].map((option) => `--${option}`);
-  return `Unknown option ${rawName}. ${suggest(rawName, known)}`;
+  const sentences = [`Unknown option ${rawName}.`, suggest(rawName, known), options.advice];
+  return sentences.filter(Boolean).join(' ');
 }

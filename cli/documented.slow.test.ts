@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -25,7 +25,7 @@ const SKIPPED: Readonly<Record<string, string>> = {
 /** Commands that are documented to exit with 1. All others exit with 0. */
 const EXIT_WITH_1 = [
   'node lightcone diff "#/store/counter?seed=7" "#/store/counter?seed=8"',
-  'node lightcone judge history.json docs/stale-read.json',
+  'node lightcone explore store/last-seat',
   'node lightcone explore raft/forgotten-vote',
   // The example in docs/reference/history-format.md is not linearizable.
   'node lightcone judge history.json',
@@ -57,6 +57,7 @@ describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (pag
   test('has commands that exit as documented', async () => {
     const folder = createFolder();
     writeExamples(page.text, folder);
+    if (page.name === 'docs/reference/cli.md') copyOwnFiles(folder);
     const exits: (readonly [command: string, exit: number])[] = [];
     for (const command of typed) exits.push([command, await runCommand(command, folder)]);
     expect(exits).toEqual(typed.map((command) => [command, EXIT_WITH_1.includes(command) ? 1 : 0]));
@@ -117,6 +118,15 @@ function writeExamples(text: string, folder: string): void {
   const program = join(folder, 'some-other-program');
   writeFileSync(program, '#!/bin/sh\ncat history.json\n');
   chmodSync(program, 0o755);
+}
+
+/** The examples of the command table name files that a reader already has. */
+function copyOwnFiles(folder: string): void {
+  for (const name of ['echo.mjs', 'node.mjs']) {
+    cpSync(join(root, 'programs/testdata', name), join(folder, name));
+  }
+  const answers = join(root, 'compatibility/testdata/files-9150c62/answers.json');
+  cpSync(answers, join(folder, 'submissions/grace.json'));
 }
 
 const HISTORIES = ['history.json', 'one.json', 'two.json'];

@@ -10,21 +10,6 @@ import type { InputStream } from './input.ts';
 import { catchReadError, describeSource, listAllFiles } from './input-files.ts';
 import type { Terminal } from './terminal.ts';
 
-export const IMPORT_FLAGS = {
-  switches: ['nil-means-empty', 'logged-times'],
-  values: [
-    'model',
-    'consistency',
-    'initial',
-    'budget',
-    'trace',
-    'input',
-    'expression',
-    'from',
-    'until',
-  ],
-};
-
 export interface ImportedFiles extends Imported {
   /** The files that the recording comes from. */
   readonly files: readonly InputFile[];

@@ -5,11 +5,13 @@ import { CATALOGUE } from '../scenarios/catalogue.ts';
 import type { CommandResult } from './command-result.ts';
 import { check } from './commands/check.ts';
 import { diffLinks } from './commands/diff.ts';
+import { explore } from './commands/explore.ts';
 import { judge } from './commands/judge.ts';
 import { list } from './commands/list.ts';
 import { replayLink } from './commands/replay.ts';
 import { run } from './commands/run.ts';
 import { serve } from './commands/serve.ts';
+import { shrink } from './commands/shrink.ts';
 import type { Terminal } from './terminal.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
@@ -24,6 +26,8 @@ function runCommand(
   if (command === 'replay') return replayLink(args, SCENARIOS, terminal);
   if (command === 'judge') return judge(args, nothing(), terminal, () => 0);
   if (command === 'diff') return diffLinks(args, SCENARIOS);
+  if (command === 'shrink') return shrink(args, SCENARIOS, terminal);
+  if (command === 'explore') return explore(args, SCENARIOS, terminal);
   if (command === 'serve') return serve(args);
   return check(args, CATALOGUE, terminal, 2);
 }
@@ -63,7 +67,10 @@ const REJECTIONS: readonly (readonly [string, RegExp])[] = [
   [`run ${id} --think 1 --param think=1`, /^The parameter “think” is given twice\.$/],
   [`run ${id} --param think=1 --param think=2`, /^The parameter “think” is given twice\.$/],
   [`run ${id} --think 100000`, /^“think” \(.*\) should be a whole number from 0 to /],
-  [`run ${id} --thnk 1`, /^Unknown option --thnk\. Did you mean --think, \S+ or \S+\?$/],
+  [
+    `run ${id} --thnk 1`,
+    /^Unknown option --thnk\. Did you mean --think, .*\? Run “lightcone help run”/,
+  ],
   [`run ${id} -x`, /^Unknown option -x\./],
   [`run ${id} --history --transcript`, /^Choose one of --transcript and --history\.$/],
   [`run ${id} --json --transcript`, /^Choose one of --json and --transcript\.$/],
@@ -78,6 +85,10 @@ const REJECTIONS: readonly (readonly [string, RegExp])[] = [
   ],
   ['check --seeds many', /^--seeds should be a whole number from 1 to 1000000, not “many”\.$/],
   ['check --seeds 1000001', /not 1000001\.$/],
+  [`check ${id} --states 5`, /^--states applies only to your own protocol/],
+  [`check ${id} --effort 2`, /^--effort applies only to your own protocol/],
+  [`shrink #/${id} --seed 2`, /^--seed applies only to a protocol’s file/],
+  [`explore ${id} --seed 2`, /^--seed needs --swarm\./],
   ['check --cores 0', /^--cores should be a whole number from 1 to 256, not 0\.$/],
   ['replay', /^Name a link, in quotes/],
   ['replay #/a #/b', /^Name only one link, in quotes/],
@@ -104,7 +115,7 @@ const REJECTIONS: readonly (readonly [string, RegExp])[] = [
     'judge -',
     /^In standard input: Line 1, column 1: a value was expected, but the input ends here/,
   ],
-  ['judge --jsn -', /^Unknown option --jsn\. Did you mean --json, \S+ or \S+\?$/],
+  ['judge --jsn -', /^Unknown option --jsn\. Did you mean --json, .*\? Run “lightcone help judge”/],
   ['serve page', /^“serve” takes only options/],
   ['serve --port 65536', /^--port should be a whole number from 1 to 65535, not 65536\.$/],
   [`replay #/${id}?fp=12`, /^The fingerprint “fp” should be 16 hexadecimal digits/],

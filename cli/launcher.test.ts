@@ -23,14 +23,14 @@ const folder = mkdtempSync(join(tmpdir(), 'lightcone-launcher-'));
 const output = join(folder, 'output.txt');
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('output to a file is complete, and follows what the file already holds', () => {
+test('output to a file is complete, and follows what the file already holds', async () => {
   const file = openSync(output, 'w');
   writeSync(file, 'first\n');
   const options = { cwd: root, encoding: 'utf8', stdio: ['ignore', file, 'pipe'] };
   const result = spawnSync(process.execPath, ['lightcone.js', 'help'], options);
   closeSync(file);
   expect(result).toMatchObject({ status: 0, stderr: '' });
-  expect(readFileSync(output, 'utf8')).toBe(`first\n${getHelpText([])}\n`);
+  expect(readFileSync(output, 'utf8')).toBe(`first\n${await getHelpText([])}\n`);
 });
 
 test('a closed pipe is not an error', async () => {

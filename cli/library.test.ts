@@ -22,3 +22,8 @@ test.each([
   const taken = await extractFamily(['list', '--family', own]);
   expect(taken).toEqual({ ok: false, error: expect.stringMatching(sentence) });
 });
+
+test('a second family is refused', async () => {
+  const taken = await extractFamily(['--family', folder, `--family=${folder}`]);
+  expect(taken).toEqual({ ok: false, error: '--family is given twice.' });
+});

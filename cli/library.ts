@@ -27,8 +27,10 @@ const FOLDER = 'LIGHTCONE_FAMILY';
 
 /** Removes `--family <path>` from the arguments and registers that family. */
 export async function extractFamily(args: readonly string[]): Promise<Result<readonly string[]>> {
-  const index = args.findIndex((arg) => /^--family(?:=|$)/.test(arg));
+  const isFlag = (arg: string): boolean => /^--family(?:=|$)/.test(arg);
+  const index = args.findIndex(isFlag);
   if (index < 0) return ok(args);
+  if (args.findLastIndex(isFlag) > index) return err('--family is given twice.');
   const [, written] = (args[index] ?? '').split('=');
   const path = written ?? args[index + 1];
   if (!path) return err('--family needs the folder of a family.');

@@ -9,7 +9,8 @@ import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { inputError, type CommandResult } from './command-result.ts';
 import { countAvailableCores } from './available-cores.ts';
-import { COMMANDS } from './help.js';
+import { findHelpTopic } from './help.js';
+import { COMMANDS, isCommand } from './help/table.js';
 import type { ProtocolScenario } from './protocol/load.ts';
 import { openTerminal, type Terminal } from './terminal.ts';
 
@@ -56,6 +57,9 @@ function hasFamilyFlag(args: readonly string[]): boolean {
 }
 
 async function dispatch([command = '', ...typed]: readonly string[]): Promise<CommandResult> {
+  if (!isCommand(command)) {
+    return inputError(describeUnknownCommand(findHelpTopic([command, ...typed]) ?? command));
+  }
   const taken = await withoutFamily(typed);
   if (!taken.ok) return inputError(taken);
   const args = taken.value;
@@ -109,8 +113,6 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
     }
     case 'serve':
       return (await import('./commands/serve.ts')).serve(args);
-    default:
-      return inputError(describeUnknownCommand(command));
   }
 }
 
@@ -225,6 +227,6 @@ async function withScenarios(
 }
 
 function describeUnknownCommand(command: string): string {
-  const hint = suggest(command, [...COMMANDS, 'help']);
+  const hint = suggest(command, [...Object.keys(COMMANDS), 'help']);
   return `Unknown command ${quoted(command)}. ${hint} Run “lightcone help” to see all.`;
 }

@@ -14,11 +14,12 @@ import { parseSpec } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
 import { readArguments, readCount, readStateLimit, type Arguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { nameProtocol, type ProtocolArguments } from '../protocol/arguments.ts';
 import { toArgument } from '../protocol/format-command.ts';
 import type { ProtocolScenario } from '../protocol/load.ts';
 import { readEffort } from '../protocol/read-effort.ts';
-import { SHARD_OPTIONS, writeShard, parseSharding, type Sharding } from '../shard-file.ts';
+import { writeShard, parseSharding, type Sharding } from '../shard-file.ts';
 import type { Terminal } from '../terminal.ts';
 import { MAX_CORES } from '../threads/pool.ts';
 import { formatLessonCheck } from './check/lesson-text.ts';
@@ -32,9 +33,6 @@ import {
 } from './check/shards.ts';
 import type { CheckedProtocols } from './check/summary.ts';
 
-const SWITCHES = ['json', 'strict'];
-const OPTIONS = ['variant', 'seeds', 'cores', ...SHARD_OPTIONS];
-
 /** @param availableCores the default for --cores */
 export async function check(
   args: readonly string[],
@@ -42,9 +40,11 @@ export async function check(
   terminal: Terminal,
   availableCores: number,
 ): Promise<CommandResult> {
-  const read = readArguments(args, { switches: SWITCHES, values: OPTIONS });
+  const read = readArguments(args, getOptions('check'));
   if (!read.ok) return inputError(read);
   if (read.value.switches.has('strict')) return inputError(STRICT_NEEDS_PROTOCOL);
+  const stray = ['states', 'effort'].find((option) => read.value.values.has(option));
+  if (stray) return inputError(`--${stray} applies only to your own protocol, such as ./mine.ts.`);
   const selected = selectVariants(read.value, lessons);
   if (!selected.ok) return inputError(selected);
   const options = readOptions(read.value, availableCores);
@@ -61,8 +61,7 @@ export async function checkProtocols(
   terminal: Terminal,
   availableCores: number,
 ): Promise<CommandResult> {
-  const values = [...OPTIONS, 'states', 'effort'];
-  const read = readArguments(args, { switches: SWITCHES, values });
+  const read = readArguments(args, getOptions('check'));
   if (!read.ok) return inputError(read);
   const options = readOptions(read.value, availableCores);
   if (!options.ok) return inputError(options);

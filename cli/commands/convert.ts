@@ -5,8 +5,9 @@ import { formatTime } from '../../sim-core/base/time.ts';
 import { exportRecording, findExportFormat } from '../../sim-core/formats/exports/export.ts';
 import type { Choices } from '../../sim-core/formats/imports/source.ts';
 import { readArguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { commandResult, inputError, type CommandResult } from '../command-result.ts';
-import { describeImport, findOnlyRun, IMPORT_FLAGS, importFiles } from '../import-files.ts';
+import { describeImport, findOnlyRun, importFiles } from '../import-files.ts';
 import type { InputStream } from '../input.ts';
 import { formatTable, type Terminal } from '../terminal.ts';
 
@@ -17,10 +18,7 @@ export async function convert(
   terminal: Terminal,
   replay?: (args: readonly string[]) => Promise<CommandResult>,
 ): Promise<CommandResult> {
-  const read = readArguments(args, {
-    switches: [...IMPORT_FLAGS.switches, 'list', 'view'],
-    values: [...IMPORT_FLAGS.values, 'to', 'claim', 'lanes'],
-  });
+  const read = readArguments(args, getOptions('convert'));
   if (!read.ok) return inputError(read);
   const { names, switches, values } = read.value;
   const format = findExportFormat(values.get('to'));

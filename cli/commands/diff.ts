@@ -15,11 +15,12 @@ import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { toJson, inputError, type CommandResult } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { readLinkArgument } from './replay.ts';
 import { listRunWarnings } from '../report.ts';
 
 export function diffLinks(args: readonly string[], scenarios: readonly Scenario[]): CommandResult {
-  const read = readArguments(args, { switches: ['json'], values: [] });
+  const read = readArguments(args, getOptions('diff'));
   if (!read.ok) return inputError(read);
   const [one, other, ...more] = read.value.names;
   if (one === undefined || other === undefined || more.length > 0) {

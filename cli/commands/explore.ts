@@ -15,9 +15,9 @@ import {
   type CommandResult,
 } from '../command-result.ts';
 import { readArguments, type Arguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import {
   buildTarget,
-  OPTIONS,
   parseExploreRequest,
   toSpec,
   withCode,
@@ -26,13 +26,7 @@ import {
 import { exploreLiveness } from './explore/liveness.ts';
 import { sampleSeeds } from './explore/seeds.ts';
 import { reportSearch, type ExploreContext } from './explore/states.ts';
-import {
-  LESSONS_CHANGED,
-  parseSharding,
-  SHARD_OPTIONS,
-  writeShard,
-  type ShardSet,
-} from '../shard-file.ts';
+import { LESSONS_CHANGED, parseSharding, writeShard, type ShardSet } from '../shard-file.ts';
 import { describeUnknownLesson, type ShardWork } from '../shard-file.ts';
 import { formatBlock, formatTable, withProgress, type Terminal } from '../terminal.ts';
 import { mergeSwarm, type SwarmRequest } from './explore/swarm.ts';
@@ -42,8 +36,10 @@ export function explore(
   scenarios: readonly Scenario[],
   terminal: Terminal,
 ): CommandResult {
-  const read = readArguments(args, { ...OPTIONS, values: [...OPTIONS.values, ...SHARD_OPTIONS] });
+  const read = readArguments(args, getOptions('explore'));
   if (!read.ok) return inputError(read);
+  if (read.value.values.has('seed'))
+    return inputError('--seed needs --swarm. Did you mean --seeds?');
   const isJson = read.value.switches.has('json');
   if (read.value.names.join() === 'models') return listModels(isJson, terminal);
   const request = parseExploreRequest(read.value, scenarios);

@@ -7,6 +7,7 @@ import { printable, quoted } from '../../sim-core/base/quoted.ts';
 import { errIn, ok, type Result } from '../../sim-core/base/result.ts';
 import { toStarter } from '../../sim-core/teaching/students-copy.ts';
 import { readArguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { findAssignment, readBuiltIn } from '../assignments.ts';
 import { commandResult, inputError, type CommandResult } from '../command-result.ts';
 import { PACKAGE_ROOT } from '../package-root.ts';
@@ -16,7 +17,7 @@ import { readSource } from '../protocol/load.ts';
 const STARTER = new URL('examples/starter.ts', PACKAGE_ROOT);
 
 export function init(args: readonly string[]): CommandResult {
-  const read = readArguments(args, { switches: ['list'], values: ['assignment'] });
+  const read = readArguments(args, getOptions('init'));
   if (!read.ok) return inputError(read);
   if (read.value.switches.has('list')) {
     if (args.length > 1) return inputError('--list takes no other arguments.');

@@ -23,6 +23,7 @@ import type {
 } from '../../sim-core/formats/imports/source.ts';
 import { toJson, inputError, type CommandResult, type ExitCode } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { MAX_STEPS, readImportOptions, toReporter } from '../import-options.ts';
 import { decode, isFolder, STANDARD_INPUT, type InputStream } from '../input.ts';
 import { catchReadError, describeSource, listFiles } from '../input-files.ts';
@@ -37,10 +38,7 @@ export async function judge(
   terminal: Terminal,
   clock: () => number,
 ): Promise<CommandResult> {
-  const read = readArguments(args, {
-    switches: ['json', 'strict', 'nil-means-empty'],
-    values: ['model', 'initial', 'budget', 'consistency'],
-  });
+  const read = readArguments(args, getOptions('judge'));
   if (!read.ok) return inputError(read);
   const { names, switches } = read.value;
   const overrides = readImportOptions(read.value);

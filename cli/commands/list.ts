@@ -5,6 +5,7 @@ import type { Family } from '../../sim-core/lesson/family.ts';
 import { listTolerances } from '../../sim-core/lesson/tolerance.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { selectLessons } from '../../sim-core/lesson/select-lessons.ts';
 import { formatFacts, type Fact, type Terminal } from '../terminal.ts';
 
@@ -14,7 +15,7 @@ export function list(
   terminal: Terminal,
   families: readonly Family[] = [],
 ): CommandResult {
-  const read = readArguments(args, { switches: ['json'], values: [] });
+  const read = readArguments(args, getOptions('list'));
   if (!read.ok) return inputError(read);
   const { names, switches } = read.value;
   const named = selectLessons(names, lessons);

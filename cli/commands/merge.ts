@@ -7,6 +7,7 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { STRICT_NEEDS_PROTOCOL } from '../../sim-core/reports/strict.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { mergeCheck } from './check.ts';
 import { readSmallFile } from '../input.ts';
 import { loadProtocolScenario } from '../protocol/load.ts';
@@ -42,7 +43,7 @@ export async function merge(
   library: MergeLibrary,
   terminal: Terminal,
 ): Promise<CommandResult> {
-  const read = readArguments(args, { switches: ['json', 'trust', 'strict'], values: [] });
+  const read = readArguments(args, getOptions('merge'));
   if (!read.ok) return inputError(read);
   const { names, switches } = read.value;
   if (names.length === 0) return inputError('Name the shard files to merge, such as *.json.');

@@ -8,8 +8,9 @@ import { ok, type Result } from '../../sim-core/base/result.ts';
 import { toInputFile } from '../../sim-core/formats/imports/given.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { readArguments, readCount } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
-import { describeImport, findOnlyRun, IMPORT_FLAGS, importFiles } from '../import-files.ts';
+import { describeImport, findOnlyRun, importFiles } from '../import-files.ts';
 import type { ImportedFiles } from '../import-files.ts';
 import type { InputStream } from '../input.ts';
 import { catchReadError, describeSource } from '../input-files.ts';
@@ -27,7 +28,7 @@ export async function open(
   standard: InputStream,
   terminal: Terminal,
 ): Promise<CommandResult> {
-  const read = readArguments(args, { ...IMPORT_FLAGS, values: [...IMPORT_FLAGS.values, 'port'] });
+  const read = readArguments(args, getOptions('open'));
   if (!read.ok) return inputError(read);
   const { names, switches, values } = read.value;
   const [file, more] = names;

@@ -12,15 +12,10 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { SkippedEdit } from '../../sim-core/run/stale-edits.ts';
 import { toJson, inputError, type CommandResult } from '../command-result.ts';
 import { readArguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { isFile, readSmallFile, STANDARD_INPUT } from '../input.ts';
 import { getOrigin } from '../protocol/load.ts';
-import {
-  runForReport,
-  OUTPUT_FORMATS,
-  chooseFormat,
-  report,
-  type OutputFormat,
-} from '../report.ts';
+import { runForReport, chooseFormat, report, type OutputFormat } from '../report.ts';
 import { readStandardInput } from '../standard-input.ts';
 import { formatBlock, type Terminal } from '../terminal.ts';
 
@@ -29,7 +24,7 @@ export function replayLink(
   scenarios: readonly Scenario[],
   terminal: Terminal,
 ): CommandResult {
-  const read = readArguments(args, { switches: OUTPUT_FORMATS, values: [] });
+  const read = readArguments(args, getOptions('replay'));
   if (!read.ok) return inputError(read);
   const format = chooseFormat(read.value.switches);
   if (!format.ok) return inputError(format);

@@ -7,6 +7,7 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { PARAMETER, parseSpec, quoted, type PartialSpec } from '../../sim-core/spec/schema.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
 import { parseNumber, readArguments, type Arguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { getOrigin } from '../protocol/load.ts';
 import { readLinkArgument } from './replay.ts';
 import { runForReport, OUTPUT_FORMATS, chooseFormat, report } from '../report.ts';
@@ -18,11 +19,7 @@ export function run(
   terminal: Terminal,
 ): CommandResult {
   const parameters = listParameters(scenarios);
-  const read = readArguments(args, {
-    switches: OUTPUT_FORMATS,
-    values: ['variant', 'seed', ...parameters],
-    lists: ['param'],
-  });
+  const read = readArguments(args, getOptions('run', parameters));
   if (!read.ok) return inputError(read);
   const format = chooseFormat(read.value.switches);
   if (!format.ok) return inputError(format);

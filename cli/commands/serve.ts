@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { commandResult, inputError, type CommandResult } from '../command-result.ts';
 import { readCount, readArguments } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import { HIGHEST_PORT } from '../listen.ts';
 import { servePage, type PageServer } from '../page-server.ts';
 
@@ -9,7 +10,7 @@ import { servePage, type PageServer } from '../page-server.ts';
 export const DEFAULT_PORT = 4173;
 
 export async function serve(args: readonly string[]): Promise<CommandResult> {
-  const read = readArguments(args, { switches: [], values: ['port', 'host'] });
+  const read = readArguments(args, getOptions('serve'));
   if (!read.ok) return inputError(read);
   if (read.value.names.length > 0)
     return inputError('“serve” takes only options, and no other arguments.');

@@ -26,6 +26,7 @@ import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
 import { parseNumber, readArguments, readCount, readStateLimit } from '../arguments.ts';
+import { getOptions } from '../command-options.ts';
 import type { Arguments } from '../arguments.ts';
 import { formatCommand, toArgument } from '../protocol/format-command.ts';
 import { getOrigin, quoteLine } from '../protocol/load.ts';
@@ -60,10 +61,7 @@ export function shrink(
   family: ShrinkContext['family'] = () => null,
 ): CommandResult {
   const fromFile = scenarios.find((scenario) => getOrigin(scenario)?.file);
-  const read = readArguments(args, {
-    switches: ['json', 'test'],
-    values: ['claim', 'seeds', 'states', ...(fromFile ? ['variant', 'seed', 'effort'] : [])],
-  });
+  const read = readArguments(args, getOptions('shrink'));
   if (!read.ok) return inputError(read);
   const options = readOptions(read.value);
   if (!options.ok) return inputError(options);
@@ -73,6 +71,8 @@ export function shrink(
 
 function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): CommandResult {
   const { read, options, terminal } = context;
+  const stray = ['variant', 'seed', 'effort'].find((option) => read.values.has(option));
+  if (stray) return inputError(`--${stray} applies only to a protocol’s file, such as ./mine.ts.`);
   const named = readLinkArgument(read.names);
   if (!named.ok) return inputError(named);
   const { spec, view } = named.value.link;

@@ -7,7 +7,9 @@ import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { findClaimId, findVariantId } from '../../sim-core/lesson/protocol-names.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { getOptions } from '../command-options.ts';
 import type { CommandResult } from '../command-result.ts';
+import type { Command } from '../help/table.js';
 import { isFile, isFolder, STANDARD_INPUT } from '../input.ts';
 import { readLinkArgument } from '../commands/replay.ts';
 import { matchFiles } from '../wildcard.ts';
@@ -28,11 +30,10 @@ export interface ProtocolArguments {
 const TAKE_FILES = ['run', 'check', 'explore', 'shrink'];
 const TAKE_IDS = ['check', 'explore'];
 
-const SWITCH = /^--(?:json|transcript|history|recording|test|no-symmetry|swarm|strict|.*=.*|)$/;
 const SOURCE_EXTENSION = /\.m?[jt]s$/i;
 
 export async function loadProtocolArguments(
-  command: string,
+  command: Command,
   typed: readonly string[],
 ): Promise<Result<ProtocolArguments>> {
   const isTrusted = typed.includes('--trust');
@@ -40,11 +41,12 @@ export async function loadProtocolArguments(
   const args = typed
     .filter((arg) => arg !== '--trust')
     .flatMap((arg) => (isCheck ? expandWildcards(arg) : arg));
+  const { switches } = getOptions(command);
+  const takesValue = (arg: string) => /^--[^=]+$/.test(arg) && !switches.includes(arg.slice(2));
   const failures: Problem[] = [];
   const protocols: ProtocolScenario[] = [];
   for (const [index, arg] of args.entries()) {
-    const before = args[index - 1] ?? '';
-    if (arg.startsWith('--') || (before.startsWith('--') && !SWITCH.test(before))) continue;
+    if (arg.startsWith('--') || takesValue(args[index - 1] ?? '')) continue;
     const origin = findOrigin(command, arg, isTrusted);
     if (origin === null) continue;
     const loaded = origin.ok ? await loadProtocolScenario(origin.value) : origin;

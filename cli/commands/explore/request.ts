@@ -16,7 +16,7 @@ import {
 } from '../../../sim-core/run/prepare.ts';
 import type { Scenario, MinimalModel, Parameters } from '../../../sim-core/lesson/scenario.ts';
 import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
-import { parseNumber, type Arguments, type OptionSpec } from '../../arguments.ts';
+import { parseNumber, type Arguments } from '../../arguments.ts';
 
 /** All inputs that determine the result, as plain data. */
 export interface ExploreRequest {
@@ -31,12 +31,6 @@ export interface ExploreRequest {
 export interface SearchTarget extends Configuration {
   readonly scenario: Scenario;
 }
-
-export const OPTIONS = {
-  switches: ['json', 'no-symmetry', 'liveness'],
-  values: ['variant', 'size', 'depth', 'memory', 'seeds', 'states', ...FAULT_BUDGETS],
-  lists: ['claim', 'timeouts'],
-} as const satisfies OptionSpec;
 
 /** Minimum and maximum value of each numeric option. */
 const RANGES: Readonly<Record<string, readonly [number, number]>> = {
@@ -133,7 +127,9 @@ type NumericOptions = { readonly [option: string]: number };
 
 function readNumbers(values: Arguments['values']): Result<NumericOptions> {
   const numbers: Record<string, number> = {};
-  for (const option of OPTIONS.values.filter((one) => one !== 'variant' && values.has(one))) {
+  for (const option of [...Object.keys(RANGES), ...FAULT_BUDGETS].filter((one) =>
+    values.has(one),
+  )) {
     const number = readNumber(option, values.get(option));
     if (!number.ok) return number;
     numbers[option] = number.value;

@@ -18,21 +18,14 @@ import { isObservationInSearch } from '../../../sim-core/lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
 import { parseNumber, readArguments, readCount, type Arguments } from '../../arguments.ts';
+import { getOptions } from '../../command-options.ts';
 import { countAvailableCores } from '../../available-cores.ts';
 import { formatResult, inputError, type CommandResult } from '../../command-result.ts';
 import { getOrigin } from '../../protocol/load.ts';
-import { parseSharding } from '../../shard-file.ts';
-import { SHARD_OPTIONS, writeShard } from '../../shard-file.ts';
+import { parseSharding, writeShard } from '../../shard-file.ts';
 import { throttleProgress, type Terminal } from '../../terminal.ts';
 import { MAX_CORES, ThreadPool } from '../../threads/pool.ts';
-import {
-  buildTarget,
-  OPTIONS,
-  parseExploreRequest,
-  readTimeouts,
-  toSpec,
-  withCode,
-} from './request.ts';
+import { buildTarget, parseExploreRequest, readTimeouts, toSpec, withCode } from './request.ts';
 import type { ExploreRequest } from './request.ts';
 import { reportSwarm, type SwarmReportContext } from './swarm-report.ts';
 
@@ -44,12 +37,6 @@ export interface SwarmRequest extends Omit<ExploreRequest, 'options'> {
   readonly options: SwarmOptions;
 }
 
-const SWARM_OPTIONS = {
-  ...OPTIONS,
-  switches: [...OPTIONS.switches, 'swarm'],
-  values: [...OPTIONS.values, 'searches', 'steps', 'seed', 'cores', ...SHARD_OPTIONS],
-};
-
 /** Options of `explore` that select another kind of search. */
 const OTHER_OPTIONS = ['seeds', 'liveness', 'states'];
 const MAX_SEARCHES = 100_000_000;
@@ -60,7 +47,7 @@ export async function exploreSwarm(
   scenarios: readonly Scenario[],
   terminal: Terminal,
 ): Promise<CommandResult> {
-  const read = readArguments(args, SWARM_OPTIONS);
+  const read = readArguments(args, getOptions('explore'));
   if (!read.ok) return inputError(read);
   const parsed = parseSwarmRequest(read.value, scenarios);
   if (!parsed.ok) return inputError(parsed);

@@ -8,6 +8,7 @@ import { err, errIn, ok, type Result } from '../../../sim-core/base/result.ts';
 import type { GradeOptions } from '../../../sim-core/teaching/code-grade.ts';
 import { readPack } from '../../../sim-core/teaching/read-pack.ts';
 import { readArguments, readCount, readStateLimit, type Arguments } from '../../arguments.ts';
+import { getOptions } from '../../command-options.ts';
 import { readBytes } from '../../input.ts';
 import { MAX_CORES } from '../../threads/pool.ts';
 
@@ -18,19 +19,13 @@ interface GradeRequest {
   readonly cores: number;
 }
 
-const OPTIONS = {
-  switches: ['json', 'csv', 'trust', 'steps', 'mutants'],
-  values: ['pack', 'protocol', 'assignment', 'seeds', 'states', 'cores'],
-  lists: ['role'],
-};
-
 const MAX_SEEDS = 100_000;
 
 export async function readRequest(
   args: readonly string[],
   availableCores: number,
 ): Promise<Result<GradeRequest>> {
-  const parsed = readArguments(args, OPTIONS);
+  const parsed = readArguments(args, getOptions('grade'));
   if (!parsed.ok) return parsed;
   const read = parsed.value;
   const conflict = findConflict(read);

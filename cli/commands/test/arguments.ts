@@ -8,17 +8,12 @@ import {
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { readArguments, type Arguments } from '../../arguments.ts';
+import { getOptions } from '../../command-options.ts';
 import { formatCommand } from '../../protocol/format-command.ts';
 import { SHARD_OPTIONS } from '../../shard-file.ts';
 
 /** Maelstrom prints what these ask for. Here, the figure has every message and log line. */
 const LOG_FLAGS = ['log-stderr', 'log-net-send', 'log-net-recv'];
-
-const FLAGS = {
-  switches: ['json', 'open', 'real-time', 'no-shrink', ...LOG_FLAGS],
-  values: ['workload', 'bin', 'cores', ...SHARD_OPTIONS, ...SETTING_NAMES.map(toFlagName)],
-  letters: { workload: 'w' },
-};
 
 /** These flags do not change a run. */
 const NOT_REPEATED = [
@@ -44,7 +39,7 @@ export function readTestArguments(typed: readonly string[]): Result<TestArgument
   const end = typed.includes('--') ? typed.indexOf('--') : typed.length;
   // The text of the last Gossip Glomers challenge has an en dash in front of “nemesis”.
   const args = typed.map((arg, n) => (n < end ? arg.replace(/^[–—]-?(?=[a-z])/, '--') : arg));
-  const read = readArguments(args, FLAGS);
+  const read = readArguments(args, getOptions('test'));
   if (!read.ok) return args.some(isNodeList) ? err(NO_NODE_LIST) : read;
   const { values, names, switches } = read.value;
   const bin = values.get('bin');

@@ -1,0 +1,128 @@
+/** Entries of the command table: the commands for other systems' files and programs. */
+import { CORES, flag, JSON_OUTPUT, PORT, SHARD, value } from './entry.js';
+
+/** @import { Entry } from './entry.js' */
+
+const HISTORY_OPTIONS = [
+  value(
+    'consistency',
+    'c',
+    '`sequential`, `causal`, or an isolation level such as `serializable`',
+    'linearizable; strict-serializable for transactions',
+  ),
+  value('model', 'm', "Overrides the history's model or workload"),
+  value('initial', 'json', 'The initial state: one for all keys, or `{"key": state}`'),
+  flag('nil-means-empty', "Checks a Jepsen history's reads of nil"),
+  value('budget', 'n', 'Limits the search steps; a long history gets more', 20_000_000),
+];
+
+const IMPORT_OPTIONS = [
+  value('trace', 'id', 'The trace or execution, or `all`'),
+  value('input', 'name', 'The run or file, among several'),
+  flag('logged-times', 'Leaves the clock skew of spans uncorrected'),
+  value('expression', 'regex', 'Parses a ShiViz log'),
+  value('from', 't', 'Starts this long after the first event: `1.5s`, `200ms` or `40steps`'),
+  value('until', 't', 'Ends at this time'),
+  ...HISTORY_OPTIONS,
+];
+
+/** @type {Entry} */
+export const JUDGE = {
+  summary: 'Checks histories for linearizability and other guarantees',
+  examples: ['run store/counter --history > counter.json', 'judge counter.json'],
+  operands: '<files…>',
+  description: `Checks histories in Lightcone's or Jepsen's formats, and Jepsen or Maelstrom folders.
+    It also recognises transactions and other workloads.`,
+  options: [...HISTORY_OPTIONS, flag('strict', 'Exits with 2 on a warning'), JSON_OUTPUT],
+  exits: {
+    1: 'a history is not valid, or its `results.edn` rejects it',
+    2: 'a verdict is unknown',
+  },
+  guide: 'docs/guide/importing.md',
+};
+
+/** @type {Entry} */
+export const CONVERT = {
+  summary: 'Converts histories, traces and logs to a recording, Mermaid or EDN',
+  examples: ['convert counter.json --to mermaid'],
+  operands: '<files… | "link">',
+  description: `Converts histories, Jepsen and Maelstrom folders, spans, ShiViz logs and recordings.
+    Standard error says what it assumed. \`--model none\` omits the verdict, and \`--consistency\`
+    takes only isolation levels. A link takes only \`--to\`.`,
+  options: [
+    value('to', 'format', '`recording`, `mermaid` or `edn`', 'recording'),
+    value('claim', 'c', "Draws this claim's witness in Mermaid", 'the first failure'),
+    flag('view', 'Draws all events instead, as `--from` and `--until` do'),
+    value('lanes', 'a,b', "Draws these lanes' events"),
+    flag('list', 'Lists the traces and inputs'),
+    ...IMPORT_OPTIONS,
+  ],
+  exits: { 2: 'EDN would change the verdict' },
+  guide: 'docs/guide/importing.md',
+};
+
+/** @type {Entry} */
+export const OPEN = {
+  summary: "Shows your protocol, or another tool's files, in the browser",
+  examples: ['open ./mine.ts', 'open counter.json'],
+  operands: '<./mine.ts | files… | "link">',
+  description: `Serves the playground, which runs your protocol again after each save, or the
+    diagram of whatever \`convert\` takes. Only this machine can connect.`,
+  options: [PORT, ...IMPORT_OPTIONS],
+  exits: { 2: 'the page is not built' },
+  guide: 'docs/guide/importing.md',
+};
+
+/** @type {Entry} */
+export const TEST = {
+  summary: "Tests a real program that speaks Maelstrom's protocol",
+  examples: ['test -w echo --bin echo.mjs --time-limit 5'],
+  operands: '--bin <program> [-- arguments…]',
+  description: `Tests a program under faults, with all your rights, and shrinks its first failure.
+    JavaScript, TypeScript and Go source run in virtual time, and other executables in real time.`,
+  options: [
+    value('bin', 'program', 'The program'),
+    {
+      ...value(
+        'workload',
+        'w',
+        `echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka, txn-list-append
+        or txn-rw-register`,
+        'lin-kv',
+      ),
+      letter: 'w',
+    },
+    value('node-count', 'n', 'The nodes', 5),
+    value('concurrency', 'n', 'The clients; `2n` is two per node', '1n'),
+    value('time-limit', 's', 'The seconds of requests', 60),
+    value('rate', 'n', 'Requests per second', 5),
+    value('latency', 'ms', 'The mean latency', 0),
+    value('latency-dist', 'd', 'constant, uniform or exponential', 'constant'),
+    value('nemesis', 'a,b', 'Any of partition, kill, pause, loss, duplicate and clock'),
+    value('nemesis-interval', 's', 'The mean time between faults and repairs', 10),
+    value('recovery', 's', 'The wait before the final reads', 10),
+    value('topology', 't', 'grid, line, total, tree, tree2, tree3 or tree4', 'grid'),
+    value('availability', 'x', 'The share of requests that must succeed: `total`, or 0 to 1'),
+    value('consistency-models', 'a,b', 'Isolation levels', 'strict-serializable'),
+    value('key-count', 'n', 'The keys in use', '10, or 2 for lin-kv'),
+    value('max-txn-length', 'n', 'Operations per transaction', 4),
+    value('max-writes-per-key', 'n', 'Writes per key', 16),
+    value('test-count', 'n', 'The seeds', 'up to 20, or 1 in real time'),
+    value('seed', 'n', 'The first seed', 1),
+    flag('real-time', 'Runs source as processes too'),
+    flag('no-shrink', 'Skips shrinking'),
+    flag('open', "Serves the figure, with each node's log"),
+    value('out', 'file', 'Writes the figure as a recording, or the shard'),
+    ...['log-stderr', 'log-net-send', 'log-net-recv'].map((name) =>
+      flag(name, 'Accepted, and ignored'),
+    ),
+    CORES,
+    SHARD,
+    JSON_OUTPUT,
+  ],
+  exits: {
+    1: 'a claim is violated, or a node crashes or breaks the protocol',
+    2: 'there is no verdict, as after an endless loop or an unsupported API',
+  },
+  guide: 'docs/guide/testing-programs.md',
+};
