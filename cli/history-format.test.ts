@@ -15,7 +15,7 @@ import { MAX_DEPTH } from '../sim-core/base/json-text.ts';
 const page = readFileSync(new URL('../docs/reference/history-format.md', import.meta.url), 'utf8');
 
 test('the example is not linearizable, as the page says', () => {
-  const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
+  const example = /```json history\.json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
   const parsed = parseHistory(example);
   expect(parsed).toMatchObject({ ok: true });
   if (!parsed.ok) return;

@@ -153,7 +153,7 @@ describe('JSON Lines', () => {
       new URL('../../../docs/reference/history-format.md', import.meta.url),
       'utf8',
     );
-    expect(read(/```jsonl\n([^`]*)/.exec(page)?.[1] ?? '').operations).toHaveLength(2);
+    expect(read(/```jsonl \S+\n([^`]*)/.exec(page)?.[1] ?? '').operations).toHaveLength(2);
   });
 });
 

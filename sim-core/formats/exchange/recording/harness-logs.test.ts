@@ -156,7 +156,7 @@ it('the JSON Lines example of the manual opens', () => {
     new URL('../../../../docs/reference/recording-format.md', import.meta.url),
     'utf8',
   );
-  const [, delivery] = listEvents(/```jsonl\n([^`]*)/.exec(page)?.[1] ?? '');
+  const [, delivery] = listEvents(/```jsonl \S+\n([^`]*)/.exec(page)?.[1] ?? '');
   expect(delivery).toMatchObject({ at: 850, node: 'default/etcd-0', peer: 'default/client' });
 });
 

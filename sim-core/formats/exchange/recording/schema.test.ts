@@ -42,13 +42,13 @@ type Schema = { readonly [keyword: string]: Json };
 
 const docs = (name: string) => new URL(`../../../../docs/${name}`, import.meta.url);
 const page = readFileSync(docs('reference/recording-format.md'), 'utf8');
-const [inFile = [], inNode = [], ...tables] = findTables('field');
-const [ofEvent = [], ofCall = [], ofState = [], ofAnnotation = [], inVerdict = []] = tables;
+const [inFile = [], inNode = [], ...tables] = findTables('Field');
+const [ofEvent = [], ofState = [], ofAnnotation = [], inVerdict = []] = tables;
 const inEvent = [...ofEvent, ...ofAnnotation];
 
 describe('the manual', () => {
   it('starts with a valid recording', () => {
-    const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
+    const example = /```json recording\.json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
     const { trace, notices } = openRecording(example);
     expect(notices).toEqual([]);
     expect(openTrace(trace).event(1)).toMatchObject({ kind: 'deliver', peer: 'client', at: 850 });
@@ -57,55 +57,62 @@ describe('the manual', () => {
   it.each([
     ['a recording', inFile, HEADER.fields],
     ['a node', inNode, LANE.fields],
-    ['an event', [...inEvent, ...ofCall, ...ofState], eventFields()],
+    ['an event', [...inEvent, ...ofState], eventFields()],
     ['a verdict', inVerdict, VERDICT.fields],
   ])('lists every field of %s', (_, rows, fields) => {
     expect(rows.map(([field]) => field).sort()).toEqual(Object.keys(fields).map(code).sort());
   });
 
   it('lists the required fields of each event kind', () => {
-    const rows = findTables('kind').flat();
+    const rows = findTables('Kind').flat().flatMap(splitRow);
     expect(rows.map(([kind]) => kind).sort()).toEqual([...EVENTS.keys()].map(code).sort());
     for (const [kind, { required }] of EVENTS) {
       const needed = rows.find(([name]) => name === code(kind))?.at(-1) ?? '';
       const kindFields = required.filter((field) => !['at', 'kind', 'node'].includes(field));
-      const hasNode = required.includes('node');
-      expect([kind, needed.includes('no `node`') || needed === 'the same']).toEqual([
-        kind,
-        !hasNode || needed === 'the same',
-      ]);
-      if (needed !== 'the same')
-        for (const field of kindFields) expect(needed).toContain(code(field));
+      expect([kind, needed.includes('no `node`')]).toEqual([kind, !required.includes('node')]);
+      for (const field of kindFields) expect(needed).toContain(code(field));
     }
   });
 
   it('lists the known facts', () => {
-    const rows = findTables('type').flat();
+    const rows = findTables('Type').flat().flatMap(splitRow);
     const known = Object.entries(FACTS).map(([name, fields]) => {
-      const described = Object.entries<Kind>(fields).map(
-        ([field, kind]) => `${code(field)}: ${describeKind(kind)}`,
+      const described = Object.entries<Kind>(fields).map(([field, { schema }]) =>
+        Array.isArray(schema['enum'])
+          ? `${code(field)} (${schema['enum'].map(code).join(', ')})`
+          : code(field),
       );
       return [code(name), described.join(', ')];
     });
-    expect(rows.map((row) => row.slice(0, 2))).toEqual(known);
+    expect(rows.map((row) => row.slice(0, 2)).sort()).toEqual(known.sort());
+  });
+
+  it('gives the type of each field of a fact', () => {
+    const lists = [...page.matchAll(/^- (\w+): (`.*)/gm)];
+    const fields = Object.values(FACTS).flatMap((fact) => Object.entries<Kind>(fact));
+    for (const [field, kind] of fields) {
+      const name = code(field.replace('?', ''));
+      const type = lists.find(([list]) => list.includes(name))?.[1] ?? 'string';
+      expect([field, type]).toEqual([field, describeKind(kind)]);
+    }
   });
 
   it('states the current limits', () => {
     const limits = new Map(
-      findTables('quantity')
+      findTables('Quantity')
         .flat()
         .map(([of = '', limit = '']) => [of, limit]),
     );
     const grouped = (number: number) => String(number).replace(/\B(?=(\d{3})+$)/g, ',');
-    expect(limits.get('file size')).toBe(`${grouped(MAX_RECORDING_BYTES)} bytes`);
-    expect(limits.get('events')).toBe(grouped(MAX_EVENTS));
-    expect(limits.get('nodes')).toContain(`${MAX_NODES}, `);
-    expect(limits.get('parts per node')).toBe(
-      `${grouped(MAX_PARTS)} at a time, each with up to ${MAX_VARIABLES} ${code('variables')}`,
+    expect(limits.get('File size')).toBe(`${grouped(MAX_RECORDING_BYTES)} bytes`);
+    expect(limits.get('Events')).toBe(grouped(MAX_EVENTS));
+    expect(limits.get('Nodes')).toBe(String(MAX_NODES));
+    expect(limits.get('Parts per node')).toBe(
+      `${grouped(MAX_PARTS)} at a time, each with ${MAX_VARIABLES} ${code('variables')}`,
     );
     expect(formatTime(MAX_DURATION)).toBe('4294.967295 s');
-    expect(limits.get('duration')).toBe('4294 s, or 1 h 11 min');
-    expect(limits.get('nesting depth of lists and objects')).toBe(String(MAX_DEPTH));
+    expect(limits.get('Duration')).toBe('4294 s');
+    expect(limits.get('Nesting depth')).toBe(String(MAX_DEPTH));
   });
 });
 
@@ -190,7 +197,6 @@ function buildSchema(): Schema {
 function eventSchema(): Schema {
   const properties = propertySchemas({ fields: eventFields(), required: ['at', 'kind'] }, [
     ...inEvent,
-    ...ofCall,
     ...ofState,
   ]);
   const part = { anyOf: [{ $ref: '#/$defs/part' }, { type: 'null' }] };
@@ -310,9 +316,12 @@ function stripMarkdown(text: string): string {
   return text.replaceAll('`', '').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
 }
 
+/** Splits a row that names several kinds into one row for each. */
+function splitRow([names = '', ...cells]: Row): readonly Row[] {
+  return names.split(', ').map((name) => [name, ...cells]);
+}
+
 function describeKind({ schema }: Kind): string {
-  if (Array.isArray(schema['enum']))
-    return schema['enum'].map((one) => code(`"${one}"`)).join(' or ');
-  const words = { string: 'text', integer: 'integer', boolean: 'boolean', object: 'object' };
-  return words[schema['type'] as keyof typeof words] ?? 'anything';
+  if (Array.isArray(schema['enum'])) return 'string';
+  return typeof schema['type'] === 'string' ? schema['type'] : 'anything';
 }
