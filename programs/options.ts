@@ -4,7 +4,7 @@ import type { CustomWorkload } from './workloads/custom-workload.ts';
 
 export type Nemesis = 'partition' | 'kill' | 'pause' | 'loss' | 'duplicate' | 'clock';
 
-/** docs/guide/testing-programs.md gives the meanings and the defaults. */
+/** docs/reference/cli.md gives the meanings and the defaults. */
 export interface TestOptions {
   /** A path, or a `file:` URL. The program runs with all the rights of the caller. */
   readonly bin: string | { readonly href: string };
