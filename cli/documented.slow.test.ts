@@ -29,7 +29,6 @@ const EXIT_WITH_1 = [
   'node lightcone explore raft/forgotten-vote',
   // The example in docs/reference/history-format.md is not linearizable.
   'node lightcone judge history.json',
-  'node lightcone judge --model cas-register --json one.json two.json',
   'some-other-program | node lightcone judge -',
   'node lightcone judge history.edn',
   'node lightcone judge examples/postgres/read-committed.edn',
@@ -103,7 +102,7 @@ function writeExamples(text: string, folder: string): void {
   for (const example of findBlocks(text, 'json')) {
     const names = {
       'lightcone-run': ['lightcone-run.json'],
-      'lightcone-history': HISTORIES,
+      'lightcone-history': ['history.json'],
       'lightcone-recording': ['recording.json'],
       'lightcone-pack': ['databases.json'],
       'lightcone-answers': ['handed-in/ada.json'],
@@ -128,8 +127,6 @@ function copyOwnFiles(folder: string): void {
   const answers = join(root, 'compatibility/testdata/files-9150c62/answers.json');
   cpSync(answers, join(folder, 'submissions/grace.json'));
 }
-
-const HISTORIES = ['history.json', 'one.json', 'two.json'];
 
 /** Runs the command in the system's shell. A server gets Ctrl+C as soon as it asks for it. */
 async function runCommand(command: string, folder: string): Promise<number> {
