@@ -19,8 +19,8 @@ plainTest('the three-line test passes in an ordinary project', async ({ browser,
 });
 
 test('the links in docs/guide/lessons.md open as described', async ({ page }) => {
-  const links = findCodeBlocks('').filter((text) => text.startsWith('#/'));
-  const [duplicated = '', explored = '', shared = '', ...more] = links;
+  const links = lessons.match(/(?<=`)#\/[\w/-]+\?[^`]+/g) ?? [];
+  const [duplicated = '', shared = '', explored = '', ...more] = links;
   expect(more).toEqual([]);
 
   await page.goto(`/${explored}`);
@@ -56,7 +56,7 @@ test('the copied terminal command reproduces the run', async ({ page }) => {
 });
 
 /** Returns the fenced code blocks in this language. */
-function findCodeBlocks(language: string, markdown = lessons): string[] {
+function findCodeBlocks(language: string, markdown: string): string[] {
   const fenced = markdown.matchAll(/^```(\w*)\n(.*?)\n```$/gms);
   return [...fenced].filter(([, text]) => text === language).map(([, , text = '']) => text);
 }

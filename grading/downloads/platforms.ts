@@ -1,4 +1,8 @@
-/** The names of folders and files in the bulk downloads of course platforms. */
+/**
+ * The names of folders and files in the bulk downloads of course platforms. The layouts follow the
+ * source code of Moodle, Canvas and `gh classroom`, and public scripts that read the downloads of
+ * Blackboard, Brightspace and Gradescope.
+ */
 import { GRADESCOPE_LIST, readGradescope } from './gradescope.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
 import { countShared, getFolder, getName, resolvePath } from './paths.ts';
