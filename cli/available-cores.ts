@@ -9,7 +9,10 @@ import { availableParallelism, totalmem } from 'node:os';
 
 const MEBIBYTE = 2 ** 20;
 
-/** Memory budgets, with a margin over the peaks in docs/guide/many-machines.md. */
+/**
+ * Memory budgets, with a margin. On Node 20, `check` peaked at 141 to 214 MiB with one worker, and
+ * at 282 to 391 MiB with four.
+ */
 const MAIN_THREAD_BYTES = 128 * MEBIBYTE;
 const WORKER_BYTES = 128 * MEBIBYTE;
 

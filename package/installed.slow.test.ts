@@ -142,7 +142,7 @@ describe.concurrent.each([
     const lightcone = (...args: string[]) => runProgram(command, args, home);
     expect((await lightcone('init')).out).toContain('npx lightcone check ./mine.ts');
     expect((await lightcone('check', './mine.ts')).out).toMatch(/\nAll 6 expectations are met/);
-    const documented = extract('docs/reference/api.md', /^```js\n(import assert.*?)^```$/ms);
+    const documented = extract('docs/reference/api.md', /^```js mine\.test\.mjs\n(.*?)^```$/ms);
     const { out: generated } = await lightcone('shrink', './mine.ts', '--test');
     const runTest = async (code: string) => {
       writeFileSync(join(home, 'mine.test.mjs'), code);
@@ -193,7 +193,7 @@ test('a saved test passes in an outside project, and fails if its claim is inver
   const saved = writeSavedTest({ ...unwrap(player.finish()), spec: player.spec });
   const claim = "('leader-completeness')";
   const home = createPlaywrightProject({
-    'documented.spec.ts': extract('docs/reference/api.md', /^### scenario\n+```ts\n(.*?)^```$/ms),
+    'documented.spec.ts': extract('docs/guide/playwright.md', /^```ts raft\S+\n(.*?)^```$/ms),
     'inverted.spec.ts': saved.replace(`toHold${claim}`, `toViolate${claim}`),
     'saved.spec.ts': saved,
   });

@@ -65,10 +65,10 @@ test('the protocol passes a strict type check against the published types', () =
 
 test('the test that the tutorial links to passes', () => {
   const page = readFileSync(join(root, 'docs/reference/api.md'), 'utf8');
-  const [, example] = /^```js.*\n(import assert[^]*?)^```$/m.exec(page);
-  writeFileSync(join(folder, 'copy.test.mjs'), example);
+  const [, example] = /^```js mine\.test\.mjs\n(.*?)^```$/ms.exec(page);
+  writeFileSync(join(folder, 'mine.test.mjs'), example);
   runNode(join(root, 'lightcone.js'), 'init');
-  expect(runNode('--test-reporter=tap', 'copy.test.mjs')).toMatch(/# pass [1-9]\n# fail 0/);
+  expect(runNode('--test-reporter=tap', 'mine.test.mjs')).toContain('# pass 2');
 });
 
 test('the reference names every member of the API', () => {

@@ -1,4 +1,12 @@
-/** Comparison of our state counts with those published for other model checkers. */
+/**
+ * Comparison of our state counts with those published for other model checkers. Some published
+ * counts cannot be compared:
+ * - MultiPaxos (TLC, 343,796) reads a whole quorum's messages in one step, which no node can.
+ * - TraceForge counts the executions of two-phase commit up to reordering, and not its states.
+ * - FizzBee has several models of two-phase commit, and the one with 281 states is not identified.
+ * - Stateright's count with symmetry (665) depends on its choice of representatives. There are 314
+ *   equivalence classes.
+ */
 import { searchAll } from '../../sim-core/explore/states/search.ts';
 import type { StateCount } from '../../sim-core/lesson/published.ts';
 import type { Model } from './model.ts';
