@@ -57,6 +57,6 @@ test('the copied terminal command reproduces the run', async ({ page }) => {
 
 /** Returns the fenced code blocks in this language. */
 function findCodeBlocks(language: string, markdown: string): string[] {
-  const fenced = markdown.matchAll(/^```(\w*)\n(.*?)\n```$/gms);
+  const fenced = markdown.matchAll(/^```(\w*)[^\n]*\n(.*?)\n```$/gms);
   return [...fenced].filter(([, text]) => text === language).map(([, , text = '']) => text);
 }
