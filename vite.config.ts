@@ -11,6 +11,7 @@ import * as live from './scenarios/live/live-cards.ts';
 import * as models from './scenarios/models/model-cards.ts';
 import * as readings from './scenarios/readings.ts';
 import { bundleScripts } from './scripts/bundle-scripts.ts';
+import { renderManual } from './scripts/manual/plugin.ts';
 import { inlineQuickJS } from './scripts/quickjs-assets.ts';
 import { removeSolutions } from './scripts/remove-solutions.ts';
 
@@ -23,6 +24,7 @@ export default defineConfig({
     bundleScripts(),
     inlineQuickJS(),
     removeSolutions(),
+    renderManual(),
     compileEagerly(['page', 'lab']),
     emitOtherLicenses(),
     relaxDevPolicy(),

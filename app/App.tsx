@@ -29,6 +29,7 @@ const Assignments = lazyComponent(
   async () => (await import('./routes/assignments/page/Assignments.tsx')).Assignments,
 );
 const Teach = lazyComponent(async () => (await import('./routes/teach/Teach.tsx')).Teach);
+const Docs = lazyComponent(async () => (await import('./routes/docs/Docs.tsx')).Docs);
 const Tour = lazyComponent(async () => (await import('./routes/tour/Tour.tsx')).Tour);
 const Playground = lazyComponent(
   async () => {
@@ -72,7 +73,8 @@ function Route({ state }: { readonly state: SessionState }) {
     return <Challenges query={state.query} handIn={<HandIn pack={null} />} />;
   if (place === 'assignments') return <Assignments query={state.query} />;
   if (place === 'teach') return <Teach query={state.query} />;
-  if (place === 'playground') return <Playground />;
+  if (place === 'playground') return <Playground query={state.query} />;
+  if (place === 'docs') return <Docs address={state.query} />;
   if (place === 'tour') return <Tour query={state.query} />;
   return isOpening(state) ? <Skeleton /> : <Gallery />;
 }

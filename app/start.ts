@@ -15,7 +15,7 @@ const ROUTES = {
 } as const;
 
 /** True if the URL names a run: `#/raft/election?seed=7`. */
-const isLink = /^#\/[\w-]+\/[\w-]+/.test(location.hash);
+const isLink = /^#\/(?!docs\/)[\w-]+\/[\w-]+/.test(location.hash);
 /** True if the link most likely opens the live screen, which requests its own views. */
 const isLive = /^#\/live\/(?!.*run\.screen=lab)/.test(location.hash);
 

@@ -50,9 +50,12 @@ export const PAGE = {
     'examples',
     'index.html',
     'scripts/bundle-scripts.ts',
+    'scripts/manual',
     'scripts/remove-solutions.ts',
+    'ARCHITECTURE.md',
+    'CONTRIBUTING.md',
   ],
-  assets: ['public'],
+  assets: ['public', 'docs'],
 };
 
 /** @type {Build} */

@@ -19,6 +19,8 @@ export interface PageProblem {
   readonly line?: number | undefined;
   readonly file?: string | undefined;
   readonly links: readonly ExitLink[];
+  /** The page of the manual that helps, such as `guide/importing`. */
+  readonly manual?: string;
 }
 
 interface ExitLink {

@@ -8,9 +8,10 @@ import type { PageProblem } from './current.ts';
 export function toPageProblem(sentence: string, hash: string): PageProblem {
   const lesson = nearestLesson(hash);
   const gallery = { title: 'See all lessons', href: '#/' };
-  if (!lesson) return { sentence, links: [gallery] };
+  const manual = 'reference/run-format';
+  if (!lesson) return { sentence, links: [gallery], manual };
   const nearby = { title: `Open “${lesson.title}”`, href: `#/${lesson.id}` };
-  return { sentence, links: [nearby, gallery] };
+  return { sentence, links: [nearby, gallery], manual };
 }
 
 /** Returns the lesson whose id is closest to an invalid URL. */

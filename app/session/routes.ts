@@ -10,9 +10,10 @@ export type PageName =
   | 'assignments'
   | 'teach'
   | 'tour'
+  | 'docs'
   | 'playground';
 
-/** A route with its query string, without the question mark. */
+/** A route with its query string, without the question mark. The manual's includes its path. */
 export interface PageRoute {
   readonly place: PageName;
   readonly query: string;
@@ -20,6 +21,8 @@ export interface PageRoute {
 
 /** Returns null for the URL of a run or of the gallery. */
 export function parsePageRoute(hash: string): PageRoute | null {
+  const [, manual] = /^#?\/docs(?:\/|(?=\?)|$)(.*)$/s.exec(hash) ?? [];
+  if (manual !== undefined) return { place: 'docs', query: manual };
   const [, name, query = ''] =
     /^#?\/(challenges|assignments|teach|tour|playground)\/?(?:\?(.*))?$/s.exec(hash) ?? [];
   return name === undefined ? null : { place: name as PageName, query };

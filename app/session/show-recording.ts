@@ -2,6 +2,7 @@
 import type { ImportOptions } from '../../sim-core/formats/imports/source.ts';
 import { openRecording } from '../model/run/open-recording.ts';
 import { arriveAtRecording } from '../model/run/recording-view.ts';
+import { findNamedPage } from '../ui/page/manual-address.ts';
 import { current, reportRunFailure, showProblem } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
 import { player, START } from './player.ts';
@@ -17,7 +18,10 @@ export async function showRecording(files: readonly File[], options: ImportOptio
   try {
     const read = await requestImport({ files, options }, startVisit());
     if (read === null) return;
-    if (!read.ok) return current.setState(showProblem({ sentence: read.error, links: [] }));
+    if (!read.ok) {
+      const manual = findNamedPage(read.error) ?? 'guide/importing';
+      return current.setState(showProblem({ sentence: read.error, links: [], manual }));
+    }
     const { recording, choices, original } = read.value;
     const run = openRecording(recording, files[0]?.name.replace(/\.(?:jsonl?|ndjson)$/i, '') ?? '');
     imports.setState({ origin: { run, files, options, choices, original } });

@@ -5,8 +5,8 @@ import { isOutcomeSecret } from '../model/run/stage.ts';
 
 export function startTitle(): void {
   current.subscribe((state) => {
-    // The live screen names its own run.
-    if (state.place !== 'live') document.title = formatTitle(state);
+    // The live screen names its own run, and the manual its page.
+    if (state.place !== 'live' && state.place !== 'docs') document.title = formatTitle(state);
   });
 }
 

@@ -269,4 +269,19 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'puppeteer-core',
     'lightcone',
   ],
+  // Renders the manual at build time.
+  'scripts/manual': [
+    'sim-core/*',
+    'app/ui/page/manual-address.ts',
+    'app/routes/docs/manual.ts',
+    'node:',
+    'vite',
+    'hast',
+    'unified',
+    'remark-parse',
+    'remark-gfm',
+    'remark-rehype',
+    'rehype-slug',
+    'rehype-highlight',
+  ],
 };

@@ -112,6 +112,8 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'scenarios/courses/all.ts',
     'scenarios/courses/semester.ts',
     'scenarios/readings.ts',
+    'docs/README.md?contents',
+    'docs/README.md?passages',
     '@codemirror/autocomplete',
     '@codemirror/commands',
     '@codemirror/lang-javascript',
@@ -123,6 +125,9 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     '@ts-morph/common',
     'cmdk',
     'd3-scale',
+    'hast',
+    'hast-util-to-jsx-runtime',
+    'minisearch',
     'react-dom',
   ],
   // The page's entry point.

@@ -13,6 +13,7 @@ import { notebook } from '../../session/notebook.ts';
 import { showsPreview } from '../../session/protocol/preview.ts';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { ManualLink } from '../../ui/controls/ManualLink.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './banners.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -174,12 +175,17 @@ export interface RecoveryLinksProps {
   readonly framed: boolean;
 }
 
-export function RecoveryLinks({ problem: { links }, framed }: RecoveryLinksProps) {
-  return links.map(({ title, href }) => (
-    <a key={href} href={href} {...(framed ? { target: '_blank', rel: 'noopener' } : {})}>
-      {title}
-    </a>
-  ));
+export function RecoveryLinks({ problem: { links, manual }, framed }: RecoveryLinksProps) {
+  return (
+    <>
+      {links.map(({ title, href }) => (
+        <a key={href} href={href} {...(framed ? { target: '_blank', rel: 'noopener' } : {})}>
+          {title}
+        </a>
+      ))}
+      {manual !== undefined && <ManualLink to={manual} />}
+    </>
+  );
 }
 
 /** Shows a few notices inline. Many are collapsed behind their count. */

@@ -31,7 +31,8 @@ export async function openByFormat(all: readonly File[], options: ImportOptions)
   const opened = await handler(file);
   if (opened.ok) return;
   const gallery = { title: 'See all lessons', href: '#/' };
-  current.setState(showProblem({ sentence: opened.error, links: [gallery] }));
+  const manual = handler === followRun ? 'reference/run-format' : 'reference/course-format';
+  current.setState(showProblem({ sentence: opened.error, links: [gallery], manual }));
 }
 
 /** Converts UTF-16, which some programs write, to the UTF-8 that the parsers expect. */

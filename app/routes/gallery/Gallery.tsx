@@ -9,6 +9,7 @@ import { Banners } from '../../panels/notices/Banners.tsx';
 import { OpenFile } from '../../panels/share/OpenFile.tsx';
 import { Logo, PlayIcon } from '../../ui/controls/icons.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
+import { listenForSearchKey } from '../../ui/page/search-key.ts';
 import { groupByTheme, type ThemeGroup } from '../../session/themes.ts';
 import {
   galleryFilter,
@@ -17,7 +18,7 @@ import {
   narrowLessons,
 } from '../../session/gallery-filter.ts';
 import { StarterCard } from './Card.tsx';
-import { handleCardKeys, listenForSearchKey } from './card-keys.ts';
+import { handleCardKeys } from './card-keys.ts';
 import { HeroFigure } from './HeroFigure.tsx';
 import { Filters } from './Filters.tsx';
 import { Models } from './Models.tsx';
@@ -28,7 +29,7 @@ import styles from './gallery.module.css';
 import controls from '../../ui/style/controls.module.css';
 
 export function Gallery() {
-  useEffect(listenForSearchKey, []);
+  useEffect(() => listenForSearchKey('find-scenario'), []);
   return (
     <div className={styles['gallery']} onKeyDown={handleCardKeys} onClick={rememberScroll}>
       <header className={styles['top']}>
@@ -39,6 +40,7 @@ export function Gallery() {
           <a href="#/teach">Courses</a>
           <a href="#/challenges">Challenges</a>
           <a href="#/playground">Playground</a>
+          <a href="#/docs">Manual</a>
         </nav>
         <OpenFile />
         <ThemeSwitch />

@@ -1,17 +1,5 @@
-/** Gallery keyboard shortcuts: a slash for the search field, and arrows between cards. */
+/** Gallery keyboard shortcuts: arrows between cards. */
 import type { KeyboardEvent } from 'react';
-import { keyName } from '../../ui/page/key-name.ts';
-
-/** Listens on the window, because nothing in a newly opened gallery has the focus. */
-export function listenForSearchKey(): () => void {
-  const onKeyDown = (event: globalThis.KeyboardEvent): void => {
-    if (keyName(event) !== '/' || event.target instanceof HTMLInputElement) return;
-    event.preventDefault();
-    document.getElementById('find-scenario')?.focus();
-  };
-  addEventListener('keydown', onKeyDown);
-  return () => removeEventListener('keydown', onKeyDown);
-}
 
 /** Moves the focus between cards. Left and Right follow the tab order. Up and Down change rows. */
 export function handleCardKeys(event: KeyboardEvent<HTMLElement>): void {

@@ -11,6 +11,7 @@ import {
   listFreeText,
 } from '../../../grading/class/summary.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { ManualLink } from '../../ui/controls/ManualLink.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { fileName, save } from '../../ui/page/save.ts';
 import { ClassTable } from './ClassTable.tsx';
@@ -33,7 +34,9 @@ export function ClassResult({
   if (students.length === 0 || (asked.length === 0 && unreadable.length > 0)) {
     return (
       <>
-        <p role="alert">There is nothing to grade in these files.</p>
+        <p role="alert">
+          There is nothing to grade in these files. <ManualLink to="guide/grading" />
+        </p>
         <Sentences heading="Unreadable input" sentences={unreadable} />
         <Sentences heading="Warnings" sentences={warnings} />
       </>

@@ -2,14 +2,13 @@
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { describeLine, locateLine } from '../../../sim-core/base/source-line.ts';
+import { ManualLink } from '../../ui/controls/ManualLink.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { CarriedCode } from './CarriedCode.tsx';
 import type { CheckedEditor } from './editor/checked-editor.ts';
 import type { LineError } from './editor/code-editor.ts';
 import { languageStatus, type LanguageStatus } from './language/client.ts';
 import styles from './playground.module.css';
-
-const GUIDE = new URL('../../../docs/guide/writing-protocols.md', import.meta.url).href;
 
 export interface EditorFrameProps {
   readonly editor: CheckedEditor;
@@ -73,6 +72,11 @@ function Errors({ editor, errors, isRunOutdated }: EditorFrameProps) {
           <SafeText text={message} />
         </button>
       ))}
+      {errors.length > 0 && (
+        <ManualLink to="reference/protocol-api#mistakes">
+          The manual explains common mistakes
+        </ManualLink>
+      )}
     </div>
   );
 }
@@ -93,9 +97,7 @@ function StatusLine({ line, status, action }: EditorFrameProps) {
       </span>
       <span>{line === 0 && (note ?? status)}</span>
       {action}
-      <a href={GUIDE} download="writing-protocols.md">
-        Tutorial and reference
-      </a>
+      <ManualLink to="reference/protocol-api">API reference</ManualLink>
     </p>
   );
 }

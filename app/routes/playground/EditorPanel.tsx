@@ -13,6 +13,7 @@ import { stop } from '../../session/protocol/run-source.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { Section } from '../../ui/failures/Section.tsx';
 import { drafts } from './drafts.ts';
 import { editor } from './editor-instance.ts';
 import { EditorFrame } from './EditorFrame.tsx';
@@ -21,12 +22,34 @@ import { GoLive } from './GoLive.tsx';
 import { listRunErrors, toLineError } from './line-errors.ts';
 import { listMarkerErrors, PreviewBar } from './PreviewBar.tsx';
 import { Toolbar } from './Toolbar.tsx';
+import { tutorial } from './tutorial-state.ts';
 import { watchedFile } from './watch.ts';
 import { workspace } from './workspace.ts';
 import styles from './playground.module.css';
+import layout from './tutorial.module.css';
 
 /** @param run the run on the screen, which may be of an earlier text */
 export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
+  const hasTutorial = useStore(tutorial, ({ isOpen }) => isOpen && !IS_WATCHING);
+  return (
+    <div className={layout['workbench']} data-tutorial={hasTutorial || undefined}>
+      <div>
+        {hasTutorial && (
+          <section className={layout['tutorial']} aria-label="Tutorial">
+            <Section name="The tutorial">
+              <Tutorial />
+            </Section>
+          </section>
+        )}
+        <Editor run={run} />
+      </div>
+    </div>
+  );
+}
+
+const Tutorial = lazyComponent(async () => (await import('./Tutorial.tsx')).Tutorial);
+
+function Editor({ run }: { readonly run: OpenRun | null }) {
   const { text, draftId } = useStore(workspace);
   const canSave = useStore(drafts.status, ({ problem }) => problem === null);
   const { source, status, error } = useStore(protocolStore);

@@ -1,4 +1,4 @@
-/** The editor's toolbar: new, examples, drafts, going live, open and download. */
+/** The editor's toolbar: new, examples, drafts, the tutorial, going live, open and download. */
 import { useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../../scenarios/cards.ts';
@@ -16,11 +16,13 @@ import { downloadText, openSourceFile } from './files.ts';
 import { GoLive } from './GoLive.tsx';
 import { loadBugSource, REAL_BUGS } from './real-bugs/real-bugs.ts';
 import { describeSavedAt, findTitle } from './source-text.ts';
+import { showTutorial, tutorial } from './tutorial-state.ts';
 import { discardDraft, openText, workspace } from './workspace.ts';
 import styles from './playground.module.css';
 import controls from '../../ui/style/controls.module.css';
 
 export function Toolbar() {
+  const hasTutorial = useStore(tutorial, ({ isOpen }) => isOpen);
   const picker = useRef<HTMLInputElement>(null);
   return (
     <div className={styles['bar']} role="group" aria-label="Files">
@@ -49,6 +51,9 @@ export function Toolbar() {
         )}
       </Menu>
       <Menu name="Drafts">{(choose) => <DraftList onChoose={choose} />}</Menu>
+      <Button aria-expanded={hasTutorial} onClick={() => showTutorial(!hasTutorial)}>
+        Tutorial
+      </Button>
       <GoLive />
       <span className={styles['space']} />
       <Button title="Open a .ts file" onClick={() => picker.current?.click()}>

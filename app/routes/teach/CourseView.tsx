@@ -23,7 +23,6 @@ import { listReadings } from './readings.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './parts/teach.module.css';
 
-const MODEL_ANSWERS = new URL('../../../docs/guide/semester.md', import.meta.url).href;
 const OWN_ROUTES = /(#\/tour|#\/assignments\?open=[a-z-]+)/;
 
 export interface CourseViewProps {
@@ -243,7 +242,7 @@ function CourseActions({ pack }: { readonly pack: Pack }) {
         Grade a class
       </a>
       {pack === SEMESTER && (
-        <a href={MODEL_ANSWERS} download="semester.md" className={controls['button']}>
+        <a href="#/docs/guide/semester" className={controls['button']}>
           For lecturers: model answers
         </a>
       )}

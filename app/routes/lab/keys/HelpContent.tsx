@@ -1,6 +1,7 @@
 /** Help content: how to read the diagram, and the keyboard shortcuts. Loaded on first use. */
 import { Example } from '../../../timeline/Example.tsx';
 import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
+import { ManualLink } from '../../../ui/controls/ManualLink.tsx';
 import { openExample } from './example.ts';
 import { KEYS, type Key } from './keys.ts';
 import styles from './help.module.css';
@@ -17,6 +18,11 @@ const ExampleDiagram = lazyComponent(async () => {
 export function HelpContent({ keys = KEYS }: { readonly keys?: readonly Key[] }) {
   return (
     <>
+      <p>
+        The <ManualLink>manual</ManualLink> explains{' '}
+        <ManualLink to="guide/lessons">lessons and runs</ManualLink>, and everything else that
+        Lightcone does.
+      </p>
       <h3 className={controls['heading']}>How to read the diagram</h3>
       <ExampleDiagram />
       <p className={styles['words']}>

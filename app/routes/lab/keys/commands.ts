@@ -128,6 +128,7 @@ function navigationGroup(run: OpenRecording): CommandGroup {
       })),
       { title: 'Present on a projector', act: presentView },
       { title: 'Playground: write your own protocol', act: () => location.assign('#/playground') },
+      { title: 'Manual: guides and reference', act: () => location.assign('#/docs') },
       ...listTabs(trace).map((tab) => ({
         title: `Table: ${tabTitle(tab, trace)}`,
         act: () => showTable(tab),

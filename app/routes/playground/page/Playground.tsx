@@ -3,22 +3,29 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { PlayIcon } from '../../../ui/controls/icons.tsx';
 import { panels } from '../../lab/keys/panels.ts';
-import { protocolStore, type ProtocolState } from '../../../session/protocol-store.ts';
+import { reportRunFailure } from '../../../session/current.ts';
+import { protocolStore, startVisit, type ProtocolState } from '../../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../../session/watching.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
+import { load } from '../../../ui/page/loads.ts';
 import { EditorPanel } from '../EditorPanel.tsx';
 import { PlaygroundLayout } from './PlaygroundLayout.tsx';
 import { runWatchedFile } from '../watch.ts';
 import { openLatest, runText } from '../workspace.ts';
 import styles from '../playground.module.css';
 
-export function Playground() {
+/** @param query may name an example of the manual */
+export function Playground({ query }: { readonly query: string }) {
   const status = useStore(protocolStore, (state) => state.status);
   // The editor stays on the screen when the run arrives, even if it was collapsed earlier.
   useEffect(() => panels.update((all) => ({ ...all, editor: { ...all.editor, open: null } })), []);
   useEffect(() => {
-    if (status === 'none') (IS_WATCHING ? runWatchedFile : openLatest)();
-  }, [status]);
+    if (status !== 'none') return;
+    const fields = new URLSearchParams(query);
+    if (IS_WATCHING) runWatchedFile();
+    else if (fields.has('tutorial') || fields.has('example')) openExample(fields);
+    else openLatest();
+  }, [status, query]);
   return (
     <PlaygroundLayout
       parent={<a href="#/">Lessons</a>}
@@ -30,6 +37,12 @@ export function Playground() {
       </section>
     </PlaygroundLayout>
   );
+}
+
+function openExample(fields: URLSearchParams): void {
+  const visit = startVisit();
+  const open = async () => (await import('../manual-examples.ts')).openFromManual(fields, visit);
+  load(open)().catch(reportRunFailure);
 }
 
 function Message({ status }: Pick<ProtocolState, 'status'>) {

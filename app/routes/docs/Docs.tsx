@@ -1,0 +1,84 @@
+/** The manual's route: the contents, a page, or the results of a search. */
+import { useEffect, useMemo, useRef, useState, type FormEvent, type MouseEvent } from 'react';
+import { Banners } from '../../panels/notices/Banners.tsx';
+import { Brand } from '../../ui/controls/Brand.tsx';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
+import { Section } from '../../ui/failures/Section.tsx';
+import { toManualHash } from '../../ui/page/manual-address.ts';
+import { listenForSearchKey } from '../../ui/page/search-key.ts';
+import { Article } from './Article.tsx';
+import { Contents, Navigation, PAGES } from './Contents.tsx';
+import { parseManualRoute, type ManualRoute } from './route.ts';
+import { useArrival } from './use-arrival.ts';
+import controls from '../../ui/style/controls.module.css';
+import styles from './docs.module.css';
+
+/** @param address the text after `#/docs/` */
+export function Docs({ address }: { readonly address: string }) {
+  const route = useMemo(() => parseManualRoute(address), [address]);
+  // A search ends when the user goes to another address. Its words stay in the field.
+  const [search, setSearch] = useState<Query>({ words: '', from: null });
+  const isSearching = search.from === route && search.words.trim() !== '';
+  const main = useRef<HTMLElement>(null);
+  useEffect(() => listenForSearchKey(FIELD_ID), []);
+  useEffect(() => void (isSearching && scrollTo(0, 0)), [isSearching, search.words]);
+  const startSearch = (words: string) => setSearch({ words, from: route });
+  const openFirst = (event: FormEvent) => {
+    event.preventDefault();
+    if (isSearching) main.current?.querySelector('a')?.click();
+    else startSearch(search.words);
+  };
+  // A link to the current address changes no route.
+  const endSearch = ({ target }: MouseEvent) => {
+    if (target instanceof Element && target.closest('a')?.href === location.href)
+      setSearch({ ...search, from: null });
+  };
+  return (
+    <div className={styles['docs']} onClick={endSearch} data-searching={isSearching || undefined}>
+      <header>
+        <Brand />
+        <a href={toManualHash()}>Manual</a>
+        <form role="search" onSubmit={openFirst}>
+          <input
+            id={FIELD_ID}
+            type="search"
+            className={controls['field']}
+            aria-label="Search the manual"
+            placeholder="Search the manual"
+            value={search.words}
+            onFocus={SearchResults.preload}
+            onChange={({ target }) => startSearch(target.value)}
+          />
+        </form>
+        <ThemeSwitch />
+      </header>
+      <Banners />
+      <div className={styles['columns']}>
+        <Navigation current={route.path} />
+        <main ref={main}>
+          <Section name="The manual" about={route}>
+            {isSearching ? <SearchResults query={search.words} /> : <Page route={route} />}
+          </Section>
+        </main>
+      </div>
+    </div>
+  );
+}
+
+interface Query {
+  readonly words: string;
+  readonly from: ManualRoute | null;
+}
+
+const FIELD_ID = 'search-manual';
+
+const SearchResults = lazyComponent(
+  async () => (await import('./SearchResults.tsx')).SearchResults,
+);
+
+function Page({ route }: { readonly route: ManualRoute }) {
+  const exists = PAGES.some(({ path }) => path === route.path);
+  useArrival(exists ? null : route);
+  return exists ? <Article route={route} /> : <Contents missing={route.path} />;
+}

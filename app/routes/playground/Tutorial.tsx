@@ -1,0 +1,57 @@
+/** The manual's tutorial beside the editor, with a button that loads each step. */
+import { useLayoutEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Fetching } from '../../ui/controls/Fetching.tsx';
+import { CloseIcon } from '../../ui/controls/icons.tsx';
+import { TUTORIAL } from '../../ui/page/manual-address.ts';
+import { usePage } from '../docs/load-page.ts';
+import { Markdown, toElementId } from '../docs/Markdown.tsx';
+import { loadStep } from './manual-examples.ts';
+import { showTutorial, tutorial } from './tutorial-state.ts';
+import styles from './tutorial.module.css';
+
+export function Tutorial() {
+  const page = usePage(TUTORIAL);
+  const loaded = useStore(tutorial, ({ step }) => step);
+  const text = useRef<HTMLDivElement>(null);
+  const scrollToStep = (step: number): void => {
+    const id = page?.headings.find((one) => one.text.startsWith(`${step}. `))?.id ?? '';
+    text.current?.scrollTo(0, document.getElementById(toElementId(id))?.offsetTop ?? 0);
+  };
+  // The first step starts with the introduction.
+  useLayoutEffect(() => void (loaded > 1 && scrollToStep(loaded)), [page]);
+  if (!page) return <Fetching />;
+  const renderStep = (step: number) => (
+    <Button look="primary" onClick={() => loadStep(page.steps, step)}>
+      {`Load step ${step}`}
+    </Button>
+  );
+  return (
+    <>
+      <div className={styles['bar']} role="group" aria-label="Steps">
+        <strong>Tutorial</strong>
+        {page.steps.map((_, index) => (
+          <Button
+            key={index}
+            aria-label={`Step ${index + 1}`}
+            title={`Show and load step ${index + 1}`}
+            aria-current={loaded === index + 1 && 'step'}
+            onClick={() => {
+              loadStep(page.steps, index + 1);
+              scrollToStep(index + 1);
+            }}
+          >
+            {index + 1}
+          </Button>
+        ))}
+        <Button look="icon" aria-label="Close the tutorial" onClick={() => showTutorial(false)}>
+          <CloseIcon />
+        </Button>
+      </div>
+      <div ref={text} className={styles['text']}>
+        <Markdown path={TUTORIAL} tree={page.tree} renderStep={renderStep} isBeside />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,34 @@
+/** Loads the manual's protocols into the editor. The text that they replace is already a draft. */
+import { addNotices, current } from '../../session/current.ts';
+import { TUTORIAL } from '../../ui/page/manual-address.ts';
+import { loadPage } from '../docs/load-page.ts';
+import type { TutorialStep } from '../docs/manual.ts';
+import { editor } from './editor-instance.ts';
+import { showTutorial, tutorial } from './tutorial-state.ts';
+import { openLatest, openText } from './workspace.ts';
+
+export function loadStep(steps: readonly TutorialStep[], step: number): void {
+  const found = steps[step - 1];
+  if (!found) return;
+  tutorial.setState({ step });
+  openText(found.source, 'without steps');
+  editor.revealLine(found.line);
+}
+
+/** Follows `#/playground?tutorial=2` or `#/playground?page=guide/…&example=mine.ts`. */
+export async function openFromManual(fields: URLSearchParams, visit: AbortSignal): Promise<void> {
+  const isTutorial = fields.has('tutorial');
+  const page = await loadPage(isTutorial ? TUTORIAL : (fields.get('page') ?? ''));
+  if (visit.aborted) return;
+  if (isTutorial && page) {
+    const step = Number(fields.get('tutorial'));
+    showTutorial(true);
+    return loadStep(page.steps, page.steps[step - 1] ? step : 1);
+  }
+  const found = Object.entries(page?.examples ?? {}).find(
+    ([name]) => name === fields.get('example'),
+  );
+  if (found) return openText(found[1], 'without steps');
+  openLatest();
+  current.setState(addNotices(['The manual has no such example.']));
+}

@@ -1,0 +1,18 @@
+/** Whether the tutorial is beside the editor. The choice lasts as long as the browser tab. */
+import { createStore } from '../../ui/page/state.ts';
+import { createTabFlag } from '../../ui/page/tab-flag.ts';
+
+export interface TutorialState {
+  readonly isOpen: boolean;
+  /** The step that was loaded last, from 1, or 0. */
+  readonly step: number;
+}
+
+const flag = createTabFlag('lightcone.tutorial');
+
+export const tutorial = createStore<TutorialState>(() => ({ isOpen: flag.isSet(), step: 0 }));
+
+export function showTutorial(isOpen: boolean): void {
+  flag.set(isOpen);
+  tutorial.setState({ isOpen });
+}

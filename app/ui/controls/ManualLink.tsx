@@ -1,0 +1,17 @@
+/** A link to the manual. It opens a new tab, because an open file or a form is not in the URL. */
+import type { ReactNode } from 'react';
+import { toManualHash } from '../page/manual-address.ts';
+
+export interface ManualLinkProps {
+  /** A page, optionally with a section: `guide/live#actions`. The default is the contents. */
+  readonly to?: string;
+  readonly children?: ReactNode;
+}
+
+export function ManualLink({ to, children = 'Read the manual' }: ManualLinkProps) {
+  return (
+    <a href={toManualHash(to)} target="_blank" rel="noopener">
+      {children}
+    </a>
+  );
+}

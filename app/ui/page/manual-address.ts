@@ -1,0 +1,13 @@
+/** Addresses of the manual's pages: `#/docs/guide/live?section=actions`. */
+
+export const TUTORIAL = 'guide/writing-protocols';
+
+/** @param place a page's path, optionally with a section as in Markdown: `guide/live#actions` */
+export function toManualHash(place = ''): string {
+  return place === '' ? '#/docs' : `#/docs/${place.replace('#', '?section=')}`;
+}
+
+/** Returns the page that a message names, as `docs/guide/live.md`, or null. */
+export function findNamedPage(message: string): string | null {
+  return /\bdocs\/([a-z]+\/[a-z-]+)\.md/.exec(message)?.[1] ?? null;
+}
