@@ -36,12 +36,15 @@ export function listTutorialSteps(tree: Root): StepSection[] {
     }
     const [block] = listCodeBlocks(element);
     const step = steps.at(-1);
-    if (!isInStep || !step || block?.language !== 'ts') continue;
+    if (!isInStep || !step || !block) continue;
+    const [, variant] = /--variant (\S+)/.exec(block.text) ?? [];
+    if (variant !== undefined) steps[steps.length - 1] = { ...step, variant };
+    if (block.language !== 'ts') continue;
     const added = block.text.trimEnd().split('\n');
     const line = step.line || lines.length + 1;
     const indented = added.map((text) => text && `  ${text}`);
     lines = lines.length === 0 ? added : lines.toSpliced(-1, 0, '', ...indented);
-    steps[steps.length - 1] = { source: joinLines(lines), line, anchor: element };
+    steps[steps.length - 1] = { ...step, source: joinLines(lines), line, anchor: element };
   }
   return steps;
 }

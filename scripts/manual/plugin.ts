@@ -20,10 +20,10 @@ export function renderManual(): Plugin {
     load: {
       filter: { id: /\.md\?(?:contents|passages|page)$/ },
       handler(id) {
+        const read = (file: string): string => readFileSync(posix.join(root, file), 'utf8');
         const render = (file: string): RenderedPage => {
-          const path = posix.join(root, file);
-          this.addWatchFile(path);
-          const page = rendered.get(file) ?? renderPage(file, readFileSync(path, 'utf8'));
+          this.addWatchFile(posix.join(root, file));
+          const page = rendered.get(file) ?? renderPage(file, read);
           rendered.set(file, page);
           return page;
         };

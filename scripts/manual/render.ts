@@ -3,6 +3,7 @@
  * backticks becomes a link, and an example gets the address that opens it. The page builds its
  * elements from the tree, so no HTML text is ever inserted.
  */
+import { posix } from 'node:path';
 import type { Element, Nodes, Root } from 'hast';
 import rehypeHighlight from 'rehype-highlight';
 import { unified } from 'unified';
@@ -26,18 +27,20 @@ export interface RenderedPage {
   readonly files: readonly string[];
 }
 
-export function renderPage(file: string, markdown: string): RenderedPage {
+/** @param read returns the text of a file, by its path from the repository's root */
+export function renderPage(file: string, read: (file: string) => string): RenderedPage {
   const path = toPagePath(file);
-  const tree = parseMarkdown(markdown);
+  const tree = parseMarkdown(read(file));
   const heading = tree.children.shift();
   assert(heading?.type === 'element' && heading.tagName === 'h1', `${file} starts with a title`);
   const title = getText(heading);
   const passages = listPassages(tree, path, title);
-  const files = rewriteLinks(file, tree);
+  const { files, protocols } = rewriteLinks(file, tree);
   linkAddresses(tree);
   const steps = path === TUTORIAL ? listTutorialSteps(tree) : [];
   steps.forEach(({ anchor }, index) => (anchor.properties['dataStep'] = index + 1));
   const examples = markExamples(tree, path);
+  for (const protocol of protocols) examples[posix.basename(protocol)] = read(protocol);
   highlighter.runSync(tree);
   removePositions(tree);
   const headings = findElements(tree, 'h2').map(toHeading);
@@ -74,20 +77,28 @@ function listPassages(tree: Root, path: string, page: string): Passage[] {
   });
 }
 
-/** Returns the linked files that are not pages. */
-function rewriteLinks(file: string, tree: Root): string[] {
+/** Returns the linked files that are not pages. A protocol opens in the playground. */
+function rewriteLinks(file: string, tree: Root): { files: string[]; protocols: string[] } {
   const files: string[] = [];
+  const protocols: string[] = [];
   for (const { element, target, section } of listLocalLinks(file, tree)) {
     const { properties, tagName } = element;
     if (target.endsWith('.md')) {
       const path = toPagePath(target);
       properties['href'] = toManualHash(path && section ? `${path}#${section}` : path);
-      continue;
+    } else if (/^examples\/.*\.ts$/.test(target)) {
+      protocols.push(target);
+      properties['href'] = toPlaygroundHash(toPagePath(file), posix.basename(target));
+    } else {
+      properties[tagName === 'a' ? 'href' : 'src'] = `file:${files.push(target) - 1}`;
+      if (tagName === 'a') properties['download'] = posix.basename(target);
     }
-    properties[tagName === 'a' ? 'href' : 'src'] = `file:${files.push(target) - 1}`;
-    if (tagName === 'a') properties['download'] = target.split('/').at(-1);
   }
-  return files;
+  return { files, protocols };
+}
+
+function toPlaygroundHash(path: string, name: string): string {
+  return `#/playground?page=${path}&example=${name}`;
 }
 
 function linkAddresses(parent: Root | Element): void {
@@ -128,7 +139,7 @@ const ACTIONS: Readonly<Record<ExampleKind, string>> = {
 };
 
 function toExampleHash(kind: ExampleKind, { name, text }: CodeBlock, path: string): string {
-  if (kind === 'protocol') return `#/playground?page=${path}&example=${name}`;
+  if (kind === 'protocol') return toPlaygroundHash(path, name);
   if (kind === 'file') return `${toManualHash(path)}?example=${name}`;
   const read = kind === 'run' ? readRunFile(text) : fileToLink(text);
   assert(read.ok, `${name} in ${path} is valid`);

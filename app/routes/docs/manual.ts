@@ -36,6 +36,8 @@ export interface TutorialStep {
   readonly source: string;
   /** The first line that the step adds, or 0. */
   readonly line: number;
+  /** The variant that the step's command names. */
+  readonly variant?: string;
 }
 
 /** The text between two headings. The search finds these. */

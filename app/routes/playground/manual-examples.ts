@@ -11,8 +11,10 @@ export function loadStep(steps: readonly TutorialStep[], step: number): void {
   const found = steps[step - 1];
   if (!found) return;
   tutorial.setState({ step });
-  openText(found.source, 'without steps');
-  editor.revealLine(found.line);
+  const { source, variant, line } = found;
+  const spec = variant && { variant, seed: 1, parameters: {}, interventions: [] };
+  openText(source, spec ? { spec } : 'without steps');
+  if (line > 0) editor.revealLine(line);
 }
 
 /** Follows `#/playground?tutorial=2` or `#/playground?page=guide/…&example=mine.ts`. */

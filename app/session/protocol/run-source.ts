@@ -27,7 +27,7 @@ export type RunStart = 'same run' | 'without steps' | Counterexample;
 
 interface Counterexample {
   readonly spec: Pick<RunSpec, 'variant' | 'seed' | 'parameters' | 'interventions'>;
-  readonly claim: string;
+  readonly claim?: string;
 }
 
 /**
@@ -97,7 +97,7 @@ async function runCounterexample(
   const run = openRun(payload.value);
   cancelRequests();
   current.setState({ comparedSpec: null, history: NO_HISTORY, outdated: null, forStudents: false });
-  showNewRun(run, arriveByLink(run, { claim, axis: 'story' }, true).player);
+  showNewRun(run, arriveByLink(run, { ...(claim && { claim }), axis: 'story' }, true).player);
   markRunning(code);
 }
 
