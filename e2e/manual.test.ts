@@ -1,0 +1,86 @@
+/** The manual in the page: its routes, search and examples, and the tutorial beside the editor. */
+import { expect, type Page } from '@playwright/test';
+import { findAxeViolations } from './axe.ts';
+import { test } from './fixtures.ts';
+import { getFingerprint, open, verdict, waitForIdle } from './page-actions.ts';
+
+const title = (page: Page) => page.getByRole('heading', { level: 1 });
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const code = (page: Page) => page.getByRole('textbox', { name: 'Protocol source' });
+
+test(
+  'the home page leads to the manual, whose search finds a section',
+  { tag: '@smoke' },
+  async ({ page }) => {
+    await open(page);
+    await link(page, 'Manual').click();
+    await page.getByRole('searchbox').fill('shrink the bug');
+    await expect(title(page)).toHaveText('Search results');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('heading', { name: '6. Shrink the bug' })).toBeInViewport();
+    await expect(page).toHaveTitle('Writing protocols · Lightcone');
+    await expect(page.locator('pre .hljs-keyword').first()).toHaveText('import');
+  },
+);
+
+test('an example opens as a run, and Back returns to it', async ({ page }) => {
+  await open(page, '#/docs/guide/importing');
+  expect(await findAxeViolations(page)).toEqual([]);
+  const example = page.getByTitle('history.edn');
+  await example.click();
+  await expect(verdict(page, /linearizable/i)).toBeVisible();
+  await page.goBack();
+  await expect(example).toBeInViewport();
+});
+
+test('an example opens in the playground, and Back returns to the manual', async ({ page }) => {
+  await open(page, '#/docs/guide/writing-lessons');
+  await link(page, 'Open in the playground').first().click();
+  await getFingerprint(page);
+  await expect(code(page)).toContainText('export default protocol');
+  await page.goBack();
+  await expect(title(page)).toHaveText('Writing lessons');
+});
+
+test('the tutorial loads each step beside the editor, and keeps an edit', async ({ page }) => {
+  await open(page, '#/docs/guide/writing-protocols');
+  await link(page, 'Open step 2 in the playground').click();
+  const tutorial = page.getByRole('region', { name: 'Tutorial' });
+  await expect(tutorial.getByRole('heading', { name: /^2\./ })).toBeInViewport();
+  const second = await getFingerprint(page);
+  const [left, right] = [await tutorial.boundingBox(), await code(page).boundingBox()];
+  expect(left.x + left.width).toBeLessThanOrEqual(right.x);
+  await code(page).press('ControlOrMeta+End');
+  await page.keyboard.insertText('// Mine');
+  await button(page, 'Load step 4').click();
+  expect(await getFingerprint(page)).not.toBe(second);
+  await button(page, 'Step 6').click();
+  await expect(page.getByText('Minimal counterexample', { exact: true })).toHaveCount(2);
+  expect(await findAxeViolations(page)).toEqual([]);
+  await button(page, 'Drafts').click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Primary and backup/ })
+    .click();
+  await waitForIdle(page);
+  await code(page).press('ControlOrMeta+End');
+  await expect(code(page)).toContainText('// Mine');
+  await button(page, 'Close the tutorial').click();
+  await expect(tutorial).toBeHidden();
+});
+
+test('Help and errors link to the manual, and a wrong page gets a suggestion', async ({ page }) => {
+  await open(page, '#/store/counter?seed=7');
+  await button(page, 'Help').click();
+  await expect(link(page, 'manual')).toHaveAttribute('href', '#/docs');
+  await page.keyboard.press('Escape');
+  await open(page, '#/store/counter?seed=x');
+  await expect(link(page, 'Read the manual')).toHaveAttribute(
+    'href',
+    '#/docs/reference/run-format',
+  );
+  await open(page, '#/docs/importng');
+  await page.getByRole('alert').getByRole('link').click();
+  await expect(page).toHaveURL(/#\/docs\/guide\/importing$/);
+});
