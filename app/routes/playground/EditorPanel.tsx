@@ -35,7 +35,7 @@ export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
     <div className={layout['workbench']} data-tutorial={hasTutorial || undefined}>
       <div>
         {hasTutorial && (
-          <section className={layout['tutorial']} aria-label="Tutorial">
+          <section id="tutorial" className={layout['tutorial']} aria-label="Tutorial" tabIndex={-1}>
             <Section name="The tutorial">
               <Tutorial />
             </Section>

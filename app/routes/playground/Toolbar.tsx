@@ -16,7 +16,7 @@ import { downloadText, openSourceFile } from './files.ts';
 import { GoLive } from './GoLive.tsx';
 import { loadBugSource, REAL_BUGS } from './real-bugs/real-bugs.ts';
 import { describeSavedAt, findTitle } from './source-text.ts';
-import { showTutorial, tutorial } from './tutorial-state.ts';
+import { toggleTutorial, tutorial } from './tutorial-state.ts';
 import { discardDraft, openText, workspace } from './workspace.ts';
 import styles from './playground.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -51,9 +51,11 @@ export function Toolbar() {
         )}
       </Menu>
       <Menu name="Drafts">{(choose) => <DraftList onChoose={choose} />}</Menu>
-      <Button aria-expanded={hasTutorial} onClick={() => showTutorial(!hasTutorial)}>
-        Tutorial
-      </Button>
+      {!hasTutorial && (
+        <Button id="open-tutorial" onClick={() => toggleTutorial(true)}>
+          Tutorial
+        </Button>
+      )}
       <GoLive />
       <span className={styles['space']} />
       <Button title="Open a .ts file" onClick={() => picker.current?.click()}>

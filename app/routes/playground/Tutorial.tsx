@@ -8,7 +8,7 @@ import { TUTORIAL } from '../../ui/page/manual-address.ts';
 import { usePage } from '../docs/load-page.ts';
 import { Markdown, toElementId } from '../docs/Markdown.tsx';
 import { loadStep } from './manual-examples.ts';
-import { showTutorial, tutorial } from './tutorial-state.ts';
+import { toggleTutorial, tutorial } from './tutorial-state.ts';
 import styles from './tutorial.module.css';
 
 export function Tutorial() {
@@ -17,7 +17,8 @@ export function Tutorial() {
   const text = useRef<HTMLDivElement>(null);
   const scrollToStep = (step: number): void => {
     const id = page?.headings.find((one) => one.text.startsWith(`${step}. `))?.id ?? '';
-    text.current?.scrollTo(0, document.getElementById(toElementId(id))?.offsetTop ?? 0);
+    const top = document.getElementById(toElementId(id))?.offsetTop ?? 0;
+    text.current?.scrollTo(0, top - 12);
   };
   // The first step starts with the introduction.
   useLayoutEffect(() => void (loaded > 1 && scrollToStep(loaded)), [page]);
@@ -45,7 +46,7 @@ export function Tutorial() {
             {index + 1}
           </Button>
         ))}
-        <Button look="icon" aria-label="Close the tutorial" onClick={() => showTutorial(false)}>
+        <Button look="icon" aria-label="Close the tutorial" onClick={() => toggleTutorial(false)}>
           <CloseIcon />
         </Button>
       </div>

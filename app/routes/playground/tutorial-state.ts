@@ -1,4 +1,5 @@
 /** Whether the tutorial is beside the editor. The choice lasts as long as the browser tab. */
+import { flushSync } from 'react-dom';
 import { createStore } from '../../ui/page/state.ts';
 import { createTabFlag } from '../../ui/page/tab-flag.ts';
 
@@ -15,4 +16,10 @@ export const tutorial = createStore<TutorialState>(() => ({ isOpen: flag.isSet()
 export function showTutorial(isOpen: boolean): void {
   flag.set(isOpen);
   tutorial.setState({ isOpen });
+}
+
+/** The button that was pressed disappears, so the focus moves to what replaces it. */
+export function toggleTutorial(isOpen: boolean): void {
+  flushSync(() => showTutorial(isOpen));
+  document.getElementById(isOpen ? 'tutorial' : 'open-tutorial')?.focus();
 }
