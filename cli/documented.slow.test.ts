@@ -1,20 +1,19 @@
 /**
- * Executes the commands in the README and the docs verbatim. They run in a copy of the repository's
- * layout, with each page's JSON examples saved under the names that the page uses.
+ * Executes the commands in the README and the docs verbatim, and compares the output that they
+ * quote. They run in a copy of the repository's layout, with the files that the page's blocks name.
+ * `sh` and `console` blocks run; `bash` marks commands that a test cannot run.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { SCENARIOS } from '../scenarios/all.ts';
-import { SCENARIOS as LIVE } from '../scenarios/live/scenarios.ts';
-import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
-import { replayLink } from './commands/replay.ts';
+import { listPages } from '../scripts/manual/contents.ts';
+import { listTutorialSteps } from '../scripts/manual/examples.ts';
+import { listCodeBlocks, parseMarkdown } from '../scripts/manual/markdown.ts';
 
 /** Commands that this test skips, and why. */
 const SKIPPED: Readonly<Record<string, string>> = {
@@ -27,6 +26,7 @@ const EXIT_WITH_1 = [
   'node lightcone diff "#/store/counter?seed=7" "#/store/counter?seed=8"',
   'node lightcone explore store/last-seat',
   'node lightcone explore raft/forgotten-vote',
+  'node lightcone explore classics/paxos --variant retries-at-once --liveness',
   // The example in docs/reference/history-format.md is not linearizable.
   'node lightcone judge history.json',
   'some-other-program | node lightcone judge -',
@@ -36,55 +36,54 @@ const EXIT_WITH_1 = [
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const docs = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) =>
-  name.endsWith('.md'),
-);
-const pages = ['README.md', ...docs.map((name) => `docs/${name}`)].map((name) => {
-  const text = readFileSync(join(root, name), 'utf8');
-  return { name, text, commands: findBlocks(text, 'sh').flatMap((block) => block.split('\n')) };
-});
+const pages = ['README.md', ...listPages(root).map(({ file }) => file)]
+  .filter((name) => name !== 'CONTRIBUTING.md')
+  .map((name) => {
+    const tree = parseMarkdown(readFileSync(join(root, name), 'utf8'));
+    const commands = listCodeBlocks(tree).flatMap(listCommands);
+    return { name, tree, commands: commands.filter(({ typed }) => !(typed in SKIPPED)) };
+  });
 
 describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (page) => {
-  const typed = page.commands.filter((command) => !(command in SKIPPED));
-
   test('has commands that mean the same in bash, PowerShell and cmd', () => {
     // Rejects non-portable quotes, comments, command chaining, variables and a bare --.
-    expect(typed.filter((line) => /['`$%^\\]|&&|(?:^|\s)(?:#|--(?=\s))/.test(line))).toEqual([]);
+    const pattern = /['`$%^\\]|&&|(?:^|\s)(?:#|--(?=\s))/;
+    expect(page.commands.filter(({ typed }) => pattern.test(typed))).toEqual([]);
   });
 
   // The commands run in order, because some read files that earlier ones wrote.
-  test('has commands that exit as documented', async () => {
+  test('has commands that exit and print as documented', async () => {
     const folder = createFolder();
-    writeExamples(page.text, folder);
+    writeExamples(page.tree, folder);
     if (page.name === 'docs/reference/cli.md') copyOwnFiles(folder);
-    const exits: (readonly [command: string, exit: number])[] = [];
-    for (const command of typed) exits.push([command, await runCommand(command, folder)]);
-    expect(exits).toEqual(typed.map((command) => [command, EXIT_WITH_1.includes(command) ? 1 : 0]));
+    for (const { typed, quoted } of page.commands) {
+      const { exit, output } = await runCommand(typed, folder);
+      expect.soft(exit, `${typed}\n${output}`).toBe(EXIT_WITH_1.includes(typed) ? 1 : 0);
+      for (const text of quoted) expect.soft(squeeze(output), typed).toContain(text);
+    }
   });
 });
 
-test('every documented link replays', () => {
-  const links = pages.flatMap(
-    ({ text }) => text.match(/#\/(?:explore\/)?[a-z]+\/[a-z][\w?=&.-]+/g) ?? [],
-  );
-  expect(links.length).toBeGreaterThan(5);
-  for (const link of links) {
-    const { errors, exit } = replayLink(
-      [link, '--json'],
-      [...SCENARIOS, ...MODELS, ...LIVE],
-      terminal,
-    );
-    const unexpected = errors.filter((line) => !line.includes('TCP would not'));
-    expect({ link, unexpected, exit }).toEqual({ link, unexpected: [], exit: 0 });
-  }
-});
+function squeeze(text: string): string {
+  return text.replace(/\s+/g, ' ').trim();
+}
 
-const ink = { good: String, bad: String, unsure: String, soft: String };
-const terminal = { ink, width: 100, progress: () => undefined };
-
-function findBlocks(text: string, language: string): string[] {
-  const found = text.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)\\n\`\`\``, 'gms'));
-  return [...found].map(([, block = '']) => block);
+/** In a `console` block, a command follows a prompt, and `…` omits a part of its output. */
+function listCommands({ language, text }) {
+  if (language === 'sh')
+    return text
+      .trimEnd()
+      .split('\n')
+      .map((typed) => ({ typed, quoted: [] }));
+  if (language !== 'console') return [];
+  const [before, ...commands] = text.split(/^\$ /m);
+  if (before !== '') throw new Error(`A console block must start with a prompt: ${before}`);
+  return commands.map((command) => {
+    const [typed, ...lines] = command.split('\n');
+    const quoted = lines.flatMap((line) => line.split('…').map(squeeze));
+    // `npx` would run the same file.
+    return { typed: typed.replace(/^npx /, 'node '), quoted: quoted.filter(Boolean) };
+  });
 }
 
 /** Each page gets its own folder, because two pages may create the same file. */
@@ -94,25 +93,13 @@ function createFolder(): string {
   for (const name of ['package.json', 'lightcone.js', 'node_modules', 'docs', 'examples']) {
     symlinkSync(join(root, name), join(folder, name));
   }
-  mkdirSync(join(folder, 'handed-in'));
   return folder;
 }
 
-function writeExamples(text: string, folder: string): void {
-  for (const example of findBlocks(text, 'json')) {
-    const names = {
-      'lightcone-run': ['lightcone-run.json'],
-      'lightcone-history': ['history.json'],
-      'lightcone-recording': ['recording.json'],
-      'lightcone-pack': ['databases.json'],
-      'lightcone-answers': ['handed-in/ada.json'],
-    };
-    const { format } = JSON.parse(example) as { format: keyof typeof names };
-    for (const name of names[format]) writeFileSync(join(folder, name), example);
-  }
-  // A code block may name its file after its language.
-  for (const [, name = '', example = ''] of text.matchAll(/^```\w+ (\S+)\n(.*?)^```/gms)) {
-    writeFileSync(join(folder, name), example);
+function writeExamples(tree, folder: string): void {
+  const tutorial = listTutorialSteps(tree).at(-1)?.source;
+  for (const { name, text } of listCodeBlocks(tree)) {
+    if (name !== '') writeFileSync(join(folder, name), name === 'copy.ts' ? tutorial : text);
   }
   const program = join(folder, 'some-other-program');
   writeFileSync(program, '#!/bin/sh\ncat history.json\n');
@@ -129,7 +116,7 @@ function copyOwnFiles(folder: string): void {
 }
 
 /** Runs the command in the system's shell. A server gets Ctrl+C as soon as it asks for it. */
-async function runCommand(command: string, folder: string): Promise<number> {
+async function runCommand(command: string, folder: string) {
   const path = `${folder}${delimiter}${process.env['PATH']}`;
   const env = { ...process.env, PATH: path };
   // With `exec`, the command replaces the shell and so receives the signal itself.
@@ -137,11 +124,15 @@ async function runCommand(command: string, folder: string): Promise<number> {
     cwd: folder,
     env,
     shell: true,
-    stdio: ['ignore', 'pipe', 'ignore'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
-  createInterface(child.stdout).on('line', (line) => {
-    if (line.endsWith('until you press Ctrl+C.')) child.kill('SIGINT');
-  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.setEncoding('utf8').on('data', (text) => {
+      output += text;
+      if (!child.killed && output.includes('until you press Ctrl+C.')) child.kill('SIGINT');
+    });
+  }
   const [exit] = await once(child, 'close');
-  return exit as number;
+  return { exit, output };
 }

@@ -36,9 +36,9 @@ test('an example opens as a run, and Back returns to it', async ({ page }) => {
 
 test('an example opens in the playground, and Back returns to the manual', async ({ page }) => {
   await open(page, '#/docs/guide/writing-lessons');
-  await link(page, 'Open in the playground').first().click();
+  await link(page, 'a complete lesson').click();
   await getFingerprint(page);
-  await expect(code(page)).toContainText('export default protocol');
+  await expect(code(page)).toContainText('A deposit that arrives twice');
   await page.goBack();
   await expect(title(page)).toHaveText('Writing lessons');
 });

@@ -15,6 +15,8 @@ import { toScenario } from '../scenarios/live/system.ts';
 import { startLive, unwrap } from '../scenarios/live/testing/play.ts';
 import { BROWSER_ARGS } from '../scripts/browser.ts';
 import { tool } from '../scripts/command.ts';
+import { CONTENTS_FILE, listPages } from '../scripts/manual/contents.ts';
+import { findBrokenLinks } from '../scripts/manual/links.ts';
 import { writeSavedTest } from '../sim-core/run/live/saved-test.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -86,6 +88,11 @@ describe.concurrent.each([
       return typeof entry === 'string' ? [entry] : Object.values(entry);
     });
     expect(files.filter((file) => !existsSync(join(packageFolder, file)))).toEqual([]);
+  });
+
+  test('it has the whole manual, and everything that the manual links to', () => {
+    const pages = listPages(root).map(({ file }) => file);
+    expect(findBrokenLinks(packageFolder, ['README.md', CONTENTS_FILE, ...pages])).toEqual([]);
   });
 
   test('it gets the version of XState that the page was built with', () => {

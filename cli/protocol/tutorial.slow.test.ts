@@ -1,4 +1,4 @@
-/** Follows the tutorial in `docs/guide/writing-protocols.md`, with its own code and commands. */
+/** Runs each step of the protocol tutorial. `documented.slow.test.ts` runs its commands. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,47 +6,31 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { loadProtocol, run, trace } from '../../package/index.ts';
+import { listTutorialSteps } from '../../scripts/manual/examples.ts';
+import { parseMarkdown } from '../../scripts/manual/markdown.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-tutorial-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const tutorial = readFileSync(join(root, 'docs/guide/writing-protocols.md'), 'utf8');
-
-function listBlocks(language) {
-  const block = new RegExp(`^\`\`\`${language}(?: \\S+)?\n(.*?)^\`\`\``, 'gms');
-  return [...tutorial.matchAll(block)].map(([, code]) => code);
-}
+const versions = [
+  ...new Set(listTutorialSteps(parseMarkdown(tutorial)).map(({ source }) => source)),
+];
 
 function runNode(...args) {
   return execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
 }
 
-const [skeleton, ...additions] = listBlocks('ts');
-
-/** The file after each block. A block goes before the last line of the first one. */
-const versions = ['', ...additions].map((_, count) =>
-  skeleton.replace(/\}\);\n$/, () => `${additions.slice(0, count).join('\n')}});\n`),
-);
 writeFileSync(join(folder, 'copy.ts'), versions.at(-1));
 mkdirSync(join(folder, 'node_modules'));
 symlinkSync(root, join(folder, 'node_modules/lightcone'), 'junction');
-
-const squeeze = (text) => text.replace(/\s+/g, ' ').trim();
 
 test.for(versions)('the code so far exchanges messages without an error: %#', async (source) => {
   const protocol = await loadProtocol(source);
   const [{ events }, { verdicts }] = [await trace(protocol), await run(protocol)];
   expect(events.filter(({ kind }) => kind === 'deliver').length).toBeGreaterThan(1);
   expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
-});
-
-test.for(listBlocks('console'))('a command prints what the tutorial quotes: %#', (block) => {
-  const [command, ...quoted] = block.split('\n').filter((line) => line && line !== '…');
-  const args = command.replace('$ npx lightcone ', '').split(' ');
-  const output = squeeze(runNode(join(root, 'lightcone.js'), ...args));
-  expect(quoted.length).toBeGreaterThan(0);
-  for (const line of quoted) expect(output).toContain(squeeze(line));
 });
 
 test('the protocol passes a strict type check against the published types', () => {
