@@ -44,7 +44,12 @@ test('the protocol passes a strict type check against the published types', () =
     '--target',
     'es2023',
   ];
-  expect(runNode(tsc, ...flags, 'copy.ts')).toBe('');
+  // An operation without a model may have no arguments.
+  writeFileSync(
+    join(folder, 'bare.ts'),
+    versions[0].replace("'write', { value: 1 });", "'read');"),
+  );
+  expect(runNode(tsc, ...flags, 'copy.ts', 'bare.ts')).toBe('');
 });
 
 test('the test that the tutorial links to passes', () => {

@@ -70,9 +70,13 @@ export interface HandlerContext<M, S> extends NodeIdentity {
   /** Writes the durable fields at this point, and not before the step's first message. */
   sync(): void;
   /** Starts an operation of the history. A node has one open operation at a time. */
-  invoke<Args = Record<string, unknown>>(
-    operation: Operation<Args> | (string & { readonly args?: never }),
-    ...args: object extends Args ? [args?: NoInfer<Args>] : [args: NoInfer<Args>]
+  invoke<Args = object, Name extends string = string>(
+    operation: Name,
+    ...args: Name extends Operation<infer Typed>
+      ? object extends Typed
+        ? [args?: Typed]
+        : [args: Typed]
+      : [args?: NoInfer<Args>]
   ): void;
   /** Ends the open operation, which took effect and returned this value. */
   ok(value?: unknown): void;
