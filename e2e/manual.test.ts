@@ -56,7 +56,7 @@ test('the tutorial loads each step beside the editor, and keeps an edit', async 
   await button(page, 'Load step 4').click();
   expect(await getFingerprint(page)).not.toBe(second);
   await button(page, 'Step 6').click();
-  await expect(page.getByText('Minimal counterexample', { exact: true })).toHaveCount(2);
+  await expect(verdict(page, /reader read 0/)).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
   await button(page, 'Drafts').click();
   await page

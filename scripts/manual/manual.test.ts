@@ -1,4 +1,4 @@
-/** Checks the manual's links, contents and length. `cli/documented.slow.test.ts` runs its examples. */
+/** Checks the manual's links, contents and length. The slow tier runs its examples. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { readRepository } from '../tidy/repository.ts';

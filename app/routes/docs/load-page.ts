@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { LOADERS } from '../../../docs/README.md?contents';
 import { useReportError } from '../../ui/failures/Section.tsx';
 import { load, trackPending } from '../../ui/page/loads.ts';
+import { onReset } from '../../ui/page/state.ts';
 import type { ManualPage } from './manual.ts';
 
 /** Resolves to null if there is no such page. */
@@ -29,3 +30,4 @@ export function usePage(path: string): ManualPage | null {
 
 /** Back renders a page at once, so that the browser can restore its scroll position. */
 const loaded = new Map<string, ManualPage>();
+onReset(() => loaded.clear());

@@ -1,4 +1,4 @@
-/** Reads an address of the manual. A path that a terminal printed, with `.md#section`, works too. */
+/** Reads an address of the manual. A file's path, with `.md#section`, works too. */
 
 export interface ManualRoute {
   /** '' for the contents. */

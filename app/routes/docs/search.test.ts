@@ -9,7 +9,7 @@ const passage = (path, heading, text) => {
 const search = createSearch([
   passage('guide/a', null, `${'Other words. '.repeat(30)}A partition splits the network.`),
   passage('guide/b', 'Partitions', 'Call `me.waitUntil` after a crash.'),
-  passage('reference/c', 'check', 'The flag --seeds sets the number of runs (a+b).'),
+  passage('reference/c', 'check', 'The flag --seeds sets the number of runs.'),
 ]);
 
 test.each([
@@ -18,14 +18,12 @@ test.each([
   ['netwrok', ['guide/a']],
   ['me.waitUntil', ['guide/b']],
   ['--seeds', ['reference/c']],
-  ['(a+b)', ['reference/c', 'guide/b', 'guide/a']],
+  ['(runs*)', ['reference/c']],
   ['how do I crash', ['guide/b']],
   ['zebra', []],
   ['(', []],
 ])('%s finds %j', (query, paths) => {
-  const found = search(query).map((match) => match.passage.path);
-  expect(found[0]).toBe(paths[0]);
-  expect(paths).toEqual(expect.arrayContaining(found));
+  expect(search(query).map((match) => match.passage.path)).toEqual(paths);
 });
 
 test('an excerpt shows the words that matched', () => {
