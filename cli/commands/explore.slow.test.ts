@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
+import { getMaxTimeouts } from '../../sim-core/lesson/budgets.ts';
 import { explore } from './explore.ts';
 import { replayLink } from './replay.ts';
 
@@ -83,6 +84,15 @@ test('a model has a size and symmetric nodes', () => {
 test('a budget for one timer keeps the other budgets', () => {
   const { budgets } = asJson('models/election --timeouts S1/raft/electionTimeout=0');
   expect(budgets.timeouts).toEqual({ 'raft/electionTimeout': 1, 'S1/raft/electionTimeout': 0 });
+});
+
+test.each([
+  ['0', 0],
+  ['raft/heartbeat=0', 0],
+  ['S1/raft/heartbeat=2 --timeouts raft/heartbeat=0', 2],
+])('--timeouts %s overrides the model’s budget for one node', (flags, limit) => {
+  const { budgets } = asJson(`raft/snapshot --depth 1 --timeouts ${flags}`);
+  expect(getMaxTimeouts(budgets, 'S1', 'raft/heartbeat')).toBe(limit);
 });
 
 test.each([

@@ -173,8 +173,11 @@ function readBudgets(
   }
   const timeouts = readTimeouts(typed, config);
   if (!timeouts.ok) return timeouts;
-  const configuredTimeouts = '*' in timeouts.value ? {} : config.budgets?.timeouts;
-  const named = typed.length > 0 ? { timeouts: { ...configuredTimeouts, ...timeouts.value } } : {};
+  const all =
+    '*' in timeouts.value
+      ? timeouts.value
+      : { ...config.budgets?.timeouts, ...extendTimeouts(timeouts.value, config) };
+  const named = typed.length > 0 ? { timeouts: all } : {};
   return ok({ ...Object.fromEntries(faults), ...named });
 }
 
@@ -202,6 +205,22 @@ export function readTimeouts(
     timeouts[timer] = max.value;
   }
   return ok(timeouts);
+}
+
+/**
+ * A flag for all timers, or for a timer on all nodes, also names the model's more specific budgets.
+ * Those would otherwise take precedence. The most specific flag applies.
+ */
+export function extendTimeouts(
+  typed: Budgets['timeouts'],
+  config: MinimalModel,
+): Budgets['timeouts'] {
+  const covered = Object.keys(config.budgets?.timeouts ?? {}).flatMap((key) => {
+    const withoutNode = key.split('/').slice(1).join('/');
+    const max = typed[withoutNode] ?? typed['*'];
+    return max === undefined ? [] : [[key, max] as const];
+  });
+  return { ...Object.fromEntries(covered), ...typed };
 }
 
 function listTimers({ nodes, disabled }: MinimalModel): string[] {

@@ -13,9 +13,8 @@ import {
   type SwarmOptions,
   type SwarmTally,
 } from '../../../sim-core/reports/swarm.ts';
-import type { Budgets } from '../../../sim-core/lesson/budgets.ts';
 import { isObservationInSearch } from '../../../sim-core/lesson/observation.ts';
-import type { MinimalModel, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
 import { parseNumber, readArguments, readCount, type Arguments } from '../../arguments.ts';
 import { getOptions } from '../../command-options.ts';
@@ -25,7 +24,14 @@ import { getOrigin } from '../../protocol/load.ts';
 import { parseSharding, writeShard } from '../../shard-file.ts';
 import { throttleProgress, type Terminal } from '../../terminal.ts';
 import { MAX_CORES, ThreadPool } from '../../threads/pool.ts';
-import { buildTarget, parseExploreRequest, readTimeouts, toSpec, withCode } from './request.ts';
+import {
+  buildTarget,
+  extendTimeouts,
+  parseExploreRequest,
+  readTimeouts,
+  toSpec,
+  withCode,
+} from './request.ts';
 import type { ExploreRequest } from './request.ts';
 import { reportSwarm, type SwarmReportContext } from './swarm-report.ts';
 
@@ -138,17 +144,4 @@ function parseSwarmRequest(read: Arguments, scenarios: readonly Scenario[]): Res
   };
   const hasNamedClaims = typed.claims !== undefined;
   return ok({ ...target, searches: searches.value, hasNamedClaims, options });
-}
-
-/**
- * A flag for all timers, or for a timer on all nodes, also names the model's more specific budgets.
- * Those would otherwise take precedence. The most specific flag applies.
- */
-function extendTimeouts(typed: Budgets['timeouts'], config: MinimalModel): Budgets['timeouts'] {
-  const covered = Object.keys(config.budgets?.timeouts ?? {}).flatMap((key) => {
-    const withoutNode = key.split('/').slice(1).join('/');
-    const max = typed[withoutNode] ?? typed['*'];
-    return max === undefined ? [] : [[key, max] as const];
-  });
-  return { ...Object.fromEntries(covered), ...typed };
 }
