@@ -25,7 +25,7 @@ export function readHtml(html: string): readonly Entry[] {
     } else
       for (const fragment of table.flatMap(({ cells }) => cells.flat())) target().push(fragment);
   };
-  for (const { tag, line, text, span } of tokenise(html)) {
+  for (const { tag, line, text, span } of withoutRepeatedRedirect([...tokenise(html)])) {
     const table = open.at(-1);
     if (tag === 'table') open.push([]);
     else if (tag === '/table') closeTable(open.pop());
@@ -89,6 +89,14 @@ function* tokenise(html: string): Generator<Token> {
     yield { tag, line: lineAt(index) + 1, text, span };
   }
   if (href !== null) yield { tag: '', line: lineAt(html.length) + 1, text: ` ${href}`, span: 1 };
+}
+
+/** Canvas's page for a submitted URL both redirects to it and links to it. */
+function withoutRepeatedRedirect(tokens: readonly Token[]): readonly Token[] {
+  const redirect = tokens.find(({ tag, text }) => tag === 'meta' && hasAddress(text));
+  const target = redirect?.text.replace(/^ \d+; *url=/i, ' ');
+  const isRepeated = tokens.some(({ tag, text }) => tag === '' && text === target);
+  return isRepeated ? tokens.filter((token) => token !== redirect) : tokens;
 }
 
 /** Returns '' if the attribute is missing or does not match. */

@@ -223,6 +223,18 @@ test.each([
   expect(await choose(files)).toEqual(rows);
 });
 
+test('a URL that was submitted on Canvas counts once', async () => {
+  const toPage = (url) =>
+    `<meta http-equiv="Refresh" content="0; url=${url}" />\n<br/>\n<a href="${url}">Go</a>`;
+  const files = {
+    'roeada_101_link.html': toPage('https://github.com/ada/clocks'),
+    'kimbob_102_link.html': toPage(toLink(B)),
+  };
+  const { unreadable, students } = await readDownload(toItems(files));
+  expect(unreadable).toMatchObject([{ name: 'roeada', error: flagged(/is not a submission/) }]);
+  expect(students.find(({ called }) => called === 'kimbob').submissions).toHaveLength(1);
+});
+
 test('an archive gives the same rows as its files, in any order', async () => {
   const files = { ...repository('clocks-ada', A), ...repository('clocks-bob', B) };
   expect(await choose({ 'class.zip': zip(files) })).toEqual(await choose(files));
