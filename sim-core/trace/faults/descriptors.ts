@@ -66,7 +66,11 @@ const CLOCK_EVENT = {
   toFault: ({ node, data }) =>
     assemble({ type: 'by' in getFields(data) ? 'clockStep' : 'clockDrift', node }, data),
   summarise: ({ node }) => `the clock of ${node} changes`,
-  transcribe: ({ text }) => `clock ${text}`,
+  transcribe: ({ data, text }) => {
+    const { by, timers } = getFields(data);
+    if (typeof by !== 'number') return `clock ${text}`;
+    return `clock ${timers ? 'and timers ' : ''}${by < 0 ? '-' : '+'}${formatTime(Math.abs(by))}`;
+  },
   sequenceDiagram: 'with data',
 } satisfies FaultEventDescriptor;
 
