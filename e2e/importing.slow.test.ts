@@ -59,7 +59,7 @@ test('a counter can be checked as an object, and the initial value can change', 
   await open(page, '#/');
   await page.getByLabel('Run file').setInputFiles(toUpload('counter.txt', lines.join('\n')));
   await expect(bar(page)).toContainText('an eventually consistent counter');
-  await bar(page).getByRole('button', { name: 'Model: pn-counter' }).click();
+  await bar(page).getByRole('button', { name: 'Model: g-counter or pn-counter' }).click();
   await page.getByRole('combobox', { name: 'Model' }).selectOption('counter');
   await expect(verdict(page, 'is not linearizable')).toBeVisible();
   await page.getByRole('textbox', { name: 'Initial value' }).fill('5');

@@ -10,7 +10,7 @@ import controls from '../../ui/style/controls.module.css';
 
 export function ModelSettings({ choice }: { readonly choice: ModelChoice }) {
   const { chosen, offered, initial, nilMeansEmpty } = choice;
-  const title = chosen === NO_MODEL ? 'Choose a model' : `Model: ${chosen}`;
+  const title = chosen === NO_MODEL ? 'Choose a model' : `Model: ${nameModel(chosen)}`;
   return (
     <PopupButton
       button={{ className: controls['button'], children: title }}
@@ -29,7 +29,7 @@ export function ModelSettings({ choice }: { readonly choice: ModelChoice }) {
         >
           {[...new Set([...offered, chosen, NO_MODEL])].map((name) => (
             <option key={name} value={name}>
-              {name === NO_MODEL ? 'none (draw only)' : name}
+              {name === NO_MODEL ? 'none (draw only)' : nameModel(name)}
             </option>
           ))}
         </select>
@@ -47,6 +47,11 @@ export function ModelSettings({ choice }: { readonly choice: ModelChoice }) {
       )}
     </PopupButton>
   );
+}
+
+/** One model checks both of Maelstrom's counters. */
+function nameModel(name: string): string {
+  return name === 'pn-counter' ? 'g-counter or pn-counter' : name;
 }
 
 function InitialField({ initial }: { readonly initial: Json }) {
