@@ -6,6 +6,7 @@
  * The tasks are defined in `scripts/soak`, which is not in the package, so each shard carries all
  * the text that `merge` prints.
  */
+import { count } from '../sim-core/base/format.ts';
 import { commandResult, toJson, type CommandResult } from './command-result.ts';
 import type { ShardWork } from './shard-file.ts';
 
@@ -60,8 +61,12 @@ export function describeSeed({ seed }: SoakPlan): string {
   return `seed ${seed}`;
 }
 
+/** A noun that repeats its placeholder, as in `{runs} runs`, agrees with the number. */
 export function describeStage({ sentence }: PlannedStage, counts: Counts): string {
-  return sentence.replace(/\{(\w+)\}/g, (_, name: string) => String(counts[name] ?? 0));
+  return sentence.replace(/\{(\w+)\}( \1\b)?/g, (_, name: string, noun?: string) => {
+    const number = counts[name] ?? 0;
+    return noun ? count(number, name.slice(0, -1)) : String(number);
+  });
 }
 
 export function addCounts(a: Counts, b: Counts): Counts {

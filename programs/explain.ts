@@ -1,5 +1,5 @@
 /** A closer look at the run that decides a test: its repetition, its shrinking and its figure. */
-import { count } from '../sim-core/base/format.ts';
+import { count, countLarge } from '../sim-core/base/format.ts';
 import type { Result } from '../sim-core/base/result.ts';
 import { drawFigure } from './figure/figure.ts';
 import type { Plan } from './options.ts';
@@ -73,7 +73,7 @@ export function drawRun(
     ? [{ ...toRequestVerdict(sentence, failed), outcome }]
     : finished.verdicts;
   const { nodes, operations } = original.size;
-  const size = `${count(operations, 'operation')} on ${count(nodes, 'node')}`;
+  const size = `${countLarge(operations, 'operation')} on ${count(nodes, 'node')}`;
   const time = `Seed ${original.seed}, in ${subject.runtime.time} time`;
   const summary = `${time}${isShrunk ? `, shrunk from ${size}` : ''}.`;
   return drawFigure({ ...finished, verdicts }, options.journal, { title, summary, isShrunk });

@@ -77,6 +77,12 @@ it('omits periodic messages from a shrunk figure', async () => {
   expect(verdicts[0].witness.map((id) => events[id].kind)).toContain('lose');
 });
 
+it('separates the thousands in a figure’s summary', async () => {
+  const options = { workload: 'echo', nodeCount: 1, rate: 2000, timeLimit: 1, testCount: 1 };
+  const { recording } = await testNode('echo.mjs alters', options);
+  expect(recording).toMatch(/shrunk from 1,\d{3} operations on 1 node/);
+});
+
 it('waits for a log that a node loads in the background', async () => {
   const options = { workload: 'kafka', nodeCount: 2, latency: 100, timeLimit: 3, rate: 2 };
   expect(

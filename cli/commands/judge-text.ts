@@ -1,5 +1,5 @@
 /** The text that `judge` prints. Names and values are untrusted, so they are made printable. */
-import { count } from '../../sim-core/base/format.ts';
+import { countLarge } from '../../sim-core/base/format.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { TOOLS } from '../../sim-core/formats/imports/checkable.ts';
 import type { Failure } from '../../sim-core/formats/imports/history/verdict.ts';
@@ -23,7 +23,7 @@ export function formatText(rows: readonly HistoryReport[], { ink, width }: Termi
   const cells = rows.map((row) => [
     printable(row.file),
     formatVerdict(row, ink),
-    count(row.operations, 'operation'),
+    countLarge(row.operations, 'operation'),
     row.verdicts?.length === 1
       ? `by ${NAMES[row.checker ?? 'lightcone']}`
       : `${row.milliseconds} ms`,

@@ -29,6 +29,14 @@ const STALE = history([
 const HARD = history(manyWriters(12));
 const NAMELESS = GOOD.replace('"model":"register",', '');
 
+test('a large number of operations has a separator', async () => {
+  const writes = Array.from({ length: 1000 }, () => [
+    { ...A, ...write(1) },
+    { ...A, type: 'ok' },
+  ]);
+  expect((await runJudgeWithInput(history(writes.flat()), '-')).out).toContain('1,000 operations');
+});
+
 describe('--consistency', () => {
   const missed = history(
     [A, B].flatMap((who, turn) => [
