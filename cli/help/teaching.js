@@ -45,7 +45,7 @@ export const GRADE = {
     1: 'some submissions are unreadable, or `--mutants` finds a problem',
     2: 'no submission is readable',
   },
-  guide: 'docs/guide/teaching.md',
+  guide: 'docs/guide/grading.md',
   notes: [
     `With \`--mutants\`, the solution must pass, and the starter and each mutant without a written
     reason must fail. JSON has \`solution\`, \`starter\`, \`mutants\` (their number), \`survivors\`,
