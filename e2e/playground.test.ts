@@ -233,6 +233,27 @@ test('a file can be opened, dropped and downloaded', async ({ page }) => {
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
+test('a file that is dropped outside the editor opens as a further draft', async ({ page }) => {
+  const drop = async (text: string) => {
+    const dataTransfer = await page.evaluateHandle((content) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([content], 'dropped.ts'));
+      return transfer;
+    }, text);
+    await page.locator('body').dispatchEvent('drop', { dataTransfer });
+  };
+  await open(page, '#/');
+  await drop('export default broken(');
+  await expect(page.getByRole('heading', { name: 'There is no run yet' })).toBeVisible();
+  for (const title of ['First', 'Second', 'First']) {
+    await drop(retitle(title));
+    await expect(heading(page)).toHaveText(title);
+  }
+  await button(page, 'Drafts').click();
+  const drafts = page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
+  await expect(drafts).toHaveText([/^Second/, /^First/, /1 line/]);
+});
+
 for (const route of ['#/', '#/explore/']) {
   test(`a link to ${route}playground runs only after a click`, async ({ page, browser }) => {
     await openWith(page, SOURCE);

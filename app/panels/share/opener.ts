@@ -1,6 +1,6 @@
 /**
- * Opens a run, a course, a student's answers or a class's download. Recordings and other tools'
- * files go to the worker that reads them.
+ * Opens a run, a protocol, a course, a student's answers or a class's download. Recordings and
+ * other tools' files go to the worker that reads them.
  */
 import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
 import { startsWithQuestion, writeLink, type ParsedLink } from '../../../sim-core/spec/link.ts';
@@ -11,6 +11,8 @@ import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';
 import { load } from '../../ui/page/loads.ts';
 import { current, reportRunFailure, showProblem } from '../../session/current.ts';
+import { openInPlayground } from '../../session/protocol/dropped-source.ts';
+import { isSourceFile } from '../../session/protocol/source-file.ts';
 import { showRecording } from '../../session/show-recording.ts';
 import { followFile } from '../../session/visit.ts';
 import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
@@ -27,6 +29,7 @@ export async function openByFormat(all: readonly File[], options: ImportOptions)
   const file = isSmall ? await toUtf8(first) : first;
   const handler = file && files.length === 1 ? await chooseHandler(file) : null;
   if (await openDownload(all, handler !== null)) return;
+  if (file && files.length === 1 && !handler && isSourceFile(file)) return openInPlayground(file);
   if (!file || !handler) return showRecording(files, options);
   const opened = await handler(file);
   if (opened.ok) return;

@@ -1,8 +1,8 @@
 /** Opens and downloads a protocol as a TypeScript file. */
 import { fileName, save } from '../../ui/page/save.ts';
-import { readSourceFile } from './source-file.ts';
+import { readSourceFile } from '../../session/protocol/source-file.ts';
 import { findTitle } from './source-text.ts';
-import { openText, workspace } from './workspace.ts';
+import { openFileText, workspace } from './workspace.ts';
 
 export function downloadText(): void {
   const { text } = workspace.getState();
@@ -11,5 +11,5 @@ export function downloadText(): void {
 
 export async function openSourceFile(file: File): Promise<void> {
   const text = await readSourceFile(file);
-  if (text !== null) openText(text, 'without steps');
+  if (text !== null) openFileText(text);
 }

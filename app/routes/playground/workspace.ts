@@ -1,8 +1,9 @@
 /**
  * The text in the editor. An edit is saved as a draft at once, and runs after a pause in typing.
- * An example, a file or a link's code becomes a draft only when the user edits it.
+ * An opened file is a draft too. An example or a link's code becomes one when the user edits it.
  */
 import { trackPending } from '../../ui/page/loads.ts';
+import { takeDroppedSource } from '../../session/protocol/dropped-source.ts';
 import { runSource, type RunStart } from '../../session/protocol/run-source.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
@@ -51,8 +52,16 @@ export function openText(text: string, start: RunStart = 'same run'): void {
   submitText(start);
 }
 
-/** Opens the text from before a reload, or else the latest draft, or else the starter. */
+/** Opens a file's text as a draft, so that a course can use it. The other drafts stay. */
+export function openFileText(text: string): void {
+  if (!drafts.getState().some(({ source }) => source === text)) saveDraft(text, null);
+  openText(text, 'without steps');
+}
+
+/** Opens a dropped file, the text from before a reload, the latest draft or else the starter. */
 export function openLatest(): void {
+  const dropped = takeDroppedSource();
+  if (dropped !== null) return openFileText(dropped);
   openText(keptText ?? drafts.getState()[0]?.source ?? STARTER);
 }
 

@@ -7,7 +7,7 @@ import { Section } from '../../../ui/failures/Section.tsx';
 import type { GradingRequest } from '../../../worker/assignment-messages.ts';
 import { EditorFrame } from '../../playground/EditorFrame.tsx';
 import { PlaygroundLayout } from '../../playground/page/PlaygroundLayout.tsx';
-import { isSourceFile } from '../../playground/source-file.ts';
+import { isSourceFile } from '../../../session/protocol/source-file.ts';
 import { Controls } from './Controls.tsx';
 import type { LinkedAssignment } from './find-assignment.ts';
 import { listErrors } from './list-errors.ts';

@@ -4,7 +4,7 @@ import { isPreviewOf } from '../../../session/protocol/preview.ts';
 import { createStore } from '../../../ui/page/state.ts';
 import { CheckedEditor } from '../../playground/editor/checked-editor.ts';
 import { showGaps } from '../../playground/editor/gaps.ts';
-import { readSourceFile } from '../../playground/source-file.ts';
+import { readSourceFile } from '../../../session/protocol/source-file.ts';
 import { createPreviewText, getDraft, getDraftBase } from '../drafts.ts';
 import type { LinkedAssignment } from './find-assignment.ts';
 import { findGap, findGraderPart } from './find-gap.ts';

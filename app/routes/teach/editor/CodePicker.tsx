@@ -3,7 +3,7 @@ import { useId, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { drafts } from '../../playground/drafts.ts';
-import { readSourceFile } from '../../playground/source-file.ts';
+import { readSourceFile } from '../../../session/protocol/source-file.ts';
 import { describeSavedAt, findTitle } from '../../playground/source-text.ts';
 import { useOutcome, type CodeChange } from './use-outcome.tsx';
 import controls from '../../../ui/style/controls.module.css';

@@ -1,7 +1,7 @@
 /** Reads a protocol's file that the user has chosen or dropped. */
 import { findSizeError, MAX_BUNDLE_BYTES } from '../../../sim-core/spec/protocol-source.ts';
 import { trackWork } from '../../ui/page/loads.ts';
-import { current } from '../../session/current.ts';
+import { current } from '../current.ts';
 
 export function isSourceFile({ name }: File): boolean {
   return /\.m?[jt]s$/i.test(name);
