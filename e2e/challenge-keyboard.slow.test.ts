@@ -35,6 +35,7 @@ test('make it happen: pause a node, and change the duration', async ({ page }) =
   await selectEvent(page, /A acquires/);
   await runCommand(page, 'pause for 50 ms', /^Pause A /);
   await expect(outcome(page)).toContainText('Not yet.');
+  await press(page, page.getByRole('button', { name: 'Inspector', exact: true }));
   await press(page, page.getByRole('button', { name: /^Change: .*resum/i }));
   await page.keyboard.press('Tab');
   await moveTo(page, page.getByRole('textbox', { name: /^at/ }));

@@ -14,7 +14,6 @@ test('an edit solves a challenge, and undo reverts that', { tag: '@smoke' }, asy
     .click();
   await page.keyboard.press('Delete');
   await waitForIdle(page);
-  await page.getByRole('button', { name: 'Close the inspector' }).click();
   await expect(story).toContainText('Solved. A client never got a reply.');
   await expect(story).not.toContainText('something that the lesson says never happens');
   await expect(verdict(page, /^Verdict: .* Solved\. A client never got a reply/)).toContainText(

@@ -243,6 +243,7 @@ plainTest('by touch on a phone: tap for actions, and long-press for all', async 
 
 test('an intent makes two timers collide, and is listed as an edit', async ({ page }) => {
   await open(page, RAFT);
+  await dockInspector(page);
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
   await waitForIdle(page);

@@ -132,8 +132,12 @@ test('by keyboard alone: drop a message', { tag: '@smoke' }, async ({ page }) =>
   await expect(currentRow(page)).toContainText('A received reply');
   await press(page, '[');
   await expect(currentRow(page)).toContainText('server sent reply');
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await expect(inspector).toBeVisible();
   await press(page, 'Delete');
-  await expect(page.getByRole('region', { name: 'Your interventions' })).toBeVisible();
+  await expect(page.getByRole('button', { name: '1 change by you' })).toBeVisible();
+  // It would cover the story, which tells the edit's consequences.
+  await expect(inspector).toBeHidden();
   expect(await getFingerprint(page)).not.toBe(before);
 });
 

@@ -2,7 +2,7 @@
 import { current } from '../../session/current.ts';
 import { type OpenRecording, isEditable } from '../../model/run/open-run.ts';
 import { intervene } from '../../session/change-run.ts';
-import { inspectedEvent, player, releaseClick } from '../../session/player.ts';
+import { inspectedEvent, player, releaseClick, stopInspecting } from '../../session/player.ts';
 import type { Arrangement } from '../../model/run/arrangement.ts';
 import type { Edit } from './offers/edit.ts';
 import { editorStore, openMenu } from './editor-state.ts';
@@ -30,11 +30,17 @@ export function applyEdit({ interventions }: Edit): void {
   void intervene((before) => interventions.reduce(withIntervention, before));
 }
 
+/** Applies an edit from outside the inspector, and closes an inspector that covers the story. */
+export function applyAndShowEdit(edit: Edit): void {
+  player.setState(stopInspecting);
+  applyEdit(edit);
+}
+
 /** Applies an edit of the open menu. A selection made only to open it would hide the new story. */
 export function applyMenuEdit(edit: Edit): void {
   const { menu } = editorStore.getState();
   if (menu?.ownsSelection) player.setState(releaseClick(menu.run.trace));
-  applyEdit(edit);
+  applyAndShowEdit(edit);
 }
 
 /** Opens the menu of a target's edits. */
@@ -57,7 +63,7 @@ export function editInspected(
   const target = inspectedTarget(run);
   withOffers(({ findEdit }) => {
     const edit = edits.map((id) => findEdit(run, target, id)).find((found) => found !== null);
-    if (edit) applyEdit(edit);
+    if (edit) applyAndShowEdit(edit);
     else otherwise?.();
   });
 }

@@ -20,7 +20,11 @@ import { findFailedClaim } from '../../../model/run/race.ts';
 import { redoLast, undo, vary } from '../../../session/change-run.ts';
 import { explore } from '../../../session/visit.ts';
 import { getShortcut } from '../../../panels/editing/edit-keys.ts';
-import { applyEdit, inspectedTarget, networkTarget } from '../../../panels/editing/apply-edit.ts';
+import {
+  applyAndShowEdit,
+  inspectedTarget,
+  networkTarget,
+} from '../../../panels/editing/apply-edit.ts';
 import type { Edit, EditGroup } from '../../../panels/editing/offers/edit.ts';
 import {
   flattenEdits,
@@ -81,7 +85,7 @@ function editGroup(name: string, offers: readonly EditGroup[]): CommandGroup {
     title: fullTitle(edit),
     // A shortcut applies only to the inspected event.
     key: name === 'Here' ? getShortcut(edit) : null,
-    act: () => applyEdit(edit),
+    act: () => applyAndShowEdit(edit),
   }));
   return { name, commands };
 }
