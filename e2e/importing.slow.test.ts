@@ -78,6 +78,10 @@ test('an example opens at its cycle, and is valid at a weaker level', async ({ p
   await edges.first().press('Enter');
   await expect(edges.first()).toHaveAttribute('aria-current', 'true');
   await expect(inspector(page)).toContainText('p3 calls txn');
+  const sentences = page.getByRole('list', { name: /^Why each must come/ }).getByRole('listitem');
+  await expect(sentences).toHaveCount(0);
+  await page.setViewportSize({ width: 1000, height: 700 });
+  await expect(sentences).toHaveText([/^rw 1 T31 /, /^rw 3 T32 /]);
   await bar(page).getByLabel('Isolation level').selectOption('snapshot-isolation');
   await expect(verdict(page, /^Verdict: Snapshot isolation/)).toHaveAttribute('data-tone', 'holds');
 });

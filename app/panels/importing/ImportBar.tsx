@@ -12,6 +12,7 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { imports } from '../../session/recording/import-state.ts';
 import { changeImport } from '../../session/show-recording.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { CycleSentences } from './CycleSentences.tsx';
 import { ModelSettings } from './ModelSettings.tsx';
 import { PartList } from './PartList.tsx';
 import { SecondVerdict } from './SecondVerdict.tsx';
@@ -20,6 +21,15 @@ import styles from './importing.module.css';
 import controls from '../../ui/style/controls.module.css';
 
 export function ImportBar({ run }: { readonly run: OpenRecording }) {
+  return (
+    <>
+      <SummaryBar run={run} />
+      <CycleSentences run={run} />
+    </>
+  );
+}
+
+function SummaryBar({ run }: { readonly run: OpenRecording }) {
   const origin = useStore(imports, (state) => state.origin);
   const [isWhole, setWhole] = useState(false);
   const { inputs, model, parts, skew, stretch }: Choices =
