@@ -108,3 +108,12 @@ it('marks a violation at the step that states it, and not at an earlier witness'
   expect(listShown(marked[1].number - 2)).not.toContain('both-clients-read-back');
   expect(listShown(marked[1].number)).toContain('both-clients-read-back');
 });
+
+it('a frame whose step takes one instant shows where its incoming arrow starts', () => {
+  const run = open('ring/resize', 'repaired-lossy', 2);
+  const { trace, spans, view } = openFrame(run, findFrame(run, 2));
+  const incoming = spans.messages.findLast(({ fate }) => fate === 'delivered');
+  expect(trace.at(incoming.until)).toBe(trace.at(trace.length - 1));
+  expect(getFigure(trace).near).toContain(incoming.sent);
+  expect(view.from).toBeLessThan(trace.at(incoming.sent));
+});

@@ -42,13 +42,30 @@ const MAX_CANDIDATES = 600;
 export function selectMessages(traceIndex: TraceIndex, subject: FrameSubject): MessageSelection {
   const { trace } = traceIndex;
   const required = listRequired(traceIndex, subject);
+  if (subject.from !== undefined) return select(traceIndex, subject, required, subject.from);
+  const selection = selectWidest(traceIndex, subject, required);
+  const { from, front, faint } = selection;
+  if (from < trace.at(subject.last)) return selection;
+  // A window of one instant has no room for a slope, so it grows to an incoming arrow's start.
+  const departures = [...front, ...faint]
+    .filter(({ sent, until }) => until >= 0 && trace.at(sent) < from)
+    .map(({ sent }) => trace.at(sent));
+  if (departures.length === 0) return selection;
+  return select(traceIndex, subject, required, Math.max(...departures));
+}
+
+function selectWidest(
+  traceIndex: TraceIndex,
+  subject: FrameSubject,
+  required: readonly MessageSpan[],
+): MessageSelection {
+  const { trace } = traceIndex;
   const anchors = [
     ...subject.steps.map(({ event }) => event),
     ...subject.evidence,
     ...required.map(({ sent }) => sent),
   ];
   const near = trace.at(Math.min(subject.last, ...anchors));
-  if (subject.from !== undefined) return select(traceIndex, subject, required, subject.from);
   const since = Math.min(near, subject.past < 0 ? 0 : trace.at(subject.past));
   const sends = listCandidates(traceIndex, subject, since)
     .map(({ sent }) => trace.at(sent))
