@@ -46,7 +46,8 @@ function getLiveLabels(trace: Trace, sent: number): MessageLabels {
   return memoize(known, key, () => computeLabels(trace, sent));
 }
 
-function computeLabels(trace: Trace, sent: number): MessageLabels {
+/** Returns the labels of a message's content, without a cache. */
+export function computeLabels(trace: Trace, sent: number): MessageLabels {
   const event = trace.event(sent);
   const custom = fillMessageTemplates(trace, sent);
   if (event.said?.isLiteral) {

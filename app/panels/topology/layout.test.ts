@@ -45,6 +45,21 @@ describe('nodes', () => {
     );
   });
 
+  it.each([
+    ['compact', 260, 12],
+    ['middle', 330, 14 + 12],
+    ['large', 520, 16 + 14 + 14],
+  ])('of %s size leave room for the lowest caption', (name, height, caption) => {
+    const pairs = [0, 1, 2, 3, 4].map((lane) => pair(lane, lane + 1));
+    const [talk, room] = [
+      { pairs, callers: new Set<number>() },
+      { width: 600, height },
+    ];
+    const { at, size } = layOutNodes(groups('servers', 6), talk, 'ring', room);
+    expect(size.name).toBe(name);
+    expect(Math.round(at[3]!.y) + size.radius + 12 + caption).toBeLessThanOrEqual(height);
+  });
+
   it('are placed clockwise in order, with the first at the top', () => {
     const { at } = worldAt(getRun('raft/election', 'nearly-equal'), 0).layout;
     const middle = { x: mean(at.map(({ x }) => x)), y: mean(at.map(({ y }) => y)) };

@@ -36,11 +36,14 @@ export interface Layout {
   readonly at: readonly Point[];
 }
 
-/** Largest first. The last is the fallback for many nodes. */
+/**
+ * Largest first. The last is the fallback for many nodes. `below` is the radius, a gap of 12 pixels
+ * and the lines of the caption (`.words` in `topology.module.css`).
+ */
 const SIZES: readonly NodeSize[] = [
-  { name: 'large', radius: 30, aside: 58, above: 46, below: 82 },
-  { name: 'middle', radius: 21, aside: 40, above: 33, below: 54 },
-  { name: 'compact', radius: 15, aside: 27, above: 28, below: 36 },
+  { name: 'large', radius: 30, aside: 58, above: 46, below: 86 },
+  { name: 'middle', radius: 21, aside: 40, above: 33, below: 59 },
+  { name: 'compact', radius: 15, aside: 27, above: 28, below: 39 },
   { name: 'small', radius: 11, aside: 14, above: 14, below: 14 },
 ];
 

@@ -36,6 +36,16 @@ describe('the scene matches its golden file', () => {
   });
 });
 
+it('labels a message in its family’s words, as the timeline does', () => {
+  const run = getRun('ring/resize', 'repaired');
+  const { sent } = run.spans.messages.find((one) => {
+    const { phase, said } = run.trace.event(one.sent).data as Record<string, unknown>;
+    return phase === 0 && said !== undefined;
+  })!;
+  const { messages } = computeTraffic(worldAt(run, sent), run.trace.at(sent) + 1);
+  expect(messages.find(({ event }) => event === sent)?.words).toEqual(['alive']);
+});
+
 describe('a lost message', () => {
   const lost = MINORITY.spans.messages.find(({ why }) => why === 'partition')!;
   const when = MINORITY.trace.at(lost.until);

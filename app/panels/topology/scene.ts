@@ -17,7 +17,7 @@ import type { Point } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { getWindow } from '../../model/axis/window.ts';
 import { findSpanByEvent, getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import { getLiteralLabels, getMessageLabels } from '../../model/text/labels.ts';
+import { computeLabels } from '../../model/figure/message-labels.ts';
 import { getTimerLength } from '../../model/shapes/timers.ts';
 import {
   crosses,
@@ -242,11 +242,7 @@ function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels
   return memoize(labelCache, span, () => {
     const traceIndex = getTraceIndex(trace, spans);
     const number = traceIndex.spanByEvent[span.from] ?? -1;
-    const event = trace.event(span.sent);
-    const { type, data, short } = event.said ?? { ...event, short: undefined };
-    const words = event.said?.isLiteral
-      ? getLiteralLabels(type, data)
-      : getMessageLabels(type, data, short);
+    const words = computeLabels(trace, span.sent).texts;
     const shape = traceIndex.replies[number] === 1 ? 'reply' : 'request';
     return { event: span.from, shape, words };
   });
