@@ -223,6 +223,7 @@ function frame(trace: Trace, end: number, wanted = Infinity): TimeView | null {
 /**
  * Orders the lanes: the clients of these events, the servers if there are messages, and the clients
  * with an operation in view, nearest first. Hides the clients without an operation in the excerpt.
+ * Among many servers, those that the witness's clients called go first, and then its other ones.
  * @param events the culprit or the cycle, then the witness
  */
 function arrangeLanes(
@@ -240,8 +241,16 @@ function arrangeLanes(
     return trace.at(begun) <= until && (ended < 0 || trace.at(ended) >= from);
   });
   const earlier = visible.filter(({ begun }) => begun < (events[0] ?? 0)).toReversed();
+  const callers = involved.filter((lane) => clients.has(lane));
   const { lanes } = arrangeAround(trace, [
-    ...involved.filter((lane) => clients.has(lane) || servers.length > MAX_SERVERS_IN_ORDER),
+    ...(servers.length > MAX_SERVERS_IN_ORDER
+      ? [
+          ...involved.slice(0, 1),
+          ...callers,
+          ...listCalledServers({ trace, spans }, marked),
+          ...involved,
+        ]
+      : callers),
     ...(spans.messages.length > 0 ? servers : []),
     ...[...earlier, ...visible].map(({ lane }) => lane),
   ]);
@@ -249,6 +258,17 @@ function arrangeLanes(
   return {
     lanes: lanes.map((one) => ({ ...one, hidden: clients.has(one.lane) && !active.has(one.lane) })),
   };
+}
+
+/** Returns the lanes to which the operations of these events sent their requests. */
+function listCalledServers({ trace, spans }: Shown, events: readonly number[]): number[] {
+  const marked = new Set(events);
+  return spans.operations
+    .filter(({ begun, ended }) => marked.has(begun) || marked.has(ended))
+    .flatMap(({ lane, begun, ended }) => {
+      const request = spans.messages.find(({ sent }) => sent > begun && trace.lane(sent) === lane);
+      return request && (ended < 0 || request.sent < ended) ? trace.peerLane(request.sent) : [];
+    });
 }
 
 function findCulprit({ spans }: Shown, { culprit }: DisplayVerdict): Operation | undefined {

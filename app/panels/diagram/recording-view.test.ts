@@ -241,3 +241,21 @@ it('opens a short history whole, and a long one on its labelled start', () => {
   expect(labels.length).toBeGreaterThan(11);
   expect(labels).toEqual(labels.map((_, n) => `${'ab'[n % 2]}: w ${n}`));
 });
+
+it('among many servers, starts with the witness’s clients and the servers that they called', () => {
+  const servers = Array.from({ length: 20 }, (_, n) => `n${n}`);
+  const send = (at: number, node: string, peer: string) => {
+    return { at, kind: 'send', node, peer, type: 'tell', id: `${node} ${peer}` };
+  };
+  const call = (at: number, node: string, server: string) => [
+    { at, kind: 'begin', node, type: 'add', label: 'add', id: `b${node}` },
+    { ...send(at, node, server), cause: `b${node}` },
+    { at: at + 5, kind: 'end', node, outcome: 'ok', cause: `b${node}`, id: `e${node}` },
+  ];
+  const tells = servers.slice(2).map((peer) => send(10, 'n1', peer));
+  const events = [...call(0, 'c2', 'n1'), ...tells, ...call(20, 'c1', 'n2')];
+  const witness = ['bc2', ...tells.map(({ id }) => id), 'ec1'];
+  const run = open(events, [violate('lost', witness, { culprit: 'bc1' })]);
+  const names = draw(run, arrive(run)).plot.rows.map(({ name }) => name);
+  expect(names.slice(0, 4)).toEqual(['c1', 'c2', 'n1', 'n2']);
+});
