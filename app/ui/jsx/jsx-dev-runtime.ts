@@ -9,7 +9,10 @@ export type { JSX } from 'react/jsx-runtime';
 type JsxDevArgs = Parameters<typeof react.jsxDEV>;
 
 export function jsxDEV(type: ElementType, props: JsxDevArgs[1], ...rest: Rest) {
-  return react.jsxDEV(type, withOwnTexts(type, props as object), ...rest);
+  const [key, isStatic, ...location] = rest;
+  const own = withOwnTexts(type, props as object);
+  // Several texts become one, and React reports static children that are not an array.
+  return react.jsxDEV(type, own, key, isStatic && Array.isArray(own.children), ...location);
 }
 
 /** The remaining arguments: the key, the static-children flag and the source location. */
