@@ -97,6 +97,9 @@ test('a swarm shows its upper limits, and a typed default is a limit', async ({ 
   await expect(limits).toContainText('no crash, no message loss, at most 1 duplicate');
   await expect(limits).toContainText('S1/raft/electionTimeout fires at most 4 times');
   await expect(limits).toContainText('S2/raft/electionTimeout fires at most 3 times');
+  await checker.getByRole('button', { name: 'Reset the limits' }).click();
+  await expect(page).not.toHaveURL(/check\.(?:crashes|timeouts)/);
+  await expect(checker.getByRole('spinbutton', { name: /^Max\. timeouts \(S1/ })).toHaveValue('1');
 });
 
 /**

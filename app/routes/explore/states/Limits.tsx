@@ -39,6 +39,12 @@ export function Limits(props: LimitsProps) {
   const limits = getLimits(configuration, words);
   // A depth-bounded search never uses symmetry reduction.
   const hasDepth = Number.isFinite(values['depth']);
+  // A field keeps its own text, so a reset replaces the fields.
+  const [resets, setResets] = useState(0);
+  const reset = (): void => {
+    onChange(Object.fromEntries(limits.map(({ name }) => [name, null])));
+    setResets(resets + 1);
+  };
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     onStates();
@@ -49,7 +55,7 @@ export function Limits(props: LimitsProps) {
   return (
     <form className={styles['limits']} onSubmit={submit}>
       <p className={styles['small']}>{describeConfiguration(configuration, lesson, claim)}</p>
-      <fieldset>
+      <fieldset key={resets}>
         <legend className={controls['hidden']}>Budgets and limits</legend>
         {limits.map((limit) => (
           <LimitField
@@ -79,6 +85,9 @@ export function Limits(props: LimitsProps) {
         <Button onClick={props.onGuided ?? startSwarm}>Search harder</Button>
         {props.onGuided && <Button onClick={startSwarm}>Run a swarm</Button>}
         <Button onClick={onSeeds}>{`Run ${formatNumber(SEEDS)} seeds instead`}</Button>
+        <Button look="link" onClick={reset}>
+          Reset the limits
+        </Button>
       </p>
     </form>
   );

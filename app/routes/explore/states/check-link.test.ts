@@ -65,6 +65,12 @@ it('reads every budget from the link, and leaves the run as it is', () => {
   });
 });
 
+it('does not give a cleared timer the budget of the other timeouts', () => {
+  const cleared = '&check.timeouts.S1/raft/wait%20timeout=any';
+  expect(read(cleared).options.budgets?.timeouts).toEqual({ 'S1/raft/wait timeout': 99, '*': 0 });
+  expect(read(`${cleared}&check.timeouts=any`).options.budgets?.timeouts).toEqual({});
+});
+
 it('always limits the depth of a variant without a minimal model', () => {
   const full = { ...MODEL, isMinimalModel: false };
   expect(read('&check.depth=5', full).options.depth).toBe(5);

@@ -24,6 +24,7 @@ export interface Limit {
 
 /** Without a minimal model, a search is not expected to finish, so it needs a depth limit. */
 const DEFAULT_DEPTH = 8;
+const MAX_BUDGET = 99;
 /** The budget of every timer that has no `timeouts.part/timer` of its own. */
 export const TIMEOUTS = 'timeouts';
 
@@ -42,7 +43,7 @@ export function getLimits(
       title,
       initial: defaultValue,
       min: 0,
-      max: 99,
+      max: MAX_BUDGET,
       empty: name.startsWith(TIMEOUTS) ? 'any' : null,
     };
   };
@@ -73,9 +74,15 @@ export function toSearchOptions(
   symmetry: boolean,
 ): SearchOptions {
   const given = new Map([...limits].filter(([, value]) => value !== Infinity));
-  const timeouts = [...given]
+  const timers = [...limits]
     .filter(([name]) => name.startsWith(TIMEOUTS))
     .map(([name, most]) => [toTimerKey(name), most] as const);
+  // A timer without a budget would get a more general one, so its lifted limit becomes the maximum.
+  const isCovered = (timer: string): boolean =>
+    timers.some(([key, most]) => most !== Infinity && (key === '*' || timer.endsWith(`/${key}`)));
+  const timeouts = timers
+    .filter(([timer, most]) => most !== Infinity || isCovered(timer))
+    .map(([timer, most]) => [timer, most === Infinity ? MAX_BUDGET : most] as const);
   const depth = given.get('depth');
   return {
     budgets: {
