@@ -240,16 +240,21 @@ describe('the report', () => {
     expect(exit).toBe(1);
   });
 
-  test('names a row without a link, on standard error and in JSON', async () => {
+  test('names a row without a link on standard error, and lists its student', async () => {
     const file = join(writeClass({}), 'class.csv');
     writeFileSync(file, `Name,Link\nAda,${writeAnswersLink({ answers: [answerWith(1)] })}\nBob,\n`);
     const { out, errors, exit } = await runGrade('--json', file);
     expect(errors).toEqual(['In class.csv, line 3 (Bob): There is no submission link.']);
     expect(JSON.parse(out)).toMatchObject({
-      students: [{ name: 'Ada', right: 1 }],
+      students: [
+        { name: 'Ada', right: 1 },
+        { name: 'Bob', right: 0 },
+      ],
       unreadable: [{ from: `${file}, line 3`, name: 'Bob' }],
     });
     expect(exit).toBe(1);
+    const csv = await runGrade('--csv', file);
+    expect(csv.out).toMatch(/^Bob,,,0,1,,.*,Nothing was handed in\.,/m);
   });
 
   test('never shortens two names to the same text', async () => {

@@ -21,6 +21,7 @@ export function sortByTime(group: readonly Submission[]): readonly Submission[] 
 
 /** Says that a student has nothing to grade, and names what could not be read. */
 export function describeNothing(problems: readonly Submission[]): string {
+  if (problems.every(({ problem }) => problem?.isBlank)) return 'Nothing was handed in.';
   const worst = problems.find(({ problem }) => problem?.weight === 'serious');
   const shown = worst ?? problems.findLast(({ problem }) => problem?.weight === 'minor');
   const cause = shown ? ` In ${shown.from}: ${shown.problem?.error}` : '';

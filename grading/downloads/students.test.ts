@@ -176,3 +176,12 @@ test('two rows with one name get a warning', async () => {
     'Al (akim) and Al (aroe) have the same name but may be different students. Each is graded.',
   );
 });
+
+test.each([
+  ['each named student', `Name,Link\nAda,${ADA}\nBob,\nCleo,\nBob,\n,late`, ['Ada', 'Bob', 'Cleo']],
+  ['a namesake', `Name,ID,Link\nAda,1001,${ADA}\nAda,1002,`, ['Ada (1001)', 'Ada (1002)']],
+  ['no second row for a student with a link', `Name,Link\nAda,\nAda,${ADA}`, ['Ada']],
+  ['nobody if the table has no submission', 'Name,Count\nBob,1\nCleo,2', []],
+])('rows without a link add %s', async (_name, table, called) => {
+  expect((await read({ 'a.csv': table })).called).toEqual(called);
+});

@@ -32,7 +32,7 @@ export function groupByStudent(submissions: readonly Submission[]): readonly Sub
       .filter((group) => group.some((other) => isLinked(one, other)))
       .filter((group) => !group.some((other) => conflicts(one, other)));
     const group = certain ?? chooseGroup(one, likely) ?? [];
-    if (group.length === 0 && one.problem?.hasRow === false) continue;
+    if (group.length === 0 && one.problem?.hasRow === false && !one.problem.isBlank) continue;
     if (group.length === 0) groups.push(group);
     group.push(one);
     groupsByFolder.set(folderKey, group);

@@ -161,7 +161,7 @@ describe('a table', () => {
       `Fay,${link('Fay')} ${COURSE}`,
     ];
     expect(await read({ 'a.csv': lines.join('\n') })).toEqual({
-      called: ['Ada', 'Fay'],
+      called: ['Ada', 'Bob', 'Fay'],
       errors: [
         `In a.csv, line 4 (row 3) (Bob): ${NO_LINK}`,
         expect.stringMatching(/row 4\) \(Cleo\): .*cut off/),
@@ -180,7 +180,7 @@ describe('a table', () => {
     expect(
       await read({ 'a.csv': `Name,Link\n"Ada,${NAMELESS}\nBob,\n"Cleo",${NAMELESS}` }),
     ).toEqual({
-      called: ['Ada', 'Cleo'],
+      called: ['Ada', 'Bob', 'Cleo'],
       errors: [`In a.csv, line 3 (Bob): ${NO_LINK}`],
     });
   });
@@ -204,11 +204,22 @@ describe('an export', () => {
     ['a.jsonl', records.map((record) => toJson(record)).join('\n')],
     ['a.json', toJson({ name: 'Course', tasks: [{ name: 'Task', submissions: nested }] })],
     ['a.json', toJson({ count: 3, data: nested })],
+    ['a.json', toJson({ values: [['Name', 'Link'], ...records.map(Object.values)] })],
+    ['a.html', `<a href="${PAGE}">Home</a><table><tr><th>Name<th>Link${cells.join('')}</table>`],
+  ])(
+    '%# (%s) has a field for names, and lists the student without a link',
+    async (name, content) => {
+      expect(await read({ [name]: content })).toEqual({
+        called: ['Ada', 'Bob', 'Zoë'],
+        errors: [expect.stringContaining(`(Bob): ${NO_LINK}`)],
+      });
+    },
+  );
+
+  test.each([
     ['a.json', toJson(records.map(({ name, link: text }) => ({ user: name, date: '1', text })))],
     ['a.html', `<table>${cells.join('')}</table>`],
-    ['a.json', toJson({ values: [['Name', 'Link'], ...records.map(Object.values)] })],
     ['a.json', toJson(Object.fromEntries(records.map(Object.values)))],
-    ['a.html', `<a href="${PAGE}">Home</a><table><tr><th>Name<th>Link${cells.join('')}</table>`],
     ['a.html', `<ul>${records.map((one) => `<li>${one.name}: ${one.link}</li>`).join('')}</ul>`],
     ['a.txt', records.map((one) => `${one.name}: ${one.link}`).join('\n')],
   ])('%# (%s) has names, and reports the record without a link', async (name, content) => {

@@ -7,7 +7,7 @@ import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { readPack } from '../../sim-core/teaching/read-pack.ts';
 import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
 import { isProtocol } from './code.ts';
-import type { Entry } from './entry.ts';
+import { NO_LINK, type Entry } from './entry.ts';
 import { isAside } from './file-kinds.ts';
 import { carryImports } from './imports.ts';
 import type { SubmissionResult } from './links.ts';
@@ -51,6 +51,8 @@ export interface Submission extends StudentAnswers {
     readonly error: string;
     readonly weight: Source['weight'];
     readonly hasRow: boolean;
+    /** True for a table's row that names a student and has no link. That student is listed. */
+    readonly isBlank: boolean;
   };
   /** The position among all submissions. The later one counts if the times are equal. */
   readonly order: number;
@@ -70,13 +72,19 @@ export interface UnreadableEntry extends Problem {
   readonly name: string | null;
 }
 
+interface FilePlace extends Place {
+  /** A table without any submission may be about something else, so it adds no students. */
+  readonly hasSubmission: boolean;
+}
+
 export function collectSubmissions(sources: readonly Source[]): CollectedSubmissions {
   const all: CollectedSubmissions = { handed: [], packs: [], unreadable: [], notices: [] };
   const findPlace = findPlaces(sources);
   const relevant = joinScripts(sources, findPlace);
   const filled = new Set(relevant.filter(hasWork).map((one) => findPlace(one).attempt?.key));
   for (const source of relevant) {
-    const place = findPlace(source);
+    const hasSubmission = source.entries.some(({ handIns }) => handIns.some((read) => read.ok));
+    const place = { ...findPlace(source), hasSubmission };
     const isAccompanied = place.attempt !== undefined && filled.has(place.attempt.key);
     const isQuiet = place.isIndex === true || (isAccompanied && source.weight !== 'serious');
     for (const entry of source.isPack ? takePack(source, place, all) : source.entries) {
@@ -163,7 +171,7 @@ function joinScripts(sources: readonly Source[], findPlace: (one: Source) => Pla
 
 const NOT_A_PROTOCOL = err('This file is not a protocol.');
 
-function addEntry(entry: Entry, source: Source, place: Place, all: CollectedSubmissions): void {
+function addEntry(entry: Entry, source: Source, place: FilePlace, all: CollectedSubmissions): void {
   const from = entry.where === '' ? source.from : `${source.from}, ${entry.where}`;
   if (entry.notice !== undefined && !place.attempt && !place.isIndex) {
     all.notices.push(`In ${from}: ${entry.notice}`);
@@ -185,8 +193,9 @@ function toSubmission(
   read: SubmissionResult,
   entry: Entry,
   source: Source,
-  { attempt, series, hasRow = false, owner: pathOwner }: Place & { readonly owner: Owner },
+  place: FilePlace & { readonly owner: Owner },
 ): Omit<Submission, 'from' | 'order'> {
+  const { attempt, series, hasRow = false, hasSubmission, owner: pathOwner } = place;
   const handed: StudentAnswers = read.ok ? read.value.handed : { answers: [] };
   const code = read.ok ? read.value.source : undefined;
   const typedName = tidyName(handed.name ?? '') || undefined;
@@ -199,9 +208,11 @@ function toSubmission(
   const owner = attempt ? pathOwner : isOtherStudent ? {} : { ...pathOwner, ...entry.owner };
   const { name = '', saved, pack, engine, answers } = handed;
   const isLink = source.file === '' || entry.where !== '';
+  const isListed = entry.row !== undefined && (owner.name ?? owner.email ?? owner.id) !== undefined;
+  const isBlank = read === NO_LINK && isListed && hasSubmission && !attempt;
   return {
     ...handed,
-    ...(!read.ok && { problem: { error: read.error, weight: source.weight, hasRow } }),
+    ...(!read.ok && { problem: { error: read.error, weight: source.weight, hasRow, isBlank } }),
     label: entry.where === '' ? source.label : `${source.label}, ${entry.where}`,
     file: source.file,
     isLink,
