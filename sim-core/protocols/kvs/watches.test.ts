@@ -15,6 +15,7 @@ import { timedProgram, type TimedCall } from '../../testing/timed.ts';
 import type { Op } from './transaction.ts';
 import { EMPTY_DIR, val, type TreeObj } from './treeobj.ts';
 import type { WatchFlag } from './watch-messages.ts';
+import { isIdle, saveChunk } from './watcher.ts';
 
 describe('a watch in a namespace', () => {
   const first = commit('x', kvs.put('k', 'first'));
@@ -91,6 +92,13 @@ describe('a watched key', () => {
     const loads = { kind: 'send', type: 'kvs.load', nth: 2 } as const;
     const breaks = when(loads, { type: 'reset', between: ['rank0', 'rank1'] });
     expect(listResponses(watchCalls, pieces, { script: [breaks] })).toEqual(['log ECONNRESET']);
+  });
+
+  it('stops waiting for a chunk whose request has failed', () => {
+    const watcher = { lookups: [], loads: [{ matchtag: 1, rootseq: 1, answer: null }] };
+    const failed = { ...watcher, ...saveChunk(watcher, { matchtag: 1, errnum: 113 }) };
+    expect([isIdle(watcher), isIdle(failed)]).toEqual([false, true]);
+    expect(failed.loads[0].answer).toEqual({ errnum: 113 });
   });
 });
 
