@@ -15,6 +15,7 @@ const RELEASED_PATHS =
 export default ({ production }: { readonly production?: boolean }): KnipConfig => ({
   entry: [
     'app/{start.ts,main.tsx}!',
+    'app/worker/offline/service-worker.ts!',
     'app/ui/jsx/jsx-{,dev-}runtime.ts!',
     'cli/{main,threads/job-worker,threads/grade-worker,threads/test-worker}.ts!',
     'programs/test-nodes.ts!',

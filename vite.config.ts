@@ -12,6 +12,7 @@ import * as models from './scenarios/models/model-cards.ts';
 import * as readings from './scenarios/readings.ts';
 import { bundleScripts } from './scripts/bundle-scripts.ts';
 import { renderManual } from './scripts/manual/plugin.ts';
+import { emitOfflineWorker } from './scripts/offline-worker.ts';
 import { inlineQuickJS } from './scripts/quickjs-assets.ts';
 import { removeSolutions } from './scripts/remove-solutions.ts';
 
@@ -29,6 +30,7 @@ export default defineConfig({
     emitOtherLicenses(),
     relaxDevPolicy(),
     absoluteCardUrl(),
+    emitOfflineWorker(),
   ],
   worker: {
     format: 'es',

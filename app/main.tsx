@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './App.tsx';
 import { RootErrorBoundary } from './ErrorPage.tsx';
+import { startOffline } from './panels/offline/load-offline.ts';
 import { startAutomation } from './routes/automation/automation.ts';
 import { startPageState } from './routes/automation/page-state.ts';
 import { watchUncaughtErrors } from './ui/failures/uncaught.ts';
@@ -22,6 +23,7 @@ startPlayback();
 startAutomation();
 startTitle();
 watchUncaughtErrors();
+void startOffline();
 onProtocolLink(async (link, visit) => {
   const { followProtocol } = await load(() => import('./session/protocol/follow-protocol.ts'))();
   if (!visit.aborted) await followProtocol(link, visit);

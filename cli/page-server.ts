@@ -12,7 +12,7 @@ export type PageServer = Listener;
  * The built page. `dist` is beside this file's folder, which is `cli` in a checkout and `lib` in
  * the package.
  */
-const PAGE = fileURLToPath(new URL('../dist', import.meta.url));
+export const PAGE = fileURLToPath(new URL('../dist', import.meta.url));
 
 /**
  * @param port the first port to try; 0 lets the system choose
@@ -40,7 +40,9 @@ async function respond(url: string, response: ServerResponse, folder: string): P
   const send = (status: number, extension: string, body: Buffer | string): void => {
     const type = TYPES[extension] ?? 'application/octet-stream';
     // The browser must not use a cached file after the page is rebuilt.
-    response.writeHead(status, { 'content-type': type, 'cache-control': 'no-cache' }).end(body);
+    response.setHeader('cache-control', 'no-cache');
+    // Nor may an offline copy of another build replace it (`app/worker/offline/requests.ts`).
+    response.writeHead(status, { 'content-type': type, 'x-lightcone-server': '1' }).end(body);
   };
   const run = findEncodedFragment(url);
   if (run !== null) return void response.writeHead(302, { location: `/#${run}` }).end();
@@ -66,7 +68,7 @@ function findEncodedFragment(url: string): string | null {
   return /^\/%(?:25)*23((?:\/|%).*)$/i.exec(url)?.[1] ?? null;
 }
 
-const NOT_BUILT = 'The page has not been built. Run “npm run build” in Lightcone’s folder.';
+export const NOT_BUILT = 'The page has not been built. Run “npm run build” in Lightcone’s folder.';
 
 /**
  * Returns null for a file outside the build. The name is looked up in a listing of the folder, so

@@ -51,9 +51,11 @@ export const PAGE = {
     'index.html',
     'scripts/bundle-scripts.ts',
     'scripts/manual',
+    'scripts/offline-worker.ts',
     'scripts/remove-solutions.ts',
     'ARCHITECTURE.md',
     'CONTRIBUTING.md',
+    'cli/site/seal-build.ts',
   ],
   assets: ['public', 'docs'],
 };

@@ -13,14 +13,14 @@ export function bundleScripts(): Plugin {
     enforce: 'pre',
     async load(id) {
       if (!id.endsWith(SUFFIX)) return null;
-      const { code, moduleIds } = await bundle(id.slice(0, -SUFFIX.length));
+      const { code, moduleIds } = await bundleScript(id.slice(0, -SUFFIX.length));
       for (const file of moduleIds) if (!file.startsWith('\0')) this.addWatchFile(file);
       return { code: `export default ${JSON.stringify(code)};`, moduleType: 'js' };
     },
   };
 }
 
-async function bundle(entry: string): Promise<Rolldown.OutputChunk> {
+export async function bundleScript(entry: string): Promise<Rolldown.OutputChunk> {
   const built = await build({
     configFile: false,
     plugins: [inlineQuickJS()],

@@ -255,6 +255,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'cli/command-result.ts',
     'cli/arguments.ts',
     'cli/shard-file.ts',
+    'cli/site/seal-build.ts',
     'cli/threads/pool.ts',
     'cli/threads/serve-tasks.ts',
     'cli/soak-result.ts',

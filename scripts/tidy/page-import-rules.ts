@@ -61,6 +61,8 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'scenarios',
     'scenarios/assignments',
   ],
+  // The service worker, which serves the offline copy.
+  'app/worker/offline': ['workbox-precaching'],
   // The page's side of the sandbox for a user's protocol, which validates every response.
   'app/worker/sandbox': [
     ...ENGINE,
@@ -69,6 +71,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'sim-core/formats/exchange',
     'app/ui',
     'app/worker',
+    'app/worker/offline/messages.ts',
   ],
   // What the page derives from any run: wording, axes, indexes, the figure, and drawing tools.
   'app/model': MODEL,
@@ -78,6 +81,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'app/session': [
     ...SESSION,
     'app/worker/sandbox',
+    'app/worker/offline/messages.ts',
     'sim-core/jobs/job.ts',
     'scenarios/assignments/all.ts?data',
     'scenarios/challenges/all.ts',

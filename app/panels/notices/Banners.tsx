@@ -10,6 +10,7 @@ import {
 } from '../../session/current.ts';
 import { course, findMissedStep, hidesVerdicts } from '../../session/course.ts';
 import { notebook } from '../../session/notebook.ts';
+import { offline } from '../../session/offline/offline-state.ts';
 import { showsPreview } from '../../session/protocol/preview.ts';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
@@ -35,6 +36,10 @@ const CourseStrip = lazyComponent(
   async () => (await import('./CourseStrip.tsx')).CourseStrip,
   null,
 );
+const UpdateNotice = lazyComponent(
+  async () => (await import('./UpdateNotice.tsx')).UpdateNotice,
+  null,
+);
 
 export function Banners() {
   const open = useStore(course, (state) => state.open);
@@ -43,8 +48,10 @@ export function Banners() {
   const embed = useStore(current, (state) => state.embed);
   const hasRun = useStore(current, (state) => state.run !== null && state.place === 'lab');
   const isPreviewing = useStore(current, showsPreview);
+  const hasUpdate = useStore(offline, (state) => state.hasUpdate);
   return (
     <div className={styles['banners']}>
+      {hasUpdate && <UpdateNotice />}
       {isPreviewing && <PreviewBanner />}
       {open?.stops.some(({ kind }) => kind) && <CourseStrip open={open} />}
       <Failure />

@@ -6,6 +6,7 @@ import { count } from '../../../sim-core/base/format.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { MODELS_ID } from '../../../sim-core/lesson/model-id.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
+import { SaveOffline } from '../../panels/offline/SaveOffline.tsx';
 import { OpenFile } from '../../panels/share/OpenFile.tsx';
 import { Logo, PlayIcon } from '../../ui/controls/icons.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
@@ -23,6 +24,7 @@ import { HeroFigure } from './HeroFigure.tsx';
 import { Filters } from './Filters.tsx';
 import { Models } from './Models.tsx';
 import { NoResults, SearchResults, useSearch } from './SearchResults.tsx';
+import { SiteCourse } from './SiteCourse.tsx';
 import { Topic } from './Topic.tsx';
 import { rememberScroll, useArrivalScroll } from './use-arrival-scroll.ts';
 import styles from './gallery.module.css';
@@ -47,6 +49,7 @@ export function Gallery() {
       </header>
       <Banners />
       <main>
+        <SiteCourse />
         <Opening />
         <Starters />
         <Catalogue />
@@ -76,6 +79,7 @@ function Opening() {
           <a href="#/playground">Write your own protocol</a>
           <a href="#/teach?course=ninety-minutes">Follow the 90-minute course</a>
         </p>
+        <SaveOffline />
       </div>
       <nav className={styles['live']} aria-label="Live clusters">
         <a href="#/live/raft" tabIndex={-1} aria-hidden>

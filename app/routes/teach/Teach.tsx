@@ -7,7 +7,7 @@ import type { ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
 import { Logo } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
-import { trackPending } from '../../ui/page/loads.ts';
+import { trackPending, trackWork } from '../../ui/page/loads.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { OpenFile } from '../../panels/share/OpenFile.tsx';
 import { Answers } from './Answers.tsx';
@@ -21,6 +21,7 @@ import {
   parsePackedLink,
   packs,
 } from '../../session/courses/packs.ts';
+import { refreshSiteCourse } from '../../session/courses/site-course.ts';
 import { resetScroll, noteLinkClick } from './scrolling.ts';
 import styles from './parts/teach.module.css';
 
@@ -36,6 +37,7 @@ export interface TeachProps {
 export function Teach({ query: rawQuery }: TeachProps) {
   const query = trimPunctuation(rawQuery);
   useLayoutEffect(resetScroll, [query]);
+  useEffect(() => void trackWork(refreshSiteCourse()), []);
   return (
     <div className={styles['teach']} onClick={noteLinkClick}>
       <header className={styles['top']}>

@@ -3,6 +3,8 @@
  * worker. A spare frame is started ahead, so that an edit need not wait for the engine to load.
  */
 import { load } from '../../ui/page/loads.ts';
+import { readBuild } from '../../ui/page/site.ts';
+import { isOwnWorker } from '../offline/messages.ts';
 
 export interface Frame {
   /** Leads to the frame's worker. Messages wait until it has started. */
@@ -43,16 +45,25 @@ export function closeSpareFrame(): void {
   spare = null;
 }
 
+/**
+ * A frame with the `sandbox` attribute bypasses the service worker. With an offline copy, a header
+ * in the worker's response therefore sandboxes the frame (`offline/requests.ts`). If the server
+ * answered instead, the frame gets no code, and one with the attribute replaces it.
+ */
 function openFrame(script: string): Frame {
   const { port1: port, port2 } = new MessageChannel();
-  const element = document.createElement('iframe');
-  element.setAttribute('sandbox', 'allow-scripts');
-  element.hidden = true;
-  element.src = './sandbox.html';
-  // An opaque origin cannot be named as the target.
-  const start = (): void => element.contentWindow?.postMessage(script, '*', [port2]);
-  element.addEventListener('load', start, { once: true });
-  document.body.append(element);
+  const start = (): void => {
+    // The page can read the document only if the frame has the page's origin.
+    if (element.contentDocument) {
+      element.remove();
+      element = appendFrame('allow-scripts', './sandbox.html', start);
+    }
+    // An opaque origin cannot be named as the target.
+    else element.contentWindow?.postMessage(script, '*', [port2]);
+  };
+  let element = hasOfflineCopy()
+    ? appendFrame(null, `./sandbox.html?build=${readBuild()?.id}`, start)
+    : appendFrame('allow-scripts', './sandbox.html', start);
   return {
     port,
     close() {
@@ -61,4 +72,22 @@ function openFrame(script: string): Frame {
       element.remove();
     },
   };
+}
+
+function appendFrame(sandbox: string | null, src: string, onLoad: () => void): HTMLIFrameElement {
+  const element = document.createElement('iframe');
+  if (sandbox !== null) element.setAttribute('sandbox', sandbox);
+  element.hidden = true;
+  element.src = src;
+  element.addEventListener('load', onLoad, { once: true });
+  document.body.append(element);
+  return element;
+}
+
+function hasOfflineCopy(): boolean {
+  try {
+    return isOwnWorker(navigator.serviceWorker.controller, new URL('.', location.href).href);
+  } catch {
+    return false; // The origin is insecure, or its storage is blocked.
+  }
 }

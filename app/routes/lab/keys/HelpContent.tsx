@@ -1,4 +1,5 @@
 /** Help content: how to read the diagram, and the keyboard shortcuts. Loaded on first use. */
+import { SaveOffline } from '../../../panels/offline/SaveOffline.tsx';
 import { Example } from '../../../timeline/Example.tsx';
 import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
 import { ManualLink } from '../../../ui/controls/ManualLink.tsx';
@@ -67,6 +68,8 @@ export function HelpContent({ keys = KEYS }: { readonly keys?: readonly Key[] })
         On a non-Latin keyboard, such as Greek or Cyrillic, press the key in the position of the
         English letter. Type symbols such as [ as you normally do.
       </p>
+      <h3 className={controls['heading']}>Offline use</h3>
+      <SaveOffline />
     </>
   );
 }
