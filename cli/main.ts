@@ -113,6 +113,8 @@ async function dispatch([command = '', ...typed]: readonly string[]): Promise<Co
     }
     case 'serve':
       return (await import('./commands/serve.ts')).serve(args);
+    case 'site':
+      return (await import('./commands/site.ts')).site(args);
   }
 }
 

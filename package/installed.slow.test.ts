@@ -124,6 +124,21 @@ describe.concurrent.each([
     expect(JSON.parse(out)).toMatchObject({ outcome: 'holds', fingerprints });
   });
 
+  test('its command writes the site, as in the workflow for GitHub Pages', async () => {
+    const guide = 'docs/guide/hosting.md';
+    const step = extract(guide, /^ +- run: npx lightcone (site .*)$/m);
+    const pack = { format: 'lightcone-pack', version: 1, id: 'a', title: 'A', steps: [] };
+    writeFileSync(join(home, 'course.json'), JSON.stringify(pack));
+    const args = step.replace('"$ADDRESS"', 'https://host.test/a').split(' ');
+    const { out } = await runProgram(command, args, home);
+    expect(out).toContain('https://host.test/a/#/teach?pack=courses/a.json');
+    // `upload-pages-artifact` takes this folder by default.
+    const worker = readFileSync(join(home, '_site/lightcone-offline.js'), 'utf8');
+    const paths = JSON.parse(/= (.*);/.exec(worker)![1]!).files.map(([path]) => path);
+    expect(paths).toEqual(expect.arrayContaining(['sandbox.html', 'courses/a.json']));
+    expect(paths.filter((path) => !existsSync(join(home, '_site', path)))).toEqual([]);
+  });
+
   test('its command serves the page', async () => {
     const server = spawn(USER_NODE, [join(packageFolder, 'lightcone.js'), 'serve']);
     const [line] = (await once(server.stdout, 'data')) as [Buffer];

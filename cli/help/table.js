@@ -5,7 +5,7 @@
 import { CONVERT, JUDGE, OPEN, TEST } from './other-systems.js';
 import { DIFF, LIST, REPLAY, RUN } from './runs.js';
 import { CHECK, EXPLORE, INIT, MERGE, SHRINK } from './searches.js';
-import { GRADE, SERVE } from './teaching.js';
+import { GRADE, SERVE, SITE } from './teaching.js';
 
 /** Help and the reference page list the commands in this order. */
 export const COMMANDS = {
@@ -23,6 +23,7 @@ export const COMMANDS = {
   convert: CONVERT,
   open: OPEN,
   test: TEST,
+  site: SITE,
   grade: GRADE,
 };
 

@@ -18,6 +18,20 @@ export const SERVE = {
 };
 
 /** @type {Entry} */
+export const SITE = {
+  summary: 'Writes the page as a static site, with your course',
+  examples: ['site _site --course syllabus'],
+  operands: '<folder>',
+  description: `Writes the page to a new or empty folder, or replaces its own earlier output.`,
+  options: [
+    value('course', 'file', 'A pack, published without solutions, or a built-in course'),
+    value('address', 'url', 'The public address, for link previews'),
+  ],
+  exits: { 2: 'the folder has other content' },
+  guide: 'docs/guide/hosting.md',
+};
+
+/** @type {Entry} */
 export const GRADE = {
   summary: "Grades students' answers and code",
   examples: ['grade submissions --pack syllabus --csv'],

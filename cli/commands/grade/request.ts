@@ -1,15 +1,11 @@
 /** The arguments of `grade`: what the class is graded against, and with which limits. */
 import type { Subject } from '../../../grading/class/request.ts';
-import { decodeFile, MAX_FILE_BYTES, TOO_LARGE } from '../../../grading/downloads/read-file.ts';
-import { COURSES } from '../../../scenarios/courses/all.ts';
-import { suggest } from '../../../sim-core/base/nearest.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
-import { err, errIn, ok, type Result } from '../../../sim-core/base/result.ts';
+import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import type { GradeOptions } from '../../../sim-core/teaching/code-grade.ts';
-import { readPack } from '../../../sim-core/teaching/read-pack.ts';
 import { readArguments, readCount, readStateLimit, type Arguments } from '../../arguments.ts';
 import { getOptions } from '../../command-options.ts';
-import { readBytes } from '../../input.ts';
+import { readNamedPack } from '../../named-pack.ts';
 import { MAX_CORES } from '../../threads/pool.ts';
 
 interface GradeRequest {
@@ -69,7 +65,7 @@ function findConflict({ names, switches, values, lists }: Arguments): string | n
 async function readSubject({ values, lists }: Arguments): Promise<Result<Subject>> {
   const [pack, id, file] = ['pack', 'assignment', 'protocol'].map((one) => values.get(one));
   if (file !== undefined) return readOwnAssignment(file, lists.get('role') ?? []);
-  if (id === undefined) return pack === undefined ? ok({ known: [] }) : readNamedPack(pack);
+  if (id === undefined) return pack === undefined ? ok({ known: [] }) : readCourse(pack);
   const card = (await import('../../assignments.ts')).findAssignment(id);
   return card.ok ? ok({ assignment: { id } }) : card;
 }
@@ -84,19 +80,7 @@ async function readOwnAssignment(file: string, roles: readonly string[]): Promis
   return err(`${printable(file)}: ${printable(loaded.error)}`, loaded);
 }
 
-/** A file takes precedence over a built-in course of the same name. */
-function readNamedPack(named: string): Result<Subject> {
-  const bytes = readBytes(named, MAX_FILE_BYTES, TOO_LARGE);
-  const text = bytes.ok ? decodeFile(bytes.value) : bytes;
-  const course = COURSES.find(({ id }) => id === named);
-  if (!text.ok && course) return ok({ pack: course });
-  if (!text.ok && /^[\w-]+$/.test(named)) {
-    const hint = suggest(
-      named,
-      COURSES.map(({ id }) => id),
-    );
-    return err(`In ${printable(named)}: ${text.error} No course has that name either. ${hint}`);
-  }
-  const read = text.ok ? readPack(text.value) : text;
-  return read.ok ? ok({ pack: read.value.pack }) : errIn(printable(named), read);
+function readCourse(named: string): Result<Subject> {
+  const read = readNamedPack(named);
+  return read.ok ? ok({ pack: read.value.pack }) : read;
 }
