@@ -4,7 +4,7 @@
  */
 import { chromium, expect } from '@playwright/test';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { deflateRawSync } from 'node:zlib';
@@ -13,6 +13,7 @@ import { BROWSER_ARGS, findSystemFirefox } from '../scripts/browser.ts';
 import type { PageState } from './automation.ts';
 import { runCli } from './node.ts';
 import { plainTest } from './fixtures.ts';
+import { ChangingHost } from './static-host.ts';
 
 const EXAMPLE = readFileSync('examples/two-phase-commit.ts', 'utf8');
 
@@ -52,7 +53,7 @@ function writeProbe(url: string): string {
 const LISTEN = `window.channel = new BroadcastChannel('probe');
   channel.onmessage = () => (window.isHeard = true); 0`;
 const FIND_LEAKS = `Promise.all([indexedDB.databases(), caches.keys()]).then(([bases, keys]) =>
-  [bases.length > 0, keys.length > 0, window.isHeard === true])`;
+  [bases.length > 0, keys.includes('probe'), window.isHeard === true])`;
 
 function launch(name: 'Chromium' | 'Firefox'): Promise<Browser> {
   if (name === 'Chromium') {
@@ -129,6 +130,55 @@ async function expectStopped(tab: Page, prelude: string, message: string): Promi
   await expectUnconfirmed(tab);
 }
 
+async function expectConfined(tab: Page, name: 'Chromium' | 'Firefox'): Promise<void> {
+  const reached = new Set<string>();
+  const mock = createServer(({ url = '' }, response) => {
+    reached.add(url);
+    const type = url === '/' ? 'text/html' : 'text/javascript';
+    response.writeHead(200, { 'content-type': type, 'access-control-allow-origin': '*' });
+    response.end(url === '/probe.js' ? writeProbe(`${address}/control`) : '');
+  });
+  await once(mock.listen(0, '127.0.0.1'), 'listening');
+  const address: string = `http://127.0.0.1:${(mock.address() as AddressInfo).port}`;
+  const listReached = (by: string) => CHANNELS.filter((one) => reached.has(`/${by}/${one}`));
+  try {
+    await tab.evaluate(LISTEN);
+    const proof = `if (!('hasProbed' in ${GLOBAL})) throw new Error('The probe did not run.');`;
+    const link = linkTo(unguarded(writeProbe(`${address}/sandbox`)) + proof);
+    expect(await openProbe(tab, link, PROBE_ATTEMPTS[name])).toMatchObject({ place: 'lab' });
+    // An ordinary worker gets through with the same probe. The sandbox has had longer to do so.
+    const control = await tab.browserContext().newPage();
+    await control.goto(address);
+    await control.evaluate(`window.workers = []; ${LISTEN}`);
+    await expect(async () => {
+      // This worker can hang in the same way, so each attempt starts another.
+      await control.evaluate(`workers.push(new Worker('/probe.js'))`);
+      expect(listReached('control')).toEqual(CHANNELS);
+      expect(await control.evaluate(FIND_LEAKS)).toEqual([true, true, true]);
+    }).toPass({ intervals: [2000], timeout: 180_000 });
+    expect(listReached('sandbox')).toEqual([]);
+    expect(await tab.evaluate(FIND_LEAKS)).toEqual([false, false, false]);
+  } finally {
+    mock.closeAllConnections();
+    mock.close();
+  }
+}
+
+/** Saves a copy from a host of its own, and stops that host. */
+async function goOffline(tab: Page): Promise<void> {
+  const host = new ChangingHost((path) => {
+    return existsSync(`dist/${path}`) ? readFileSync(`dist/${path}`) : 404;
+  });
+  try {
+    await tab.goto(await host.start());
+    await settle(tab);
+    await tab.click('button::-p-text(Save for offline use)');
+    await expect.poll(() => readText(tab)).toContain('Saved for offline use.');
+  } finally {
+    host.stop();
+  }
+}
+
 plainTest.describe('Chromium', () => defineTests('Chromium'));
 plainTest.describe('Firefox', () => defineTests('Firefox'));
 
@@ -184,38 +234,11 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     expect(await countFrames(tab)).toBe(0);
   });
 
-  test('code reaches no server, storage or channel', async ({ tab }) => {
-    const reached = new Set<string>();
-    const mock = createServer(({ url = '' }, response) => {
-      reached.add(url);
-      const type = url === '/' ? 'text/html' : 'text/javascript';
-      response.writeHead(200, { 'content-type': type, 'access-control-allow-origin': '*' });
-      response.end(url === '/probe.js' ? writeProbe(`${address}/control`) : '');
-    });
-    await once(mock.listen(0, '127.0.0.1'), 'listening');
-    const address: string = `http://127.0.0.1:${(mock.address() as AddressInfo).port}`;
-    const listReached = (by: string) => CHANNELS.filter((one) => reached.has(`/${by}/${one}`));
-    try {
-      await tab.evaluate(LISTEN);
-      const proof = `if (!('hasProbed' in ${GLOBAL})) throw new Error('The probe did not run.');`;
-      const link = linkTo(unguarded(writeProbe(`${address}/sandbox`)) + proof);
-      expect(await openProbe(tab, link, PROBE_ATTEMPTS[name])).toMatchObject({ place: 'lab' });
-      // An ordinary worker gets through with the same probe. The sandbox has had longer to do so.
-      const control = await tab.browserContext().newPage();
-      await control.goto(address);
-      await control.evaluate(`window.workers = []; ${LISTEN}`);
-      await expect(async () => {
-        // This worker can hang in the same way, so each attempt starts another.
-        await control.evaluate(`workers.push(new Worker('/probe.js'))`);
-        expect(listReached('control')).toEqual(CHANNELS);
-        expect(await control.evaluate(FIND_LEAKS)).toEqual([true, true, true]);
-      }).toPass({ intervals: [2000], timeout: 180_000 });
-      expect(listReached('sandbox')).toEqual([]);
-      expect(await tab.evaluate(FIND_LEAKS)).toEqual([false, false, false]);
-    } finally {
-      mock.closeAllConnections();
-      mock.close();
-    }
+  test('code reaches no server, storage or channel', ({ tab }) => expectConfined(tab, name));
+
+  test('code from the offline copy is confined in the same way', async ({ tab }) => {
+    await goOffline(tab);
+    await expectConfined(tab, name);
   });
 
   test('floods, forgeries and endless loops are stopped', async ({ tab }) => {

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 
 export async function serve(folder: string, base: string, port = 0): Promise<Server> {
@@ -20,6 +21,37 @@ export async function serve(folder: string, base: string, port = 0): Promise<Ser
   server.listen(port, '127.0.0.1');
   await once(server, 'listening');
   return server;
+}
+
+/** A host that a test can redeploy, stop and start. The browser may cache nothing from it. */
+export class ChangingHost {
+  /** Returns a file's content, or an error status. `path` has no leading slash. */
+  read: (path: string) => Buffer | string | number;
+  private port = 0;
+  private readonly server = createServer(({ url = '/' }, response) => {
+    const path = new URL(url, 'http://host').pathname.replace(/\/$/, '/index.html').slice(1);
+    const found = this.read(path);
+    const headers = { 'content-type': TYPES[extname(path)] ?? '', 'cache-control': 'no-store' };
+    if (typeof found === 'number') response.writeHead(found).end();
+    else response.writeHead(200, headers).end(found);
+  });
+
+  constructor(read: ChangingHost['read']) {
+    this.read = read;
+    this.server.keepAliveTimeout = 0;
+  }
+
+  /** Returns the origin, which stays the same after a restart. */
+  async start(): Promise<string> {
+    await once(this.server.listen(this.port, '127.0.0.1'), 'listening');
+    this.port = (this.server.address() as AddressInfo).port;
+    return `http://127.0.0.1:${this.port}`;
+  }
+
+  stop(): void {
+    this.server.close();
+    this.server.closeAllConnections();
+  }
 }
 
 const TYPES: Readonly<Record<string, string>> = {

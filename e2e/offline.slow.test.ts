@@ -1,0 +1,199 @@
+/** The offline copy and its updates. `sandbox.slow.test.ts` probes the sandbox of a copy. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { serveFiles } from '../cli/commands/open.ts';
+import { buildSite } from '../cli/site/build-site.ts';
+import { readBuild, type SiteFiles } from '../cli/site/seal-build.ts';
+import { toInputFile } from '../sim-core/formats/imports/given.ts';
+import { plainTest } from './fixtures.ts';
+import { getFingerprint, waitForIdle } from './page-actions.ts';
+import { ChangingHost } from './static-host.ts';
+
+const FOLDER = 'courses/2027/';
+const HISTORY = readFileSync('docs/stale-read.json');
+
+/** An edition renames every script and style sheet, so that a tab cannot use another's. */
+function publish(title: string, edition?: string): SiteFiles {
+  const build = readBuild('dist');
+  const rename = (text: string) => text.replaceAll(/-[\w-]{8}(?=\.(?:js|css)\b)/g, `$&${edition}`);
+  const renamed = [...build].map(([path, content]): [string, Buffer] => {
+    const isText = /^(?:index\.html|assets\/.*\.js)$/.test(path);
+    return [rename(path), isText ? Buffer.from(rename(content.toString())) : content];
+  });
+  const pack = { id: 'mine', title, steps: [{ heading: 'Week 1' }] };
+  return buildSite(edition ? new Map(renamed) : build, { course: { pack, isBuiltIn: false } })
+    .files;
+}
+
+const serving = (files: SiteFiles, folder = FOLDER) => {
+  return (path: string) => (path.startsWith(folder) && files.get(path.slice(folder.length))) || 404;
+};
+
+const test = plainTest.extend<{ host: ChangingHost }>({
+  host: async ({ context }, provide) => {
+    const host = new ChangingHost(() => 404);
+    const errors: unknown[] = [];
+    context.on('weberror', (error) => errors.push(error.error()));
+    await provide(host);
+    host.stop();
+    expect(errors).toEqual([]);
+  },
+});
+
+const button = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole('button', { name, exact: true });
+const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
+const readBuildId = (page: Page) =>
+  page.locator('meta[name="lightcone-build"]').getAttribute('content');
+
+async function visit(page: Page, url: string): Promise<void> {
+  await page.goto(url);
+  await waitForIdle(page);
+}
+
+async function save(page: Page, message = 'Saved for offline use.'): Promise<void> {
+  await button(page, /^Save for offline use \(\d+ MB\)$/).click();
+  await expect(page.getByText(message)).toBeVisible();
+}
+
+function readStorage(page: Page) {
+  return page.evaluate(async () => ({
+    workers: (await navigator.serviceWorker.getRegistrations()).length,
+    caches: await caches.keys(),
+  }));
+}
+
+function listCached(page: Page): Promise<readonly string[]> {
+  return page.evaluate(async () => {
+    const [name = ''] = await caches.keys();
+    return (await (await caches.open(name)).keys()).map(({ url }) => url);
+  });
+}
+
+test('a saved site works without its server, under a sub-path', async ({ page, host }) => {
+  const read = serving(publish('Databases'));
+  const requested: string[] = [];
+  host.read = (path) => (requested.push(path), read(path));
+  const site = `${await host.start()}/${FOLDER}`;
+  await visit(page, site);
+  expect(await readStorage(page)).toEqual({ workers: 0, caches: [] });
+  expect(requested.filter((path) => /offline|saved-copy/i.test(path))).toEqual([]);
+  await page.evaluate(async () => void (await caches.open('another app')));
+
+  host.read = (path) => (path.includes('/typescript-') ? 503 : read(path));
+  await save(page, 'Not saved. The server could not be reached.');
+  await expect.poll(() => readStorage(page)).toEqual({ workers: 0, caches: ['another app'] });
+  host.read = read;
+  await save(page);
+  host.stop();
+
+  await test.step('in the same tab', async () => {
+    await page.getByRole('link', { name: 'Open the course' }).click();
+    await expect(heading(page)).toHaveText('Databases');
+    await visit(page, `${site}#/raft/election?seed=7`);
+    await getFingerprint(page);
+    await button(page, 'Share').click();
+    await page.getByRole('tab', { name: 'Embed' }).click();
+    const preview = page.getByTitle('Preview').contentFrame();
+    await expect(preview.getByRole('img', { name: /^Space-time/ })).toBeVisible();
+    await page.keyboard.press('Escape');
+  });
+  await test.step('in a new tab', async () => {
+    const tab = await page.context().newPage();
+    await visit(tab, `${site}index.html?from=mail#/playground`);
+    await getFingerprint(tab);
+    await tab.getByRole('textbox', { name: 'Protocol source' }).press('ControlOrMeta+End');
+    await tab.keyboard.insertText(`const wrong: number = 'text';`);
+    await expect(tab.getByRole('log', { name: 'Errors' })).toContainText('not assignable');
+    await tab.close();
+  });
+  await test.step('removing the copy, and saving it again', async () => {
+    await host.start();
+    await visit(page, `${site}#/`);
+    await button(page, 'Remove the offline copy').click();
+    await expect(button(page, /^Save for offline use/)).toBeVisible();
+    // The removed worker still controls this tab, but the server now answers the sandbox's frame.
+    await visit(page, `${site}#/playground`);
+    await getFingerprint(page);
+    expect(await page.locator('iframe:not([sandbox])').count()).toBe(0);
+    expect(await readStorage(page)).toEqual({ workers: 0, caches: ['another app'] });
+    await visit(page, `${site}#/`);
+    await save(page);
+  });
+});
+
+test('an update is whole, and waits for a click in each tab', async ({ page, context, host }) => {
+  const [first, second] = [publish('Databases'), publish('Databases II', 'b')];
+  host.read = serving(first);
+  const site = `${await host.start()}/${FOLDER}`;
+  await visit(page, site);
+  await save(page);
+  const oldBuild = await readBuildId(page);
+  await page.getByRole('link', { name: 'Open the course' }).click();
+  await expect(heading(page)).toHaveText('Databases');
+  await page.evaluate(() => localStorage.setItem('lightcone.test', 'kept'));
+  const lecture = await context.newPage();
+  await visit(lecture, `${site}#/store/counter?seed=7&present`);
+
+  // A host that is halfway through a deployment, and answers with its page for a missing file.
+  host.read = (path) => serving(second)(path.includes('/worker-') ? `${FOLDER}index.html` : path);
+  const home = await context.newPage();
+  await visit(home, site);
+  await expect(home.getByText(/its update failed\. The server’s files do not match/)).toBeVisible();
+  expect(await readBuildId(home)).toBe(oldBuild);
+  await expect(button(page, 'Update')).toBeHidden();
+
+  host.read = serving(second);
+  await home.reload();
+  await expect(button(home, 'Update')).toBeVisible();
+  await home.close();
+  host.stop();
+  await button(page, 'Update').click();
+  await expect(heading(page)).toHaveText('Databases II');
+  expect(await readBuildId(page)).not.toBe(oldBuild);
+  expect(await page.evaluate(() => localStorage.getItem('lightcone.test'))).toBe('kept');
+
+  await expect(button(lecture, 'End')).toBeVisible();
+  await expect(button(lecture, 'Update')).toBeHidden();
+  // The old tab still loads its own chunks, workers and sandbox.
+  await visit(lecture, `${site}#/playground`);
+  await expect(heading(lecture)).not.toHaveText(/counter/i);
+  await getFingerprint(lecture);
+  await expect(button(lecture, 'Update')).toBeVisible();
+  expect(await readBuildId(lecture)).toBe(oldBuild);
+
+  await lecture.close();
+  await page.reload();
+  const isOld = (url: string): boolean => /assets\/.*-[\w-]{8}\.js/.test(url) && !/b\.js/.test(url);
+  await expect.poll(async () => (await listCached(page)).filter(isOld)).toEqual([]);
+});
+
+test('a copy gives way to whatever else uses its local port', async ({ page, host }) => {
+  host.read = serving(publish('Databases'), '');
+  const origin = await host.start();
+  const offer = page.getByRole('link', { name: 'Open the course' });
+  await visit(page, origin);
+  await save(page);
+
+  host.read = (path) => (path === 'index.html' ? '<h1>Another project</h1>' : `its ${path}`);
+  await page.reload();
+  await expect(heading(page)).toHaveText('Another project');
+  const icon = await page.evaluate(async () => (await fetch('favicon.svg')).text());
+  expect(icon).toBe('its favicon.svg');
+
+  host.read = () => 503;
+  await page.reload();
+  await expect(offer).toBeVisible();
+
+  host.stop();
+  const files = [toInputFile('history.json', HISTORY)];
+  const opened = await serveFiles({ files, options: {} }, Number(new URL(origin).port));
+  try {
+    await page.goto(`${origin}/?files`);
+    await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
+    expect(readFileSync('dist/index.html', 'utf8')).toContain(await readBuildId(page));
+  } finally {
+    await page.close();
+    await opened.value.close();
+  }
+});
