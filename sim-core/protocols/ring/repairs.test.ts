@@ -7,7 +7,7 @@ import { at } from '../../kernel/script.ts';
 import { heal, isolate, partition, type Fault } from '../../network/faults.ts';
 import { isBelief } from './beliefs.ts';
 import { MASTER } from './index.ts';
-import { isNextRelease, isNextCut } from './repaired-member-rules.ts';
+import { handleStop, isNextRelease, isNextCut } from './repaired-member-rules.ts';
 import { findViolations } from './testing/properties.ts';
 import { summarizeOutcome, runResize } from './testing/outcome.ts';
 import { randomRun } from './testing/random-faults.ts';
@@ -24,6 +24,14 @@ it('a member handles SYNC 2 and SYNC 3 only with the epoch of its current round'
   const ends = [1, 2].map((epoch) => isNextRelease({ epoch: 2, heeded: 2 }, sync(epoch, 3)));
   expect(cuts).toEqual([false, true]);
   expect(ends).toEqual([false, true]);
+});
+
+it('a member installs a pending list at SYNC 1 only if its round was released', () => {
+  const pending = { members: ['A', 'B'], next: ['A', 'B', 'C'], since: 1, epoch: 2, heeded: 2 };
+  const member = { ...pending, self: 'A', job: 0, upNext: 0, done: 0, syncTo: 0, lastJob: 0 };
+  const stop = (since) => handleStop(member, { name: MASTER, epoch: 3, data: { since } });
+  expect(stop(1)).toMatchObject({ members: ['A', 'B'], next: null, since: 1 });
+  expect(stop(2)).toMatchObject({ members: ['A', 'B', 'C'], next: null, since: 2 });
 });
 
 it('a dropped member without a lease stops at its first rejected result', () => {
