@@ -122,7 +122,8 @@ export async function fetchPack(path: string): Promise<Result<ParsedPack>> {
   const url = resolveSameOrigin(path, document.baseURI);
   if (!url) return err(OTHER_HOST_ERROR);
   try {
-    const response = await fetch(url);
+    // A host may let browsers cache a course that its author has since changed.
+    const response = await fetch(url, { cache: 'no-cache' });
     if (!response.ok) return err(`There is no pack at ${url.pathname}.`);
     const bytes = await response.arrayBuffer();
     const text = new TextDecoder(

@@ -3,24 +3,37 @@ import { readSiteCourse } from '../../ui/page/site.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
 import { fetchPack, packs, storePack } from './packs.ts';
 
-/** The course file that this site had at the last visit. Its URL changes with its content. */
-const lastFile = new StoredValue<string>({
+interface Visit {
+  /** The site's course file. Its URL changes with its content. */
+  readonly file: string;
+  /** When the tab loaded its build. */
+  readonly loadedAt: number;
+}
+
+const lastVisit = new StoredValue<Visit>({
   key: `lightcone.site-course.${new URL('.', location.href).pathname}`,
-  empty: () => '',
-  parse: (text) => text,
-  serialise: (file) => file,
+  empty: () => ({ file: '', loadedAt: 0 }),
+  parse(text) {
+    const [, time, file] = /^(\d+) (.+)$/.exec(text) ?? [];
+    return file === undefined ? undefined : { file, loadedAt: Number(time) };
+  },
+  serialise: ({ file, loadedAt }) => `${loadedAt} ${file}`,
 });
 
-/** Replaces the stored students' copy if the site's has changed. A copy with solutions stays. */
+/**
+ * Replaces the stored students' copy if the site's has changed. A copy with solutions stays, and a
+ * tab of an earlier build does not bring its own back.
+ */
 export async function refreshSiteCourse(): Promise<void> {
   const { id, file } = readSiteCourse() ?? {};
-  if (file === undefined || lastFile.getState() === file) return;
+  const [last, loadedAt] = [lastVisit.getState(), Math.floor(performance.timeOrigin)];
+  if (file === undefined || last.file === file || last.loadedAt > loadedAt) return;
   const stored = packs.getState().opened.find((pack) => pack.id === id);
-  if (lastFile.getState() !== '' && stored && !stored.solutions) {
+  if (last.file !== '' && stored && !stored.solutions) {
     const read = await fetchPack(file);
     // The stored copy still works, and the next visit tries again.
     if (!read.ok) return;
     storePack(read.value.pack);
   }
-  lastFile.update(() => file);
+  lastVisit.update(() => ({ file, loadedAt }));
 }

@@ -9,8 +9,9 @@ export interface ManualLinkProps {
 }
 
 export function ManualLink({ to, children = 'Read the manual' }: ManualLinkProps) {
+  // A query would make the new tab follow the file of `lightcone open`.
   return (
-    <a href={toManualHash(to)} target="_blank" rel="noopener">
+    <a href={location.pathname + toManualHash(to)} target="_blank" rel="noopener">
       {children}
     </a>
   );

@@ -22,9 +22,8 @@ export function Playground({ query }: { readonly query: string }) {
   useEffect(() => {
     if (status !== 'none') return;
     const fields = new URLSearchParams(query);
-    if (IS_WATCHING) runWatchedFile();
-    else if (fields.has('tutorial') || fields.has('example')) openExample(fields);
-    else openLatest();
+    if (fields.has('tutorial') || fields.has('example')) openExample(fields);
+    else (IS_WATCHING ? runWatchedFile : openLatest)();
   }, [status, query]);
   return (
     <PlaygroundLayout
@@ -40,6 +39,8 @@ export function Playground({ query }: { readonly query: string }) {
 }
 
 function openExample(fields: URLSearchParams): void {
+  // The editor of `lightcone open` shows only its own file.
+  if (IS_WATCHING) return location.replace(location.pathname + location.hash);
   const visit = startVisit();
   const open = async () => (await import('../manual-examples.ts')).openFromManual(fields, visit);
   load(open)().catch(reportRunFailure);
