@@ -259,9 +259,9 @@ describe.concurrent('lightcone', () => {
   });
 
   test.each([
-    ['command', ['chek'], 'Unknown command “chek”. Did you mean check,'],
-    ['help topic', ['help', 'chekc'], 'Unknown command “chekc”. Did you mean check,'],
-    ['command with --help', ['chekc', '--help'], 'Unknown command “chekc”. Did you mean check,'],
+    ['command', ['chek'], 'Unknown command “chek”. Did you mean check?'],
+    ['help topic', ['help', 'chekc'], 'Unknown command “chekc”. Did you mean check?'],
+    ['command with --help', ['chekc', '--help'], 'Unknown command “chekc”. Did you mean check?'],
     ['option', ['list', '--jsn'], 'Did you mean --json or --family? Run “lightcone help list”'],
     ['scenario', ['run', 'store/countr'], 'Did you mean store/counter,'],
     ['variant', ['run', id, '--variant', 'x'], 'store/counter has no variant “x”. Did you mean'],

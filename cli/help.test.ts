@@ -16,6 +16,7 @@ import { DEFAULT_CHECK_SEEDS, DEFAULT_CHECK_STATES } from '../sim-core/lesson/co
 import { DEFAULT_EFFORT } from '../sim-core/reports/guided.ts';
 import { DEFAULT_MAX_STATES } from '../sim-core/reports/liveness.ts';
 import { DEFAULT_SEEDS, DEFAULT_STATES, SEEDS_TO_TRY } from '../sim-core/reports/search.ts';
+import { MAX_BYTES } from '../sim-core/reports/search.ts';
 import { SWARM_DEFAULTS } from '../sim-core/reports/swarm.ts';
 import { DEFAULT_PORT } from './commands/serve.ts';
 import { findHelpTopic, getHelpText } from './help.js';
@@ -77,6 +78,7 @@ describe('the command table', () => {
       'check --seeds': DEFAULT_CHECK_SEEDS,
       'check --states': DEFAULT_CHECK_STATES,
       'check --effort': DEFAULT_EFFORT,
+      'explore --memory': MAX_BYTES / 2 ** 20,
       'explore --states': DEFAULT_MAX_STATES,
       'explore --searches': SWARM_DEFAULTS.searches,
       'explore --steps': SWARM_DEFAULTS.steps,

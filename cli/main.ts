@@ -4,7 +4,7 @@
  */
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
-import { suggest } from '../sim-core/base/nearest.ts';
+import { nearest, suggest } from '../sim-core/base/nearest.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { inputError, type CommandResult } from './command-result.ts';
@@ -229,6 +229,8 @@ async function withScenarios(
 }
 
 function describeUnknownCommand(command: string): string {
-  const hint = suggest(command, [...Object.keys(COMMANDS), 'help']);
+  const names = [...Object.keys(COMMANDS), 'help'];
+  const near = nearest(command, names);
+  const hint = suggest(command, near === null ? names : [near]);
   return `Unknown command ${quoted(command)}. ${hint} Run “lightcone help” to see all.`;
 }

@@ -40,7 +40,8 @@ export async function withRequest<Value>(
   }
   if ([variant, seed, parameters, interventions].some((option) => option !== undefined)) {
     throw new InputError(
-      'A link or a spec has its own variant, seed, parameters and interventions.',
+      'A link or a spec has its own variant, seed, parameters and interventions. ' +
+        'Put them there, as in “live/raft?variant=local-reads&seed=2”.',
     );
   }
   if (ends !== undefined || open !== undefined)

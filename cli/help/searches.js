@@ -83,7 +83,7 @@ export const EXPLORE = {
       value(name, 'n', "Overrides the model's fault budget"),
     ),
     list('timeouts', '[timer=]n', 'Limits how often every timer, or this one, fires per node'),
-    value('memory', 'mb', 'The memory for states, per worker in a swarm', 'see limits.md'),
+    value('memory', 'mb', 'The memory for states; a swarm has 128 for each worker', 512),
     flag('no-symmetry', 'Turns off symmetry reduction'),
     value('size', 'n', 'The nodes of a standalone model'),
     value('depth', 'n', 'Searches all runs of up to n steps, even without a minimal model'),

@@ -2,6 +2,8 @@
 import { COMMANDS } from './table.js';
 import { formatUsage, listOptionRows } from './wording.js';
 
+/** The package's folder, as seen from the user's project. */
+const PACKAGE = import.meta.url.includes('/node_modules/') ? 'node_modules/lightcone/' : '';
 const WIDTH = 80;
 /** The column at which the meaning of an option starts. */
 const MEANING_COLUMN = 24;
@@ -15,7 +17,7 @@ export function describeAllCommands() {
     '',
     'Run “lightcone help <command>” for its examples, options and exit codes.',
     'Run “lightcone --version” for the version.',
-    'The manual is in docs/, and in the page at #/docs.',
+    `The manual is in ${PACKAGE}docs/, and in the page at #/docs.`,
   ].join('\n');
 }
 
@@ -39,8 +41,9 @@ export function describeCommand(command) {
     wrap('Success.', '  0   '),
     ...(exits[1] ? [wrap(`If ${exits[1]}.`, '  1   ')] : []),
     wrap(`If the input is invalid${exits[2] ? `, or if ${exits[2]}` : ''}.`, '  2   '),
+    wrap('If Lightcone is not built, has an internal error or cannot write.', '  70  '),
     '',
-    wrap(`See ${guide}, which the page has at ${route}.`),
+    wrap(`See ${PACKAGE}${guide}, which the page has at ${route}.`),
   ].join('\n');
 }
 

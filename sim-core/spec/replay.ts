@@ -38,7 +38,10 @@ export function compareReplay(
   if (linkFormat === ENGINE_FORMAT) {
     // Files are easy to edit, and an edited file still has the original run's fingerprint.
     const edited = where === 'file' ? ', or the file was edited' : '';
-    const cause = link.spec.code === undefined ? 'the lesson has changed since' : NOW_ALLOWED;
+    const cause =
+      link.spec.code === undefined
+        ? 'either the link was edited, or the lesson has changed since'
+        : NOW_ALLOWED;
     return { same: false, sentence: `${differ}: ${cause}${edited}.` };
   }
   const formats = `from format ${linkFormat} to ${ENGINE_FORMAT}`;
