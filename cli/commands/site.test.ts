@@ -92,6 +92,16 @@ test('a second run replaces its own files, and keeps the user’s', () => {
   expect([...own, at('site/.git/HEAD')].filter((path) => !existsSync(path))).toEqual([]);
 });
 
+test('it warns of a step that does not exist, and of solutions that the user has added', () => {
+  const steps = [...PACK.steps, { lesson: 'live/raft' }, { lesson: 'raft/electoin' }];
+  expect(run('--course', 'syllabus').errors).toEqual([]);
+  write('site/courses/more.json', JSON.stringify(PACK));
+  expect(run('--course', write('pack.json', JSON.stringify({ ...PACK, steps }))).errors).toEqual([
+    expect.stringMatching(/step “raft\/electoin”\. Did you mean raft\/election/),
+    expect.stringMatching(/more\.json has solutions/),
+  ]);
+});
+
 test('it overwrites nothing that it did not write', () => {
   write('site/index.html', 'mine');
   expect(run()).toMatchObject({ exit: 2, errors: [expect.stringContaining('did not write')] });

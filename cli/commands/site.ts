@@ -10,6 +10,7 @@ import { readNamedPack, type NamedPack } from '../named-pack.ts';
 import { NOT_BUILT, PAGE } from '../page-server.ts';
 import { buildSite } from '../site/build-site.ts';
 import { readBuild, WORKER_FILE } from '../site/seal-build.ts';
+import { listPublishedSolutions, listUnknownSteps } from '../site/warnings.ts';
 import { writeSite } from '../site/write-site.ts';
 
 /** @param page the folder of the page's build */
@@ -36,7 +37,11 @@ export function site(args: readonly string[], page = PAGE): CommandResult {
     lines.push(`The home page offers “${printable(title)}”${omitted}.`);
     lines.push(`Students’ link: ${address.value ?? '<the site’s address>/'}${courseLink}`);
   }
-  return { ...commandResult(lines.join('\n')), errors: course.value?.notices.map(printable) ?? [] };
+  const warnings = [
+    ...(course.value ? [...course.value.notices, ...listUnknownSteps(course.value.pack)] : []),
+    ...listPublishedSolutions(folder),
+  ];
+  return { ...commandResult(lines.join('\n')), errors: warnings.map(printable) };
 }
 
 function readAddress(typed: string | undefined): Result<string | undefined> {

@@ -1,0 +1,37 @@
+/** Mistakes in a site that its author would otherwise learn of from a student. */
+import { join } from 'node:path';
+import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
+import { CARDS } from '../../scenarios/cards.ts';
+import { CHALLENGES } from '../../scenarios/challenges/all.ts';
+import { LIVE_CARDS } from '../../scenarios/live/live-cards.ts';
+import { MODEL_CARDS } from '../../scenarios/models/model-cards.ts';
+import { suggest } from '../../sim-core/base/nearest.ts';
+import { quoted } from '../../sim-core/base/quoted.ts';
+import type { Pack } from '../../sim-core/teaching/pack.ts';
+import { readNamedPack } from '../named-pack.ts';
+import { listFiles } from './seal-build.ts';
+
+/** These are only warnings, because the page may have been built with further families. */
+export function listUnknownSteps({ steps }: Pack): string[] {
+  return steps.flatMap((step) => {
+    if ('challenge' in step) return checkId(step.challenge, CHALLENGES);
+    if ('assignment' in step && !('source' in step)) return checkId(step.assignment, ASSIGNMENTS);
+    return 'lesson' in step ? checkId(step.lesson, [...CARDS, ...MODEL_CARDS, ...LIVE_CARDS]) : [];
+  });
+}
+
+/** Finds the courses with solutions among the files that the user has added to the folder. */
+export function listPublishedSolutions(folder: string): string[] {
+  return listFiles(folder).flatMap((path) => {
+    const read = path.endsWith('.json') ? readNamedPack(join(folder, path)) : null;
+    if (!read?.ok || !read.value.pack.solutions) return [];
+    return `${join(folder, path)} has solutions. Replace it with the students’ copy.`;
+  });
+}
+
+function checkId(id: string, known: readonly { readonly id: string }[]): string[] {
+  const ids = known.map((one) => one.id);
+  return ids.includes(id)
+    ? []
+    : [`Students cannot open the step ${quoted(id)}. ${suggest(id, ids)}`];
+}
