@@ -6,6 +6,7 @@ import type { Intervention } from '../../kernel/interventions.ts';
 import { at } from '../../kernel/script.ts';
 import { heal, isolate, partition, type Fault } from '../../network/faults.ts';
 import { isBelief } from './beliefs.ts';
+import { TWELVE_HOURS } from './clock.ts';
 import { MASTER } from './index.ts';
 import { handleStop, isNextRelease, isNextCut } from './repaired-member-rules.ts';
 import { findViolations } from './testing/properties.ts';
@@ -28,7 +29,16 @@ it('a member handles SYNC 2 and SYNC 3 only with the epoch of its current round'
 
 it('a member installs a pending list at SYNC 1 only if its round was released', () => {
   const pending = { members: ['A', 'B'], next: ['A', 'B', 'C'], since: 1, epoch: 2, heeded: 2 };
-  const member = { ...pending, self: 'A', job: 0, upNext: 0, done: 0, syncTo: 0, lastJob: 0 };
+  const member = {
+    ...pending,
+    self: 'A',
+    job: 0,
+    upNext: 0,
+    done: 0,
+    syncTo: 0,
+    ran: { upTo: 0 },
+    clock: { ...TWELVE_HOURS, jobs: 12 },
+  };
   const stop = (since) => handleStop(member, { name: MASTER, epoch: 3, data: { since } });
   expect(stop(1)).toMatchObject({ members: ['A', 'B'], next: null, since: 1 });
   expect(stop(2)).toMatchObject({ members: ['A', 'B', 'C'], next: null, since: 2 });
