@@ -21,6 +21,8 @@ test(
     await expect(page.getByRole('heading', { name: '6. Shrink the bug' })).toBeInViewport();
     await expect(page).toHaveTitle('Writing protocols · Lightcone');
     await expect(page.locator('pre .hljs-keyword').first()).toHaveText('import');
+    await page.goBack();
+    await expect(title(page)).toHaveText('Search results');
   },
 );
 
@@ -80,6 +82,8 @@ test('Help and errors link to the manual, and a wrong page gets a suggestion', a
     'href',
     '/#/docs/reference/run-format',
   );
+  await open(page, '#/doc');
+  await expect(link(page, 'Open #/docs')).toBeVisible();
   await open(page, '#/docs/importng');
   await page.getByRole('alert').getByRole('link').click();
   await expect(page).toHaveURL(/#\/docs\/guide\/importing$/);

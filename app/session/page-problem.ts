@@ -8,11 +8,20 @@ import type { PageProblem } from './current.ts';
 export function toPageProblem(sentence: string, hash: string): PageProblem {
   const lesson = nearestLesson(hash);
   const gallery = { title: 'See all lessons', href: '#/' };
+  const [, name = ''] = /^#?\/?([\w-]+)\/?(?:\?|$)/.exec(hash) ?? [];
+  const isFamily = CARDS.some(({ id }) => id.startsWith(`${name}/`));
+  const page = isFamily ? null : nearest(name, PAGES);
+  if (page) {
+    const links = [{ title: `Open #/${page}`, href: `#/${page}` }, gallery];
+    return { sentence: `Lightcone has no page “${name}”.`, links };
+  }
   const manual = 'reference/run-format';
   if (!lesson) return { sentence, links: [gallery], manual };
   const nearby = { title: `Open “${lesson.title}”`, href: `#/${lesson.id}` };
   return { sentence, links: [nearby, gallery], manual };
 }
+
+const PAGES = ['assignments', 'challenges', 'docs', 'playground', 'teach', 'tour'];
 
 /** Returns the lesson whose id is closest to an invalid URL. */
 function nearestLesson(hash: string): LessonCard | null {

@@ -10,32 +10,37 @@ import { listenForSearchKey } from '../../ui/page/search-key.ts';
 import { Article } from './Article.tsx';
 import { Contents, Navigation, PAGES } from './Contents.tsx';
 import { parseManualRoute, type ManualRoute } from './route.ts';
-import { useArrival } from './use-arrival.ts';
+import { showSection, useArrival } from './use-arrival.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './docs.module.css';
 
 /** @param address the text after `#/docs/` */
 export function Docs({ address }: { readonly address: string }) {
   const route = useMemo(() => parseManualRoute(address), [address]);
-  // A search ends when the user goes to another address. Its words stay in the field.
-  const [search, setSearch] = useState<Query>({ words: '', from: null });
-  const isSearching = search.from === route && search.words.trim() !== '';
+  const [typed, setTyped] = useState<Query | null>(null);
+  // A search belongs to its history entry, so Back returns to the results.
+  const words = typed?.from === route ? typed.words : String(history.state?.manualSearch ?? '');
+  const isSearching = words.trim() !== '';
   const main = useRef<HTMLElement>(null);
   useEffect(() => listenForSearchKey(FIELD_ID), []);
-  useEffect(() => void (isSearching && scrollTo(0, 0)), [isSearching, search.words]);
-  const startSearch = (words: string) => setSearch({ words, from: route });
+  useEffect(() => void (isSearching && scrollTo(0, 0)), [isSearching, words]);
   const openFirst = (event: FormEvent) => {
     event.preventDefault();
     if (isSearching) main.current?.querySelector('a')?.click();
-    else startSearch(search.words);
   };
-  // A link to the current address changes no route.
-  const endSearch = ({ target }: MouseEvent) => {
-    if (target instanceof Element && target.closest('a')?.href === location.href)
-      setSearch({ ...search, from: null });
+  // A click is the last moment at which this history entry is the current one.
+  const saveEntry = ({ target }: MouseEvent) => {
+    const link = target instanceof Element ? target.closest('a') : null;
+    if (!link?.getAttribute('href')?.startsWith('#/')) return;
+    const isHere = link.href === location.href;
+    const entry = isSearching ? { manualSearch: words } : { manualScroll: scrollY };
+    history.replaceState(isHere ? null : entry, '');
+    if (!isHere) return;
+    setTyped({ words: '', from: route });
+    showSection(route.section);
   };
   return (
-    <div className={styles['docs']} onClick={endSearch} data-searching={isSearching || undefined}>
+    <div className={styles['docs']} onClick={saveEntry}>
       <header>
         <Brand />
         <a href={toManualHash()}>Manual</a>
@@ -46,9 +51,9 @@ export function Docs({ address }: { readonly address: string }) {
             className={controls['field']}
             aria-label="Search the manual"
             placeholder="Search the manual"
-            value={search.words}
+            value={words}
             onFocus={SearchResults.preload}
-            onChange={({ target }) => startSearch(target.value)}
+            onChange={({ target }) => setTyped({ words: target.value, from: route })}
           />
         </form>
         <ThemeSwitch />
@@ -58,7 +63,7 @@ export function Docs({ address }: { readonly address: string }) {
         <Navigation current={route.path} />
         <main ref={main}>
           <Section name="The manual" about={route}>
-            {isSearching ? <SearchResults query={search.words} /> : <Page route={route} />}
+            {isSearching ? <SearchResults query={words} /> : <Page route={route} />}
           </Section>
         </main>
       </div>
@@ -68,7 +73,7 @@ export function Docs({ address }: { readonly address: string }) {
 
 interface Query {
   readonly words: string;
-  readonly from: ManualRoute | null;
+  readonly from: ManualRoute;
 }
 
 const FIELD_ID = 'search-manual';

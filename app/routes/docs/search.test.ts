@@ -20,6 +20,8 @@ test.each([
   ['--seeds', ['reference/c']],
   ['(runs*)', ['reference/c']],
   ['how do I crash', ['guide/b']],
+  ['ca', ['guide/b']],
+  ['carsh', ['guide/b']],
   ['zebra', []],
   ['(', []],
 ])('%s finds %j', (query, paths) => {

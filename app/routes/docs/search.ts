@@ -1,5 +1,5 @@
 /** Full-text search of the manual's passages, with prefixes and misspellings. */
-import MiniSearch from 'minisearch';
+import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch';
 import type { Passage } from './manual.ts';
 
 export interface Match {
@@ -16,7 +16,8 @@ export function createSearch(passages: readonly Passage[]): Search {
     tokenize: listWords,
     searchOptions: {
       boost: { page: 2, heading: 4 },
-      prefix: true,
+      combineWith: 'AND',
+      prefix: (word) => word.length > 3,
       // Users look for a guide or the reference more often than for the internals.
       boostDocument: (id: number) => (passages[id]?.path.startsWith('internals/') ? 0.5 : 1),
     },
@@ -27,10 +28,8 @@ export function createSearch(passages: readonly Passage[]): Search {
     }),
   );
   return (query) => {
-    let found = index.search(query, { combineWith: 'AND' });
-    if (found.length === 0) found = index.search(query, { combineWith: 'AND', fuzzy: 0.25 });
-    // A question has words that no passage has.
-    if (found.length === 0) found = index.search(query, { prefix: (word) => word.length > 3 });
+    let found: readonly SearchResult[] = [];
+    for (const options of ATTEMPTS) if (found.length === 0) found = index.search(query, options);
     return found.slice(0, MAX_MATCHES).flatMap(({ id, terms }) => {
       const passage = passages[id as number];
       return passage ? [{ passage, excerpt: cutExcerpt(passage.text, terms) }] : [];
@@ -38,6 +37,13 @@ export function createSearch(passages: readonly Passage[]): Search {
   };
 }
 
+/** From the strictest to the loosest. No passage has all the words of a question. */
+const ATTEMPTS: readonly SearchOptions[] = [
+  {},
+  { prefix: true },
+  { fuzzy: 0.35, maxFuzzy: 2 },
+  { combineWith: 'OR' },
+];
 const MAX_MATCHES = 20;
 const EXCERPT_LENGTH = 200;
 const WORD = /[\p{L}\p{N}]+/gu;

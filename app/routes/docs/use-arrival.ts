@@ -14,20 +14,10 @@ export function useArrival(route: ManualRoute | null): void {
     const saved: unknown = history.state?.manualScroll;
     if (typeof saved === 'number') scrollTo(0, saved);
     else showSection(route.section);
-    // A click is the last moment at which this entry is still the current one.
-    const savePosition = ({ target }: MouseEvent): void => {
-      const link = target instanceof Element ? target.closest('a') : null;
-      if (!link?.getAttribute('href')?.startsWith('#/')) return;
-      if (link.href === location.href) showSection(route.section);
-      else if (document.querySelector('[data-searching]') === null)
-        history.replaceState({ manualScroll: scrollY }, '');
-    };
-    addEventListener('click', savePosition, true);
-    return () => removeEventListener('click', savePosition, true);
   }, [route]);
 }
 
-function showSection(section: string | null): void {
+export function showSection(section: string | null): void {
   const heading = section === null ? null : document.getElementById(toElementId(section));
   if (heading) heading.scrollIntoView();
   else scrollTo(0, 0);
