@@ -1,7 +1,7 @@
 /** The answer in one line, its mark and its outcome, which opens to the marked choices. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { isCorrectAnswer } from '../../../sim-core/lesson/question.ts';
+import { isCorrectAnswer, listCorrectChoices } from '../../../sim-core/lesson/question.ts';
 import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { OpenRun } from '../../model/run/open-run.ts';
@@ -34,7 +34,7 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
             className={styles['mark']}
             data-is={given ? (isCorrect ? 'right' : 'wrong') : 'stage'}
           >
-            {given ? (isCorrect ? 'Correct' : 'Not quite') : 'Answer'}
+            {given ? (isCorrect ? 'Correct' : describeMistake(asking, given.picked)) : 'Answer'}
           </span>{' '}
           <span className={styles['scope']}>In this run:</span>{' '}
           <Prose text={describeOutcome(asking)} />
@@ -54,6 +54,13 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
       </div>
     </section>
   );
+}
+
+/** The run on the screen may end just as the student said, so this says what is missing. */
+function describeMistake({ question }: StageProps['asking'], picked: readonly number[]): string {
+  const correct = listCorrectChoices(question);
+  const isPartial = picked.length > 0 && picked.every((one) => correct.includes(one));
+  return isPartial ? 'Not quite: more can happen' : 'Not quite';
 }
 
 function MarkedQuestion({ asking, mode }: Omit<StageProps, 'run'>) {
