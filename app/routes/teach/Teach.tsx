@@ -8,6 +8,7 @@ import { Logo } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import { trackPending, trackWork } from '../../ui/page/loads.ts';
+import { readSiteCourse } from '../../ui/page/site.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { OpenFile } from '../../panels/share/OpenFile.tsx';
 import { Answers } from './Answers.tsx';
@@ -74,6 +75,9 @@ function TeachRoute({ query }: TeachProps) {
     );
   }
   if (pack) return <CourseView key={pack.id} pack={pack} step={Number(fields.get('step')) - 1} />;
+  const own = readSiteCourse();
+  if (own?.file !== undefined && own.id === id)
+    return <PackLoader query={String(new URLSearchParams({ pack: own.file }))} />;
   return (
     <Courses
       error={id === null ? null : 'That course is not on this device. Open its file or link again.'}
