@@ -91,7 +91,9 @@ describe('the changed protocol is chosen without a flag', () => {
 test('another assignment with a role of the same name does not replace the starter', async () => {
   const crdts = ALL.find(({ id }) => id === 'crdts');
   const files = { 'a.ts': crdts.starter, 'b.ts': answer('other', readStarter('quorums')) };
-  expect(await chooseOwn(files, crdts)).toBe('Ada: untagged ! a.ts is the unchanged starter.');
+  expect(await chooseOwn(files, crdts)).toMatch(
+    /^Ada: untagged ! a.ts is the unchanged starter of “/,
+  );
 });
 
 test('code for another assignment of the course is neither chosen nor flagged', async () => {

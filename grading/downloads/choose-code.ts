@@ -179,7 +179,7 @@ function compareCopies(a: Candidate, b: Candidate): number {
 
 function describeKind(chosen: Candidate, { title }: WantedAssignment): string[] {
   const { kind, of, source, hasTitle } = chosen;
-  if (kind === 'starter') return [`${of.from} is the unchanged starter.`];
+  if (kind === 'starter') return [`${of.from} is the unchanged starter of “${title}”.`];
   if (kind === 'script') return [`${of.from} is not a protocol, and no other file is.`];
   if (kind === 'other protocol') return [`${of.from} does not seem to be for “${title}”.`];
   if (!isMain(chosen) && of.attempt) return [`The only changed code is in ${of.from}.`];
