@@ -5,8 +5,9 @@ import { serveFiles } from '../cli/commands/open.ts';
 import { buildSite } from '../cli/site/build-site.ts';
 import { readBuild, type SiteFiles } from '../cli/site/seal-build.ts';
 import { toInputFile } from '../sim-core/formats/imports/given.ts';
+import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { plainTest } from './fixtures.ts';
-import { getFingerprint, waitForIdle } from './page-actions.ts';
+import { answerQuestion, getFingerprint, verdict, waitForIdle } from './page-actions.ts';
 import { ChangingHost } from './static-host.ts';
 
 const FOLDER = 'courses/2027/';
@@ -63,6 +64,12 @@ function readStorage(page: Page) {
   }));
 }
 
+function readWork(page: Page) {
+  return page.evaluate(() =>
+    ['answers', 'protocols'].map((key) => localStorage[`lightcone.${key}`]),
+  );
+}
+
 function listCached(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {
     const [name = ''] = await caches.keys();
@@ -85,6 +92,17 @@ test('a saved site works without its server, under a sub-path', async ({ page, h
   await expect.poll(() => readStorage(page)).toEqual({ workers: 0, caches: ['another app'] });
   host.read = read;
   await save(page);
+  await test.step('removing the copy, and saving it again', async () => {
+    await button(page, 'Remove the offline copy').click();
+    await expect(button(page, /^Save for offline use/)).toBeVisible();
+    // The removed worker still controls this tab, but the server now answers the sandbox's frame.
+    await visit(page, `${site}#/playground`);
+    await getFingerprint(page);
+    expect(await page.locator('iframe:not([sandbox])').count()).toBe(0);
+    await expect.poll(() => readStorage(page)).toEqual({ workers: 0, caches: ['another app'] });
+    await visit(page, `${site}#/`);
+    await save(page);
+  });
   host.stop();
 
   await test.step('in the same tab', async () => {
@@ -105,33 +123,38 @@ test('a saved site works without its server, under a sub-path', async ({ page, h
     await tab.getByRole('textbox', { name: 'Protocol source' }).press('ControlOrMeta+End');
     await tab.keyboard.insertText(`const wrong: number = 'text';`);
     await expect(tab.getByRole('log', { name: 'Errors' })).toContainText('not assignable');
-    await tab.close();
   });
-  await test.step('removing the copy, and saving it again', async () => {
-    await host.start();
-    await visit(page, `${site}#/`);
-    await button(page, 'Remove the offline copy').click();
-    await expect(button(page, /^Save for offline use/)).toBeVisible();
-    // The removed worker still controls this tab, but the server now answers the sandbox's frame.
-    await visit(page, `${site}#/playground`);
-    await getFingerprint(page);
-    expect(await page.locator('iframe:not([sandbox])').count()).toBe(0);
-    expect(await readStorage(page)).toEqual({ workers: 0, caches: ['another app'] });
-    await visit(page, `${site}#/`);
-    await save(page);
+  await test.step('the manual, an import, grading, and code in QuickJS', async () => {
+    await visit(page, `${site}#/docs/guide/importing`);
+    await page.getByTitle('history.edn').click();
+    await expect(verdict(page, /linearizable/i)).toBeVisible();
+    await visit(page, `${site}#/assignments?open=vector-clocks`);
+    await button(page, 'Grade').click();
+    await expect(page.getByText('Your code fails.')).toBeVisible();
+    const code = packCode(readFileSync('examples/starter.ts', 'utf8'));
+    await visit(page, `${site}#/playground/protocol?code=${code}&embed`);
+    await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
   });
 });
 
 test('an update is whole, and waits for a click in each tab', async ({ page, context, host }) => {
-  const [first, second] = [publish('Databases'), publish('Databases II', 'b')];
+  const [first, second] = [publish('Databases'), publish('Databases II', '-edited')];
   host.read = serving(first);
   const site = `${await host.start()}/${FOLDER}`;
   await visit(page, site);
   await save(page);
   const oldBuild = await readBuildId(page);
-  await page.getByRole('link', { name: 'Open the course' }).click();
+  await visit(page, `${site}#/store/counter`);
+  await answerQuestion(page, 'ends at 11');
+  await visit(page, `${site}#/playground`);
+  await page.getByRole('textbox', { name: 'Protocol source' }).press('ControlOrMeta+End');
+  await page.keyboard.insertText('// Mine');
+  await waitForIdle(page);
+  const work = await readWork(page);
+  expect(work).toEqual([expect.stringContaining('store/counter'), expect.stringContaining('Mine')]);
+  // The address of the site's course works in a browser that has not stored it.
+  await visit(page, `${site}#/teach?course=mine`);
   await expect(heading(page)).toHaveText('Databases');
-  await page.evaluate(() => localStorage.setItem('lightcone.test', 'kept'));
   const lecture = await context.newPage();
   await visit(lecture, `${site}#/store/counter?seed=7&present`);
 
@@ -151,7 +174,7 @@ test('an update is whole, and waits for a click in each tab', async ({ page, con
   await button(page, 'Update').click();
   await expect(heading(page)).toHaveText('Databases II');
   expect(await readBuildId(page)).not.toBe(oldBuild);
-  expect(await page.evaluate(() => localStorage.getItem('lightcone.test'))).toBe('kept');
+  expect(await readWork(page)).toEqual(work);
 
   await expect(button(lecture, 'End')).toBeVisible();
   await expect(button(lecture, 'Update')).toBeHidden();
@@ -161,10 +184,12 @@ test('an update is whole, and waits for a click in each tab', async ({ page, con
   await getFingerprint(lecture);
   await expect(button(lecture, 'Update')).toBeVisible();
   expect(await readBuildId(lecture)).toBe(oldBuild);
+  await visit(lecture, `${site}#/teach?course=mine`);
+  await expect(heading(lecture)).toHaveText('Databases II');
 
   await lecture.close();
   await page.reload();
-  const isOld = (url: string): boolean => /assets\/.*-[\w-]{8}\.js/.test(url) && !/b\.js/.test(url);
+  const isOld = (url: string): boolean => /assets\/.*(?<!-edited)\.js\?/.test(url);
   await expect.poll(async () => (await listCached(page)).filter(isOld)).toEqual([]);
 });
 

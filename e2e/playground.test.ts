@@ -302,6 +302,7 @@ freshTest(
     save(retitle('Saved'));
     await expect(heading(page)).toHaveText('Saved');
     await expect(code(page)).toContainText('Saved');
+    await expect(page.getByText('API reference')).toHaveAttribute('href', /^\/#\/docs/);
     expect(await getShareLink(page)).not.toContain('watch');
   },
 );
