@@ -11,6 +11,7 @@ const WORKER_URL = SCOPE + WORKER_FILE;
 const CHECK_INTERVAL = 60_000;
 
 let isFollowing = false;
+let isRemoving = false;
 let checkedAt = -Infinity;
 /** The worker that is downloading a build. */
 let installing: ServiceWorker | null = null;
@@ -20,6 +21,7 @@ export async function saveCopy(): Promise<void> {
   const obstacle = findObstacle();
   if (obstacle) return offline.setState({ failure: obstacle });
   offline.setState({ progress: 0, failure: null });
+  checkedAt = performance.now();
   // Firefox asks the user, and the download need not wait for the answer.
   void navigator.storage?.persist?.().then(
     (isPersistent) => offline.setState({ isPersistent }),
@@ -38,9 +40,15 @@ export async function saveCopy(): Promise<void> {
 
 /** Answers, courses and drafts are in `localStorage`, and stay. */
 export async function removeCopy(): Promise<void> {
-  await (await findRegistration())?.unregister();
+  const registration = await findRegistration();
+  isRemoving = true;
   await caches.delete(nameCopy(SCOPE));
   offline.setState({ saved: null, failure: null, hasUpdate: false });
+  // This waits for any check of the server, which Chromium puts off while it starts or is busy.
+  await registration?.unregister().catch(() => {});
+  isRemoving = false;
+  // That check may have saved a new build.
+  if (offline.getState().progress === null) await caches.delete(nameCopy(SCOPE));
 }
 
 export async function followCopy(): Promise<void> {
@@ -68,6 +76,7 @@ async function explainRefusal(error: unknown): Promise<OfflineFailure> {
 }
 
 async function findRegistration(): Promise<ServiceWorkerRegistration | null> {
+  if (isRemoving) return null;
   const found = await navigator.serviceWorker.getRegistration(SCOPE);
   return found && [found.active, found.waiting, found.installing].some(isOwn) ? found : null;
 }
