@@ -3,12 +3,15 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { serveFiles } from '../cli/commands/open.ts';
 import { buildSite } from '../cli/site/build-site.ts';
-import { readBuild, type SiteFiles } from '../cli/site/seal-build.ts';
+import { readBuild, sealBuild, type SiteFiles } from '../cli/site/seal-build.ts';
 import { toInputFile } from '../sim-core/formats/imports/given.ts';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { plainTest } from './fixtures.ts';
 import { answerQuestion, getFingerprint, verdict, waitForIdle } from './page-actions.ts';
 import { ChangingHost } from './static-host.ts';
+
+// Playwright would inspect each of the service worker's downloads.
+process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'] = '1';
 
 const FOLDER = 'courses/2027/';
 const HISTORY = readFileSync('docs/stale-read.json');
@@ -24,6 +27,12 @@ function publish(title: string, edition?: string): SiteFiles {
   const pack = { id: 'mine', title, steps: [{ heading: 'Week 1' }] };
   return buildSite(edition ? new Map(renamed) : build, { course: { pack, isBuiltIn: false } })
     .files;
+}
+
+/** A whole download takes seconds, so this build's copy has only one script. */
+function withSmallCopy(files: SiteFiles): SiteFiles {
+  const listed = [...files].filter(([path]) => !/^assets\/(?!worker-)/.test(path));
+  return new Map([...files, ...sealBuild(new Map(listed))]);
 }
 
 const serving = (files: SiteFiles, folder = FOLDER) => {
@@ -87,22 +96,11 @@ test('a saved site works without its server, under a sub-path', async ({ page, h
   expect(requested.filter((path) => /offline|saved-copy/i.test(path))).toEqual([]);
   await page.evaluate(async () => void (await caches.open('another app')));
 
-  host.read = (path) => (path.includes('/typescript-') ? 503 : read(path));
+  host.read = (path) => (path.endsWith('/apple-touch-icon.png') ? 503 : read(path));
   await save(page, 'Not saved. The server could not be reached.');
   await expect.poll(() => readStorage(page)).toEqual({ workers: 0, caches: ['another app'] });
   host.read = read;
   await save(page);
-  await test.step('removing the copy, and saving it again', async () => {
-    await button(page, 'Remove the offline copy').click();
-    await expect(button(page, /^Save for offline use/)).toBeVisible();
-    // The removed worker still controls this tab, but the server now answers the sandbox's frame.
-    await visit(page, `${site}#/playground`);
-    await getFingerprint(page);
-    expect(await page.locator('iframe:not([sandbox])').count()).toBe(0);
-    await expect.poll(() => readStorage(page)).toEqual({ workers: 0, caches: ['another app'] });
-    await visit(page, `${site}#/`);
-    await save(page);
-  });
   host.stop();
 
   await test.step('in the same tab', async () => {
@@ -138,7 +136,8 @@ test('a saved site works without its server, under a sub-path', async ({ page, h
 });
 
 test('an update is whole, and waits for a click in each tab', async ({ page, context, host }) => {
-  const [first, second] = [publish('Databases'), publish('Databases II', '-edited')];
+  const first = publish('Databases');
+  const second = withSmallCopy(publish('Databases II', '-edited'));
   host.read = serving(first);
   const site = `${await host.start()}/${FOLDER}`;
   await visit(page, site);
@@ -170,7 +169,6 @@ test('an update is whole, and waits for a click in each tab', async ({ page, con
   await home.reload();
   await expect(button(home, 'Update')).toBeVisible();
   await home.close();
-  host.stop();
   await button(page, 'Update').click();
   await expect(heading(page)).toHaveText('Databases II');
   expect(await readBuildId(page)).not.toBe(oldBuild);
@@ -179,6 +177,7 @@ test('an update is whole, and waits for a click in each tab', async ({ page, con
   await expect(button(lecture, 'End')).toBeVisible();
   await expect(button(lecture, 'Update')).toBeHidden();
   // The old tab still loads its own chunks, workers and sandbox.
+  host.stop();
   await visit(lecture, `${site}#/playground`);
   await expect(heading(lecture)).not.toHaveText(/counter/i);
   await getFingerprint(lecture);
@@ -188,16 +187,29 @@ test('an update is whole, and waits for a click in each tab', async ({ page, con
   await expect(heading(lecture)).toHaveText('Databases II');
 
   await lecture.close();
+  await host.start();
   await page.reload();
   const isOld = (url: string): boolean => /assets\/.*(?<!-edited)\.js\?/.test(url);
   await expect.poll(async () => (await listCached(page)).filter(isOld)).toEqual([]);
 });
 
-test('a copy gives way to whatever else uses its local port', async ({ page, host }) => {
-  host.read = serving(publish('Databases'), '');
+test('a copy can be removed, and gives way to other programs on its port', async ({
+  page,
+  host,
+}) => {
+  host.read = serving(withSmallCopy(publish('Databases')), '');
   const origin = await host.start();
-  const offer = page.getByRole('link', { name: 'Open the course' });
   await visit(page, origin);
+  await save(page);
+  const build = await readBuildId(page);
+
+  await button(page, 'Remove the offline copy').click();
+  await expect.poll(() => readStorage(page)).toEqual({ workers: 0, caches: [] });
+  // The removed worker still controls this tab, but the server now answers the sandbox's frame.
+  await visit(page, `${origin}/#/playground`);
+  await getFingerprint(page);
+  await expect(page.locator('iframe:not([sandbox])')).toHaveCount(0);
+  await visit(page, `${origin}/#/`);
   await save(page);
 
   host.read = (path) => (path === 'index.html' ? '<h1>Another project</h1>' : `its ${path}`);
@@ -208,7 +220,7 @@ test('a copy gives way to whatever else uses its local port', async ({ page, hos
 
   host.read = () => 503;
   await page.reload();
-  await expect(offer).toBeVisible();
+  expect(await readBuildId(page)).toBe(build);
 
   host.stop();
   const files = [toInputFile('history.json', HISTORY)];

@@ -4,11 +4,12 @@
  */
 import { chromium, expect } from '@playwright/test';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { deflateRawSync } from 'node:zlib';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
+import { readBuild, sealBuild } from '../cli/site/seal-build.ts';
 import { BROWSER_ARGS, findSystemFirefox } from '../scripts/browser.ts';
 import type { PageState } from './automation.ts';
 import { runCli } from './node.ts';
@@ -164,19 +165,18 @@ async function expectConfined(tab: Page, name: 'Chromium' | 'Firefox'): Promise<
   }
 }
 
-/** Saves a copy from a host of its own, and stops that host. */
-async function goOffline(tab: Page): Promise<void> {
-  const host = new ChangingHost((path) => {
-    return existsSync(`dist/${path}`) ? readFileSync(`dist/${path}`) : 404;
-  });
-  try {
-    await tab.goto(await host.start());
-    await settle(tab);
-    await tab.click('button::-p-text(Save for offline use)');
-    await expect.poll(() => readText(tab)).toContain('Saved for offline use.');
-  } finally {
-    host.stop();
-  }
+/** Saves a copy without the many assets. The host serves those, but no longer the frame. */
+async function saveSandbox(tab: Page): Promise<ChangingHost> {
+  const build = readBuild('dist');
+  const listed = new Map([...build].filter(([path]) => !path.startsWith('assets/')));
+  const files = new Map([...build, ...sealBuild(listed)]);
+  const host = new ChangingHost((path) => files.get(path) ?? 404);
+  await tab.goto(await host.start());
+  await settle(tab);
+  await tab.click('button::-p-text(Save for offline use)');
+  await expect.poll(() => readText(tab)).toContain('Saved for offline use.');
+  files.delete('sandbox.html');
+  return host;
 }
 
 plainTest.describe('Chromium', () => defineTests('Chromium'));
@@ -237,8 +237,8 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
   test('code reaches no server, storage or channel', ({ tab }) => expectConfined(tab, name));
 
   test('code from the offline copy is confined in the same way', async ({ tab }) => {
-    await goOffline(tab);
-    await expectConfined(tab, name);
+    const host = await saveSandbox(tab);
+    await expectConfined(tab, name).finally(() => host.stop());
   });
 
   test('floods, forgeries and endless loops are stopped', async ({ tab }) => {
