@@ -57,3 +57,13 @@ it('a node that crashes while it restarts can restart again', () => {
     sim.always('twice', () => a.state.starts <= 2);`);
   expect(protocol.search().findings.map(({ outcome }) => outcome)).not.toContain('violated');
 });
+
+it('a run does not end while a budget holds back a timer', () => {
+  const protocol = loadBody(`
+    const a = sim.role('a', { state: { count: 0 } });
+    a.onStart((me) => me.setTimer('t', 5));
+    a.onTimer('t', (me) => { if (++me.state.count < 2) me.setTimer('t', 5); });
+    sim.explore({ maxTimeouts: 1 });
+    sim.atEnd('twice', () => a.state.count === 2);`);
+  expect(protocol.find('twice').outcome).not.toBe('violated');
+});
