@@ -93,7 +93,7 @@ test('a second run replaces its own files, and keeps the user’s', () => {
 });
 
 test('it warns of a step that does not exist, and of solutions that the user has added', () => {
-  const steps = [...PACK.steps, { lesson: 'live/raft' }, { lesson: 'raft/electoin' }];
+  const steps = [PACK.steps[0], { lesson: 'live/raft' }, { lesson: 'raft/electoin' }];
   expect(run('--course', 'syllabus').errors).toEqual([]);
   write('site/courses/more.json', JSON.stringify(PACK));
   expect(run('--course', write('pack.json', JSON.stringify({ ...PACK, steps }))).errors).toEqual([

@@ -40,7 +40,7 @@ export const list = (...fields) => ({ ...value(...fields), kind: 'list' });
 
 export const JSON_OUTPUT = flag('json', 'Prints JSON');
 export const FAMILY = value('family', 'folder', 'Adds the lessons of an outside family');
-export const TRUST = flag('trust', 'Runs untrusted code with all your rights, and not in QuickJS');
+const TRUST = flag('trust', 'Runs untrusted code with all your rights, and not in QuickJS');
 
 /** The options of every command that takes a lesson or a link. */
 export const COMMON = [JSON_OUTPUT, FAMILY, TRUST];

@@ -142,6 +142,7 @@ test('a workbook has shared and inline texts, links behind texts, dates and shee
   expect(download).toMatchObject({
     students: [
       { called: 'Bob' },
+      { called: 'Cy', flag: 'Nothing was handed in.' },
       { called: 'Zoë Roe', id: '12345678', answers: [{ text: 'new' }], flag: null },
     ],
     unreadable: [{ from: 'handed-in/a.zip/form.xlsx, sheet “Q&A”, row 5', name: 'Cy' }],

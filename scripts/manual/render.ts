@@ -54,7 +54,7 @@ export function renderPage(file: string, read: (file: string) => string): Render
 }
 
 /** Returns the address in a piece of inline code, unless it has a placeholder. */
-export function findAddress(code: string): string | null {
+function findAddress(code: string): string | null {
   return /^#\/[\w/?=&.,:%+~-]*$/.test(code) && !code.endsWith('=') ? code : null;
 }
 

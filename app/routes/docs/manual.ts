@@ -6,7 +6,7 @@ export interface PageGroup {
   readonly pages: readonly PageEntry[];
 }
 
-export interface PageEntry {
+interface PageEntry {
   /** The route after `#/docs/`, such as `guide/live`. */
   readonly path: string;
   readonly label: string;

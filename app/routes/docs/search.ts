@@ -2,7 +2,7 @@
 import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch';
 import type { Passage } from './manual.ts';
 
-export interface Match {
+interface Match {
   readonly passage: Passage;
   /** A part of the passage. Its pieces at odd positions are the words that matched. */
   readonly excerpt: readonly string[];

@@ -6,6 +6,7 @@ import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { TUTORIAL } from '../../ui/page/manual-address.ts';
 import { usePage } from '../docs/load-page.ts';
+import type { ManualPage } from '../docs/manual.ts';
 import { Markdown, toElementId } from '../docs/Markdown.tsx';
 import { loadStep } from './manual-examples.ts';
 import { toggleTutorial, tutorial } from './tutorial-state.ts';
@@ -15,13 +16,11 @@ export function Tutorial() {
   const page = usePage(TUTORIAL);
   const loaded = useStore(tutorial, ({ step }) => step);
   const text = useRef<HTMLDivElement>(null);
-  const scrollToStep = (step: number): void => {
-    const id = page?.headings.find((one) => one.text.startsWith(`${step}. `))?.id ?? '';
-    const top = document.getElementById(toElementId(id))?.offsetTop ?? 0;
-    text.current?.scrollTo(0, top - 12);
-  };
-  // The first step starts with the introduction.
-  useLayoutEffect(() => void (loaded > 1 && scrollToStep(loaded)), [page]);
+  useLayoutEffect(() => {
+    const { step } = tutorial.getState();
+    // The first step starts with the introduction.
+    if (page && step > 1) scrollToStep(text.current, page, step);
+  }, [page]);
   if (!page) return <Fetching />;
   const renderStep = (step: number) => (
     <Button look="primary" onClick={() => loadStep(page.steps, step)}>
@@ -40,7 +39,7 @@ export function Tutorial() {
             aria-current={loaded === index + 1 && 'step'}
             onClick={() => {
               loadStep(page.steps, index + 1);
-              scrollToStep(index + 1);
+              scrollToStep(text.current, page, index + 1);
             }}
           >
             {index + 1}
@@ -55,4 +54,10 @@ export function Tutorial() {
       </div>
     </>
   );
+}
+
+function scrollToStep(text: HTMLElement | null, { headings }: ManualPage, step: number): void {
+  const id = headings.find((one) => one.text.startsWith(`${step}. `))?.id ?? '';
+  const top = document.getElementById(toElementId(id))?.offsetTop ?? 0;
+  text?.scrollTo(0, top - 12);
 }
