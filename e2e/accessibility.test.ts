@@ -93,7 +93,7 @@ for (const display of DISPLAYS) {
       await page.getByRole('checkbox', { name: 'ends at 10' }).check();
       await expectNoAxeViolations(page);
       await answerQuestion(page, 'ends at 11');
-      await expect(page.getByText('Not quite: more can happen')).toBeVisible();
+      await expect(page.getByText('Not quite', { exact: true })).toBeVisible();
       await expectNoAxeViolations(page);
       await page.getByRole('button', { name: 'See the fix' }).click();
       await expect(page.getByRole('heading', { name: /^The fix/ })).toBeVisible();

@@ -93,6 +93,8 @@ freshTest('npm run dev serves the sources', async ({ page }) => {
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(
       /distributed systems simulator/,
     );
+    await page.goto(`${server.address}#/docs/guide/lessons`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Lessons');
     // Leave the page, which would otherwise try to reconnect to the stopped dev server.
     await page.goto('about:blank');
   } finally {
@@ -112,6 +114,8 @@ async function copySources(): Promise<string> {
     'cli',
     'dist',
     'docs',
+    'ARCHITECTURE.md',
+    'CONTRIBUTING.md',
     'examples',
     'grading',
     'package',

@@ -75,12 +75,12 @@ test('the tutorial loads each step beside the editor, and keeps an edit', async 
 test('Help and errors link to the manual, and a wrong page gets a suggestion', async ({ page }) => {
   await open(page, '#/store/counter?seed=7');
   await button(page, 'Help').click();
-  await expect(link(page, 'manual')).toHaveAttribute('href', '/#/docs');
+  await expect(link(page, 'manual')).toHaveAttribute('href', '#/docs');
   await page.keyboard.press('Escape');
   await open(page, '#/store/counter?seed=x');
   await expect(link(page, 'Read the manual')).toHaveAttribute(
     'href',
-    '/#/docs/reference/run-format',
+    '#/docs/reference/run-format',
   );
   await open(page, '#/doc');
   await expect(link(page, 'Open #/docs')).toBeVisible();

@@ -145,6 +145,7 @@ test('an update is whole, and waits for a click in each tab', async ({ page, con
   const oldBuild = await readBuildId(page);
   await visit(page, `${site}#/store/counter`);
   await answerQuestion(page, 'ends at 11');
+  await expect(page.getByText('Not quite: more can happen')).toBeVisible();
   await visit(page, `${site}#/playground`);
   await page.getByRole('textbox', { name: 'Protocol source' }).press('ControlOrMeta+End');
   await page.keyboard.insertText('// Mine');

@@ -167,9 +167,9 @@ test('the semester course has goals, readings, notes and model answers', async (
   await week.getByText(/^Readings/).click();
   await expect(week.getByRole('link').first()).toHaveAttribute('href', /^https:/);
   await expect(page.getByText(/^Have the room list the orders/)).toBeVisible();
-  const answers = page.getByRole('link', { name: 'For lecturers: model answers' });
-  const response = await page.request.get((await answers.getAttribute('href')) ?? '');
-  expect(await response.text()).toContain('## 14. Consensus in practice');
+  await page.getByRole('link', { name: 'For lecturers: model answers' }).click();
+  const manual = page.getByRole('article');
+  await expect(manual.getByRole('heading', { name: '14. Consensus in practice' })).toBeVisible();
 });
 
 test('the syllabus has readings for each week, and links to its assignments', async ({ page }) => {

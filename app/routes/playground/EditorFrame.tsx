@@ -72,11 +72,6 @@ function Errors({ editor, errors, isRunOutdated }: EditorFrameProps) {
           <SafeText text={message} />
         </button>
       ))}
-      {errors.length > 0 && (
-        <ManualLink to="reference/protocol-api#mistakes">
-          The manual explains common mistakes
-        </ManualLink>
-      )}
     </div>
   );
 }
@@ -88,7 +83,7 @@ const LANGUAGE_NOTES: Readonly<Record<LanguageStatus, string | null>> = {
   failed: 'The type checker could not be loaded.',
 };
 
-function StatusLine({ line, status, action }: EditorFrameProps) {
+function StatusLine({ line, status, action, errors }: EditorFrameProps) {
   const note = LANGUAGE_NOTES[useStore(languageStatus)];
   return (
     <p className={styles['status']}>
@@ -97,7 +92,11 @@ function StatusLine({ line, status, action }: EditorFrameProps) {
       </span>
       <span>{line === 0 && (note ?? status)}</span>
       {action}
-      <ManualLink to="reference/protocol-api">API reference</ManualLink>
+      {errors.length > 0 ? (
+        <ManualLink to="reference/protocol-api#mistakes">Common mistakes</ManualLink>
+      ) : (
+        <ManualLink to="reference/protocol-api">API reference</ManualLink>
+      )}
     </p>
   );
 }

@@ -11,7 +11,11 @@ export interface ManualLinkProps {
 export function ManualLink({ to, children = 'Read the manual' }: ManualLinkProps) {
   // A query would make the new tab follow the file of `lightcone open`.
   return (
-    <a href={location.pathname + toManualHash(to)} target="_blank" rel="noopener">
+    <a
+      href={(location.search && location.pathname) + toManualHash(to)}
+      target="_blank"
+      rel="noopener"
+    >
       {children}
     </a>
   );
