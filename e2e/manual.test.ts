@@ -43,6 +43,9 @@ test('an example opens in the playground, and Back returns to the manual', async
   await expect(code(page)).toContainText('A deposit that arrives twice');
   await page.goBack();
   await expect(title(page)).toHaveText('Writing lessons');
+  await open(page, '#/playground?page=guide/writing-lessons&example=none.ts');
+  await getFingerprint(page);
+  await expect(page.getByText('The manual has no such example.')).toBeVisible();
 });
 
 test('the tutorial loads each step beside the editor, and keeps an edit', async ({ page }) => {

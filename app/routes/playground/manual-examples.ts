@@ -1,5 +1,6 @@
 /** Loads the manual's protocols into the editor. The text that they replace is already a draft. */
 import { addNotices, current } from '../../session/current.ts';
+import { protocolStore } from '../../session/protocol-store.ts';
 import { TUTORIAL } from '../../ui/page/manual-address.ts';
 import { loadPage } from '../docs/load-page.ts';
 import type { TutorialStep } from '../docs/manual.ts';
@@ -32,5 +33,10 @@ export async function openFromManual(fields: URLSearchParams, visit: AbortSignal
   );
   if (found) return openText(found[1], 'without steps');
   openLatest();
-  current.setState(addNotices(['The manual has no such example.']));
+  // A new run replaces the notices, so this one waits for it.
+  const stop = protocolStore.subscribe(({ status }) => {
+    if (status === 'loading') return;
+    stop();
+    current.setState(addNotices(['The manual has no such example.']));
+  });
 }
