@@ -7,4 +7,5 @@ test('Node, Chromium and Firefox agree with the stored fingerprints', async () =
   expect(code, output).toBe(0);
   expect(output).toMatch(/^[1-9]\d* runs are bit-identical in Node, Chromium, Firefox/m);
   expect(output).toContain('They match the stored fingerprints.');
+  expect(output).not.toMatch(/^(Node|Chromium|Firefox) reports no source lines/m);
 });

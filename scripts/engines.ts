@@ -71,6 +71,8 @@ async function compareEngines(): Promise<boolean> {
   const hashes = new Map<string, string>();
   const divergences: string[] = [];
   for (const engine of engines) {
+    if (!(await engine.reportsLines()))
+      print(`${engine.name} reports no source lines, so the page uses QuickJS for users' code.`);
     divergences.push(...(await engine.differences()).map((one) => `${engine.name}: ${one}`));
   }
   const variants = listVariantRuns(scenarios);

@@ -33,6 +33,7 @@ export interface Engine {
   fingerprints(specs: readonly RunSpec[]): Promise<readonly RunFingerprint[]>;
   events(spec: RunSpec): Promise<readonly TraceEvent[]>;
   differences(): Promise<readonly string[]>;
+  reportsLines(): Promise<boolean>;
   close(): Promise<void>;
 }
 
@@ -54,6 +55,7 @@ export async function loadEngine(
     fingerprints: async (specs) => (await call('fingerprints', specs)) as RunFingerprint[],
     events: async (spec) => (await call('events', spec)) as TraceEvent[],
     differences: async () => (await call('differences', null)) as string[],
+    reportsLines: async () => (await call('reportsLines', null)) as boolean,
     close: () => evaluator.close(),
   };
 }

@@ -3,6 +3,7 @@
  * results are JSON strings, which every browser driver supports.
  */
 import { assert } from '../../sim-core/base/assert.ts';
+import { hostReportsLines } from '../../sim-core/authoring/source/host-code.ts';
 import { loadTrustedScenario } from '../../sim-core/authoring/source/load-trusted.ts';
 import { run } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
@@ -20,6 +21,8 @@ export interface EngineProgram {
   events(spec: string): string;
   /** Lists the protocols whose result here is not that of QuickJS. */
   differences(): string;
+  /** If this is false, the product runs every user's protocol in QuickJS. */
+  reportsLines(): string;
 }
 
 const api: EngineProgram = {
@@ -35,13 +38,17 @@ const api: EngineProgram = {
   },
   differences() {
     const cases = [...NATIVE_CASES, ...COUNTERS.map(([, top, next]) => [top, next, '1'] as const)];
-    const differences = cases.flatMap(([top, expression, expected]) => {
+    const differences = cases.flatMap(([top, expression, reference]) => {
+      const expected = hostReportsLines()
+        ? reference
+        : reference.replace(/(?<=line )\d+/, 'undefined');
       const scenario = loadTrustedScenario(toCaseSource(top, expression));
       const result = scenario.ok ? observeCase(scenario.value).result : scenario.error;
       return result === expected ? [] : `${top} ${expression} gives ${result}, not ${expected}.`;
     });
     return JSON.stringify(differences);
   },
+  reportsLines: () => JSON.stringify(hostReportsLines()),
 };
 
 Object.assign(globalThis, { program: api });

@@ -84,7 +84,7 @@ function describeThrown(error: unknown): string {
   if (error === null) return 'The code threw null, or ran out of memory.';
   const isPlain = error instanceof Error || typeof error !== 'object';
   const text = isPlain ? String(error) : 'The code threw an object that is not an Error';
-  return text.slice(0, MAX_MESSAGE_LENGTH).replace(/\.?$/, '.');
+  return text.slice(0, MAX_MESSAGE_LENGTH).replace(/(?<![.?!])$/, '.');
 }
 
 /** A frame is `at name (file:line:column)` or `at file:line:column`, or `name@file:line:column`. */

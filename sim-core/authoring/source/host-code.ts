@@ -3,7 +3,8 @@
  * powers have the same last bit. Every line keeps its number.
  */
 import { createScope, isHostGlobal, STANDARD_GLOBALS, type HostScope } from '../engines/scope.ts';
-import { PARAMETERS, toModule, type Compiled } from '../runtime/compiled-module.ts';
+import { findLine } from '../program/errors.ts';
+import { PARAMETERS, SOURCE_FILE, toModule, type Compiled } from '../runtime/compiled-module.ts';
 import type { ProtocolModule } from '../runtime/create-program.ts';
 import { insert, parseCompiled, walk, type Insertion } from './tree.ts';
 
@@ -21,6 +22,13 @@ export function toHostModule(compiled: string, words: ReadonlySet<string>): Prot
   // Each load has a new `globalThis`.
   const create = (): ProtocolModule => toModule(bind(createScope(hidden)));
   return { ...create(), load: () => create().load() };
+}
+
+/** Returns false in WebKit, whose stack traces have no lines for evaluated code. */
+export function hostReportsLines(): boolean {
+  const evaluate: (code: string) => unknown = eval;
+  const error = Reflect.apply(evaluate, undefined, [`new Error()\n//# sourceURL=${SOURCE_FILE}`]);
+  return findLine(SOURCE_FILE, error) === 1;
 }
 
 function rewrite(compiled: string, hidden: readonly string[]): string {

@@ -12,7 +12,7 @@ import { createProgram } from '../runtime/create-program.ts';
 import { guards } from '../runtime/guards.ts';
 import { createScenario } from '../scenario/create-scenario.ts';
 import { findDifference } from './differences.ts';
-import { toHostModule } from './host-code.ts';
+import { hostReportsLines, toHostModule } from './host-code.ts';
 import { compileSource } from './link.ts';
 import { reportPackageState } from './package-reports.ts';
 
@@ -38,10 +38,11 @@ export function loadTrustedProgram(source: string): Result<Program> {
 
 /** Returns a sentence if the host may give this source another result than QuickJS does. */
 export function whyQuickJS(source: string): string | null {
+  const effect = 'the protocol runs in QuickJS, which is at least five times slower';
+  if (!hostReportsLines()) return `This engine's stack traces have no lines, so ${effect}.`;
   const compiled = compileSource(source);
   const difference = compiled.ok ? findDifference(compiled.value) : null;
   if (difference === null) return null;
   const cause = `JavaScript engines may differ on ${difference.feature}`;
-  const effect = 'the protocol runs in QuickJS, which is at least five times slower';
   return withLine(difference.line, `${cause}, so ${effect}.`, 'api-misuse').error;
 }

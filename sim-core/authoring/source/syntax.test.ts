@@ -1,5 +1,5 @@
 /** TypeScript that is more than types: it runs, or it is refused with its line. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { loadTrustedProgram, whyQuickJS } from './load-trusted.ts';
 
 /** The code starts in line 2, and the value becomes the title. */
@@ -59,4 +59,13 @@ test.each([
 ])('the reason to run %s in QuickJS is %s', (code, feature) => {
   const start = `Line 2: JavaScript engines may differ on ${feature}, so`;
   expect(whyQuickJS(`\n${code}`)).toEqual(feature && expect.stringContaining(start));
+});
+
+test('an engine whose stack traces have no lines leaves every protocol to QuickJS', () => {
+  const { prepareStackTrace } = Error;
+  onTestFinished(() => void Object.assign(Error, { prepareStackTrace }));
+  expect(whyQuickJS('')).toBeNull();
+  // WebKit prints evaluated code like this.
+  Error.prepareStackTrace = () => 'eval code@\neval@[native code]';
+  expect(whyQuickJS('')).toMatch(/^This engine's stack traces have no lines, so .* QuickJS/);
 });
