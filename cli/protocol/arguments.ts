@@ -97,11 +97,20 @@ function findOrigin(
     return err('This run has no code. Name the protocol’s file instead, such as ./mine.ts.');
   }
   if (!link.ok && arg.includes(`${PROTOCOL_ID}?`)) return link;
+  const meant = TAKE_FILES.includes(command) && !link.ok ? findMeantFile(arg) : undefined;
+  if (meant) return err(printable(`${arg}: The file does not exist. Did you mean ${meant}?`));
   const isPath = /^\.\.?(?:[\\/]|$)/.test(arg) || isAbsolute(arg);
   const mayBeRunFile = command === 'shrink' && !isFolder(arg);
   return isPath && !link.ok && !mayBeRunFile && TAKE_FILES.includes(command)
     ? readProtocolFile(arg)
     : null;
+}
+
+/** Finds the protocol's file whose extension is misspelt. No lesson's id has an extension. */
+function findMeantFile(arg: string): string | undefined {
+  const stem = /^(.+)\.\w+$/.exec(arg)?.[1];
+  if (stem === undefined || isFile(arg)) return undefined;
+  return ['ts', 'mts', 'js', 'mjs'].map((extension) => `${stem}.${extension}`).find(isFile);
 }
 
 /** Lets `--variant` and `--claim` take a name as the protocol spells it. */

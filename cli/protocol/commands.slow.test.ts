@@ -61,6 +61,7 @@ describe('files', () => {
     const typo = save('typo.ts', STARTER.replace("client.on('done'", "client.onn('done'"));
     for (const [name, message] of [
       ['./none.ts', /^\.\/none\.ts: The file does not exist/],
+      ['typo.tz', /^typo\.tz: The file does not exist\. Did you mean typo\.ts\?/],
       ['./folder', /^\.\/folder: This is a folder/],
       [typo, /^typo\.ts: Line 24: .*\n {2}24 \| client\.onn/],
     ]) {
