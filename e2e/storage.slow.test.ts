@@ -182,6 +182,7 @@ freshTest('a restored free text replaces the stored one only on request', async 
   const file = { format: 'lightcone-answers', version: 1, pack: 'mine', answers };
   await openFile(page, JSON.stringify(file));
   await page.getByRole('button', { name: 'Restore my answers' }).click();
+  await expect(page.getByRole('listitem').getByRole('heading')).toHaveText('Why?');
   await expect(page.getByRole('listitem')).toContainText('Written here.');
   await page.getByRole('button', { name: 'Replace it with the file’s text' }).click();
   await page.getByRole('link', { name: 'Continue “Mine”' }).click();

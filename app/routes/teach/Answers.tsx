@@ -80,12 +80,14 @@ function describeChoices(answer: LessonChoices): string {
   return `${length} ${length === 1 ? 'outcome' : 'outcomes'} ticked`;
 }
 
-/** The title of a step with code is known only if its course is on this device. */
+/** The title of a teacher's own step is known only if its course is on this device. */
 function findTitle(name: string): string {
   for (const pack of listPacks(packs.getState().opened)) {
     const step = pack.steps.find((one) => {
-      return ('protocol' in one || 'assignment' in one) && fullName(pack, one) === name;
+      const isOwn = 'protocol' in one || 'assignment' in one || 'question' in one;
+      return isOwn && fullName(pack, one) === name;
     });
+    if (step && 'question' in step) return step.ask;
     if (step) return getStepTarget(step, pack.id)?.title ?? name;
   }
   return name.replace(/^.*\//, '');
@@ -129,7 +131,7 @@ function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
   if ('challenge' in answer) return <h3>{getStepTarget(answer, '')?.title}</h3>;
   return (
     <>
-      <h3>{answer.question.replace(/^.*\//, '')}</h3>
+      <h3>{findTitle(answer.question)}</h3>
       <p className={styles['own']}>{answer.text}</p>
     </>
   );

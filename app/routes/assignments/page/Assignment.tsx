@@ -39,7 +39,7 @@ function Own({ linked, code, refuse }: OwnProps) {
   if (!lesson.ok) return refuse(`The assignment in this link has an error. ${lesson.error}`);
   const { title, assignment } = lesson.value;
   if (!assignment) return refuse(NO_ASSIGNMENT);
-  return <Workbench linked={linked} title={title} assignment={assignment} />;
+  return <Workbench linked={linked} title={linked.stepTitle ?? title} assignment={assignment} />;
 }
 
 const NO_ASSIGNMENT =

@@ -26,13 +26,14 @@ test('a link with code cannot take a built-in id, or the name of another link’
 });
 
 test('only the course’s own code reaches the draft of its step', () => {
-  const own = { name: 'course/bank', starter: 'real', courseLink: null };
+  const own = { name: 'course/bank', starter: 'real', courseLink: null, stepTitle: 'Bank' };
   expect(find(`${REAL}&open=course/bank`)).toMatchObject(own);
   expect(find('open=course/bank')).toMatchObject(own);
   expect(find(`${OTHER}&open=course/bank`)).toMatchObject({
     name: find(OTHER).name,
     courseLink: `#/assignments?${REAL}&open=course/bank`,
   });
+  expect(find(`${OTHER}&open=course/bank`)).not.toHaveProperty('stepTitle');
   expect(find(`${OTHER}&open=course/bank`, [])).toMatchObject({ name: 'course/bank' });
 });
 

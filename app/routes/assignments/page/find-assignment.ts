@@ -16,6 +16,8 @@ export interface LinkedAssignment {
   readonly code: string | null;
   /** Set if the link names a step of a stored course, but has other code: that step's link. */
   readonly courseLink: string | null;
+  /** The title of the course's step, if the link has that step's code. */
+  readonly stepTitle?: string;
 }
 
 /** @param packs the courses that this browser has stored */
@@ -36,7 +38,8 @@ export function findAssignment(query: string, packs: readonly Pack[]): Result<Li
   // Other code must not reach the draft of a course's step.
   const courseLink = step && step.source !== starter ? step.link : null;
   const isStep = name !== null && courseLink === null;
-  return ok({ name: isStep ? name : nameByCode(starter), starter, code, courseLink });
+  if (!isStep) return ok({ name: nameByCode(starter), starter, code, courseLink });
+  return ok({ name, starter, code, courseLink, ...(step && { stepTitle: step.title }) });
 }
 
 const MISSING = 'That assignment does not exist. Choose one of these.';
@@ -51,7 +54,7 @@ function findStep(name: string | null, packs: readonly Pack[]) {
   for (const pack of packs) {
     for (const step of pack.steps) {
       if (!('assignment' in step && 'source' in step) || fullName(pack, step) !== name) continue;
-      return { source: step.source, link: writeAssignmentLink(pack, step) };
+      return { ...step, link: writeAssignmentLink(pack, step) };
     }
   }
   return null;
