@@ -27,7 +27,7 @@ export const SITE = {
     value('course', 'file', 'A pack, published without solutions, or a built-in course'),
     value('address', 'url', 'The public address, for link previews'),
   ],
-  exits: { 2: 'the folder has other content' },
+  exits: { 2: 'the folder has other content or cannot be written' },
   guide: 'docs/guide/hosting.md',
 };
 

@@ -41,7 +41,7 @@ export function describeCommand(command) {
     wrap('Success.', '  0   '),
     ...(exits[1] ? [wrap(`If ${exits[1]}.`, '  1   ')] : []),
     wrap(`If the input is invalid${exits[2] ? `, or if ${exits[2]}` : ''}.`, '  2   '),
-    wrap('If Lightcone is not built, has an internal error or cannot write.', '  70  '),
+    wrap('If Lightcone is not built, has an internal error or cannot print.', '  70  '),
     '',
     wrap(`See ${PACKAGE}${guide}, which the page has at ${route}.`),
   ].join('\n');
