@@ -138,7 +138,8 @@ async function checkServer(): Promise<void> {
     () => true,
     () => false,
   );
-  if (!checked || !registration) return;
+  // A removal that a reload interrupted may have ended in the meantime.
+  if (!checked || !registration) return refresh({ isLatest: false });
   watchRegistration(registration);
   if (!installing) await refresh({ isLatest: true });
 }
@@ -151,8 +152,10 @@ async function refresh({ isLatest }: { readonly isLatest: boolean }): Promise<vo
   const worker = (await findRegistration())?.active ?? null;
   const status = isOwn(worker) ? await askStatus(worker) : null;
   if (!status?.isComplete) {
-    const failure = status && !installing ? { failure: 'deleted' as const } : {};
-    return offline.setState({ saved: null, hasUpdate: false, ...failure });
+    return offline.setState(({ failure }) => {
+      const other = failure === 'deleted' ? null : failure;
+      return { saved: null, hasUpdate: false, failure: status && !installing ? 'deleted' : other };
+    });
   }
   const isPersistent = (await navigator.storage?.persisted?.().catch(() => false)) ?? false;
   const isOther = status.build !== readBuild()?.id;
