@@ -153,8 +153,9 @@ test('an update is whole, and waits for a click in each tab', async ({ page, con
   const work = await readWork(page);
   expect(work).toEqual([expect.stringContaining('store/counter'), expect.stringContaining('Mine')]);
   // The address of the site's course works in a browser that has not stored it.
-  await visit(page, `${site}#/teach?course=mine`);
+  await visit(page, `${site}#/teach?course=mine&step=1`);
   await expect(heading(page)).toHaveText('Databases');
+  await expect(page).toHaveURL(/&step=1$/);
   const lecture = await context.newPage();
   await visit(lecture, `${site}#/store/counter?seed=7&present`);
 

@@ -66,6 +66,9 @@ function TeachRoute({ query }: TeachProps) {
   if (fields.has('make')) return <CourseEditor />;
   const id = fields.get('course');
   const pack = id === null ? null : findPack(id, opened);
+  const own = readSiteCourse();
+  if (!pack && own?.file !== undefined && own.id === id)
+    return <PackLoader query={String(new URLSearchParams({ pack: own.file }))} />;
   if (fields.has('grade')) {
     return (
       <>
@@ -75,9 +78,6 @@ function TeachRoute({ query }: TeachProps) {
     );
   }
   if (pack) return <CourseView key={pack.id} pack={pack} step={Number(fields.get('step')) - 1} />;
-  const own = readSiteCourse();
-  if (own?.file !== undefined && own.id === id)
-    return <PackLoader query={String(new URLSearchParams({ pack: own.file }))} />;
   return (
     <Courses
       error={id === null ? null : 'That course is not on this device. Open its file or link again.'}
@@ -115,5 +115,6 @@ async function loadPack(query: string): Promise<Result<ParsedPack>> {
 /** Replaces the URL with a short one, so that Back does not load the pack again. */
 function enter({ pack, notices }: ParsedPack): void {
   storePack(pack, notices);
-  location.replace(`#/teach?course=${pack.id}`);
+  // The short URL of a site's own course stays, with its other fields.
+  if (/[?&]pack(?:ed)?=/.test(location.hash)) location.replace(`#/teach?course=${pack.id}`);
 }
