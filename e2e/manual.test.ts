@@ -23,6 +23,11 @@ test(
     await expect(page.locator('pre .hljs-keyword').first()).toHaveText('import');
     await page.goBack();
     await expect(title(page)).toHaveText('Search results');
+    await page.getByRole('searchbox').clear();
+    await page.goForward();
+    await expect(title(page)).toHaveText('Writing protocols');
+    await page.goBack();
+    await expect(title(page)).toHaveText('Manual');
   },
 );
 
@@ -87,6 +92,9 @@ test('Help and errors link to the manual, and a wrong page gets a suggestion', a
   );
   await open(page, '#/doc');
   await expect(link(page, 'Open #/docs')).toBeVisible();
+  await open(page, '#/lock');
+  await expect(link(page, 'See all lessons')).toBeVisible();
+  await expect(link(page, 'Open #/docs')).toBeHidden();
   await open(page, '#/docs/importng');
   await page.getByRole('alert').getByRole('link').click();
   await expect(page).toHaveURL(/#\/docs\/guide\/importing$/);

@@ -307,6 +307,25 @@ freshTest(
   },
 );
 
+freshTest('a watching tab that loads the manual stays there', async ({ page }) => {
+  const body = `retry: 100\ndata: ${JSON.stringify({ name: 'mine.ts', source: SOURCE })}\n\n`;
+  await page.route('**/saves', () => undefined);
+  await page.route(
+    '**/saves',
+    (route) => route.fulfill({ contentType: 'text/event-stream', body }),
+    { times: 1 },
+  );
+  // The browser reconnects after it has handled the first event.
+  let requests = 0;
+  const reconnected = page.waitForRequest((one) => one.url().endsWith('/saves') && ++requests > 1);
+  await page.goto('./?watch#/docs');
+  await reconnected;
+  await waitForIdle(page);
+  await expect(heading(page)).toHaveText('Manual');
+  await page.goto('./?watch#/playground');
+  await expect(heading(page)).toHaveText('Ping');
+});
+
 test('the editor can be resized and collapsed, and keeps its undo history', async ({ page }) => {
   await openWith(page, SOURCE);
   const splitter = page.getByRole('separator', { name: 'Width of the editor' });

@@ -9,9 +9,8 @@ export function toPageProblem(sentence: string, hash: string): PageProblem {
   const lesson = nearestLesson(hash);
   const gallery = { title: 'See all lessons', href: '#/' };
   const [, name = ''] = /^#?\/?([\w-]+)\/?(?:\?|$)/.exec(hash) ?? [];
-  const isFamily = CARDS.some(({ id }) => id.startsWith(`${name}/`));
-  const page = isFamily ? null : nearest(name, PAGES);
-  if (page) {
+  const page = nearest(name, [...CARDS.map(({ id }) => id.replace(/\/.*/, '')), ...PAGES]);
+  if (page && PAGES.includes(page)) {
     const links = [{ title: `Open #/${page}`, href: `#/${page}` }, gallery];
     return { sentence: `Lightcone has no page “${name}”.`, links };
   }

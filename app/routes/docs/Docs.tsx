@@ -24,6 +24,10 @@ export function Docs({ address }: { readonly address: string }) {
   const main = useRef<HTMLElement>(null);
   useEffect(() => listenForSearchKey(FIELD_ID), []);
   useEffect(() => void (isSearching && scrollTo(0, 0)), [isSearching, words]);
+  const search = (text: string) => {
+    if (history.state?.manualSearch) history.replaceState(null, '');
+    setTyped({ words: text, from: route });
+  };
   const openFirst = (event: FormEvent) => {
     event.preventDefault();
     if (isSearching) main.current?.querySelector('a')?.click();
@@ -32,7 +36,7 @@ export function Docs({ address }: { readonly address: string }) {
   const saveEntry = ({ target }: MouseEvent) => {
     const link = target instanceof Element ? target.closest('a') : null;
     if (!link?.getAttribute('href')?.startsWith('#/')) return;
-    const isHere = link.href === location.href;
+    const isHere = link.href === location.href.replace(/\/$/, '');
     const entry = isSearching ? { manualSearch: words } : { manualScroll: scrollY };
     history.replaceState(isHere ? null : entry, '');
     if (!isHere) return;
@@ -53,7 +57,7 @@ export function Docs({ address }: { readonly address: string }) {
             placeholder="Search the manual"
             value={words}
             onFocus={SearchResults.preload}
-            onChange={({ target }) => setTyped({ words: target.value, from: route })}
+            onChange={({ target }) => search(target.value)}
           />
         </form>
         <ThemeSwitch />

@@ -26,8 +26,10 @@ export function watchSaves(): void {
   saves.addEventListener('message', ({ data }: MessageEvent<string>) => {
     const { name, source, problem = null } = JSON.parse(data) as Partial<WatchedFile>;
     if (typeof name !== 'string' || typeof source !== 'string') return;
+    // The first event is not a save, so a tab that has loaded the manual stays there.
+    const isReading = watchedFile.getState().source === null && location.hash.startsWith('#/docs');
     watchedFile.setState({ name, source, problem, isLost: false });
-    runWatchedFile();
+    if (!isReading) runWatchedFile();
   });
 }
 
