@@ -1,5 +1,6 @@
 /** A walk detects a stepper that is occasionally wrong, and reports the step. */
 import { expect, it } from 'vitest';
+import { assign, createMachine } from 'xstate';
 import { standardStepper, type StepResult, type Stepper } from '../kernel/stepper.ts';
 import { gossips } from './gossip.ts';
 import { walk, type Walker } from './walk.ts';
@@ -58,4 +59,19 @@ it.each<[string, (next: StepResult) => StepResult]>([
   );
   expect(divergence?.step).toBeGreaterThanOrEqual(500);
   expect(divergence?.standard).not.toBe(divergence?.reference);
+});
+
+it('states that differ only in the order of their keys do not share a result', () => {
+  const machine = createMachine({
+    context: { seen: {}, order: [] },
+    on: {
+      see: {
+        actions: assign({ seen: ({ context, event }) => ({ ...context.seen, [event.key]: 1 }) }),
+      },
+      list: { actions: assign({ order: ({ context }) => Object.keys(context.seen) }) },
+    },
+  });
+  const inputs = [{ type: 'see', key: 'a' }, { type: 'see', key: 'b' }, { type: 'list' }];
+  const ordered = { ...walker, machine, input: (draw) => inputs[draw(3)] };
+  expect(walk(ordered, 500, 1).divergence).toBeNull();
 });

@@ -106,18 +106,18 @@ function attempt(step: () => StepResult): Attempt {
   }
 }
 
-/** Memoizes the slow stepper by state and input. */
+/** Memoizes the slow stepper by state and input. A rule can see the order of an object's keys. */
 function memoizeReference(machine: AnyStateMachine) {
   const reference = referenceStepper();
   const known = new Map<string, string>();
   const texts = new WeakMap<MachineState, string>();
   const serializeState = (state: MachineState): string => {
-    const text = texts.get(state) ?? serializeStep({ state, effects: [] });
+    const text = texts.get(state) ?? JSON.stringify(readState(state));
     texts.set(state, text);
     return text;
   };
   return (state: MachineState | null, given: PartInput | Input): string => {
-    const key = `${state ? serializeState(state) : 'start'} ${canonical(given as LooseJson)}`;
+    const key = `${state ? serializeState(state) : 'start'} ${JSON.stringify(given)}`;
     const answer =
       known.get(key) ??
       attempt(() =>
