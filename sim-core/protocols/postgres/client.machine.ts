@@ -8,6 +8,7 @@ import { call, defineMachine, fact, send, update, when } from '../../kernel/mach
 import type { Outgoing, PartCall, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
+import { listInSendOrder } from '../send-order.ts';
 import {
   CONNECTION_LOST,
   type LinkChange,
@@ -243,7 +244,7 @@ function isServer({ server }: ConnectionPool, { peer }: LinkChange): boolean {
 }
 
 function failAll({ pending }: ConnectionPool): readonly PartCall[] {
-  return Object.values(pending).map((part) => resultFor(part, null, CONNECTION_LOST));
+  return listInSendOrder(pending).map(([, part]) => resultFor(part, null, CONNECTION_LOST));
 }
 
 function loseConnections(pool: ConnectionPool): Partial<ConnectionPool> {

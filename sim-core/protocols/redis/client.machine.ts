@@ -8,6 +8,7 @@ import { address, type NodeId } from '../../base/names.ts';
 import { call, defineMachine, send, update, when } from '../../kernel/machine.ts';
 import type { Outgoing, PartCall, Payload } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
+import { listInSendOrder } from '../send-order.ts';
 import type { CommandCall, LinkChange, ReplyMessage } from './messages.ts';
 
 export type Client = {
@@ -95,7 +96,7 @@ function command(client: Client, { command: requested }: CommandCall): Outgoing 
 }
 
 function listEarly({ early = {}, pending }: Client) {
-  return Object.entries(early).filter(([request]) => Object.hasOwn(pending, request));
+  return listInSendOrder(early).filter(([request]) => Object.hasOwn(pending, request));
 }
 
 function resendEarly(client: Client, { peer }: LinkChange): readonly Outgoing[] {
@@ -132,7 +133,7 @@ function failImmediately(_client: Client, { from }: CommandCall): PartCall {
 
 function failAll(client: Client, { peer }: LinkChange): readonly PartCall[] {
   if (peer !== getServer(client)) return [];
-  return Object.values(client.pending).map((part) => {
+  return listInSendOrder(client.pending).map(([, part]) => {
     return resultFor(part, null, 'ConnectionError: Connection closed by server.');
   });
 }
