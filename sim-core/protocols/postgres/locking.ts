@@ -348,7 +348,8 @@ export function releaseFinishedLocks(
 }
 
 // Splits a disconnected client's sessions into running and idle ones. Running statements continue,
-// and idle sessions are rolled back.
+// and idle sessions are rolled back. The order of the sessions decides only the order of one step's
+// `releases` facts, so a search may merge states that differ in it.
 
 function sessionsLostWith({ sessions, asked: statement }: Postgres, { peer }: LinkChange) {
   const own = Object.keys(sessions).filter((session) => sessions[session]?.from === peer);
