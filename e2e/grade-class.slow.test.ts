@@ -122,6 +122,24 @@ test('on a course, one file of answers and a history open as elsewhere', async (
   await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
 });
 
+freshTest(
+  'the worker that recognises a file starts while the user chooses it',
+  async ({ page }) => {
+    await open(page, '#/teach');
+    let started = 0;
+    page.on('worker', (worker) => (started += Number(worker.url().includes('class-worker'))));
+    const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: 'Open', exact: true }).click();
+    await page.getByRole('button', { name: 'Open a file' }).click();
+    await expect.poll(() => started, { timeout: 60_000 }).toBe(1);
+    const write = ':process 0 :f :write :value 1';
+    const buffer = Buffer.from(`{:type :invoke ${write}}\n{:type :ok ${write}}`);
+    await (await chooser).setFiles({ name: 'history.edn', mimeType: 'text/plain', buffer });
+    await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
+    expect(started).toBe(1);
+  },
+);
+
 async function choose(page: Page, input: string, text: string, name = 'a.json'): Promise<void> {
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
   await page.getByLabel(input).setInputFiles(file);

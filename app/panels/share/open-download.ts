@@ -2,22 +2,27 @@
 import {
   askClassWorker,
   classDownload,
+  prepareClassWorker,
   toGradingLink,
 } from '../../session/grading/class-download.ts';
 import { course } from '../../session/course.ts';
 import { parsePageRoute } from '../../session/routes.ts';
+
+/** On the teaching pages, almost any file waits for the worker's answer before it opens. */
+export function prepareDownload(): void {
+  if (findTeachingQuery() !== null) prepareClassWorker();
+}
 
 /**
  * Resolves to false if the files should open in the usual way.
  * @param isOwnFormat true for one file that says it is a run, a pack or answers
  */
 export async function openDownload(files: readonly File[], isOwnFormat: boolean): Promise<boolean> {
-  const route = parsePageRoute(location.hash);
   const { open } = course.getState();
-  const isList = route?.place === 'assignments' && route.query === '';
-  const isTeaching = route?.place === 'teach' || isList;
+  const teachingQuery = findTeachingQuery();
+  const isTeaching = teachingQuery !== null;
   const isBundle = files.length > 1 || /\/|\.(?:zip|xlsx|csv)$/i.test(files[0]?.name ?? '');
-  const query = isTeaching ? route.query : `course=${open?.id}`;
+  const query = teachingQuery ?? `course=${open?.id}`;
   const fields = new URLSearchParams(query);
   // A student's single file offers to restore the answers, and the editor has its own use for one.
   const takesAnyFile = isTeaching && (fields.has('grade') || !(isOwnFormat || fields.has('make')));
@@ -34,4 +39,11 @@ export async function openDownload(files: readonly File[], isOwnFormat: boolean)
   classDownload.setState({ chosen: { files, link } });
   location.hash = link;
   return true;
+}
+
+/** Returns null outside the teaching pages and the list of assignments. */
+function findTeachingQuery(): string | null {
+  const route = parsePageRoute(location.hash);
+  const isList = route?.place === 'assignments' && route.query === '';
+  return route?.place === 'teach' || isList ? route.query : null;
 }

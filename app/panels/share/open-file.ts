@@ -19,7 +19,7 @@ export async function openFiles(
 /** Loads the code that opening needs. A failure is reported only when a file is opened. */
 export function prepareToOpen(): void {
   fetchOpener().then(
-    ({ prepareImport }) => prepareImport(),
+    ({ prepareWorkers }) => prepareWorkers(),
     () => undefined,
   );
 }

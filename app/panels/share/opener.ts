@@ -13,12 +13,17 @@ import { load } from '../../ui/page/loads.ts';
 import { current, reportRunFailure, showProblem } from '../../session/current.ts';
 import { openInPlayground } from '../../session/protocol/dropped-source.ts';
 import { isSourceFile } from '../../session/protocol/source-file.ts';
+import { prepareImport } from '../../session/recording/import-client.ts';
 import { showRecording } from '../../session/show-recording.ts';
 import { followFile } from '../../session/visit.ts';
 import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
-import { openDownload } from './open-download.ts';
+import { openDownload, prepareDownload } from './open-download.ts';
 
-export { prepareImport } from '../../session/recording/import-client.ts';
+/** Starts the workers that the files will need. */
+export function prepareWorkers(): void {
+  prepareImport();
+  prepareDownload();
+}
 
 /** Opens the files' content, or shows an error. */
 export async function openByFormat(all: readonly File[], options: ImportOptions): Promise<void> {

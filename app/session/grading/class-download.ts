@@ -1,6 +1,6 @@
 /** The download that a lecturer has chosen to grade, and the page's end of its worker. */
 import { trackPending } from '../../ui/page/loads.ts';
-import { createStore } from '../../ui/page/state.ts';
+import { createStore, onReset } from '../../ui/page/state.ts';
 import type { ClassRequest, ClassResponse } from '../../worker/class/messages.ts';
 
 export interface ClassDownload {
@@ -23,14 +23,27 @@ export function toGradingLink(query: string): string {
 
 const NOT_LOADED = 'Check the connection, and try again.';
 
+let spare: Worker | null = null;
+onReset(() => {
+  spare?.terminate();
+  spare = null;
+});
+
+/** Starts a worker while the user is still choosing or dragging the files. */
+export function prepareClassWorker(): void {
+  if (spare) return;
+  spare = startWorker();
+  // The request starts another worker, and reports its failure.
+  spare.onerror = () => (spare = null);
+}
+
 /** Returns a function that stops the worker, and with it the workers that grade code. */
 export function askClassWorker(
   request: ClassRequest,
   onResponse: (response: ClassResponse) => void,
 ): () => void {
-  const worker = new Worker(new URL('../../worker/class/class-worker.ts', import.meta.url), {
-    type: 'module',
-  });
+  const worker = spare ?? startWorker();
+  spare = null;
   const release = trackPending();
   const stop = (): void => {
     worker.onmessage = worker.onerror = null;
@@ -45,4 +58,10 @@ export function askClassWorker(
   worker.onerror = ({ message }) => receive({ type: 'error', error: message || NOT_LOADED });
   worker.postMessage(request);
   return stop;
+}
+
+function startWorker(): Worker {
+  return new Worker(new URL('../../worker/class/class-worker.ts', import.meta.url), {
+    type: 'module',
+  });
 }

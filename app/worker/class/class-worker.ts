@@ -1,6 +1,9 @@
 /** The worker that reads and grades a class's download. Untrusted code runs only in QuickJS. */
 import type { ClassRequest, ClassResponse } from './messages.ts';
 
+// The page may start this worker before it has the files. Grading needs most of this code too.
+const recogniser = import('./recognise.ts');
+
 addEventListener('message', ({ data }: MessageEvent<ClassRequest>) => {
   serve(data).then(respond, (error: unknown) => respond({ type: 'error', error: String(error) }));
 });
@@ -11,6 +14,6 @@ function respond(response: ClassResponse): void {
 
 async function serve(request: ClassRequest): Promise<ClassResponse> {
   if (request.type === 'grade') return (await import('./grade.ts')).grade(request, respond);
-  const { isDownload } = await import('./recognise.ts');
+  const { isDownload } = await recogniser;
   return { type: 'recognised', isDownload: await isDownload(request) };
 }
