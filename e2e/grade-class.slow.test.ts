@@ -123,20 +123,31 @@ test('on a course, one file of answers and a history open as elsewhere', async (
 });
 
 freshTest(
-  'the worker that recognises a file starts while the user chooses it',
-  async ({ page }) => {
+  'a picker starts the class worker, and drops a broken one',
+  async ({ page, browserErrors }) => {
     await open(page, '#/teach');
-    let started = 0;
-    page.on('worker', (worker) => (started += Number(worker.url().includes('class-worker'))));
-    const chooser = page.waitForEvent('filechooser');
-    await page.getByRole('button', { name: 'Open', exact: true }).click();
-    await page.getByRole('button', { name: 'Open a file' }).click();
-    await expect.poll(() => started, { timeout: 60_000 }).toBe(1);
-    const write = ':process 0 :f :write :value 1';
-    const buffer = Buffer.from(`{:type :invoke ${write}}\n{:type :ok ${write}}`);
-    await (await chooser).setFiles({ name: 'history.edn', mimeType: 'text/plain', buffer });
+    const events: string[] = [];
+    page.on('worker', (worker) => {
+      if (!worker.url().includes('class-worker')) return;
+      events.push('start');
+      worker.on('close', () => events.push('end'));
+    });
+    const openPicker = async () => {
+      const chooser = page.waitForEvent('filechooser');
+      await page.getByRole('button', { name: 'Open', exact: true }).click();
+      await page.getByRole('button', { name: 'Open a file' }).click();
+      return chooser;
+    };
+    await page.route('**/recognise-*', (route) => route.abort());
+    await openPicker();
+    await expect.poll(() => events).toEqual(['start', 'end']);
+    await page.unroute('**/recognise-*');
+    expect(browserErrors.splice(0).join()).toContain('recognise-');
+    const picker = await openPicker();
+    await expect.poll(() => events).toEqual(['start', 'end', 'start']);
+    await picker.setFiles('examples/postgres/serializable.edn');
     await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
-    expect(started).toBe(1);
+    await expect.poll(() => events).toEqual(['start', 'end', 'start', 'end']);
   },
 );
 

@@ -24,17 +24,19 @@ export function toGradingLink(query: string): string {
 const NOT_LOADED = 'Check the connection, and try again.';
 
 let spare: Worker | null = null;
-onReset(() => {
-  spare?.terminate();
-  spare = null;
-});
+onReset(dropSpare);
 
 /** Starts a worker while the user is still choosing or dragging the files. */
 export function prepareClassWorker(): void {
   if (spare) return;
   spare = startWorker();
-  // The request starts another worker, and reports its failure.
-  spare.onerror = () => (spare = null);
+  // A spare reports only that it did not load. The request then starts another worker.
+  spare.onmessage = spare.onerror = dropSpare;
+}
+
+function dropSpare(): void {
+  spare?.terminate();
+  spare = null;
 }
 
 /** Returns a function that stops the worker, and with it the workers that grade code. */

@@ -3,13 +3,18 @@ import type { ClassRequest, ClassResponse } from './messages.ts';
 
 // The page may start this worker before it has the files. Grading needs most of this code too.
 const recogniser = import('./recognise.ts');
+recogniser.catch(respondWithError);
 
 addEventListener('message', ({ data }: MessageEvent<ClassRequest>) => {
-  serve(data).then(respond, (error: unknown) => respond({ type: 'error', error: String(error) }));
+  serve(data).then(respond, respondWithError);
 });
 
 function respond(response: ClassResponse): void {
   postMessage(response);
+}
+
+function respondWithError(error: unknown): void {
+  respond({ type: 'error', error: String(error) });
 }
 
 async function serve(request: ClassRequest): Promise<ClassResponse> {
