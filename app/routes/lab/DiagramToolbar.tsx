@@ -79,7 +79,9 @@ function EditHint() {
   return (
     <p className={styles['hint']}>
       <span>{`${verb} a message to drop or delay it, or a node to crash or isolate it`}</span>
-      <span>{`${verb} a node or message to edit`}</span>
+      <span>
+        {verb} a node <span>or message</span> to edit
+      </span>
     </p>
   );
 }
