@@ -76,6 +76,9 @@ test('the tutorial loads each step beside the editor, and keeps an edit', async 
   await waitForIdle(page);
   await code(page).press('ControlOrMeta+End');
   await expect(code(page)).toContainText('// Mine');
+  await page.reload();
+  await expect(button(page, 'Step 6')).toHaveAttribute('aria-current', 'step');
+  await expect(tutorial.getByRole('heading', { name: /^6\./ })).toBeInViewport();
   await button(page, 'Close the tutorial').click();
   await expect(tutorial).toBeHidden();
 });

@@ -8,7 +8,7 @@
  */
 import { count } from '../../sim-core/base/format.ts';
 import { storeInEntry } from '../ui/page/address-bar.ts';
-import { createTabFlag, type TabFlag } from '../ui/page/tab-flag.ts';
+import { createTabFlag, type TabFlag } from '../ui/page/tab-storage.ts';
 import { findFrame } from '../model/figure/frames/frames.ts';
 import { getStorySteps } from '../model/figure/steps.ts';
 import { truncateRun, viewForQuestion, viewForAnswer } from '../model/run/question-state.ts';

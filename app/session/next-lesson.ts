@@ -10,7 +10,7 @@ import { findIntroduction } from '../../sim-core/lesson/introduction.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
 import { startsWithQuestion, writeLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
-import { createTabFlag } from '../ui/page/tab-flag.ts';
+import { createTabFlag } from '../ui/page/tab-storage.ts';
 import { hasSpec } from '../model/run/open-run.ts';
 import { skipsQuestions } from './asking.ts';
 import { course, findCoursePosition, type CoursePosition } from './course.ts';

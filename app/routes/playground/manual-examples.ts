@@ -5,13 +5,13 @@ import { TUTORIAL } from '../../ui/page/manual-address.ts';
 import { loadPage } from '../docs/load-page.ts';
 import type { TutorialStep } from '../docs/manual.ts';
 import { editor } from './editor-instance.ts';
-import { showTutorial, tutorial } from './tutorial-state.ts';
+import { changeTutorial } from './tutorial-state.ts';
 import { openLatest, openText } from './workspace.ts';
 
 export function loadStep(steps: readonly TutorialStep[], step: number): void {
   const found = steps[step - 1];
   if (!found) return;
-  tutorial.setState({ step });
+  changeTutorial({ step });
   const { source, variant, line } = found;
   const spec = variant && { variant, seed: 1, parameters: {}, interventions: [] };
   openText(source, spec ? { spec } : 'without steps');
@@ -25,7 +25,7 @@ export async function openFromManual(fields: URLSearchParams, visit: AbortSignal
   if (visit.aborted) return;
   if (isTutorial && page) {
     const step = Number(fields.get('tutorial'));
-    showTutorial(true);
+    changeTutorial({ isOpen: true });
     return loadStep(page.steps, page.steps[step - 1] ? step : 1);
   }
   const found = Object.entries(page?.examples ?? {}).find(

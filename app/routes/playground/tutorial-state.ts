@@ -1,7 +1,7 @@
-/** Whether the tutorial is beside the editor. The choice lasts as long as the browser tab. */
+/** Whether the tutorial is beside the editor, and its step. Both survive a reload. */
 import { flushSync } from 'react-dom';
 import { createStore } from '../../ui/page/state.ts';
-import { createTabFlag } from '../../ui/page/tab-flag.ts';
+import { createTabValue } from '../../ui/page/tab-storage.ts';
 
 export interface TutorialState {
   readonly isOpen: boolean;
@@ -9,17 +9,22 @@ export interface TutorialState {
   readonly step: number;
 }
 
-const flag = createTabFlag('lightcone.tutorial');
+/** The step of an open tutorial. */
+const stored = createTabValue('lightcone.tutorial');
 
-export const tutorial = createStore<TutorialState>(() => ({ isOpen: flag.isSet(), step: 0 }));
+export const tutorial = createStore<TutorialState>(() => {
+  const step = stored.get();
+  return { isOpen: step !== null, step: Number(step) || 0 };
+});
 
-export function showTutorial(isOpen: boolean): void {
-  flag.set(isOpen);
-  tutorial.setState({ isOpen });
+export function changeTutorial(change: Partial<TutorialState>): void {
+  tutorial.setState(change);
+  const { isOpen, step } = tutorial.getState();
+  stored.set(isOpen ? String(step) : null);
 }
 
 /** The button that was pressed disappears, so the focus moves to what replaces it. */
 export function toggleTutorial(isOpen: boolean): void {
-  flushSync(() => showTutorial(isOpen));
+  flushSync(() => changeTutorial({ isOpen }));
   document.getElementById(isOpen ? 'tutorial' : 'open-tutorial')?.focus();
 }

@@ -4,7 +4,7 @@
  * restart by itself. The code itself is stored, because a short hash could be matched on purpose.
  */
 import { StoredValue } from '../../ui/page/storage.ts';
-import { createTabFlag } from '../../ui/page/tab-flag.ts';
+import { createTabFlag } from '../../ui/page/tab-storage.ts';
 import { onReset } from '../../ui/page/state.ts';
 
 /** The oldest code is forgotten when the total length exceeds this. */
