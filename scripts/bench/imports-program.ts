@@ -8,6 +8,7 @@ import { openFiles } from '../../sim-core/formats/imports/open.ts';
 import { ALL_PARTS } from '../../sim-core/formats/imports/source.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
 import { createOtlp } from './otlp-file.ts';
+import { readPeakKilobytes } from './peak-memory.js';
 
 const spans = Number(process.argv[2]);
 const bytes = Buffer.from(createOtlp(spans, 'traces', 1));
@@ -20,6 +21,6 @@ assert(imported.ok, 'the generated file is valid');
 printFigures({
   [`imports.${spans}.fileMegabytes`]: bytes.length / 1e6,
   [`imports.${spans}.cpuSeconds`]: elapsed(),
-  [`imports.${spans}.peakMegabytes`]: process.resourceUsage().maxRSS / 1e3,
+  [`imports.${spans}.peakMegabytes`]: readPeakKilobytes() / 1e3,
   [`imports.${spans}.events`]: imported.value.recording.trace.length,
 });

@@ -4,7 +4,11 @@ import { spawnSync } from 'node:child_process';
 /** A module that reports the resources of the process on file descriptor 3. */
 const REPORT_USAGE = `data:text/javascript,${encodeURIComponent(`
   import { writeSync } from 'node:fs';
-  process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage()) + '\\n'));
+  import { readPeakKilobytes } from ${JSON.stringify(new URL('peak-memory.js', import.meta.url))};
+  process.on('exit', () => {
+    const usage = { ...process.resourceUsage(), maxRSS: readPeakKilobytes() };
+    writeSync(3, JSON.stringify(usage) + '\\n');
+  });
 `)}`;
 
 export interface MeasuredCommand {

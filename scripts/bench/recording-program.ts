@@ -5,6 +5,7 @@
 import { JUDGE_LARGE } from '../../sim-core/testing/large-histories.ts';
 import { largeRecording, openRecording } from '../../sim-core/testing/recording-file.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
+import { readPeakKilobytes } from './peak-memory.js';
 import { pickCases, pickSize } from './workload.ts';
 
 const text = largeRecording(pickSize(undefined, 100));
@@ -12,7 +13,7 @@ const elapsed = cpuStopwatch();
 openRecording(text);
 printFigures({
   'recording.largest.cpuSeconds': elapsed(),
-  'recording.largest.peakGigabytes': process.resourceUsage().maxRSS / 1e6,
+  'recording.largest.peakGigabytes': readPeakKilobytes() / 1e6,
 });
 
 const seconds = pickCases(Object.values(JUDGE_LARGE)).map((judge) => {
