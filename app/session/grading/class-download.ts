@@ -1,6 +1,7 @@
 /** The download that a lecturer has chosen to grade, and the page's end of its worker. */
 import { trackPending } from '../../ui/page/loads.ts';
-import { createStore, onReset } from '../../ui/page/state.ts';
+import { createSpareWorker } from '../../ui/page/spare-worker.ts';
+import { createStore } from '../../ui/page/state.ts';
 import type { ClassRequest, ClassResponse } from '../../worker/class/messages.ts';
 
 export interface ClassDownload {
@@ -23,29 +24,16 @@ export function toGradingLink(query: string): string {
 
 const NOT_LOADED = 'Check the connection, and try again.';
 
-let spare: Worker | null = null;
-onReset(dropSpare);
+const spare = createSpareWorker(startWorker);
 
-/** Starts a worker while the user is still choosing or dragging the files. */
-export function prepareClassWorker(): void {
-  if (spare) return;
-  spare = startWorker();
-  // A spare reports only that it did not load. The request then starts another worker.
-  spare.onmessage = spare.onerror = dropSpare;
-}
-
-function dropSpare(): void {
-  spare?.terminate();
-  spare = null;
-}
+export const prepareClassWorker = spare.prepare;
 
 /** Returns a function that stops the worker, and with it the workers that grade code. */
 export function askClassWorker(
   request: ClassRequest,
   onResponse: (response: ClassResponse) => void,
 ): () => void {
-  const worker = spare ?? startWorker();
-  spare = null;
+  const worker = spare.take();
   const release = trackPending();
   const stop = (): void => {
     worker.onmessage = worker.onerror = null;

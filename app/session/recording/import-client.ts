@@ -4,25 +4,20 @@ import type { Imported } from '../../../sim-core/formats/imports/open.ts';
 import { FetchError, trackPending } from '../../ui/page/loads.ts';
 import type { ImportRequest, ImportResponse } from '../../worker/imports/messages.ts';
 import { imports } from './import-state.ts';
+import { createSpareWorker } from '../../ui/page/spare-worker.ts';
 import { onReset } from '../../ui/page/state.ts';
 
 /** The worker that has parsed the open recording's files, if their options can change. */
 let kept: { readonly files: readonly File[]; readonly worker: Worker } | null = null;
 
-let spare: Worker | null = null;
 onReset(() => {
   kept?.worker.terminate();
-  spare?.terminate();
-  kept = spare = null;
+  kept = null;
 });
 
-/** Starts a worker while the user is still choosing or dragging the files. */
-export function prepareImport(): void {
-  if (spare) return;
-  spare = startWorker();
-  // The request starts another worker, and reports its failure.
-  spare.onerror = () => (spare = null);
-}
+const spare = createSpareWorker(startWorker);
+
+export const prepareImport = spare.prepare;
 
 /** Resolves to null if the user cancels, or if the signal aborts. */
 export function requestImport(
@@ -76,9 +71,7 @@ function takeWorker(files: readonly File[]): Worker {
   kept = null;
   if (before?.files === files) return before.worker;
   before?.worker.terminate();
-  const worker = spare ?? startWorker();
-  spare = null;
-  return worker;
+  return spare.take();
 }
 
 function startWorker(): Worker {
