@@ -1,28 +1,34 @@
-/** The commands keep the exit codes and JSON fields of release 9150c62, and read its files. */
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+/** The commands keep the exit codes and JSON fields of earlier releases, and read their files. */
+import { rmSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { USER_NODE } from '../cli/testing/command.ts';
-import { ROOT } from '../scripts/command.ts';
-import released from './testdata/commands-9150c62.json' with { type: 'json' };
+import { COMMANDS } from '../cli/help/table.js';
+import of9150c62 from './testdata/commands-9150c62.json' with { type: 'json' };
+import ofF44e75c from './testdata/commands-f44e75c.json' with { type: 'json' };
 import { listFields } from './testing/json-fields.ts';
+import { copyReleasedFiles } from './testing/released-folder.ts';
+import { runLine } from './testing/run-line.ts';
 
-const FILES = join(ROOT, 'compatibility/testdata/files-9150c62');
-const folder = mkdtempSync(join(tmpdir(), 'lightcone-released-'));
-for (const name of readdirSync(FILES)) {
-  cpSync(join(FILES, name), join(folder, name.replace(/\.txt$/, '')), { recursive: true });
-}
+/** If a release repeats an earlier command line, its sample has only the fields that it added. */
+const SAMPLES = [...of9150c62, ...ofF44e75c];
+
+const folder = copyReleasedFiles();
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const results = new Map();
 
-test.each(released.map((one) => [one.command, one]))('%s', (command, { exit, fields }) => {
-  const { status, json } = lightcone(command);
+test('every command has a sample that gives a result', () => {
+  const sampled = SAMPLES.filter(({ exit }) => exit < 2).map(
+    ({ command }) => command.split(' ')[0],
+  );
+  expect(new Set(sampled)).toEqual(new Set(Object.keys(COMMANDS)));
+});
+
+test.each(SAMPLES.map((one) => [one.command, one]))('%s', async (command, sample) => {
+  const { exit, json, error } = await lightcone(command);
   const current = listFields(json);
-  const missing = fields.filter((field) => !current.includes(field));
-  expect({ status, missing }).toEqual({ status: exit, missing: [] });
+  const missing = sample.fields.filter((field) => !current.includes(field));
+  expect({ exit, missing }, error).toEqual({ exit: sample.exit, missing: [] });
+  if (sample.code) expect(json.code).toBe(sample.code);
 });
 
 test.each([
@@ -33,32 +39,40 @@ test.each([
     'swarm',
     'explore models/two-phase --variant forgets-a-vote --swarm --searches 4 --steps 500 --cores 1',
   ],
-])('the %s shards merge to the result of “%s”', (name, command) => {
-  const merged = lightcone(`merge shard-${name}-1.json shard-${name}-2.json --json`);
-  expect(merged).toEqual(lightcone(`${command} --json`));
+])('the %s shards merge to the result of “%s”', async (name, command) => {
+  const { exit, json } = await lightcone(`merge shard-${name}-1.json shard-${name}-2.json --json`);
+  const whole = await lightcone(`${command} --json`);
+  expect({ exit, json }).toEqual({ exit: whole.exit, json: whole.json });
 });
 
-test('an answer that ticks possible outcomes gets the same mark', () => {
-  const { students } = lightcone('grade answers.json --json').json;
-  expect(students).toMatchObject([{ name: 'Grace', right: 1 }]);
+test('an answer that ticks possible outcomes gets the same mark', async () => {
+  const { json } = await lightcone('grade answers.json --json');
+  expect(json.students).toMatchObject([{ name: 'Grace', right: 1 }]);
 });
 
-test('a code submission passes, and its starter file fails', () => {
-  const { json } = lightcone('grade --assignment two-phase-commit submission.ts starter.ts --json');
+test('a code submission passes, and its starter file fails', async () => {
+  const { json } = await lightcone(
+    'grade --assignment two-phase-commit submission.ts starter.ts --json',
+  );
   expect(json.students).toMatchObject([
     { files: ['submission.ts'], marks: ['right'] },
     { files: ['starter.ts'], marks: ['wrong'] },
   ]);
 });
 
+test('answers to a course’s own lesson and assignment get the same marks', async () => {
+  const files = '--pack f44e75c/pack-with-solutions.json f44e75c/answers.json';
+  const { json } = await lightcone(`grade ${files} --seeds 5 --cores 1 --json`);
+  expect(json.students).toMatchObject([{ right: 2, marks: ['right', 'right', null, null] }]);
+});
+
+test('a live run file replays exactly', async () => {
+  const { json } = await lightcone('replay f44e75c/live-run.json --json');
+  expect(json).toMatchObject({ fingerprint: 'd3cd3325ec0de971', same: true });
+});
+
 /** Runs each command line once. */
 function lightcone(line) {
-  if (!results.has(line)) {
-    const args = [join(ROOT, 'lightcone.js'), ...line.split(' ')];
-    const options = { cwd: folder, encoding: 'utf8' };
-    const { status, stdout, stderr } = spawnSync(USER_NODE, args, options);
-    if (stdout === '') throw new Error(stderr);
-    results.set(line, { status, json: JSON.parse(stdout) });
-  }
+  if (!results.has(line)) results.set(line, runLine(line, folder));
   return results.get(line);
 }

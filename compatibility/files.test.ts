@@ -19,6 +19,12 @@ test('the run file opens and replays exactly', () => {
   expect(lightcone('replay', 'run.json')).toMatchObject({ fingerprint, events: 87 });
 });
 
+test('the live run file opens', () => {
+  const { text, fields } = load('../files-f44e75c/live-run.json');
+  const { spec, view, fingerprint, engine } = fields;
+  expect(readRunFile(text).value).toEqual({ spec, view, fingerprint, format: engine });
+});
+
 test('the history is linearizable', () => {
   expect(lightcone('judge', 'history.json')).toMatchObject([
     { verdict: 'linearizable', operations: 4 },
@@ -36,10 +42,13 @@ test.each([
   expect(JSON.parse(writeRecording(recording.value).value)).toMatchObject(fields);
 });
 
-test('the course pack opens', () => {
-  const { text, fields } = load('pack.json');
-  expect(readPack(text).value).toMatchObject({ pack: fields, notices: [] });
-});
+test.each(['pack.json', '../files-f44e75c/pack.json', '../files-f44e75c/pack-with-solutions.json'])(
+  'the course %s opens',
+  (name) => {
+    const { text, fields } = load(name);
+    expect(readPack(text).value).toMatchObject({ pack: fields, notices: [] });
+  },
+);
 
 test('the answers open and get the same marks', () => {
   const { text, fields } = load('answers.json');
@@ -54,8 +63,11 @@ test('the answers open and get the same marks', () => {
   });
 });
 
-test('answers that tick possible outcomes open', () => {
-  const { text, fields } = load('../files-9150c62/answers.json');
+test.each([
+  ['that tick possible outcomes', '../files-9150c62/answers.json'],
+  ['with code', '../files-f44e75c/answers.json'],
+])('answers %s open', (_, name) => {
+  const { text, fields } = load(name);
   expect(readAnswers(text).value).toMatchObject({ handed: fields, notices: [] });
 });
 

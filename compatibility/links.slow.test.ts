@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
+import { SCENARIOS as LIVE } from '../scenarios/live/scenarios.ts';
 import { withCachedBuilds } from '../scenarios/testing/cached-builds.ts';
 import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
@@ -10,9 +11,9 @@ import { unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster } from '../sim-core/run/run.ts';
 
-const LESSONS = SCENARIOS.map(withCachedBuilds);
+const LESSONS = [...SCENARIOS, ...LIVE].map(withCachedBuilds);
 
-const LINKS = ['9150c62', '09a683c', '45537a2'].flatMap((release) => {
+const LINKS = ['f44e75c', '9150c62', '09a683c', '45537a2'].flatMap((release) => {
   const file = new URL(`testdata/links-${release}.json`, import.meta.url);
   return JSON.parse(readFileSync(file, 'utf8')).map((entry, index) => {
     return { ...entry, name: `${release}, line ${index + 2}: ${entry.link.split('?')[0]}` };
@@ -20,7 +21,7 @@ const LINKS = ['9150c62', '09a683c', '45537a2'].flatMap((release) => {
 });
 
 test('the sample is complete', () => {
-  expect(LINKS).toHaveLength(1188);
+  expect(LINKS).toHaveLength(1436);
 });
 
 test.each(LINKS.map((one) => [one.name, one]))(

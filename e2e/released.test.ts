@@ -7,9 +7,11 @@ import { getFingerprint, open, verdict } from './page-actions.ts';
 const DATA = 'compatibility/testdata';
 
 type StoredValues = Record<'localStorage' | 'sessionStorage', Record<string, string>>;
-const STORED = JSON.parse(readFileSync(`${DATA}/storage-09a683c.json`, 'utf8')) as StoredValues;
+const STORED = readJson('storage-09a683c.json') as StoredValues;
 /** Also has the `link` and `fingerprint` of the playground's last run. */
-const WITH_CODE = JSON.parse(readFileSync(`${DATA}/storage-9150c62.json`, 'utf8'));
+const WITH_CODE = readJson('storage-9150c62.json');
+/** A course with its own lesson and assignment, as its author and a student left it. */
+const OWN_COURSE = readJson('storage-f44e75c.json');
 
 freshTest('stored packs, answers, name and draft are used', { tag: '@smoke' }, async ({ page }) => {
   await restoreStorage(page);
@@ -58,10 +60,8 @@ freshTest(
     await expect(drafts).toHaveText([/^Second/, /^Ping/]);
 
     await open(page, '#/assignments?open=two-phase-commit');
-    const saved = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save the file' }).click();
     const draft = WITH_CODE.localStorage['lightcone.assignment.two-phase-commit'];
-    expect(readFileSync(await (await saved).path(), 'utf8')).toBe(draft);
+    expect(await saveFile(page, 'Save the file')).toBe(draft);
 
     await open(page, '#/teach?course=syllabus');
     // One is the stored answer, and the other is the assignment's draft.
@@ -69,6 +69,35 @@ freshTest(
     await expect(page.getByLabel(/^Your name or number/)).toHaveValue('Grace');
   },
 );
+
+freshTest('a stored course with code keeps its progress, answers and draft', async ({ page }) => {
+  await restoreStorage(page, OWN_COURSE);
+  const { stops } = JSON.parse(OWN_COURSE.localStorage['lightcone.course']);
+  await open(page, stops[1].href);
+  const draft = OWN_COURSE.localStorage[`lightcone.assignment.${stops[1].name}`];
+  expect(await saveFile(page, 'Save the file')).toBe(draft);
+
+  await page.getByRole('link', { name: 'Stored course' }).click();
+  // The question is answered, the assignment has a draft, and the live cluster was opened.
+  await expect(page.getByText('3 of 5 done')).toBeVisible();
+  const { pack, answers } = readJson('files-f44e75c/answers.json');
+  expect(JSON.parse(await saveFile(page, 'Save as a file'))).toMatchObject({ pack, answers });
+
+  await open(page, '#/teach?make');
+  await expectReleasedPacks(page);
+});
+
+test('a released course with code opens, and saving it loses nothing', async ({ page }) => {
+  await openFile(page, '../files-f44e75c/pack-with-solutions.json');
+  await expect(page.getByText('0 of 5 done')).toBeVisible();
+  await page.getByRole('button', { name: 'Edit this course' }).click();
+  await expectReleasedPacks(page);
+});
+
+test('a released live run file replays exactly', async ({ page }) => {
+  await openFile(page, '../files-f44e75c/live-run.json');
+  await expect(page.locator('body')).toHaveAttribute('data-fingerprint', 'd3cd3325ec0de971');
+});
 
 test('a released run file replays exactly', async ({ page }) => {
   await openFile(page, 'run.json');
@@ -94,6 +123,24 @@ test('a released course pack opens with its steps and solutions', async ({ page 
   await expect(page.getByText('Both were told ok.')).toBeVisible();
   await expect(page.getByText('1 of 3 answered')).toBeVisible();
 });
+
+function readJson(name: string) {
+  return JSON.parse(readFileSync(`${DATA}/${name}`, 'utf8'));
+}
+
+/** Expects the course editor to save the two files that release f44e75c saved. */
+async function expectReleasedPacks(page: Page): Promise<void> {
+  const forStudents = JSON.parse(await saveFile(page, 'Save for students'));
+  expect(forStudents).toMatchObject(readJson('files-f44e75c/pack.json'));
+  const withSolutions = JSON.parse(await saveFile(page, 'Save with solutions'));
+  expect(withSolutions).toMatchObject(readJson('files-f44e75c/pack-with-solutions.json'));
+}
+
+async function saveFile(page: Page, button: string): Promise<string> {
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: button }).click();
+  return readFileSync(await (await saved).path(), 'utf8');
+}
 
 async function restoreStorage(page: Page, values = STORED): Promise<void> {
   await page.addInitScript((stored) => {
