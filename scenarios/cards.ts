@@ -1,6 +1,6 @@
 /**
  * Lesson cards: the catalogue that the page shows before a lesson is opened. The build computes
- * these lists and inlines them (`vite.config.ts`), so the page loads only the open lesson's text.
+ * these lists and inlines them (`scripts/build/`), so the page loads only the open lesson's text.
  */
 import type { Family } from '../sim-core/lesson/family.ts';
 import type { IntroductionCard } from '../sim-core/lesson/introduction.ts';

@@ -1,5 +1,5 @@
 /**
- * The lessons' further readings. The build inlines this list (`vite.config.ts`). It is separate
+ * The lessons' further readings. The build inlines this list (`scripts/build/`). It is separate
  * from the cards, because only the course page needs it.
  */
 import type { Reading } from '../sim-core/lesson/lesson.ts';

@@ -11,6 +11,7 @@ import { dirname, join } from 'node:path';
 
 /**
  * @typedef {object} Build All paths are relative to the checkout and use `/`.
+ * @property {string} name
  * @property {string} configFile
  * @property {string} outDir
  * @property {readonly string[]} sources Files and folders. Tests and notes in them do not count.
@@ -34,6 +35,7 @@ const SHARED = [
   'node_modules/.package-lock.json',
   'tsconfig.json',
   'tsconfig.base.json',
+  'scripts/build',
   'scripts/prepare.js',
   'scripts/quickjs-assets.ts',
   'quickjs',
@@ -42,6 +44,7 @@ const SHARED = [
 
 /** @type {Build} */
 export const PAGE = {
+  name: 'the page',
   configFile: 'vite.config.ts',
   outDir: 'dist',
   sources: [
@@ -49,10 +52,7 @@ export const PAGE = {
     'app',
     'examples',
     'index.html',
-    'scripts/bundle-scripts.ts',
     'scripts/manual',
-    'scripts/offline-worker.ts',
-    'scripts/remove-solutions.ts',
     'ARCHITECTURE.md',
     'CONTRIBUTING.md',
     'cli/site/seal-build.ts',
@@ -62,6 +62,7 @@ export const PAGE = {
 
 /** @type {Build} */
 export const LIBRARY = {
+  name: 'the command and the library',
   configFile: 'scripts/library.ts',
   outDir: 'lib',
   sources: [...SHARED, 'cli', 'package', 'programs'],

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 import { build } from 'vite';
+import { collectShippedFiles } from './build/licences.ts';
 import { ROOT } from './command.ts';
 
 /** @param root the checkout that has the sources */
@@ -12,6 +13,7 @@ export async function bundle(entry: string, format: 'iife' | 'es', root = ROOT):
     configFile: false,
     root,
     logLevel: 'error',
+    plugins: [collectShippedFiles()],
     define: { 'process.env.NODE_ENV': '"production"' },
     ssr: { noExternal: true },
     build: {

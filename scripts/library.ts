@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig, transformWithOxc, type Plugin } from 'vite';
 import { loadPlatformScript } from '../programs/javascript/platform-script.ts';
+import { emitLicences } from './build/licences.ts';
 import { ROOT } from './command.ts';
 import { inlineQuickJS } from './quickjs-assets.ts';
 import { parseImports } from './tidy/imports.ts';
@@ -20,13 +21,12 @@ const BUNDLED_PACKAGES = ['zod', 'fflate', 'jsonc-parser'];
 export default defineConfig({
   root: ROOT,
   publicDir: false,
-  plugins: [emitDeclarations(), inlineQuickJS(), inlinePlatform()],
+  plugins: [emitDeclarations(), inlineQuickJS(), inlinePlatform(), emitLicences()],
   ssr: { noExternal: BUNDLED_PACKAGES, resolve: { mainFields: ['module', 'main'] } },
   resolve: { alias: { fflate: 'fflate/browser' } },
   build: {
     // Build for Node, so that the other dependencies are imported instead of bundled.
     ssr: true,
-    license: { fileName: 'licenses.md' },
     outDir: 'lib',
     minify: false,
     target: 'es2023',

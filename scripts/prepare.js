@@ -1,12 +1,13 @@
 /**
- * Builds the page (`dist`) and the library with the CLI (`lib`), each only if it is stale. npm runs
- * this on install and pack, and so does `npm start`. It is plain JavaScript so that it can report
- * missing build tools.
+ * Builds the page (`dist`) and the library with the CLI (`lib`) side by side, each only if it is
+ * stale. npm runs this on install and pack, and so does `npm start`. It is plain JavaScript so that
+ * it can report missing build tools.
  */
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isFresh, LIBRARY, PAGE, runStamped } from './build-stamp.js';
+import { reportStage } from './build/stage.js';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
@@ -15,10 +16,11 @@ if (stale.length > 0) {
   try {
     // Always build for production, whatever the shell or a test runner has set.
     process.env['NODE_ENV'] = 'production';
+    process.chdir(ROOT);
     const vite = await import('vite');
     process.stdout.write('Building Lightcone …\n');
-    for (const build of stale) {
-      await runStamped(ROOT, build, (addInput) =>
+    const builds = stale.map((build) => {
+      const work = runStamped(ROOT, build, (addInput) =>
         vite.build({
           root: ROOT,
           configFile: join(ROOT, build.configFile),
@@ -27,7 +29,9 @@ if (stale.length > 0) {
           worker: { plugins: () => [reportInputs(addInput)] },
         }),
       );
-    }
+      return reportStage(build.name, work);
+    });
+    await Promise.all(builds);
   } catch (error) {
     process.stderr.write(`Lightcone is not built. ${describeFailure(error)}\n`);
     process.exitCode = 1;

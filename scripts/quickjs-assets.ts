@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Plugin } from 'vite';
 import type { QuickJSAssets } from '../quickjs/load.ts';
+import { addShippedFile } from './build/licences.ts';
 import { bundle } from './bundle.ts';
 
 let assets: Promise<QuickJSAssets> | undefined;
@@ -10,6 +11,7 @@ let assets: Promise<QuickJSAssets> | undefined;
 /** @public */
 export function buildAssets(): Promise<QuickJSAssets> {
   const path = createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
+  addShippedFile(path);
   assets ??= bundle('sim-core/authoring/isolated/guest.ts', 'iife').then((guest) => ({
     wasm: readFileSync(path),
     guest,

@@ -95,3 +95,11 @@ export interface Grade extends Omit<AttemptResult, 'shownBy'> {
    */
   readonly shownBy: RunPayload | null;
 }
+
+/** The first message to a sandbox. The sandbox reads it before any of the protocol's code runs. */
+export interface SandboxCode {
+  /** The packed source. */
+  readonly code: string;
+  /** The browser runs confirmed code itself, unless only QuickJS gives the reference result. */
+  readonly isConfirmed: boolean;
+}

@@ -1,4 +1,4 @@
-/** The models' cards as plain data, without the modules that compute them (`vite.config.ts`). */
+/** The models' cards as plain data, without the modules that compute them (`scripts/build/`). */
 declare module '*/model-cards.ts?data' {
   export const MODEL_CARDS: readonly import('../../../sim-core/lesson/lesson.ts').LessonCard[];
 }

@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import { fixTheme, theme } from '../../ui/controls/theme.ts';
-import type { EngineKind } from '../../worker/sandbox/frame.ts';
+import type { EngineKind } from '../../worker/sandbox/sandbox.ts';
 import { closeIdleSandboxes } from '../client.ts';
 import { current, dismissProblem, enterPage, showProblem } from '../current.ts';
 import { live } from '../live/live.ts';

@@ -7,9 +7,8 @@ import {
   closeSpareFrame,
   loadEngine,
   prepareSpareFrame,
-  type EngineKind,
 } from '../../worker/sandbox/frame.ts';
-import { Sandbox } from '../../worker/sandbox/sandbox.ts';
+import { Sandbox, type EngineKind } from '../../worker/sandbox/sandbox.ts';
 import { registerSandbox } from '../../worker/start-worker.ts';
 import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../client.ts';
 import { current, type SessionState } from '../current.ts';
@@ -65,7 +64,7 @@ export async function loadProtocol(
   engine: EngineKind,
   visit: AbortSignal,
 ): Promise<Result<Lesson> | null> {
-  await loadEngine(engine);
+  await loadEngine();
   if (visit.aborted) return null;
   if (engine === 'confirmed') forgetCode(code);
   // A sandbox keeps the engine that it started with.

@@ -12,32 +12,25 @@ export interface Frame {
   close(): void;
 }
 
-/** `confirmed` code runs natively. `isolated` code runs in QuickJS, with capped memory. */
-export type EngineKind = 'confirmed' | 'isolated';
+/** The engine is one script, because a sandbox can fetch nothing. */
+const loadScript = load(() => import('../serve-protocol.ts?script'));
 
-/** Each engine is one script, because a sandbox can fetch nothing. */
-const LOADERS = {
-  confirmed: load(() => import('../confirmed-engine.ts?script')),
-  isolated: load(() => import('../isolated-engine.ts?script')),
-} as const;
-
-const scripts = { confirmed: '', isolated: '' };
+let script = '';
 let spare: Frame | null = null;
 
 /** Must have resolved before a frame is taken. */
-export async function loadEngine(kind: EngineKind): Promise<void> {
-  scripts[kind] ||= (await LOADERS[kind]()).default;
+export async function loadEngine(): Promise<void> {
+  script ||= (await loadScript()).default;
 }
 
-export function takeFrame(kind: EngineKind): Frame {
-  if (kind === 'isolated' || !spare) return openFrame(scripts[kind]);
-  const frame = spare;
+export function takeFrame(): Frame {
+  const frame = spare ?? openFrame();
   spare = null;
   return frame;
 }
 
 export function prepareSpareFrame(): void {
-  if (scripts.confirmed !== '') spare ??= openFrame(scripts.confirmed);
+  if (script !== '') spare ??= openFrame();
 }
 
 export function closeSpareFrame(): void {
@@ -50,7 +43,7 @@ export function closeSpareFrame(): void {
  * in the worker's response therefore sandboxes the frame (`offline/requests.ts`). If the server
  * answered instead, the frame gets no code, and one with the attribute replaces it.
  */
-function openFrame(script: string): Frame {
+function openFrame(): Frame {
   const { port1: port, port2 } = new MessageChannel();
   const start = (): void => {
     // The page can read the document only if the frame has the page's origin.

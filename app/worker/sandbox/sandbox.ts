@@ -4,9 +4,12 @@
  * it is closed and its requests get an input error. The next request opens a new frame.
  */
 import { isLastResponse } from '../job-messages.ts';
-import type { SimulationWorker, WorkerRequest, WorkerResponse } from '../messages.ts';
-import { closeSpareFrame, takeFrame, type EngineKind, type Frame } from './frame.ts';
+import type { SandboxCode, SimulationWorker, WorkerRequest, WorkerResponse } from '../messages.ts';
+import { closeSpareFrame, takeFrame, type Frame } from './frame.ts';
 import { readResponse } from './responses/read-response.ts';
+
+/** `confirmed` code runs natively. `isolated` code runs in QuickJS, with capped memory. */
+export type EngineKind = 'confirmed' | 'isolated';
 
 export interface SandboxOwner {
   /** The packed source of the only protocol that this sandbox runs. */
@@ -85,9 +88,9 @@ export class Sandbox implements SimulationWorker {
   private open(): Frame | null {
     const { code, engine } = this.owner;
     if (!engine) return null;
-    const frame = takeFrame(engine);
+    const frame = takeFrame();
     frame.port.onmessage = ({ data }) => this.receive(data);
-    frame.port.postMessage(code);
+    frame.port.postMessage({ code, isConfirmed: engine === 'confirmed' } satisfies SandboxCode);
     this.allowance = MAX_BURST;
     this.hasStarted = false;
     return frame;

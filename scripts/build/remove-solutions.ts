@@ -1,8 +1,8 @@
 /** Keeps the solutions of the built-in assignments out of the page and its workers. */
 import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import { assert } from '../sim-core/base/assert.ts';
-import { toStarter } from '../sim-core/teaching/students-copy.ts';
+import { assert } from '../../sim-core/base/assert.ts';
+import { toStarter } from '../../sim-core/teaching/students-copy.ts';
 
 /** With `?raw`, the module is the text of the starter, which imports the API as a package. */
 export function removeSolutions(): Plugin {

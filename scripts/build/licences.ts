@@ -1,0 +1,38 @@
+/** Vite plugins that write a build's `licenses.md`, from the files in all its module graphs. */
+import { resolve } from 'node:path';
+import type { Plugin, Rolldown } from 'vite';
+import { printNotices } from './notices.ts';
+
+/** Vite bundles each configuration with its imports, so the page and the library have a set each. */
+const shipped = new Set<string>();
+
+/** Adds a file that a plugin copies or inlines, and that is therefore in no graph. */
+export function addShippedFile(file: string): void {
+  shipped.add(resolve(file.replace(/^\0|\?.*/g, '')));
+}
+
+/** Every nested graph needs this plugin. */
+export function collectShippedFiles(): Plugin {
+  return { name: 'lightcone:shipped-files', generateBundle: (_, bundle) => addBundle(bundle) };
+}
+
+export function emitLicences(): Plugin {
+  return {
+    name: 'lightcone:licences',
+    apply: 'build',
+    generateBundle: {
+      order: 'post',
+      handler(_, bundle) {
+        addBundle(bundle);
+        const source = printNotices([...shipped]);
+        this.emitFile({ type: 'asset', fileName: 'licenses.md', source });
+      },
+    },
+  };
+}
+
+function addBundle(bundle: Rolldown.OutputBundle): void {
+  for (const file of Object.values(bundle)) {
+    (file.type === 'chunk' ? file.moduleIds : file.originalFileNames).forEach(addShippedFile);
+  }
+}

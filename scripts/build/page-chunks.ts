@@ -1,0 +1,85 @@
+/** The page's chunks: which modules load together. */
+import type { Rolldown } from 'vite';
+
+/** A chunk absorbs its modules' dependencies, so shared chunks must come first. */
+const CHUNKS = ['start', 'cards', 'page', 'radix', 'gallery', 'lab', 'radix-overlays'];
+
+export function listPageChunks(): Rolldown.CodeSplittingGroup[] {
+  const names = new Map<string, string | null>();
+  const groups = CHUNKS.map((chunk, index) => ({
+    name(id: string, graph: Rolldown.ChunkingContext): string | null {
+      if (!names.has(id)) names.set(id, getChunkName(id, graph));
+      return names.get(id) === chunk ? chunk : null;
+    },
+    priority: 10 - index,
+  }));
+  return [{ name: getRulesChunk, priority: 20 }, ...groups];
+}
+
+/** Entry modules, by chunk name. */
+const ENTRY_MODULES = {
+  page: /\/app\/main\.tsx$/,
+  gallery: /\/app\/routes\/gallery\/Gallery\.tsx$/,
+  lab: /\/app\/routes\/lab\/Lab\.tsx$/,
+} as const;
+
+/**
+ * Assigns a module to a chunk. The page and each route get one chunk, and modules that two routes
+ * share go into the page's chunk. The lesson cards grow with the number of lessons, so they get
+ * their own chunk.
+ *
+ * By default the bundler groups modules by their importers. That split changes with every new
+ * import, and many small files are larger in total than one big file.
+ */
+function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | null {
+  if (id.endsWith('/scenarios/cards.ts')) return 'cards';
+  if (isStartModule(id, graph)) return 'start';
+  if (LAZY_MODULES.test(id)) return null;
+  if (OVERLAY_MODULES.test(id)) return 'radix-overlays';
+  if (GALLERY_MODULES.test(id)) return 'gallery';
+  if (id.includes('/@radix-ui/')) return 'radix';
+  const [route, another] = Object.entries(ENTRY_MODULES)
+    .filter(([, entry]) => isNeededBy(entry, id, graph))
+    .map(([name]) => name);
+  return another === undefined ? (route ?? null) : 'page';
+}
+
+/** Puts each protocol's raw source text, which users can read in the page, into one chunk. */
+function getRulesChunk(id: string): string | null {
+  const [, protocol] = /\/protocols\/([\w-]+)\/.*\?raw$/.exec(id) ?? [];
+  return protocol === undefined ? null : `rules-${protocol}`;
+}
+
+/** True for modules of the start script, which must not depend on another chunk. */
+function isStartModule(id: string, graph: Rolldown.ChunkingContext): boolean {
+  return id.includes('vite/preload-helper') || isNeededBy(/\/app\/start\.ts$/, id, graph);
+}
+
+function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext): boolean {
+  const seen = new Set<string>();
+  const leadsTo = (module: string): boolean => {
+    if (entry.test(module)) return true;
+    if (seen.has(module)) return false;
+    seen.add(module);
+    return graph.getModuleInfo(module)?.importers.some(leadsTo) ?? false;
+  };
+  return leadsTo(id);
+}
+
+/**
+ * Modules that only the gallery uses, or only lazy chunks use (`LAZY_MODULES`). They are listed by
+ * hand because radix-ui exports all its components from one file, so every route appears to need
+ * them.
+ */
+const GALLERY_MODULES = /@radix-ui\/react-toggle(?:-group)?\//;
+const LAZY_MODULES = /@radix-ui\/(?:react-(?:menu|dropdown-menu|tabs|slider)|number)\//;
+/** Dialogs and popovers, with the packages that only they use. They share one lazy chunk. */
+const OVERLAY_MODULES = new RegExp(
+  `/node_modules/(?:${[
+    '@radix-ui/react-(?:dialog|popover|popper|arrow|portal|dismissable-layer|focus-[a-z]+)',
+    '@floating-ui/[a-z-]+',
+    'react-remove-scroll(?:-bar)?|react-style-singleton|use-callback-ref|use-sidecar',
+    'aria-hidden|get-nonce|tslib',
+  ].join('|')})/`,
+);
+
