@@ -76,7 +76,7 @@ function fail(message) {
 async function needsSources() {
   if ('LIGHTCONE_FAMILY' in process.env) return true;
   if (args.some((arg) => arg.startsWith('--family'))) return true;
-  const { isFresh, LIBRARY } = await import('./scripts/build-stamp.js');
+  const { isFresh, LIBRARY } = await import('./cli/build-stamp.js');
   // Lessons and protocols are half of the inputs, and `judge` runs none of them.
   const lessons = args[0] === 'judge' ? ['scenarios', 'sim-core/protocols'] : [];
   const folders = args[0] === 'test' || args[0] === 'merge' ? [] : ['programs', ...lessons];

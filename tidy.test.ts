@@ -72,6 +72,8 @@ describe('the import table', () => {
     ['package/a.ts', '../cli/commands/run.ts'],
     ['e2e/a.ts', '../sim-core/run/run.ts'],
     ['attic/a.ts', './b.ts'],
+    ['cli/testing/a.ts', '../../scripts/command.ts'],
+    ['scenarios/live/testing/a.ts', '../../../scripts/soak/walks.ts'],
   ])('rejects an import from %s of %s', (path, specifier) => {
     expect(checkImports(path, `import { a } from '${specifier}';`)).toHaveLength(1);
   });

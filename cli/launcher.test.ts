@@ -41,7 +41,7 @@ test('a closed pipe is not an error', async () => {
 
 test.each([
   ['npm with --ignore-scripts', []],
-  ['Bun, which keeps the sources', ['cli/main.ts', 'scripts/build-stamp.js']],
+  ['Bun, which keeps the sources', ['cli/main.ts', 'cli/build-stamp.js']],
 ])('an unbuilt install by %s says how to get a built one', (_, sources) => {
   const installed = join(mkdtempSync(join(folder, 'project-')), 'node_modules/lightcone');
   const packed = ['package.json', 'lightcone.js', 'cli/help.js', 'docs/guide/install.md'];

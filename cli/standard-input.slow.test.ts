@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../scripts/command.ts';
+import { ROOT } from '../sim-core/testing/repository.ts';
 
 const LINK = '#/store/counter?seed=7&think=80';
 const FILE = `// week 1\n${JSON.stringify({

@@ -1,8 +1,8 @@
 /** Text parameters in `run`, `replay` and `diff`. */
 import { expect, it, test } from 'vitest';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
-import { randomSpec } from '../scripts/soak/random-spec.ts';
-import { createPicker } from '../scripts/soak/pick.ts';
+import { randomSpec } from '../scenarios/testing/random/random-spec.ts';
+import { createPicker } from '../scenarios/testing/random/pick.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { diffLinks } from './commands/diff.ts';
 import { replayLink } from './commands/replay.ts';

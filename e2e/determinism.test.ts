@@ -1,6 +1,6 @@
 /** Cross-platform determinism. The engine computes the same results in Node and in the browser. */
 import { expect } from '@playwright/test';
-import { readFingerprints } from '../scripts/engines/golden.ts';
+import { readFingerprints } from '../scenarios/testing/stored/fingerprints.ts';
 import { getCatalogue, checkInPage, openLink, runInPage, getState } from './automation.ts';
 import { runCli, runScript } from './node.ts';
 import { test } from './fixtures.ts';

@@ -1,7 +1,7 @@
 /** Each example keeps its claims under every edit that its header does not rule out. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { sweepEdits } from '../scripts/soak/tolerated-edits.ts';
+import { sweepEdits } from '../scenarios/testing/random/tolerated-edits.ts';
 import { loadSource } from '../sim-core/testing/user-protocol.ts';
 
 const keepDisks = (...nodes) => ({ neededFor: 'safety', faults: ['disk-loss'], nodes });

@@ -1,6 +1,6 @@
 /** Fair questions: no question repeats, and answering without reading does not pay. */
 import { describe, expect, it } from 'vitest';
-import { listAskedSpecs } from '../scripts/update/outcomes.ts';
+import { listAskedSpecs } from './testing/stored/outcomes.ts';
 import { findQuestion } from '../sim-core/explore/outcome-rates.ts';
 import {
   isCorrectAnswer,

@@ -4,8 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import { claimWordingPath, printClaimWording } from '../scripts/update/claim-wording.ts';
-import { readText } from '../scripts/update/files.ts';
 import { goldenPath, printGolden } from '../scripts/update/golden.ts';
+import { readText } from '../sim-core/testing/repository.ts';
 import { SCENARIOS } from './all.ts';
 import { FAMILIES } from './families.ts';
 

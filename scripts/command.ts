@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { ROOT } from '../sim-core/testing/repository.ts';
 
 export interface ToolCommand {
   readonly program: string;
@@ -24,7 +24,7 @@ export interface CommandResult {
   readonly late: boolean;
 }
 
-export const ROOT = fileURLToPath(new URL('..', import.meta.url));
+export { ROOT };
 
 const GRACE_SECONDS = 5;
 

@@ -21,10 +21,10 @@ import {
   printHashes,
   readFingerprints,
   type FingerprintTable,
-} from './engines/golden.ts';
+} from '../scenarios/testing/stored/fingerprints.ts';
 import { node } from './engines/node.ts';
 import { systemChromium } from './engines/playwright.ts';
-import { listVariantRuns, SEEDS } from './engines/specs.ts';
+import { listVariantRuns, SEEDS } from '../scenarios/testing/stored/variant-runs.ts';
 import { webkit } from './engines/webkit.ts';
 import { writeFiles } from './update/files.ts';
 

@@ -4,9 +4,9 @@
  */
 import { run } from '../sim-core/run/run.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
-import type { RunFingerprint } from './engines/specs.ts';
-import { createPicker } from './soak/pick.ts';
-import { randomSpec } from './soak/random-spec.ts';
+import type { RunFingerprint } from '../scenarios/testing/stored/variant-runs.ts';
+import { createPicker } from '../scenarios/testing/random/pick.ts';
+import { randomSpec } from '../scenarios/testing/random/random-spec.ts';
 
 const RANDOM_RUNS = 50;
 

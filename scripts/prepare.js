@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isFresh, LIBRARY, PAGE, runStamped } from './build-stamp.js';
+import { isFresh, LIBRARY, PAGE, runStamped } from '../cli/build-stamp.js';
 import { reportStage } from './build/stage.js';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));

@@ -8,7 +8,13 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ROOT } from './command.ts';
 
-const COPIED = ['lightcone.js', 'cli/help.js', 'scripts/prepare.js', 'scripts/build-stamp.js', 'scripts/build/stage.js'];
+const COPIED = [
+  'lightcone.js',
+  'cli/help.js',
+  'scripts/prepare.js',
+  'cli/build-stamp.js',
+  'scripts/build/stage.js',
+];
 const WRITTEN = {
   'package.json': '{ "type": "module" }',
   'index.html': '<title>Page</title>',
@@ -45,7 +51,11 @@ test('without packages, the build and the launcher say how to install them', () 
 test('the launcher uses a fresh lib/, and prepare rebuilds a stale one', () => {
   install();
   expect(launch()).toBe('old cli');
-  expect(prepare().match(/built .*/g).toSorted()).toEqual(['built the command and the library', 'built the page']);
+  expect(
+    prepare()
+      .match(/built .*/g)
+      .toSorted(),
+  ).toEqual(['built the command and the library', 'built the page']);
   expect(launch()).toBe('old lib');
   expect(prepare()).toBe('');
   write('elsewhere/word.ts', "export default 'new';");

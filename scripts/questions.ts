@@ -7,7 +7,7 @@ import { findQuestion } from '../sim-core/explore/outcome-rates.ts';
 import { describeSetting } from '../sim-core/lesson/lesson.ts';
 import { listCorrectChoices, type PosedQuestion } from '../sim-core/lesson/question.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { listAskedSpecs, sampleQuestion } from './update/outcomes.ts';
+import { listAskedSpecs, sampleQuestion } from '../scenarios/testing/stored/outcomes.ts';
 
 const SEEDS = 200;
 

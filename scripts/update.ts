@@ -8,10 +8,11 @@
  *     npm run update -- --lists        only the lists of lessons and families
  */
 import { nearest } from '../sim-core/base/nearest.ts';
-import { readFingerprints } from './engines/golden.ts';
+import { readFingerprints } from '../scenarios/testing/stored/fingerprints.ts';
+import { findFamilies, readText } from '../sim-core/testing/repository.ts';
 import { generateDeclarations } from './update/declared.ts';
-import { readText, writeFiles } from './update/files.ts';
-import { findFamilies, findLessons } from './update/lists.ts';
+import { writeFiles } from './update/files.ts';
+import { findLessons } from './update/lists.ts';
 import { generateFamilyLists, generateLessonLists } from './update/lists.ts';
 
 const args = process.argv.slice(2);

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, expect, it } from 'vitest';
-import { ROOT } from '../../scripts/command.ts';
+import { ROOT } from '../../sim-core/testing/repository.ts';
 import { COMMAND, runLightcone } from '../testing/command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-test-'));

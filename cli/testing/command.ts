@@ -1,8 +1,8 @@
 /** The command as a child process, for tests that start it many times. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { isFresh, LIBRARY } from '../../scripts/build-stamp.js';
-import { ROOT } from '../../scripts/command.ts';
+import { ROOT } from '../../sim-core/testing/repository.ts';
+import { isFresh, LIBRARY } from '../build-stamp.js';
 
 export interface ProcessOutput {
   readonly exit: number | string;

@@ -1,10 +1,10 @@
 /** Every classic is a short file in the public API, which runs the same in the playground. */
 import { describe, expect, it } from 'vitest';
 import { parseImports } from '../../scripts/tidy/imports.ts';
-import { readText } from '../../scripts/update/files.ts';
 import { loadTrustedScenario } from '../../sim-core/authoring/source/load-trusted.ts';
 import { toAlgorithmSource } from '../../sim-core/lesson/classic-source.ts';
 import { run } from '../../sim-core/run/run.ts';
+import { readText } from '../../sim-core/testing/repository.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {

@@ -2,7 +2,7 @@
  * The searches that `npm run update` stores for a lesson. That command also audits them, which
  * takes longer than most searches. The sweep tests the claims' memories directly instead.
  */
-import { createSearchRequest } from '../../scripts/update/search-request.ts';
+import { createSearchRequest } from './stored/search-request.ts';
 import { summarizeSearches, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
 import { searchAll } from '../../sim-core/explore/states/search.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';

@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { preview } from 'vite';
 import { assert } from '../../sim-core/base/assert.ts';
-import { isFresh, PAGE } from '../build-stamp.js';
+import { isFresh, PAGE } from '../../cli/build-stamp.js';
 import { runCommand, tool } from '../command.ts';
 import { withTemporaryFolder } from '../source-copy.ts';
 

@@ -77,10 +77,12 @@ function buildEarlier(commit: string | null, folder: string): boolean {
   return extracted.ok;
 }
 
-/** The part of `scripts/prepare.js` that builds `lib/`. The page is not needed. */
+/** The part of `scripts/prepare.js` that builds `lib/`, for any commit. The page is not needed. */
 const BUILD_LIBRARY = `
+  import { existsSync } from 'node:fs';
   import { build } from 'vite';
-  import { LIBRARY, runStamped } from './scripts/build-stamp.js';
+  const stamps = ['./cli/build-stamp.js', './scripts/build-stamp.js'].find(existsSync);
+  const { LIBRARY, runStamped } = await import(stamps);
   process.env.NODE_ENV = 'production';
   const { configFile } = LIBRARY;
   await runStamped(process.cwd(), LIBRARY, () => build({ configFile, logLevel: 'warn' }));

@@ -38,7 +38,9 @@ async function computeCatalogue(): Promise<Catalogue> {
     input: 'scripts/build/catalogue-data.ts',
     output: { format: 'iife', name: 'catalogue', minify: false, codeSplitting: false },
   });
-  const data = runInThisContext(`(() => { 'use strict'; ${script.code}; return catalogue.DATA; })()`);
+  const data = runInThisContext(
+    `(() => { 'use strict'; ${script.code}; return catalogue.DATA; })()`,
+  );
   return { data, files: listSourceFiles(script) };
 }
 

@@ -38,6 +38,8 @@ async function printCompiler(): Promise<string> {
   const { code, errors } = await minify(file, source, { module: true, compress: false });
   assert(errors.length === 0, 'the compiler is a valid module');
   const { getLibFiles }: typeof import('@ts-morph/common') = require('@ts-morph/common');
-  const libraries = getLibFiles().filter(({ fileName }) => /^lib\.(?:es|decorators)/.test(fileName));
+  const libraries = getLibFiles().filter(({ fileName }) =>
+    /^lib\.(?:es|decorators)/.test(fileName),
+  );
   return `${code}\nexport const getLibFiles = () => ${JSON.stringify(libraries)};`;
 }

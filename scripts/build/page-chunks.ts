@@ -82,4 +82,3 @@ const OVERLAY_MODULES = new RegExp(
     'aria-hidden|get-nonce|tslib',
   ].join('|')})/`,
 );
-

@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { findDifferingSpecs, describeDivergence } from './agreement.ts';
 import type { Engine } from './engine.ts';
-import { listVariantRuns } from './specs.ts';
+import { listVariantRuns } from '../../scenarios/testing/stored/variant-runs.ts';
 
 const scenario = SCENARIOS[0]!;
 const specs = listVariantRuns([scenario])[0]!.specs.slice(0, 3);

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import type { Engine } from './engine.ts';
-import type { RunFingerprint } from './specs.ts';
+import type { RunFingerprint } from '../../scenarios/testing/stored/variant-runs.ts';
 
 /** Returns the specs whose runs differ. Both lists must have the same specs in the same order. */
 export function findDifferingSpecs(

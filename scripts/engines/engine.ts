@@ -2,7 +2,7 @@
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { EngineProgram } from './program.ts';
-import type { RunFingerprint } from './specs.ts';
+import type { RunFingerprint } from '../../scenarios/testing/stored/variant-runs.ts';
 
 /** A running browser or Node context that evaluates expressions. */
 export interface Evaluator {

@@ -12,7 +12,7 @@ import { COUNTERS, NATIVE_CASES } from '../../sim-core/testing/engine-cases.ts';
 import { observeCase, toCaseSource } from '../../sim-core/testing/engine-cases.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
-import type { RunFingerprint } from './specs.ts';
+import type { RunFingerprint } from '../../scenarios/testing/stored/variant-runs.ts';
 
 export interface EngineProgram {
   /** @param specs a list of specs, as JSON */

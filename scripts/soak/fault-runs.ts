@@ -9,10 +9,10 @@ import type { Lesson, Variant } from '../../sim-core/lesson/lesson.ts';
 import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { createPicker, type Picker } from './pick.ts';
+import { createPicker, type Picker } from '../../scenarios/testing/random/pick.ts';
 import { findBrokenGuarantees, emptiesDisks, listGuarantees } from './guarantees.ts';
-import { randomFaults } from './random-faults.ts';
-import { randomPlainSpec, scanRun } from './random-spec.ts';
+import { randomFaults } from '../../scenarios/testing/random/random-faults.ts';
+import { randomPlainSpec, scanRun } from '../../scenarios/testing/random/random-spec.ts';
 
 export interface FaultRunReport {
   readonly scenario: string;

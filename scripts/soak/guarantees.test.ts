@@ -6,9 +6,9 @@ import { at, when, type ScriptedFault } from '../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../sim-core/network/faults.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';
-import { createPicker } from './pick.ts';
+import { createPicker } from '../../scenarios/testing/random/pick.ts';
 import { findBrokenGuarantees, listGuarantees } from './guarantees.ts';
-import { randomFaults } from './random-faults.ts';
+import { randomFaults } from '../../scenarios/testing/random/random-faults.ts';
 
 const FIVE = [
   'election-safety',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { createPicker } from './pick.ts';
+import { createPicker } from '../../scenarios/testing/random/pick.ts';
 import { RAFT_PARTS } from './raft-parts.ts';
 import { checkSpec } from './random-run.ts';
-import { randomSpec } from './random-spec.ts';
+import { randomSpec } from '../../scenarios/testing/random/random-spec.ts';
 
 const RUNS = 40;
 

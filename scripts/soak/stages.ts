@@ -17,16 +17,16 @@ import { findBrowser } from '../browser.ts';
 import { ROOT, tool } from '../command.ts';
 import { compareProtocol } from './differential/compare.ts';
 import { formatFailure, type TaskResult, type Stage, type Task } from './tasks.ts';
-import { checkOrders } from './orders.ts';
-import { createPicker } from './pick.ts';
+import { checkOrders } from '../../scenarios/testing/orders.ts';
+import { createPicker } from '../../scenarios/testing/random/pick.ts';
 import { RAFT_PARTS } from './raft-parts.ts';
 import { checkSpec } from './random-run.ts';
-import { randomSpec } from './random-spec.ts';
+import { randomSpec } from '../../scenarios/testing/random/random-spec.ts';
 import { listGuaranteedVariants, runWithFaults } from './fault-runs.ts';
-import { sweepEdits } from './tolerated-edits.ts';
+import { sweepEdits } from '../../scenarios/testing/random/tolerated-edits.ts';
 import { findQuestion, sampleOutcomes } from '../../sim-core/explore/outcome-rates.ts';
 import { isSound } from '../../sim-core/lesson/tolerance.ts';
-import { listAskedSpecs } from '../update/outcomes.ts';
+import { listAskedSpecs } from '../../scenarios/testing/stored/outcomes.ts';
 import { listTrainingSpecs, startWalks, type Walks } from './walks.ts';
 
 /** All lessons, and Raft with any combination of features. */

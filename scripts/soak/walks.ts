@@ -4,8 +4,8 @@ import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { learnMachines } from '../../sim-core/testing/learned.ts';
 import { walk, type Divergence } from '../../sim-core/testing/walk.ts';
-import { createPicker } from './pick.ts';
-import { randomSpec } from './random-spec.ts';
+import { createPicker } from '../../scenarios/testing/random/pick.ts';
+import { randomSpec } from '../../scenarios/testing/random/random-spec.ts';
 
 export interface Walks {
   /** Number of state machines. */

@@ -4,7 +4,10 @@ import { isSource, isTest } from './finding.ts';
 import { parseImports, type Import } from './imports.ts';
 import { IMPORT_TABLE } from './import-rules.ts';
 
+const TEST_HELPER = /^(?:cli|scenarios|sim-core)\/(?:.*\/)?testing\//;
+
 export function checkImports(path: string, source: string): readonly Finding[] {
+  if (isSource(path) && TEST_HELPER.test(path)) return findScriptImports(path, source);
   if (!isSource(path) || isTest(path) || !path.includes('/')) return [];
   const row = findRow(path);
   if (row === null)
@@ -12,6 +15,13 @@ export function checkImports(path: string, source: string): readonly Finding[] {
   return parseImports(path, source)
     .filter((each) => !mayImport(path, row, each))
     .map((each) => ({ path, line: each.line, sentence: describeViolation(row, each) }));
+}
+
+/** The scripts import these helpers, so an import in the other direction would make a cycle. */
+function findScriptImports(path: string, source: string): readonly Finding[] {
+  return parseImports(path, source)
+    .filter(({ target }) => target.startsWith('scripts/'))
+    .map((each) => ({ path, line: each.line, sentence: describeViolation('a test helper', each) }));
 }
 
 function findRow(path: string): string | null {

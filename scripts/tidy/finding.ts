@@ -17,7 +17,7 @@ export function isSource(path: string): boolean {
   return /\.tsx?$/.test(path);
 }
 
-/** True for tests and test helpers, which may import anything. */
+/** True for tests and test helpers, to which the import table does not apply. */
 export function isTest(path: string): boolean {
   return /\.test\.tsx?$/.test(path) || path.split('/').includes('testing');
 }

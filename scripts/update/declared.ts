@@ -6,8 +6,8 @@ import { selectSteps, type DeclaredLesson } from '../../scenarios/classics/defin
 import { toScenario } from '../../scenarios/classics/define-scenario.ts';
 import type { Protocol } from '../../sim-core/authoring/api/protocol.ts';
 import { assert } from '../../sim-core/base/assert.ts';
-import { ROOT } from '../command.ts';
-import { formatSource, readText, type GeneratedFiles } from './files.ts';
+import { readText, type GeneratedFiles, ROOT } from '../../sim-core/testing/repository.ts';
+import { formatSource } from './files.ts';
 
 /** Skips the lessons that have no `protocol.ts`. */
 export async function generateDeclarations(lessons: readonly string[]): Promise<GeneratedFiles> {

@@ -1,16 +1,8 @@
 /** Reading and writing generated files. Paths are relative to the repository's root. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, type FormatConfig } from 'oxfmt';
-import { ROOT } from '../command.ts';
-
-/** The wanted text of each file, by path. `null` means that the file should not exist. */
-export type GeneratedFiles = ReadonlyMap<string, string | null>;
-
-export function readText(path: string): string | null {
-  const file = join(ROOT, path);
-  return existsSync(file) ? readFileSync(file, 'utf8') : null;
-}
+import { readText, ROOT, type GeneratedFiles } from '../../sim-core/testing/repository.ts';
 
 /** The paths whose content on disk differs from the wanted text. */
 export function findStale(files: GeneratedFiles): string[] {

@@ -8,12 +8,13 @@ import {
   describeChanges,
   printFingerprints,
   readFingerprints,
-} from '../engines/golden.ts';
+} from '../../scenarios/testing/stored/fingerprints.ts';
 import { claimWordingPath, printClaimWording } from './claim-wording.ts';
 import { writeFiles } from './files.ts';
 import { goldenPath, printGolden } from './golden.ts';
 import { findLessons } from './lists.ts';
-import { outcomesPath, printOutcomes, sampleQuestion } from './outcomes.ts';
+import { sampleQuestion } from '../../scenarios/testing/stored/outcomes.ts';
+import { outcomesPath, printOutcomes } from './outcomes.ts';
 import { searchLessons } from './searches.ts';
 
 /** Mistakes in manifests and lessons, each with its file. */

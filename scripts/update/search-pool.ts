@@ -14,7 +14,7 @@ import { openJob } from '../../sim-core/jobs/execute.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { SearchReport } from '../../sim-core/reports/search.ts';
 import { bundle } from '../bundle.ts';
-import { createSearchRequest } from './search-request.ts';
+import { createSearchRequest } from '../../scenarios/testing/stored/search-request.ts';
 
 export interface SearchPool {
   /** Searches start in the order in which they are requested. */

@@ -3,7 +3,7 @@
  * that no violation was found. Trying all interleavings shows that none exists.
  *
  * This is also the oracle for the model checker. The state space must have as many paths as there
- * are interleavings, and as many of them must be violated. `scripts/soak/orders.ts` compares
+ * are interleavings, and as many of them must be violated. `scenarios/testing/orders.ts` compares
  * them for every variant with at most 20,000 interleavings.
  */
 import { assert } from '../base/assert.ts';

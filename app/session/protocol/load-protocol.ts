@@ -3,11 +3,7 @@ import { toProblem, type Problem, type Result } from '../../../sim-core/base/res
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
 import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
-import {
-  closeSpareFrame,
-  loadEngine,
-  prepareSpareFrame,
-} from '../../worker/sandbox/frame.ts';
+import { closeSpareFrame, loadEngine, prepareSpareFrame } from '../../worker/sandbox/frame.ts';
 import { Sandbox, type EngineKind } from '../../worker/sandbox/sandbox.ts';
 import { registerSandbox } from '../../worker/start-worker.ts';
 import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../client.ts';

@@ -1,7 +1,7 @@
 /** Fingerprints of every variant, compared with the family's `fingerprints.txt`. */
 import { expect, it } from 'vitest';
-import { printHashes, readFingerprints } from '../../../scripts/engines/golden.ts';
-import { listVariantRuns } from '../../../scripts/engines/specs.ts';
+import { printHashes, readFingerprints } from '../stored/fingerprints.ts';
+import { listVariantRuns } from '../stored/variant-runs.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { LessonRuns } from './lesson-runs.ts';
 

@@ -2,13 +2,13 @@
  * A lesson's clusters and seeded runs. Each is computed on first use and then shared, so a check
  * gets the same results whether it runs alone or after the others.
  */
-import { SEEDS as FINGERPRINT_SEEDS } from '../../../scripts/engines/specs.ts';
+import { SEEDS as FINGERPRINT_SEEDS } from '../stored/variant-runs.ts';
 import {
   listAskedSpecs,
   listSampleSeeds,
   STORED_SEEDS,
   type PosedRun,
-} from '../../../scripts/update/outcomes.ts';
+} from '../stored/outcomes.ts';
 import { canonical, type LooseJson } from '../../../sim-core/base/json.ts';
 import { tallyResults, type Tally } from '../../../sim-core/explore/tally.ts';
 import { standardStepper } from '../../../sim-core/kernel/stepper.ts';

@@ -3,9 +3,9 @@
  * is the state that the model checker keeps for a claim.
  */
 import { expect, it } from 'vitest';
-import { createPicker, type Picker } from '../../../scripts/soak/pick.ts';
-import { randomFaults } from '../../../scripts/soak/random-faults.ts';
-import { scanRun } from '../../../scripts/soak/random-spec.ts';
+import { createPicker, type Picker } from '../random/pick.ts';
+import { randomFaults } from '../random/random-faults.ts';
+import { scanRun } from '../random/random-spec.ts';
 import type { Claim, Monitor } from '../../../sim-core/checkers/claim.ts';
 import { NEEDS_TIME, type ClaimMemory } from '../../../sim-core/checkers/memory.ts';
 import { getLimits } from '../../../sim-core/explore/limits.ts';

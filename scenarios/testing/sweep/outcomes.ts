@@ -1,6 +1,6 @@
 /** Sampled outcomes: each question has the right form, and the stored samples are current. */
 import { expect, it } from 'vitest';
-import { listAskedSpecs, sampleQuestion } from '../../../scripts/update/outcomes.ts';
+import { listAskedSpecs, sampleQuestion } from '../stored/outcomes.ts';
 import { findQuestion } from '../../../sim-core/explore/outcome-rates.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';

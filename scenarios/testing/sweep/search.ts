@@ -1,6 +1,6 @@
 /** Model checking, compared with its stored results, with real runs and with two slow oracles. */
 import { expect, it } from 'vitest';
-import { checkOrders } from '../../../scripts/soak/orders.ts';
+import { checkOrders } from '../orders.ts';
 import { canEnumerate } from '../../../sim-core/explore/check-interleavings.ts';
 import type { SearchOptions, SearchReport } from '../../../sim-core/reports/search.ts';
 import { searchAll } from '../../../sim-core/explore/states/search.ts';

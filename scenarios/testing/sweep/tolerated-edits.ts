@@ -1,6 +1,6 @@
 /** A seeded sample of the edits that each fault model tolerates. The soak runs a large one. */
 import { expect, it } from 'vitest';
-import { sweepEdits } from '../../../scripts/soak/tolerated-edits.ts';
+import { sweepEdits } from '../random/tolerated-edits.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { isSound } from '../../../sim-core/lesson/tolerance.ts';
 

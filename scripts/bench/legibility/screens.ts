@@ -16,7 +16,7 @@ import { writeExploreFields, writeLink } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { ROOT } from '../../command.ts';
-import { createPicker, type Picker } from '../../soak/pick.ts';
+import { createPicker, type Picker } from '../../../scenarios/testing/random/pick.ts';
 import { listEditEvents, listEvents, listWitness, type RequiredEvent } from './required-events.ts';
 
 export const SCREEN_KINDS = [

@@ -2,7 +2,7 @@
  * Random protocols of two nodes, whose behaviour is a table. Each has an `always` claim and an
  * `atEnd` claim for every pair of values, so its verdicts list the states that it can reach.
  */
-import { createPicker, type Picker } from '../pick.ts';
+import { createPicker, type Picker } from '../../../scenarios/testing/random/pick.ts';
 
 /** A node's reaction: its next value, the kinds of messages that it sends, and its timers. */
 interface Action {

@@ -3,13 +3,16 @@
  * the fingerprints of all its seeds, then the first few fingerprints in full. Shared links carry
  * fingerprints, so a changed line means that those links now replay a different run.
  */
-import { Hash64 } from '../../sim-core/base/hash.ts';
-import { run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
-import { readText, type GeneratedFiles } from '../update/files.ts';
-import { findFamilies } from '../update/lists.ts';
-import { listVariantRuns, SEEDS, type RunFingerprint } from './specs.ts';
+import { Hash64 } from '../../../sim-core/base/hash.ts';
+import { run } from '../../../sim-core/run/run.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import {
+  findFamilies,
+  readText,
+  type GeneratedFiles,
+} from '../../../sim-core/testing/repository.ts';
+import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
+import { listVariantRuns, SEEDS, type RunFingerprint } from './variant-runs.ts';
 
 /** A variant's hashes as they are printed, by `<lesson> <variant>`. */
 export type FingerprintTable = ReadonlyMap<string, string>;

@@ -2,21 +2,25 @@
  * The sweep of tolerated edits. A variant gets one random edit, and then a second one that targets
  * the edited run. Every claim whose assumptions the edits respect must hold.
  */
-import { assert } from '../../sim-core/base/assert.ts';
-import { START } from '../../sim-core/base/time.ts';
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import { combineRecorders } from '../../sim-core/kernel/recorder.ts';
-import { standardStepper } from '../../sim-core/kernel/stepper.ts';
-import { checkInterventions } from '../../sim-core/lesson/check-script.ts';
-import { describeIntervention } from '../../sim-core/lesson/describe-fault.ts';
-import type { Cluster, Scenario } from '../../sim-core/lesson/scenario.ts';
-import { findTolerance, RUN_IS_BOUNDED, type Tolerance } from '../../sim-core/lesson/tolerance.ts';
-import { findBreaches } from '../../sim-core/run/assumptions/breaches.ts';
-import { listUserFaults, recordFaults } from '../../sim-core/run/assumptions/user-faults.ts';
-import type { FaultLog, UserFault } from '../../sim-core/run/assumptions/user-faults.ts';
-import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
-import { writeLink } from '../../sim-core/spec/link.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { assert } from '../../../sim-core/base/assert.ts';
+import { START } from '../../../sim-core/base/time.ts';
+import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import { combineRecorders } from '../../../sim-core/kernel/recorder.ts';
+import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
+import { checkInterventions } from '../../../sim-core/lesson/check-script.ts';
+import { describeIntervention } from '../../../sim-core/lesson/describe-fault.ts';
+import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
+import {
+  findTolerance,
+  RUN_IS_BOUNDED,
+  type Tolerance,
+} from '../../../sim-core/lesson/tolerance.ts';
+import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
+import { listUserFaults, recordFaults } from '../../../sim-core/run/assumptions/user-faults.ts';
+import type { FaultLog, UserFault } from '../../../sim-core/run/assumptions/user-faults.ts';
+import { buildCluster, runCluster, type RunResult } from '../../../sim-core/run/run.ts';
+import { writeLink } from '../../../sim-core/spec/link.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { createPicker, type Picker } from './pick.ts';
 import { drawEdit } from './random-edit.ts';
 import type { RunContents } from './random-faults.ts';

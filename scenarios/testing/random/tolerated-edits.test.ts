@@ -1,16 +1,16 @@
 /** The sweep finds what a fault model wrongly tolerates, and the diagnosis agrees with it. */
 import { describe, expect, it } from 'vitest';
-import { scenario as lease } from '../../scenarios/locks/lease/scenario.ts';
-import { scenario as generals } from '../../scenarios/classics/byzantine-generals/scenario.ts';
-import { ms } from '../../sim-core/base/time.ts';
-import { OURS } from '../../sim-core/lesson/fault-model.ts';
-import { findTolerance } from '../../sim-core/lesson/tolerance.ts';
-import { crash, restart, THAT_NODE } from '../../sim-core/network/faults.ts';
-import { findBreaches } from '../../sim-core/run/assumptions/breaches.ts';
-import { listUserFaults, recordFaults } from '../../sim-core/run/assumptions/user-faults.ts';
-import { diagnose } from '../../sim-core/run/assumptions/diagnose.ts';
-import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { runCluster } from '../../sim-core/run/run.ts';
+import { scenario as lease } from '../../locks/lease/scenario.ts';
+import { scenario as generals } from '../../classics/byzantine-generals/scenario.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { OURS } from '../../../sim-core/lesson/fault-model.ts';
+import { findTolerance } from '../../../sim-core/lesson/tolerance.ts';
+import { crash, restart, THAT_NODE } from '../../../sim-core/network/faults.ts';
+import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
+import { listUserFaults, recordFaults } from '../../../sim-core/run/assumptions/user-faults.ts';
+import { diagnose } from '../../../sim-core/run/assumptions/diagnose.ts';
+import { prepareRun } from '../../../sim-core/run/prepare.ts';
+import { runCluster } from '../../../sim-core/run/run.ts';
 import { sweepEdits } from './tolerated-edits.ts';
 
 const VARIANT = 'all-checked';

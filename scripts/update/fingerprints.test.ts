@@ -2,9 +2,14 @@
 import { expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { scenario } from '../../scenarios/store/counter/scenario.ts';
-import { findStale } from '../update/files.ts';
-import { describeChanges, printFingerprints, printHashes, readFingerprints } from './golden.ts';
-import { listVariantRuns, SEEDS } from './specs.ts';
+import { findStale } from './files.ts';
+import {
+  describeChanges,
+  printFingerprints,
+  printHashes,
+  readFingerprints,
+} from '../../scenarios/testing/stored/fingerprints.ts';
+import { listVariantRuns, SEEDS } from '../../scenarios/testing/stored/variant-runs.ts';
 
 const stored = readFingerprints();
 

@@ -2,12 +2,12 @@
  * Random specs: any variant, parameters and seed, with a few faults and edits from
  * `random-faults.ts`.
  */
-import type { Recorder } from '../../sim-core/kernel/recorder.ts';
-import type { Lesson } from '../../sim-core/lesson/lesson.ts';
-import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { run } from '../../sim-core/run/run.ts';
-import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import type { Recorder } from '../../../sim-core/kernel/recorder.ts';
+import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
+import { prepareRun } from '../../../sim-core/run/prepare.ts';
+import { run } from '../../../sim-core/run/run.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { Picker } from './pick.ts';
 import { randomFaults, type RunContents } from './random-faults.ts';
 

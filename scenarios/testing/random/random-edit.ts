@@ -2,9 +2,9 @@
  * One random edit, as a user makes it on the page: a fault together with its repair, if any. Half
  * of the edits are the most common ones, and the rest cover the page's other menus.
  */
-import { ratio } from '../../sim-core/base/integers.ts';
-import type { NodeId } from '../../sim-core/base/names.ts';
-import { ms, type Micros } from '../../sim-core/base/time.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import type { NodeId } from '../../../sim-core/base/names.ts';
+import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import {
   clockDrift,
   crash,
@@ -15,9 +15,9 @@ import {
   pause,
   restart,
   resume,
-} from '../../sim-core/network/faults.ts';
-import { SWARM_KINDS } from '../../sim-core/network/swarm.ts';
-import type { Fault, Intervention, MessageName, Rule } from '../../sim-core/spec/spec.ts';
+} from '../../../sim-core/network/faults.ts';
+import { SWARM_KINDS } from '../../../sim-core/network/swarm.ts';
+import type { Fault, Intervention, MessageName, Rule } from '../../../sim-core/spec/spec.ts';
 import type { Picker } from './pick.ts';
 import type { RunContents } from './random-faults.ts';
 

@@ -1,6 +1,6 @@
 /** The runs that all engines must agree on: every variant, over a few seeds. */
-import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 
 export const SEEDS = 20;
 

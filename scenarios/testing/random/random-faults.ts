@@ -3,11 +3,11 @@
  * crashes between effects, swarms, and edits to messages and timers. Targets come from the unedited
  * run, so that most faults and edits take effect.
  */
-import { ratio } from '../../sim-core/base/integers.ts';
-import type { NodeId } from '../../sim-core/base/names.ts';
-import { ms, type Micros } from '../../sim-core/base/time.ts';
-import { SWARM_KINDS } from '../../sim-core/network/swarm.ts';
-import { FROZEN_CLOCK_PPM, THAT_NODE } from '../../sim-core/network/faults.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import type { NodeId } from '../../../sim-core/base/names.ts';
+import { ms, type Micros } from '../../../sim-core/base/time.ts';
+import { SWARM_KINDS } from '../../../sim-core/network/swarm.ts';
+import { FROZEN_CLOCK_PPM, THAT_NODE } from '../../../sim-core/network/faults.ts';
 import type {
   Fault,
   Intervention,
@@ -15,7 +15,7 @@ import type {
   Rule,
   TimerName,
   Partition,
-} from '../../sim-core/spec/spec.ts';
+} from '../../../sim-core/spec/spec.ts';
 import type { Picker } from './pick.ts';
 
 /** The possible targets in a run. */
