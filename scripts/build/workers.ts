@@ -2,9 +2,9 @@
  * Vite plugin that builds the workers of `app/worker/` as one module graph, so that they share the
  * engine's chunks. Vite would build a worker once for each graph that starts it.
  */
-import { basename, dirname, join } from 'node:path';
-import type { OutputChunk } from 'rolldown';
-import type { Plugin } from 'vite';
+import { basename, dirname, relative, resolve } from 'node:path';
+import type { ChunkingContext, CodeSplittingGroup, OutputChunk } from 'rolldown';
+import { minify, normalizePath, type Plugin } from 'vite';
 import { assert } from '../../sim-core/base/assert.ts';
 import { inlineQuickJS } from '../quickjs-assets.ts';
 import { bundleGraph } from './graph.ts';
@@ -12,15 +12,29 @@ import { collectShippedFiles } from './licences.ts';
 import { removeSolutions } from './remove-solutions.ts';
 import { reportStage } from './stage.js';
 
+const LESSON_WORKER = 'app/worker/worker.ts';
+const IMPORT_WORKER = 'app/worker/imports/import-worker.ts';
+
 export const WORKERS = [
-  'app/worker/worker.ts',
+  LESSON_WORKER,
   'app/worker/assignment-worker.ts',
   'app/worker/class/class-worker.ts',
-  'app/worker/imports/import-worker.ts',
+  IMPORT_WORKER,
 ];
 
 const WORKER_URL = /new URL\(\s*'([^']*worker\.ts)',\s*import\.meta\.url,?\s*\)/g;
+const RULE_MODULE = /^(?:sim-core\/(?:protocols|authoring|conditions)|scenarios\/[\w-]+)\//;
 const STARTS_WORKER = { id: /\.ts$/, code: "worker.ts'" };
+
+/**
+ * By default, the code that every lesson needs would be 20 files, which compress worse than three.
+ * The workers that open files need only the first or the first two.
+ */
+const GROUPS = [
+  groupSharedModules('engine-base', [LESSON_WORKER, 'app/worker/class/recognise.ts']),
+  groupSharedModules('engine-trace', [LESSON_WORKER, IMPORT_WORKER]),
+  groupSharedModules('engine', [LESSON_WORKER]),
+];
 
 export function bundleWorkers(): Plugin {
   let building: Promise<readonly OutputChunk[]> | undefined;
@@ -59,9 +73,49 @@ function buildWorkers(): Promise<readonly OutputChunk[]> {
       removeSolutions(),
       omitTrustedLoader(),
       collectShippedFiles(),
+      minifyChunks(),
     ],
-    output: { entryFileNames: '[name]-[hash].js' },
+    output: {
+      entryFileNames: '[name]-[hash].js',
+      minify: false,
+      codeSplitting: { groups: GROUPS },
+    },
   });
+}
+
+/** The entries stay out of the chunk, because each starts its worker when it loads. */
+function groupSharedModules(name: string, entries: readonly string[]): CodeSplittingGroup {
+  let imports: readonly ReadonlySet<string>[] | undefined;
+  return {
+    name(id, graph) {
+      imports ??= entries.map((entry) => listStaticImports(resolve(entry), graph));
+      return imports.every((ids) => ids.has(id)) ? name : null;
+    },
+  };
+}
+
+function listStaticImports(entry: string, graph: ChunkingContext): Set<string> {
+  const ids = new Set(graph.getModuleInfo(entry)?.importedIds);
+  for (const id of ids) graph.getModuleInfo(id)?.importedIds.forEach((next) => ids.add(next));
+  return ids;
+}
+
+/** Only a chunk that defines state machines needs its function names, which are 5% of its size. */
+function minifyChunks(): Plugin {
+  return {
+    name: 'lightcone:minify',
+    async renderChunk(source, { fileName, moduleIds }) {
+      const hasRules = moduleIds.some((id) => RULE_MODULE.test(normalizePath(relative('.', id))));
+      const keepNames = { function: hasRules, class: true };
+      const { code, errors } = await minify(fileName, source, {
+        module: true,
+        mangle: { keepNames },
+        compress: { keepNames, target: 'es2023' },
+      });
+      assert(errors.length === 0, 'a chunk is a valid module');
+      return code;
+    },
+  };
 }
 
 /** One worker starts another. Its file's name is known only when the graph has been rendered. */
@@ -80,7 +134,7 @@ function linkNestedWorkers(): Plugin {
 }
 
 function replaceWorkerUrls(code: string, id: string, toUrl: (file: string) => string): string {
-  return code.replace(WORKER_URL, (_, path: string) => toUrl(join(dirname(id), path)));
+  return code.replace(WORKER_URL, (_, path: string) => toUrl(resolve(dirname(id), path)));
 }
 
 function toName(file: string): string {
