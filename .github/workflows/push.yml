@@ -1,0 +1,31 @@
+# Both tiers. The commit's hash chooses the long loops that run in full.
+name: push
+on: [push, pull_request]
+permissions:
+  contents: read
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
+jobs:
+  test:
+    name: npm run ${{ matrix.script }}
+    # The image has Chrome, Firefox and Go.
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { script: test, node: 20 }
+          - { script: 'test:slow', node: 26 }
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version: 20, cache: npm }
+      - name: Keep the oldest Node for the installed package and the released commands
+        run: echo "LIGHTCONE_USER_NODE=$(command -v node)" >> "$GITHUB_ENV"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm ci
+      - run: npm run ${{ matrix.script }}
