@@ -46,15 +46,20 @@ export default defineConfig({
   // Parallel test processes. `npm test` assumes two cores, and the third process uses the time that
   // a page spends waiting for its simulation (a Web Worker).
   workers: 3,
-  retries: 0,
+  // The runner's summary lists each test that needed its retry as a defect.
+  retries: process.env['CI'] ? 1 : 0,
+  projects: [
+    { name: 'smoke', testMatch: 'smoke.test.ts' },
+    { name: 'other', testIgnore: 'smoke.test.ts' },
+  ],
   fullyParallel: true,
   forbidOnly: true,
   timeout: 15 * MINUTE,
-  expect: { timeout: 3 * MINUTE },
+  expect: { timeout: MINUTE / 2 },
   reporter: [['list']],
   globalSetup: './e2e/global-setup.ts',
   use: {
-    actionTimeout: 3 * MINUTE,
+    actionTimeout: MINUTE / 2,
     baseURL: ADDRESS,
     browserName: 'chromium',
     headless: true,

@@ -11,8 +11,10 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { dirname, join } from 'node:path';
 import { startVitest } from 'vitest/node';
 import { count } from '../sim-core/base/format.ts';
+import { DEPTH } from '../sim-core/testing/depth.ts';
 import { computeKeys, isUnitTest } from './changed/keys.ts';
 import { ROOT } from './command.ts';
+import { findDeepFiles } from './test/deep-files.ts';
 import { parseReport } from './test/tally.ts';
 
 /** For each test file, the key with which it last passed. */
@@ -50,7 +52,10 @@ function readKeys(): Map<string, string> {
     .filter((path) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.isFile());
   const files = new Map(paths.map((path) => [path, readFileSync(join(ROOT, path))]));
   const environment = `${process.version} ${process.env['LIGHTCONE_SEED']}`;
-  return computeKeys(paths.filter(isUnitTest), files, environment);
+  const found = computeKeys(paths.filter(isUnitTest), files, environment);
+  for (const test of findDeepFiles().filter(isUnitTest))
+    found.set(test, `${found.get(test)} ${DEPTH}`);
+  return found;
 }
 
 /** Returns the files in which every test passed. Vitest sets the exit code. */

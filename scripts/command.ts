@@ -14,6 +14,8 @@ export interface ToolCommand {
   readonly limitSeconds?: number;
   /** Working directory. Defaults to the repository root. */
   readonly cwd?: string;
+  /** Gets the standard output as it arrives. */
+  readonly onOutput?: ((text: string) => void) | undefined;
 }
 
 export interface CommandResult {
@@ -41,6 +43,7 @@ export async function runCommand(command: ToolCommand): Promise<CommandResult> {
   const chunks: string[] = [];
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => chunks.push(chunk));
   child.stderr.setEncoding('utf8').on('data', (chunk: string) => chunks.push(chunk));
+  if (command.onOutput) child.stdout.on('data', command.onOutput);
   const watch = supervise(child, limitSeconds);
   const code = await waitForExit(child).catch((error: unknown) => {
     chunks.push(`${String(error)}\n`);

@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { isSweep } from '../test/sequencer.ts';
+import { isSweep } from '../test/deep-files.ts';
 import { parseImports } from '../tidy/imports.ts';
 
 /** File contents by path. */

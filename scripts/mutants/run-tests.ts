@@ -3,6 +3,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { JsonTestResults } from 'vitest/node';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import { DEPTH } from '../../sim-core/testing/depth.ts';
 import { runCommand, tool } from '../command.ts';
 
 export interface TestSetup {
@@ -37,7 +38,8 @@ export async function runTests(
   ];
   const { code, output, late } = await runCommand({
     ...tool('vitest', 'run', ...args, ...options),
-    env: { CI: 'true' },
+    // The copy has no commit of its own.
+    env: { CI: 'true', LIGHTCONE_DEPTH: DEPTH },
     cwd: root,
     limitSeconds,
   });

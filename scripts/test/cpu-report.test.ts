@@ -20,16 +20,16 @@ it('adds up the browser tests of a file, in groups too', () => {
   expect(readPlaywrightTimes(JSON.stringify({ suites }))).toEqual({ 'e2e/a.test.ts': 3 });
 });
 
-it('prints the most expensive file first, and sums the cheap ones', () => {
-  const report = JSON.stringify({ cpuSeconds: { a: 0.25, b: 2, c: 30, d: 0.5 } });
-  expect(formatTimes(readVitestTimes(report), 1).trimEnd().split('\n')).toEqual([
+it('prints the most expensive file first, and the total last', () => {
+  const report = JSON.stringify({ cpuSeconds: { a: 0.75, b: 2, c: 30 } });
+  expect(formatTimes(readVitestTimes(report)).trimEnd().split('\n')).toEqual([
     '     30.00 CPU s  c',
     '      2.00 CPU s  b',
-    '      0.75 CPU s  2 more (add “cpu” to list them)',
+    '      0.75 CPU s  a',
     '     32.75 CPU s  in all',
   ]);
 });
 
 it('prints nothing if the runner left no report', () => {
-  expect(formatTimes({ ...readVitestTimes(null), ...readPlaywrightTimes('{') }, 1)).toBe('');
+  expect(formatTimes({ ...readVitestTimes(null), ...readPlaywrightTimes('{') })).toBe('');
 });

@@ -3,10 +3,7 @@
  * and take longest. They go first, so that no worker is left to finish one alone.
  */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-
-export function isSweep(path: string): boolean {
-  return path.endsWith('/sweep.slow.test.ts');
-}
+import { isSweep } from './deep-files.ts';
 
 export class SweepsFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -1,4 +1,4 @@
-/** The stages of the two test tiers, in order. No stage has a time limit. */
+/** The stages of the test tiers, in order. No stage has a time limit. */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,10 +6,11 @@ import { findBrowser, findOrInstallFirefox } from '../browser.ts';
 import { runCommand, tool, type ToolCommand } from '../command.ts';
 import { findOrInstallGo } from '../go.ts';
 import { readPlaywrightTimes, readVitestTimes, type FileTimes } from './cpu-report.ts';
+import { listFailedBrowserFiles, listFailedUnitFiles, listFlakyTests } from './reports.ts';
 import { ONE_FAILED, countCheck, countPlaywright, countVitest, type TestCounts } from './tally.ts';
 
 export interface Tier {
-  readonly name: 'quick' | 'slow';
+  readonly name: 'quick' | 'slow' | 'deep';
   readonly stages: readonly Stage[];
 }
 
@@ -17,7 +18,18 @@ export interface Stage {
   readonly name: string;
   /** Static checks only read files and use about one core each, so they all start at once. */
   readonly isStatic?: true;
-  run(): Promise<Outcome>;
+  /** Matches the paths of the stage's test files. */
+  readonly pattern?: RegExp;
+  /** The files to run, if not all. */
+  readonly files?: readonly string[];
+  run(options: StageOptions): Promise<Outcome>;
+}
+
+interface StageOptions {
+  /** Empty for all files. */
+  readonly files: readonly string[];
+  readonly shard: string | undefined;
+  readonly onOutput: ToolCommand['onOutput'];
 }
 
 export interface Outcome {
@@ -27,40 +39,67 @@ export interface Outcome {
   /** Always shown. */
   readonly sentence?: string;
   readonly times?: FileTimes;
+  readonly failedFiles?: readonly string[];
+  /** The tests that passed only on a retry. */
+  readonly flaky?: readonly string[];
 }
 
 /** Tests of the CLI start five times as fast with an up-to-date build. */
 const BUILD = check('build', { program: process.execPath, args: ['scripts/prepare.js'] });
 
-export const TIERS: readonly Tier[] = [
-  {
+const SLOW_UNIT_FILES = /^(?!e2e\/).*\.slow\./;
+const OTHER_BROWSER_FILES = /^e2e\/(?!smoke\.)/;
+
+export const TIERS: Readonly<Record<Tier['name'], Tier>> = {
+  quick: {
     name: 'quick',
     stages: [
-      // This project has no host types. Each project checks the engine again, so there are few.
-      staticCheck('types of the engine', checkTypes('scenarios')),
-      staticCheck('types of examples', checkTypes('examples')),
-      staticCheck('types of the rest', checkTypes('.')),
       staticCheck('lint', tool('oxlint', '--deny-warnings')),
-      staticCheck('format', tool('oxfmt', '--check')),
-      staticCheck('unused code', tool('knip', '--no-progress')),
+      staticCheck('types', checkTypes('.')),
       BUILD,
-      { name: 'unit tests', run: () => runVitest('--project=quick*') },
-      { name: 'browser smoke tests', run: () => runBrowserTests('--grep=@smoke') },
+      {
+        name: 'unit tests',
+        pattern: /^(?!e2e\/|.*\.slow\.)/,
+        run: (options) => runVitest('quick', options),
+      },
+      {
+        name: 'browser smoke tests',
+        pattern: /^e2e\/smoke\./,
+        run: (options) => runBrowserTests(['--project=smoke'], options),
+      },
     ],
   },
-  {
+  slow: {
     name: 'slow',
     stages: [
-      BUILD,
-      { name: 'slow unit tests', run: runSlowUnitTests },
+      staticCheck('format', tool('oxfmt', '--check')),
+      staticCheck('types of examples', checkTypes('examples')),
+      // This project has no host types, so the engine cannot use a host's API.
+      staticCheck('types of the engine', checkTypes('scenarios')),
+      staticCheck('unused code', tool('knip', '--no-progress')),
       staticCheck('test-only code', tool('knip', '--no-progress', '--production')),
-      { name: 'other browser tests', run: runOtherBrowserTests },
+      BUILD,
+      { name: 'slow unit tests', pattern: SLOW_UNIT_FILES, run: runSlowUnitTests },
+      { name: 'other browser tests', pattern: OTHER_BROWSER_FILES, run: runOtherBrowserTests },
     ],
   },
-];
+  // `select.ts` limits these stages to the files that have two depths.
+  deep: {
+    name: 'deep',
+    stages: [
+      BUILD,
+      { name: 'deep unit tests', pattern: SLOW_UNIT_FILES, run: runSlowUnitTests },
+      {
+        name: 'deep browser tests',
+        pattern: OTHER_BROWSER_FILES,
+        run: (options) => runBrowserTests(['--project=other', '--grep=@deep'], options),
+      },
+    ],
+  },
+};
 
 /**
- * The projects are checked side by side, so more threads would only repeat each other's work. The
+ * Static checks run side by side, and more threads would only repeat each other's work. The
  * compiler is a Go program, and frees little until it exits, so it collects garbage less often.
  */
 function checkTypes(project: string): ToolCommand {
@@ -82,23 +121,30 @@ function check(name: string, command: ToolCommand): Stage {
 }
 
 /** The tests of the benchmark, the soak and `test:engines` start browsers. Others need Go. */
-async function runSlowUnitTests(): Promise<Outcome> {
+async function runSlowUnitTests(options: StageOptions): Promise<Outcome> {
   const { path } = await findBrowser();
   await findOrInstallFirefox();
   await findOrInstallGo();
-  return runVitest('--project=slow*', path === null ? {} : { LIGHTCONE_BROWSER: path });
+  return runVitest('slow', options, path === null ? {} : { LIGHTCONE_BROWSER: path });
 }
 
-async function runVitest(projects: string, env: Record<string, string> = {}): Promise<Outcome> {
+async function runVitest(
+  tier: 'quick' | 'slow',
+  { files, shard, onOutput }: StageOptions,
+  env: Record<string, string> = {},
+): Promise<Outcome> {
   return withReportFile(async (file) => {
     const reporter = '--reporter=./scripts/test/cpu-reporter.ts';
     const reports = ['--reporter=minimal', reporter, `--outputFile.json=${file}`];
-    const vitest = tool('vitest', 'run', projects, '--no-color', '--update=none', ...reports);
-    const result = await runCommand({ ...vitest, env });
+    const part = shard === undefined ? [] : [`--shard=${shard}`, '--passWithNoTests'];
+    const filters = [...files, `--project=${tier}*`, ...part];
+    const vitest = tool('vitest', 'run', ...filters, '--no-color', '--update=none', ...reports);
+    const result = await runCommand({ ...vitest, env, onOutput });
     const report = readIfExists(file);
     return {
       tally: countVitest(result, report),
       times: readVitestTimes(report),
+      failedFiles: listFailedUnitFiles(report),
       output: result.output,
       sentence: extractMeasurements(result.output),
     };
@@ -113,24 +159,30 @@ function extractMeasurements(output: string): string {
 }
 
 /** Without Firefox, the tests that need it fail, and the others still run. */
-async function runOtherBrowserTests(): Promise<Outcome> {
+async function runOtherBrowserTests(options: StageOptions): Promise<Outcome> {
   const firefox = await findOrInstallFirefox();
-  const outcome = await runBrowserTests('--grep-invert=@smoke');
+  const outcome = await runBrowserTests(['--project=other'], options);
   return { ...outcome, sentence: `${outcome.sentence}\n${firefox.sentence}` };
 }
 
-async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> {
+async function runBrowserTests(
+  flags: readonly string[],
+  { files, shard, onOutput }: StageOptions,
+): Promise<Outcome> {
   const browser = await findBrowser();
   if (browser.path === null) return { tally: ONE_FAILED, output: '', sentence: browser.sentence };
   const LIGHTCONE_BROWSER = browser.path;
   return withReportFile(async (file) => {
     const env = { LIGHTCONE_BROWSER, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
-    const playwright = tool('playwright', 'test', '--reporter=dot,json', ...filters);
-    const result = await runCommand({ ...playwright, env });
+    const filters = [...files, ...flags, ...(shard === undefined ? [] : [`--shard=${shard}`])];
+    const playwright = tool('playwright', 'test', '--reporter=line,json', ...filters);
+    const result = await runCommand({ ...playwright, env, onOutput });
     const report = readIfExists(file);
     return {
       tally: countPlaywright(result, report),
       times: readPlaywrightTimes(report),
+      failedFiles: listFailedBrowserFiles(report),
+      flaky: listFlakyTests(report),
       output: result.output,
       sentence: browser.sentence,
     };

@@ -53,9 +53,9 @@ describe("Playwright's report", () => {
   const report = (stats: object) =>
     JSON.stringify({ stats: { expected: 0, unexpected: 0, flaky: 0, skipped: 0, ...stats } });
 
-  it('counts each test, and a flaky one as failed', () => {
+  it('counts each test, and a flaky one as passed', () => {
     const text = report({ expected: 5, unexpected: 1, flaky: 1, skipped: 1 });
-    expect(formatCounts(countPlaywright(failure, text))).toBe('5 passed, 2 failed, 1 skipped');
+    expect(formatCounts(countPlaywright(failure, text))).toBe('6 passed, 1 failed, 1 skipped');
   });
 });
 

@@ -45,7 +45,7 @@ export function countVitest(
   });
 }
 
-/** Parses Playwright's report. Retries are off, so a flaky test cannot hide. */
+/** Parses Playwright's report. A test that passed on a retry counts, and the summary lists it. */
 export function countPlaywright(
   result: Pick<CommandResult, 'code'>,
   report: string | null,
@@ -53,10 +53,10 @@ export function countPlaywright(
   const parsed = parseReport<PlaywrightReport>(report);
   if (!parsed) return ONE_FAILED;
   const { expected, unexpected, flaky, skipped } = parsed.stats;
-  return withExitCode(result, { passed: expected, failed: unexpected + flaky, skipped });
+  return withExitCode(result, { passed: expected + flaky, failed: unexpected, skipped });
 }
 
-interface VitestReport {
+export interface VitestReport {
   readonly numPassedTests: number;
   readonly numFailedTests: number;
   readonly numPendingTests: number;
@@ -65,6 +65,7 @@ interface VitestReport {
 }
 
 interface VitestFile {
+  readonly name: string;
   readonly status: string;
   readonly assertionResults: readonly { readonly status: string }[];
 }

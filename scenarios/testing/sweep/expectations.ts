@@ -6,6 +6,7 @@ import { pairRows } from '../../../sim-core/explore/pairs.ts';
 import { tallyRuns, type Tally } from '../../../sim-core/explore/tally.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { run } from '../../../sim-core/run/run.ts';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { createSpec, getSampleSize, type LessonRuns } from './lesson-runs.ts';
 import { findWrongRates } from './rates.ts';
 
@@ -56,7 +57,9 @@ export function checkExpectations(scenario: Scenario, runs: LessonRuns): void {
       );
     },
   );
+}
 
+export function checkRates(_: Scenario, runs: LessonRuns): void {
   it('rates: every stated rate is right', () => {
     expect(findWrongRates(runs)).toEqual([]);
   });
@@ -64,6 +67,7 @@ export function checkExpectations(scenario: Scenario, runs: LessonRuns): void {
 
 function countSeeds(runs: LessonRuns, variant: string): number {
   const { scenario } = runs;
+  if (!isDeep(scenario.lesson.id)) return MIN_SEEDS;
   const affordable = Math.floor(
     EVENTS_PER_VARIANT / Math.max(1, runs.getRunner(variant)(1).events),
   );

@@ -26,6 +26,9 @@ import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 /** The sample of a prediction question, which is not stored. */
 export const PREDICTION_SEEDS = { first: 200, others: 100 } as const;
 
+/** The sample of a lesson that is not deep. Its fingerprints need these runs anyway. */
+export const FEW_SEEDS = FINGERPRINT_SEEDS;
+
 export function createSpec({ lesson }: Scenario, variant: string, seed = 1): RunSpec {
   return { scenario: lesson.id, variant, parameters: {}, seed, interventions: [] };
 }

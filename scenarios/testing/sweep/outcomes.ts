@@ -1,26 +1,40 @@
 /** Sampled outcomes: each question has the right form, and the stored samples are current. */
 import { expect, it } from 'vitest';
-import { listAskedSpecs, sampleQuestion } from '../stored/outcomes.ts';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
+import { listAskedSpecs, listSampleSeeds, sampleQuestion } from '../stored/outcomes.ts';
 import { findQuestion } from '../../../sim-core/explore/outcome-rates.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { PREDICTION_SEEDS, type LessonRuns } from './lesson-runs.ts';
+import { FEW_SEEDS, PREDICTION_SEEDS, type LessonRuns } from './lesson-runs.ts';
 
 const MAX_WHY_NOT_LENGTH = 110;
 
 export function checkOutcomes(scenario: Scenario, runs: LessonRuns): void {
   const sampled = scenario.question?.sampled;
   const getRunner = ({ variant, parameters }: RunSpec) => runs.getRunner(variant, parameters);
+  const isFull = isDeep(scenario.lesson.id);
 
-  if (sampled) {
+  if (sampled && isFull) {
     it('outcomes: equal the stored ones (`npm run update`)', () => {
       const { outcomes, mistakes } = sampleQuestion(scenario, undefined, getRunner);
       expect(mistakes).toEqual([]);
       expect(sampled).toEqual(outcomes);
     });
+  } else if (sampled) {
+    it('outcomes: the first seeds give the stored examples (`npm run update`)', () => {
+      const { outcomes, mistakes } = sampleQuestion(scenario, FEW_SEEDS, getRunner);
+      expect(mistakes).toEqual([]);
+      expect(Object.keys(sampled)).toEqual(Object.keys(outcomes));
+      const tried = listSampleSeeds(scenario, FEW_SEEDS);
+      for (const [variant, { seeds }] of Object.entries(sampled)) {
+        const early = seeds.map((seed) => (seed !== null && tried.includes(seed) ? seed : null));
+        expect(outcomes[variant]?.seeds, variant).toEqual(early);
+      }
+    });
   } else {
     it('outcomes: the seed cannot change the answer to a prediction', () => {
-      const { counts } = sampleQuestion(scenario, PREDICTION_SEEDS.others, getRunner);
+      const size = isFull ? PREDICTION_SEEDS.others : FEW_SEEDS;
+      const { counts } = sampleQuestion(scenario, size, getRunner);
       const uncertain = Object.entries(counts).filter(([, all]) => all.filter(Boolean).length > 1);
       expect(uncertain).toEqual([]);
     });

@@ -4,7 +4,8 @@ import { findQuestion } from '../../../sim-core/explore/outcome-rates.ts';
 import { withQuestionParameters, type PosedQuestion } from '../../../sim-core/lesson/question.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { PREDICTION_SEEDS, type LessonRuns } from './lesson-runs.ts';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
+import { FEW_SEEDS, PREDICTION_SEEDS, type LessonRuns } from './lesson-runs.ts';
 
 const SEEDS = PREDICTION_SEEDS.first;
 /** Minimum percentage of runs that reach the event at which the question is asked. */
@@ -47,9 +48,11 @@ export function checkQuestion(scenario: Scenario, runs: LessonRuns): void {
   });
 
   it('question: has one correct choice per run, which is hidden and varies by seed', () => {
-    const found = collectOutcomes(runs, spec);
-    expect(found.length).toBeGreaterThanOrEqual((SEEDS * MIN_PERCENT_ASKED) / 100);
+    const found = collectOutcomes(runs, spec, isDeep(lesson.id) ? SEEDS : FEW_SEEDS);
     expect(found.filter((run) => run.isGivenAway).map(({ seed }) => seed)).toEqual([]);
+    // The rest compares rates, which need the full sample.
+    if (!isDeep(lesson.id)) return;
+    expect(found.length).toBeGreaterThanOrEqual((SEEDS * MIN_PERCENT_ASKED) / 100);
     // If all runs end alike, the question is about a rule and no outcome rate is shown.
     if (!posed.often) return;
     const rates = posed.choices.map((_, choice) => {
@@ -96,8 +99,12 @@ interface Outcome {
 }
 
 /** Returns the outcomes of the first variant's runs that reach the question. */
-function collectOutcomes(runs: LessonRuns, { variant, parameters }: RunSpec): readonly Outcome[] {
-  return Array.from({ length: SEEDS }, (_, index) => index + 1).flatMap((seed) => {
+function collectOutcomes(
+  runs: LessonRuns,
+  { variant, parameters }: RunSpec,
+  seeds: number,
+): readonly Outcome[] {
+  return Array.from({ length: seeds }, (_, index) => index + 1).flatMap((seed) => {
     const { posed } = runs.getRunner(variant, parameters)(seed);
     return posed ? [{ seed, right: posed.answer.right, isGivenAway: isGivenAway(posed) }] : [];
   });

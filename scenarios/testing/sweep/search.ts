@@ -1,5 +1,6 @@
 /** Model checking, compared with its stored results, with real runs and with two slow oracles. */
 import { expect, it } from 'vitest';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { checkOrders } from '../orders.ts';
 import { canEnumerate } from '../../../sim-core/explore/check-interleavings.ts';
 import type { SearchOptions, SearchReport } from '../../../sim-core/reports/search.ts';
@@ -12,16 +13,31 @@ import { searchBothWays } from '../../../sim-core/testing/reference-search.ts';
 import { searchLesson } from '../search-lesson.ts';
 import { createSpec } from './lesson-runs.ts';
 
+/** A search with more states runs only for a deep lesson. */
+const SMALL_SEARCH = 20_000;
+
 export function checkSearch(scenario: Scenario): void {
   const { lesson, searched } = scenario;
   const variants = listModelVariants(scenario);
 
-  it('search: equals the stored result', () => {
-    expect(searchLesson(scenario), `npm run update -- ${lesson.id}`).toEqual({
-      searched,
-      differences: [],
+  const small = variants.filter((variant) => (searched?.[variant]?.states ?? 0) <= SMALL_SEARCH);
+  if (isDeep(lesson.id) || small.length === variants.length) {
+    it('search: equals the stored result', () => {
+      expect(searchLesson(scenario), `npm run update -- ${lesson.id}`).toEqual({
+        searched,
+        differences: [],
+      });
     });
-  });
+  } else {
+    // A stored doubt depends on the other variants' searches, so only the states are compared.
+    it.each(small)('search: has the stored number of states: %s', (variant) => {
+      const smallest = (id: string) => (id === variant ? scenario.smallest!(id) : null);
+      expect(searchLesson({ ...scenario, smallest })).toMatchObject({
+        searched: { [variant]: { states: searched?.[variant]?.states } },
+        differences: [],
+      });
+    });
+  }
 
   it.each(variants)('counterexamples: replay as real runs: %s', (variant) => {
     const config = scenario.smallest!(variant)!;
@@ -60,8 +76,12 @@ export function checkSearch(scenario: Scenario): void {
       expectSameAsReference(scenario.smallest!(variant)!, budgets, 120);
     },
   );
+}
 
-  const enumerable = variants.filter((variant) => canEnumerate(scenario, variant));
+export function checkAllOrders(scenario: Scenario): void {
+  const enumerable = listModelVariants(scenario).filter((variant) =>
+    canEnumerate(scenario, variant),
+  );
   it.each(enumerable)('orders: all interleavings agree with the state graph: %s', (variant) => {
     expect(checkOrders(scenario, variant).wrong).toEqual([]);
   });

@@ -5,9 +5,10 @@
  */
 import { afterAll, describe } from 'vitest';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { checkDiagram } from './diagram.ts';
 import { checkEventKinds } from './event-kinds.ts';
-import { checkExpectations } from './expectations.ts';
+import { checkExpectations, checkRates } from './expectations.ts';
 import { checkFingerprints } from './fingerprints.ts';
 import { checkGoal } from './goal.ts';
 import { LessonRuns } from './lesson-runs.ts';
@@ -16,7 +17,7 @@ import { checkOutcomes } from './outcomes.ts';
 import { checkParameters } from './parameters.ts';
 import { checkProperties } from './properties.ts';
 import { checkQuestion } from './question.ts';
-import { checkSearch } from './search.ts';
+import { checkAllOrders, checkSearch } from './search.ts';
 import { checkShrinking } from './shrinking.ts';
 import { checkSteppers } from './steppers.ts';
 import { checkStory } from './story.ts';
@@ -31,20 +32,22 @@ const CHECKS: readonly ((scenario: Scenario, runs: LessonRuns) => void)[] = [
   checkDiagram,
   checkStory,
   checkParameters,
-  checkToleratedEdits,
   checkEventKinds,
-  checkSteppers,
   checkShrinking,
   checkMemories,
   checkSearch,
 ];
+
+/** These run only for the lessons that `depth.ts` chooses. Some of the others then use more seeds. */
+const DEEP_CHECKS: typeof CHECKS = [checkRates, checkToleratedEdits, checkSteppers, checkAllOrders];
 
 export function sweep(scenarios: readonly Scenario[]): void {
   for (const scenario of scenarios) {
     describe(scenario.lesson.id, () => {
       const runs = new LessonRuns(scenario);
       afterAll(() => runs.clear());
-      for (const check of CHECKS) check(runs.scenario, runs);
+      const checks = isDeep(scenario.lesson.id) ? [...CHECKS, ...DEEP_CHECKS] : CHECKS;
+      for (const check of checks) check(runs.scenario, runs);
       // Determinism includes building the cluster, so this check shares nothing.
       checkProperties(scenario);
     });

@@ -1,11 +1,11 @@
-/** The two tiers: every test file is in one, CI runs both, and arguments select stages. */
+/** The tiers: CI runs every test file once, and the deep tier finds every long loop. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { expect, it } from 'vitest';
 import { ROOT, tool } from '../command.ts';
 import { readRepository } from '../tidy/repository.ts';
-import { selectTiers } from './select.ts';
+import { selectTests } from './select.ts';
 import { TIERS } from './stages.ts';
 
 it('puts every Vitest file into exactly one project, by its name', () => {
@@ -25,16 +25,28 @@ it('runs both tiers in CI', () => {
   expect(script.match(/^npm (?:test|run test:slow)$/gm)).toEqual(['npm test', 'npm run test:slow']);
 });
 
-it.each([
-  [[], ['quick']],
-  [['slow'], ['slow']],
-  [['long'], ['quick', 'slow']],
-])('runs whole tiers for %j', (args, names) => {
-  expect(selectTiers(args, TIERS).value).toEqual(TIERS.filter(({ name }) => names.includes(name)));
+it('gives every test file to exactly one stage of CI', () => {
+  const stages = [...TIERS.quick.stages, ...TIERS.slow.stages];
+  const tests = readRepository().filter(({ path }) => /\.test\.tsx?$/.test(path));
+  for (const { path } of tests) {
+    expect(
+      stages.filter(({ pattern }) => pattern?.test(path)),
+      path,
+    ).toHaveLength(1);
+  }
 });
 
-it('runs only the stages that a word names, and rejects a word that names none', () => {
-  const { value } = selectTiers(['lint', 'format'], TIERS);
-  expect(value.flatMap(({ stages }) => stages.map(({ name }) => name))).toEqual(['lint', 'format']);
-  expect(selectTiers(['lint', 'tpyes'], TIERS).error).toMatch(/^No stage matches “tpyes”/);
+it('runs every file with two depths in the deep tier', () => {
+  const users = readRepository().filter(({ path, source }) => {
+    const isMechanism = /^(?:sim-core\/testing\/depth|scripts\/test\/|scenarios\/testing\/sweep\/)/;
+    const usesDepth = /\b(?:isDeep|byDepth|chooseLessons|chooseShare)\(/;
+    return /\.tsx?$/.test(path) && !isMechanism.test(path) && usesDepth.test(source);
+  });
+  const [{ stages }] = selectTests(['deep']).value.tiers;
+  const files = stages.flatMap((stage) => stage.files ?? []);
+  expect(users.length).toBeGreaterThan(5);
+  for (const { path, source } of users) {
+    expect(files).toContain(path);
+    if (path.startsWith('e2e/')) expect(source, path).toContain('@deep');
+  }
 });

@@ -1,0 +1,21 @@
+/** The test files that have two depths: the sweeps, and the files that import `depth.ts`. */
+import { findFamilies } from '../../sim-core/testing/repository.ts';
+import { readRepository, type File } from '../tidy/repository.ts';
+
+export function isSweep(path: string): boolean {
+  return path.endsWith('/sweep.slow.test.ts');
+}
+
+/** A family has the files in folders of its name, and the loops over all lessons. */
+export function findDeepFiles(family?: string): string[] {
+  const families = findFamilies();
+  const isOfFamily = ({ path, source }: File): boolean => {
+    const owner = families.find((name) => path.includes(`/${name}/`));
+    return owner === undefined ? /\b(?:chooseLessons|isDeep)\(/.test(source) : owner === family;
+  };
+  return readRepository()
+    .filter(({ path }) => /\.test\.tsx?$/.test(path))
+    .filter(({ path, source }) => isSweep(path) || /testing\/depth\.ts';$/m.test(source))
+    .filter((file) => family === undefined || isOfFamily(file))
+    .map(({ path }) => path);
+}
