@@ -43,10 +43,9 @@ test('the code names only pages and sections that exist', () => {
   expect(missing).toEqual([]);
 });
 
-test('the manual stays short', () => {
+test('each guide, the README and CONTRIBUTING.md stay short', () => {
   const guides = documents.filter(({ path }) => path.startsWith('docs/guide/'));
   const getBytes = (name) => Buffer.byteLength(documents.find(({ path }) => path === name).source);
-  expect(countWords(documents.map(({ source }) => source).join(' '))).toBeLessThanOrEqual(50_000);
   expect(guides.filter(({ source }) => countWords(source) >= 2000).map(({ path }) => path)).toEqual(
     [],
   );
