@@ -10,6 +10,7 @@ import type { EndReason } from '../kernel/world.ts';
 import { isLiveId } from '../lesson/live.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
+import { getDescriptor, getFaultDuration } from '../trace/faults/descriptors.ts';
 
 interface EndedRun {
   readonly spec: RunSpec;
@@ -84,15 +85,13 @@ export function listEffectiveEdits({
 }
 
 function isRepair(edit: Intervention): boolean {
-  return (
-    'fault' in edit && !['crash', 'pause', 'partition', 'clog', 'reset'].includes(edit.fault.type)
-  );
+  return 'fault' in edit && !getDescriptor(edit.fault).interrupts;
 }
 
 /** Returns a time by which the edit is over, if it starts within the run. */
 function findLatestEnd(edit: Intervention, ends: Micros): Micros {
   if ('until' in edit) return edit.until;
-  const lasts = 'fault' in edit && edit.fault.type === 'swizzle' ? edit.fault.over : 0;
+  const lasts = 'fault' in edit ? getFaultDuration(edit.fault) : 0;
   if ('at' in edit) return edit.at + lasts;
   return ends + lasts + ('by' in edit ? edit.by : 'after' in edit ? (edit.after ?? 0) : 0);
 }

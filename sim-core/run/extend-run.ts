@@ -10,6 +10,7 @@ import { isBound, runWorld } from '../kernel/run-world.ts';
 import type { World } from '../kernel/world.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import { MAX_END, type Intervention, type RunSpec } from '../spec/spec.ts';
+import { getFaultDuration } from '../trace/faults/descriptors.ts';
 import { createWorldSpec } from './run.ts';
 import { findSteps } from './steps.ts';
 
@@ -71,7 +72,7 @@ function findEnd(edit: Intervention, now: Micros): Micros {
   if (edit.do === 'swarm') return -Infinity;
   if ('until' in edit) return edit.until;
   if ('by' in edit) return now + edit.by;
-  return 'fault' in edit && edit.fault.type === 'swizzle' ? now + edit.fault.over : now;
+  return 'fault' in edit ? now + getFaultDuration(edit.fault) : now;
 }
 
 /** A timeout is a timer's median length. A timer that is set only once schedules the story. */

@@ -89,8 +89,8 @@ function createMatcher(intervention: Intervention): EventMatcher {
 }
 
 function matchFault(fault: Fault, at: number): EventMatcher['is'] {
-  // The first clog of a swizzle starts slightly after the fault.
-  if (fault.type === 'swizzle') return (event) => event.at >= at;
+  // The first step of a fault with a duration may start slightly later.
+  if (getDescriptor(fault).getDuration) return (event) => event.at >= at;
   const node = 'node' in fault ? fault.node : null;
   return (event) => event.at === at && (node === null || event.node === node);
 }

@@ -2,8 +2,6 @@
  * Classification of a user's edits by the kinds of fault in a fault model. The run decides some of
  * them: a crash is a restart only if the node comes back, and a trigger picks its own node.
  */
-import { unreachable } from '../../base/assert.ts';
-import { formatList } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import { keyedRng } from '../../base/rng.ts';
 import { formatTime, type Micros } from '../../base/time.ts';
@@ -11,41 +9,29 @@ import type { Step } from '../../kernel/interventions.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import type { TimedFault } from '../../kernel/script.ts';
 import { describeTimer } from '../../lesson/describe-fault.ts';
-import type { FaultKind } from '../../lesson/fault-model.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
 import { describeMessage, isFlightEdit, messageKey } from '../../network/interventions.ts';
 import type { FlightEdit, MessageIntervention } from '../../network/interventions.ts';
-import { separates } from '../../network/partitions.ts';
-import { matchesLink, type LinkFilter, type Rule } from '../../network/rules.ts';
 import { drawSwarm } from '../../network/swarm.ts';
 import type { Intervention, RunSpec } from '../../spec/spec.ts';
 import { readDrawing } from '../../trace/drawings.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
+import { getRuleHarm, type Harm, type Link } from '../../trace/faults/harm.ts';
 import type { RunResult } from '../run.ts';
 
-export interface UserFault {
-  readonly kinds: readonly FaultKind[];
-  /** What the user did: "restarted Redis". */
-  readonly action: string;
+export interface UserFault extends Omit<Harm, 'affects' | 'lastsUntilEnd'> {
   /** The edit that injects the fault. */
   readonly edit: Intervention;
-  /** For a fault of one node. */
-  readonly node?: NodeId;
   /** For a fault of the network: the affected links, among those that the run uses. */
   readonly links?: readonly Link[];
   /** For an edit of one message: its type. */
   readonly message?: string;
-  /** True for a loss that can hit any number of messages. */
-  readonly isRepeated?: true;
-  /** True for a loss that breaks no connection, even on TCP. */
-  readonly isSilent?: true;
   /** True if the fault affects only a traitor, or only messages from or to a traitor. */
   readonly isOnTraitor?: boolean;
   /** `Infinity` if the fault never ends. Omitted if it has no known duration. */
   readonly lasts?: Micros;
 }
 
-type Link = Required<LinkFilter>;
 type Classified = Omit<UserFault, 'edit' | 'isOnTraitor'>;
 
 /** The nodes of a run, the links that it used and all of its faults, including the lesson's. */
@@ -121,7 +107,7 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
       const whole = { ...log, faults: [...log.faults, ...faults] };
       return [
         ...starts.flatMap((one) => classifyFault(one, whole)),
-        ...rules.map((rule) => classifyRule(rule, log)),
+        ...rules.map((rule) => classifyHarm(getRuleHarm(rule), log)),
       ];
     }
     case 'hurry':
@@ -217,7 +203,8 @@ function findEnd({ at, fault }: TimedFault, { faults }: FaultLog): TimedFault | 
 
 /** Classifies each occurrence of a fault whose time, and perhaps whose node, the run decided. */
 function classifyTriggered(fault: Fault, log: FaultLog): Classified[] {
-  if (fault.type === 'swizzle') return classifyFault({ at: 0, fault }, log);
+  // The log has only the steps of a fault with a duration.
+  if (getDescriptor(fault).getDuration) return classifyFault({ at: 0, fault }, log);
   const listNodes = (one: Fault) => getDescriptor(one).listNodes(one);
   const named = listNodes(fault);
   const isOpen = named.includes(THAT_NODE) || named.includes(THAT_PEER);
@@ -230,81 +217,20 @@ function classifyTriggered(fault: Fault, log: FaultLog): Classified[] {
 function classifyFault({ at, fault }: TimedFault, log: FaultLog): Classified[] {
   const end = findEnd({ at, fault }, log);
   const lasts = end ? end.at - at : Infinity;
+  if (fault.type === 'crash' && end)
+    return classifyFault(end, log).map((restart) => ({ ...restart, lasts }));
   const span = end ? `for ${formatTime(lasts)}` : 'for good';
-  // Even a short change of conditions can cause a long delay, so only an endless one has `lasts`.
-  const extend = (one: Classified): Classified =>
-    end ? one : { ...one, lasts, action: `${one.action} ${span}` };
-  switch (fault.type) {
-    case 'crash':
-      if (end) return classifyFault(end, log).map((restart) => ({ ...restart, lasts }));
-      return [
-        { kinds: ['crash'], node: fault.node, lasts, action: `crashed ${fault.node} ${span}` },
-      ];
-    case 'restart': {
-      const { node, disk } = fault;
-      const action = `restarted ${node}${disk ? ' with an empty disk' : ''}`;
-      return [{ kinds: disk ? ['restart', 'disk-loss'] : ['restart'], node, action }];
-    }
-    case 'pause': {
-      const kinds: FaultKind[] = end ? ['pause'] : ['pause', 'crash'];
-      return [{ kinds, node: fault.node, lasts, action: `paused ${fault.node} ${span}` }];
-    }
-    case 'clockStep':
-    case 'clockDrift':
-      return [{ kinds: ['clock'], node: fault.node, action: `changed ${fault.node}’s clock` }];
-    case 'slowSync': {
-      const { node, range } = fault;
-      if (range.high === 0) return [];
-      return [extend({ kinds: ['delay'], node, action: `slowed ${node}’s disk` })];
-    }
-    case 'partition': {
-      const { wall } = fault;
-      const isCut = ({ from, to }: Link) => wall.type === 'drawn' || separates(wall, from, to);
-      const action = wall.type === 'isolate' ? `isolated ${wall.node}` : 'partitioned the network';
-      const links = selectLinks(log, isCut);
-      return [{ kinds: ['partition'], links, lasts, action: `${action} ${span}` }];
-    }
-    case 'clog': {
-      const links = selectLinks(log, (link) => matchesLink(fault, link));
-      return [{ kinds: ['delay'], links, lasts, action: `held messages ${span}` }];
-    }
-    case 'swizzle': {
-      const { nodes, over } = fault;
-      const links = selectLinks(log, ({ from, to }) => nodes.includes(from) || nodes.includes(to));
-      return [{ kinds: ['delay'], links, lasts: over, action: `clogged ${formatList(nodes)}` }];
-    }
-    case 'reset': {
-      const { between } = fault;
-      const links = selectLinks(
-        log,
-        ({ from, to }) => between.includes(from) && between.includes(to),
-      );
-      return [{ kinds: ['loss'], links, action: `disconnected ${formatList(between)}` }];
-    }
-    case 'weather':
-      return fault.rules.map((rule) => extend(classifyRule(rule, log)));
-    case 'heal':
-    case 'unclog':
-    case 'resume':
-    case 'liveness':
-    case 'command':
-      return [];
-    default:
-      return unreachable(fault);
-  }
+  const descriptor = getDescriptor(fault);
+  const duration = descriptor.getDuration?.(fault);
+  return descriptor.listHarms(fault, !end).map(({ lastsUntilEnd, ...harm }) => {
+    const one = classifyHarm(harm, log);
+    if (lastsUntilEnd) return { ...one, lasts, action: `${one.action} ${span}` };
+    return duration === undefined ? one : { ...one, lasts: duration };
+  });
 }
 
-function classifyRule(rule: Rule, log: FaultLog): Classified {
-  const links = selectLinks(log, (link) => matchesLink(rule, link));
-  if (rule.type === 'duplication')
-    return { kinds: ['duplication'], links, action: 'made the network duplicate messages' };
-  // TCP turns a lost packet into a delay.
-  const lossy = { kinds: ['loss', 'delay'], links, isRepeated: true } as const;
-  if (rule.type === 'capacity' && rule.whenFull !== 'block sender')
-    return { ...lossy, isSilent: true, action: 'made full links discard messages' };
-  return rule.type === 'loss' || rule.type === 'connection'
-    ? { ...lossy, action: 'made the network lose messages' }
-    : { kinds: ['delay'], links, action: 'slowed the network' };
+function classifyHarm({ affects, ...harm }: Harm, log: FaultLog): Classified {
+  return affects ? { ...harm, links: selectLinks(log, affects) } : harm;
 }
 
 function selectLinks({ links }: FaultLog, isAffected: (link: Link) => boolean): Link[] {

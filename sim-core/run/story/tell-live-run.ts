@@ -6,8 +6,8 @@
 import { count, formatList } from '../../base/format.ts';
 import { formatTime } from '../../base/time.ts';
 import type { Intervention } from '../../kernel/interventions.ts';
-import { describeRules } from '../../network/describe-rule.ts';
 import { isLeftOpen } from '../../trace/event.ts';
+import { getDescriptor } from '../../trace/faults/descriptors.ts';
 import { listStanding } from '../../trace/faults/standing.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { toBeat } from './beat.ts';
@@ -112,13 +112,9 @@ function describeOmitted(earlier: readonly Intervention[], later: number): strin
     ...(later > 0 ? [`${count(later, 'action')} after the violation`] : []),
   ];
   const faults = earlier.filter((one) => one.do === 'fault');
-  const standing = listStanding(faults).flatMap(({ fault }) => {
-    if (fault.type === 'crash') return `${fault.node} is down`;
-    if (fault.type === 'pause') return `${fault.node} is paused`;
-    if (fault.type === 'partition') return 'the network is partitioned';
-    if (fault.type !== 'weather' || fault.rules.length === 0) return [];
-    return `the network has other conditions (${describeRules(fault.rules)})`;
-  });
+  const standing = listStanding(faults).flatMap(
+    ({ fault }) => getDescriptor(fault).describeStanding?.(fault) ?? [],
+  );
   return [
     ...(omitted.length > 0 ? [`The story leaves out ${formatList(omitted)}.`] : []),
     ...(standing.length > 0 ? [`At its start, ${formatList([...new Set(standing)])}.`] : []),

@@ -1,11 +1,34 @@
-/** The shape of a fault descriptor. `descriptors.ts` has one for each fault. */
+/** The shape of a fault descriptor. `descriptors.ts` collects one for each fault. */
+import { getFields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
+import type { Micros } from '../../base/time.ts';
 import type { EventKind, TraceEvent } from '../../kernel/event.ts';
-import type { Fault } from '../../network/faults.ts';
+import type { Fault, FaultOfType } from '../../network/faults.ts';
+import type { Harm } from './harm.ts';
+
+export type FaultDescriptors = {
+  readonly [Type in Fault['type']]: FaultDescriptor<FaultOfType<Type>>;
+};
 
 export interface FaultDescriptor<Own extends Fault = Fault> {
   /** "S1 crashes", without an initial capital or a full stop. */
   describe(fault: Own): string;
+  /** The words that follow "You" in a story, if the user injects the fault. */
+  describeAction(fault: Own): FaultAction;
+  /** "S1 is down", for a live story that starts while the fault lasts. */
+  describeStanding?(fault: Own): string | null;
+  /** A story's sentence and caption for a scenario's fault. Both default to the description. */
+  tell?(fault: Own): { readonly sentence?: string; readonly label?: string };
+  /**
+   * Classifies the fault for fault models. A repair does no harm.
+   * @param isEndless true if no later fault ends this one
+   */
+  listHarms(fault: Own, isEndless: boolean): readonly Harm[];
+  /** Only for a fault that injects a sequence of other faults: the time until the last one. */
+  getDuration?(fault: Own): Micros;
+  /** True if the fault stops a node or a link. A trial run omits it unless it has applied. */
+  readonly interrupts?: true;
   /** Lists the nodes that the fault names. They must exist in the run. */
   listNodes(fault: Own): readonly NodeId[];
   /** Only a lasting fault has this test. True if the later fault repairs or replaces it. */
@@ -28,6 +51,25 @@ export interface FaultEventDescriptor {
   transcribe(event: TraceEvent): string;
   /** By default, a sequence diagram shows the summary. A witness also shows an omitted event. */
   readonly sequenceDiagram?: 'omitted' | 'with data';
+}
+
+/**
+ * Adds an event's data to a fault. The kernel wrote that data from such a fault, or a recording's
+ * reader validates the result. The given fields come first, and the data cannot replace them.
+ */
+export function assembleFault(given: { type: Fault['type']; node?: NodeId }, data: Json): Fault {
+  return { ...given, ...getFields(data), ...given } as Fault;
+}
+
+interface FaultAction {
+  /** "restart S1" */
+  readonly action: string;
+  /** Continues the sentence, but not the caption: " with an empty disk". */
+  readonly details?: string;
+  /** Replaces the action in the caption. */
+  readonly label?: string;
+  /** True if the action ends with a node, which ", the leader in term 2" may follow. */
+  readonly namesRole?: true;
 }
 
 type FaultEventFields = Pick<TraceEvent, 'node' | 'peer' | 'data'>;

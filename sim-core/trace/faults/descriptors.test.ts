@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Fault, FaultOfType } from '../../network/faults.ts';
 import { gossips } from '../../testing/gossip.ts';
 import { runTiny } from '../../testing/tiny.ts';
-import { FAULT_EVENTS, getDescriptor, readFault } from './descriptors.ts';
+import { FAULT_EVENTS, getDescriptor, getFaultDuration, readFault } from './descriptors.ts';
 
 /** In an order in which each fault applies. */
 const SAMPLES: { readonly [Type in Fault['type']]: FaultOfType<Type> } = {
@@ -46,6 +46,11 @@ it.each(script)('$fault.type is read back from the event that records it', ({ at
 it.each(script)('$fault.type lists the nodes that it names', ({ fault }) => {
   const named = JSON.stringify(fault).match(/\b[AB]\b/g) ?? [];
   expect(getDescriptor(fault).listNodes(fault)).toEqual(named);
+});
+
+it.each(script)('$fault.type records its last event when its duration is over', ({ at, fault }) => {
+  const own = events.filter((one) => one.at >= at && one.at < at + 10 && readFault(one));
+  expect(own.at(-1)?.at).toBe(at + getFaultDuration(fault));
 });
 
 it('a lasting fault ends with its repair or its replacement', () => {

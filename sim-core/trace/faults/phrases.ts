@@ -1,5 +1,6 @@
 /** Phrases for the parts of a fault: its nodes, links, partition and unsynced writes. */
 import { unreachable } from '../../base/assert.ts';
+import { formatList } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import { THAT_NODE, THAT_PEER, type Command } from '../../network/faults.ts';
 import type { Partition, RandomPartition } from '../../network/partitions.ts';
@@ -42,6 +43,14 @@ export function describePartition(partition: Partition | RandomPartition): strin
     default:
       return unreachable(partition);
   }
+}
+
+/** "S1 and S2 from S3", or null unless the partition has exactly two sides. */
+export function describeSeparation(wall: Partition | RandomPartition): string | null {
+  if (wall.type === 'isolate') return `${wall.node} from all other nodes`;
+  const isPair = wall.type === 'groups' && wall.groups.length === 2;
+  if (!isPair || wall.groups.some((group) => group.length === 0)) return null;
+  return wall.groups.map(formatList).join(' from ');
 }
 
 function describeSides(sides: readonly (readonly NodeId[])[]): string {

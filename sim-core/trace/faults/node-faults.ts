@@ -1,0 +1,233 @@
+/** Descriptors of the faults of nodes: their processes, clocks and disks. */
+import { getFields } from '../../base/fields.ts';
+import { formatList } from '../../base/format.ts';
+import { canonical, type Json } from '../../base/json.ts';
+import type { NodeId } from '../../base/names.ts';
+import { formatTime } from '../../base/time.ts';
+import { readCrash } from '../../kernel/event.ts';
+import { formatRange } from '../../network/describe-rule.ts';
+import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../../network/faults.ts';
+import { describeSkipped } from '../user-events.ts';
+import { assembleFault, type FaultDescriptors, type FaultEventDescriptor } from './descriptor.ts';
+import type { Harm } from './harm.ts';
+import { describeNode, describeUnsynced, formatCommand } from './phrases.ts';
+
+const CLOCK_EVENT = {
+  kind: 'clock',
+  required: ['node', 'data'],
+  toFault: ({ node, data }) =>
+    assembleFault({ type: 'by' in getFields(data) ? 'clockStep' : 'clockDrift', node }, data),
+  summarise: ({ node }) => `the clock of ${node} changes`,
+  transcribe: ({ data, text }) => {
+    const { by, timers } = getFields(data);
+    if (typeof by !== 'number') return `clock ${text}`;
+    return `clock ${timers ? 'and timers ' : ''}${by < 0 ? '-' : '+'}${formatTime(Math.abs(by))}`;
+  },
+  sequenceDiagram: 'with data',
+} satisfies FaultEventDescriptor;
+
+export const NODE_FAULTS = {
+  crash: {
+    describe: ({ node, unsynced }) => `${describeNode(node)} crashes${describeUnsynced(unsynced)}`,
+    describeAction: ({ node, unsynced }) => ({
+      action: `crash ${node}`,
+      details: unsynced === 'torn' ? ', tearing unsynced writes' : '',
+      namesRole: true,
+    }),
+    describeStanding: ({ node }) => `${node} is down`,
+    listHarms: ({ node }) => [
+      { kinds: ['crash'], node, action: `crashed ${node}`, lastsUntilEnd: true },
+    ],
+    interrupts: true,
+    listNodes: listOwnNode,
+    isEndedBy: onSameNode('restart'),
+    event: {
+      kind: 'crash',
+      required: ['node'],
+      toFault: ({ node, data }) => assembleFault({ type: 'crash', node }, data),
+      summarise: ({ node }) => `${node} crashes`,
+      transcribe: ({ data }) => `✕ ${formatCrash(data)}`,
+    },
+  },
+
+  restart: {
+    describe: ({ node, disk }) =>
+      `${describeNode(node)} restarts${disk ? ' with an empty disk' : ''}`,
+    describeAction: ({ node, disk }) => ({
+      action: `restart ${node}`,
+      details: disk ? ' with an empty disk' : '',
+    }),
+    listHarms({ node, disk }) {
+      const action = `restarted ${node}${disk ? ' with an empty disk' : ''}`;
+      return [{ kinds: disk ? ['restart', 'disk-loss'] : ['restart'], node, action }];
+    },
+    listNodes: listOwnNode,
+    event: {
+      kind: 'restart',
+      required: ['node'],
+      toFault: ({ node, data }) => assembleFault({ type: 'restart', node }, data),
+      summarise: ({ node }) => `${node} restarts`,
+      transcribe: ({ data }) => `↻ restart${data === null ? '' : ', disk empty'}`,
+    },
+  },
+
+  pause: {
+    describe: ({ node }) => `${describeNode(node)} is paused`,
+    describeAction: ({ node }) => ({ action: `pause ${node}`, namesRole: true }),
+    describeStanding: ({ node }) => `${node} is paused`,
+    listHarms: ({ node }, isEndless) => [
+      {
+        kinds: isEndless ? ['pause', 'crash'] : ['pause'],
+        node,
+        action: `paused ${node}`,
+        lastsUntilEnd: true,
+      },
+    ],
+    interrupts: true,
+    listNodes: listOwnNode,
+    isEndedBy: onSameNode('resume', 'crash'),
+    event: {
+      kind: 'pause',
+      required: ['node'],
+      toFault: ({ node }) => ({ type: 'pause', node }),
+      summarise: ({ node }) => `${node} is paused`,
+      transcribe: () => '‖ pause',
+    },
+  },
+
+  resume: {
+    describe: ({ node }) => `${describeNode(node)} resumes`,
+    describeAction: ({ node }) => ({ action: `resume ${node}` }),
+    listHarms: () => [],
+    listNodes: listOwnNode,
+    event: {
+      kind: 'resume',
+      required: ['node'],
+      toFault: ({ node }) => ({ type: 'resume', node }),
+      summarise: ({ node }) => `${node} resumes`,
+      transcribe: () => '▸ resume',
+    },
+  },
+
+  clockStep: {
+    describe({ node, by, timers }) {
+      const direction = by < 0 ? 'back' : 'forward';
+      const what = timers ? 'clock and timers jump' : 'clock jumps';
+      return `${describeNode(node)}’s ${what} ${direction} by ${formatTime(Math.abs(by))}`;
+    },
+    describeAction: ({ node, by, timers }) => ({
+      action: `move ${node}’s clock${timers ? ' and timers' : ''}`,
+      details: ` ${by < 0 ? 'back' : 'forward'} by ${formatTime(Math.abs(by))}`,
+    }),
+    listHarms: listClockHarms,
+    listNodes: listOwnNode,
+    event: CLOCK_EVENT,
+  },
+
+  clockDrift: {
+    describe({ node, ppm }) {
+      const clock = `${describeNode(node)}’s clock`;
+      if (ppm === 0) return `${clock} stops drifting`;
+      if (ppm === FROZEN_CLOCK_PPM) return `${clock} stops`;
+      return `${clock} ${ppm < 0 ? 'loses' : 'gains'} ${Math.abs(ppm)} µs per second`;
+    },
+    describeAction({ node, ppm }) {
+      const clock = `${node}’s clock`;
+      if (ppm === FROZEN_CLOCK_PPM) return { action: `stop ${clock}` };
+      if (ppm === 0) return { action: `end the drift of ${clock}` };
+      const action = `${ppm < 0 ? 'slow down' : 'speed up'} ${clock}`;
+      return { action, details: ` by ${Math.abs(ppm) / 10_000}%` };
+    },
+    listHarms: listClockHarms,
+    listNodes: listOwnNode,
+    isEndedBy: onSameNode('clockDrift'),
+    event: CLOCK_EVENT,
+  },
+
+  slowSync: {
+    describe: ({ node, range }) =>
+      `${describeNode(node)}’s disk takes ${formatRange(range)} to sync`,
+    describeAction: ({ node, range }) => ({
+      action: `change ${node}’s disk`,
+      details: `: a sync now takes ${formatRange(range)}`,
+    }),
+    listHarms: ({ node, range }, isEndless) =>
+      range.high === 0
+        ? []
+        : [{ kinds: ['delay'], node, action: `slowed ${node}’s disk`, lastsUntilEnd: isEndless }],
+    listNodes: listOwnNode,
+    isEndedBy: onSameNode('slowSync'),
+    event: {
+      kind: 'slowSync',
+      required: ['node', 'data'],
+      toFault: ({ node, data }) => assembleFault({ type: 'slowSync', node }, { range: data }),
+      summarise: ({ node }) => `the disk of ${node} changes speed`,
+      transcribe: ({ text }) => `disk ${text}`,
+      sequenceDiagram: 'omitted',
+    },
+  },
+
+  command: {
+    describe: (command) => `${describeNode(command.node)} runs “${formatCommand(command)}”`,
+    describeAction(command) {
+      const label = `run “${formatCommand(command)}”`;
+      return { action: `${label} on ${command.node}`, label };
+    },
+    listHarms: () => [],
+    listNodes: listOwnNode,
+    event: {
+      kind: 'command',
+      required: ['node', 'data'],
+      toFault: ({ node, data }) => assembleFault({ type: 'command', node }, data),
+      summarise: ({ node, data }) => `${node} runs “${formatCommandData(data)}”`,
+      transcribe: ({ data }) => `command ${formatCommandData(data)}`,
+    },
+  },
+
+  liveness: {
+    describe: ({ core }) =>
+      `${formatList(core.map(describeNode)) || 'none'} recover, and all other faults become ` +
+      'permanent',
+    describeAction: ({ core }) => ({
+      action: `repair ${formatList(core)}`,
+      details: ', and make all other faults permanent',
+    }),
+    listHarms: () => [],
+    listNodes: ({ core }) => core,
+    event: {
+      kind: 'liveness',
+      required: ['data'],
+      toFault: ({ data }) => assembleFault({ type: 'liveness' }, data),
+      summarise: () => 'the core nodes recover, and all other faults become permanent',
+      transcribe: ({ text }) => `liveness ${text}`,
+      sequenceDiagram: 'omitted',
+    },
+  },
+} satisfies Partial<FaultDescriptors>;
+
+function listClockHarms({ node }: { readonly node: NodeId }): Harm[] {
+  return [{ kinds: ['clock'], node, action: `changed ${node}’s clock` }];
+}
+
+/** A recording's data is validated like a fault. */
+function formatCommandData(data: Json): string {
+  return data === null ? '' : formatCommand(data as Pick<FaultOfType<'command'>, 'name' | 'args'>);
+}
+
+function listOwnNode({ node }: { readonly node: NodeId }): readonly NodeId[] {
+  return [node];
+}
+
+function onSameNode(...types: Fault['type'][]) {
+  return ({ node }: { readonly node: NodeId }, later: Fault): boolean =>
+    types.includes(later.type) && 'node' in later && later.node === node;
+}
+
+/** Describes a crash, including a mid-step crash point or torn writes. */
+function formatCrash(data: Json): string {
+  const { after, exit, unsynced } = readCrash(data);
+  if (exit !== undefined) return `exit ${exit}`;
+  const torn = unsynced === 'torn' ? ', unsynced writes torn' : '';
+  const when = after === undefined ? describeSkipped(data) : ` after ${canonical(after)}`;
+  return `crash${when}${torn}`;
+}
