@@ -3,13 +3,19 @@ import { join, sep } from 'node:path';
 import type { Message } from 'esbuild';
 import { err, type Result } from '../../sim-core/base/result.ts';
 
+/** The `detail` of an error about valid code that virtual time cannot run. */
+export const REFUSAL = 'refusal';
+
 /** @param folder the main file's folder, from the working directory */
-export function describeBuildError({ text, location }: Message, folder: string): Result<never> {
+export function describeBuildError(
+  { text, location, detail }: Message,
+  folder: string,
+): Result<never> {
   const file = location && join(folder, location.file).replaceAll(sep, '/');
   const place = location ? `${file}:${location.line}: ` : '';
   const missing = /^Could not resolve "(.*)"$/.exec(text)?.[1];
   if (missing === undefined) {
-    const isRefusal = text.includes('--real-time');
+    const isRefusal = detail === REFUSAL;
     return err(`${place}${text.replace(/\.?$/, '.')}`, isRefusal ? {} : { code: 'syntax-error' });
   }
   const advice = /^[./#]/.test(missing)

@@ -46,4 +46,12 @@ describe('compileJavaScript', () => {
       error: expect.stringMatching(message),
     });
   });
+
+  it.each([
+    ['import "jsr:@std/io";', undefined],
+    ['let a "--real-time";', 'syntax-error'],
+  ])('gives the error in %s the code %s', async (source, code) => {
+    const compiled = await compileJavaScript(writeProgram({ 'a.ts': source }));
+    expect(compiled).toEqual({ ok: false, error: expect.stringContaining('--real-time'), code });
+  });
 });

@@ -7,6 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { basename, dirname, extname, join, posix, relative, sep } from 'node:path';
 import { build, type Loader, type OnLoadResult, type Plugin } from 'esbuild';
+import { REFUSAL } from './build-errors.ts';
 
 export function createSourcePlugin(mainFile: string): Plugin {
   return {
@@ -52,8 +53,8 @@ const AUTOMERGE_ENTRY = /automerge.*fullfat_node\.c?js$/;
 
 const USES_OWN_PLACE = /import\.meta|__dirname|__filename|require\.main|module\.parent/;
 
-function refuse(reason: string): { errors: { text: string }[] } {
-  return { errors: [{ text: `The program ${reason}. Run it with --real-time.` }] };
+function refuse(reason: string): Pick<OnLoadResult, 'errors'> {
+  return { errors: [{ text: `The program ${reason}. Run it with --real-time.`, detail: REFUSAL }] };
 }
 
 async function loadSource(path: string, mainFile: string): Promise<OnLoadResult | null> {

@@ -167,7 +167,7 @@ export class Server {
     const read = readMessage(line);
     if (!read.ok) {
       const advice = 'Standard output is only for messages, one per line. Log to standard error.';
-      const type = read.error.endsWith('not JSON') ? 'not-json' : 'invalid-message';
+      const type = read.code === 'syntax-error' ? 'not-json' : 'invalid-message';
       const sentence = `${name} ${read.error}: ${quoteLine(line)}`;
       return state.fail(
         type,

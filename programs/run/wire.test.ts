@@ -30,12 +30,12 @@ it('accepts any body between nodes', () => {
 });
 
 it.each([
-  ['starting', 'not JSON'],
+  ['starting', 'not JSON', 'syntax-error'],
   ['12', 'not a message'],
   ['{"dest":"n1","body":{}}', 'without "src"'],
   ['{"src":"n0","dest":1,"body":{}}', 'without "dest"'],
   ['{"src":"n0","dest":"n1"}', 'without "body"'],
   [wrap(`${'['.repeat(2000)}${']'.repeat(2000)}`), 'levels deep'],
-])('rejects line %#', (line, problem) => {
-  expect(readMessage(line)).toEqual({ ok: false, error: expect.stringContaining(problem) });
+])('rejects line %#', (line, problem, code = undefined) => {
+  expect(readMessage(line)).toEqual({ ok: false, error: expect.stringContaining(problem), code });
 });

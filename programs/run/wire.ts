@@ -34,7 +34,7 @@ export function readMessage(line: string): Result<WrittenMessage> {
   try {
     value = parseLine(line, true);
   } catch {
-    return err('printed a line that is not JSON');
+    return err('printed a line that is not JSON', { code: 'syntax-error' });
   }
   if (!isObject(value)) return err('printed JSON that is not a message');
   const { src, dest, body } = value;

@@ -117,8 +117,8 @@ function check(history: readonly Operation[], choice: LevelChoice): WorkloadChec
   return { ...reported, sentence: explain(first, `${omitLevels(first)} ${edges}`, history) };
 }
 
-function omitLevels({ sentence }: Finding): string {
-  return sentence.replace(/ This rules out .*/, '');
+function omitLevels({ reason, sentence }: Finding): string {
+  return reason ?? sentence;
 }
 
 /** Adds the anomaly's name, and the client and node of each transaction. */

@@ -171,20 +171,20 @@ function toFinding(anomaly: Anomaly, operations: readonly WorkloadOperation[]): 
   const rulesOut = listFrom(anomaly.level);
   const levels = rulesOut.length === LEVELS.length ? 'every level' : formatList(rulesOut);
   const choices = anomaly.isOneOfMany
-    ? 'Values repeat, and every other choice of sources fails too. '
+    ? ' Values repeat, and every other choice of sources fails too.'
     : '';
-  const conclusion = `${choices}This rules out ${levels}.`;
+  const description = 'cycle' in anomaly ? describeCycle(anomaly) : describeWrongRead(anomaly);
+  const reason = description + choices;
   const finding = {
     type: getPublicType(anomaly),
     title: nameAnomaly(anomaly),
+    sentence: `${reason} This rules out ${levels}.`,
+    reason,
     rulesOut,
     witness,
     labels: members.map((one) => ({ name: nameTransaction(one), text: describeSteps(one) })),
   };
-  if (!('cycle' in anomaly)) {
-    const sentence = `${describeWrongRead(anomaly)} ${conclusion}`;
-    return { ...finding, sentence, culprit: getOperation(anomaly.read.by) };
-  }
+  if (!('cycle' in anomaly)) return { ...finding, culprit: getOperation(anomaly.read.by) };
   const cycle = anomaly.cycle.map((edge) => ({
     from: getOperation(edge.from.by).begun,
     name: nameTransaction(edge.from.by),
@@ -193,6 +193,5 @@ function toFinding(anomaly: Anomaly, operations: readonly WorkloadOperation[]): 
     sentence: describeEdge(edge),
   }));
   const culprit = witness.reduce((a, b) => (a.ended > b.ended ? a : b));
-  const sentence = `${describeCycle(anomaly)} ${conclusion}`;
-  return { ...finding, sentence, culprit, cycle };
+  return { ...finding, culprit, cycle };
 }

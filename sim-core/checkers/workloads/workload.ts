@@ -89,6 +89,8 @@ export interface Finding {
   readonly lost?: Json;
   /** For transactions: the isolation levels that forbid this anomaly, the weakest first. */
   readonly rulesOut?: readonly string[];
+  /** For transactions: the sentence without those levels. */
+  readonly reason?: string;
   /** For each operation of the witness: its name in the sentences, and its steps. */
   readonly labels?: readonly { readonly name: string; readonly text: string }[];
   readonly cycle?: readonly CycleEdge[];
