@@ -95,7 +95,9 @@ function withName(result: CommandResult, protocol: ProtocolScenario): CommandRes
   const name = printable(protocol.origin.file ?? protocol.lesson.title);
   const named = nameProtocol(result, protocol);
   const error = named.errors.join('\n');
-  return { ...named, errors: [error.includes(name) ? error : `${name}: ${error}`] };
+  // An error with a line gets its file. Any other is named only where it had the protocol's id.
+  const isNamed = result.line ? protocol.origin.file !== null : error !== result.errors.join('\n');
+  return { ...named, errors: [isNamed ? error : `${name}: ${error}`] };
 }
 
 function findRefusal({ names, values, switches }: Arguments): string | null {

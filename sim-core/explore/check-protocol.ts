@@ -64,7 +64,7 @@ export function checkProtocolRows(
   const searches = readSearches(scenario, variant, { ...results, search: report });
   const unused = scenario.findWarnings?.(variant, tally.runs) ?? [];
   const { answers = [], warnings: ofLesson = [] } = scenario.reviewLesson?.(variant) ?? {};
-  const warnings = [...compared.warnings, ...unused, ...undone, ...ofLesson];
+  const warnings = [...compared.warnings.values(), ...unused, ...undone, ...ofLesson];
   const rows = checkRows(scenario.lesson, variant, tally).map((row, index): CheckRow => {
     const { claim } = row;
     const { search, steps } = searches(claim);
@@ -89,6 +89,7 @@ export function checkProtocolRows(
       ...(observation && { observation }),
       ...(search && { search }),
       ...(disagreement && { disagreement }),
+      ...(compared.warnings.has(claim) && { differs: true }),
       ...(index === 0 && warnings.length > 0 && { warnings }),
       ...(index === 0 && answers.length > 0 && { answers }),
     };

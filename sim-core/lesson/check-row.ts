@@ -43,6 +43,8 @@ export interface CheckRow {
   readonly example?: ExampleRun;
   /** For a user's protocol, in a variant's first row: what the seeds never exercised. */
   readonly warnings?: readonly string[];
+  /** Present if a warning says that plain TypeScript gives this claim another verdict. */
+  readonly differs?: true;
   /** In the first row of a variant that has a `sim.question`: which outcomes can happen. */
   readonly answers?: readonly AnswerRow[];
   /** For a user's protocol: present if no violation was found, but one is not ruled out. */
@@ -76,6 +78,8 @@ export interface ClaimSearch {
   readonly isPartial?: true;
   /** The declared bound beyond which the claim was not checked. */
   readonly limit?: string;
+  /** Present if a constraint has stopped a step. */
+  readonly isConstrained?: true;
   readonly exercised?: false;
   /** False if the search stopped early. It has then checked all runs of up to `depth` steps. */
   readonly isComplete: boolean;

@@ -43,9 +43,6 @@ export interface Constraint {
   createTest(): StateTest;
 }
 
-/** The first words of the limit of a claim, if a constraint has stopped a step. */
-export const HOLDS_WITHIN = 'The result holds within';
-
 export function describeConstraints(labels: readonly string[]): string {
   return `the ${labels.length === 1 ? 'constraint' : 'constraints'} ${formatList(labels)}`;
 }
@@ -68,6 +65,8 @@ export interface Gap {
   readonly why: string;
   /** True if the author chose this limit. The claim then holds within the limit. */
   readonly isDeclared: boolean;
+  /** The declared limit includes a constraint that has stopped a step. */
+  readonly isConstrained?: true;
   /** No violation was found in the runs that a limit of the search or a default budget allows. */
   readonly isPartial?: true;
   /** A timer's budget stopped a run while the claim was still false. */

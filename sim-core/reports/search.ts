@@ -87,6 +87,8 @@ const findingSchema = z.discriminatedUnion('outcome', [
     hint: z.exactOptional(text),
     /** Names the declared budget that ended runs early. Later states are not checked. */
     limit: z.exactOptional(text),
+    /** Present if a constraint has stopped a step. */
+    isConstrained: mark,
   }),
   /**
    * No shorter run within the budgets violates the claim. With `atRest`, no shorter finished run
@@ -290,6 +292,7 @@ export function toClaimSearch(
     ...(finding.outcome === 'not judged' && { why: finding.why }),
     ...(finding.outcome === 'not judged' && finding.isPartial && { isPartial: true }),
     ...(finding.outcome === 'holds' && finding.limit !== undefined && { limit: finding.limit }),
+    ...(finding.outcome === 'holds' && finding.isConstrained && { isConstrained: true }),
     ...(finding.outcome === 'holds' && finding.vacuity && { exercised: false }),
     isComplete: reach === 'all',
     states,

@@ -1,5 +1,5 @@
 /** The result of `check` for each protocol in `testdata/`. Version 0.2.0 got all of them wrong. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -65,6 +65,25 @@ test.each(WARNED)('%s gets a warning, and fails with --strict', async (name, exi
   expect(await check(name)).toEqual({ exit, text: expect.stringMatching(pattern) });
   const text = expect.stringMatching(/because of --strict:.*warning: /s);
   expect(await check(name, '--strict')).toEqual({ exit: 1, text });
+});
+
+test('the summary says that a proof holds only within a constraint', async () => {
+  const source = `import { protocol } from 'lightcone';
+    export default protocol('Counter', (sim) => {
+      const a = sim.role('a', { state: { n: 0 } });
+      a.onStart((me) => me.setTimer('tick', 100));
+      a.onTimer('tick', (me) => { me.state.n++; me.setTimer('tick', 100); });
+      sim.explore({ maxTimeouts: Infinity });
+      sim.constraint('small', () => a.state.n <= 3);
+      sim.always('positive', () => a.state.n >= 0);
+    });`;
+  writeFileSync(toPath('constrained'), source);
+  expect((await check('constrained')).text).toContain('within the budgets and constraints)');
+});
+
+test('among several protocols, each error names its file once', async () => {
+  const { text } = await check('infinity', toPath('namespace'), '--variant', 'absent');
+  expect(text.match(/\w+\.ts/g)).toEqual(['infinity.ts', 'namespace.ts']);
 });
 
 test.each(FAILED)('%s exits with %i', async (name, exit, pattern) => {

@@ -6,13 +6,11 @@ import { printable } from '../../../sim-core/base/quoted.ts';
 import { describeLine, toLineNumber } from '../../../sim-core/base/source-line.ts';
 import { isClaimError } from '../../../sim-core/lesson/bug.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
-import { HOLDS_WITHIN } from '../../../sim-core/lesson/derived-model.ts';
 import { DEFAULT_CHECK_STATES } from '../../../sim-core/lesson/coverage.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { DEFAULT_EFFORT } from '../../../sim-core/reports/guided.ts';
 import { DEFAULT_STATES, SEEDS_TO_TRY } from '../../../sim-core/reports/search.ts';
 import { applyStrict } from '../../../sim-core/reports/strict.ts';
-import { startVerdictWarning } from '../../../sim-core/reports/verdict-warning.ts';
 import { formatCommand, toArgument } from '../../protocol/format-command.ts';
 import { quoteLine, type ProtocolOrigin, type ProtocolScenario } from '../../protocol/load.ts';
 import { formatBlock, formatTable, indent, type Ink, type Terminal } from '../../terminal.ts';
@@ -33,8 +31,6 @@ export interface CheckedProtocols {
 interface PlacedRow extends CheckRow {
   readonly origin: ProtocolOrigin;
   readonly place: string;
-  /** True if a warning says that plain TypeScript gives another verdict. */
-  readonly differs: boolean;
 }
 
 export function formatSummary(all: CheckedProtocols, isStrict: boolean, terminal: Terminal) {
@@ -42,11 +38,7 @@ export function formatSummary(all: CheckedProtocols, isStrict: boolean, terminal
   const byProtocol = checked.map(({ protocol: { lesson, origin }, rows }) => {
     const name = origin.file === null ? getDisplayName(lesson) : printable(origin.file);
     const prefix = checked.length + refused.length > 1 ? `${name}, ` : '';
-    return rows.map((row): PlacedRow => {
-      const warnings = rows.flatMap((one) => (one.variant === row.variant && one.warnings) || []);
-      const differs = warnings.some((warning) => warning.includes(startVerdictWarning(row.claim)));
-      return { ...row, origin, place: prefix + row.variant, differs };
-    });
+    return rows.map((row): PlacedRow => ({ ...row, origin, place: prefix + row.variant }));
   });
   const rows = byProtocol.flat();
   const failures = byProtocol.flatMap((own) => own.find(({ ok }) => !ok) ?? []);
@@ -120,7 +112,7 @@ function describeEvidence({ search, violated, runs, unchecked }: CheckRow): stri
     return `only ${formatList([seeds, ...guided])}`;
   const states = `${formatNumber(search.states)} ${search.states === 1 ? 'state' : 'states'}`;
   if (unchecked === 'not exercised') return `not exercised in ${states}`;
-  const bounds = search.limit?.startsWith(HOLDS_WITHIN) ? 'budgets and constraints' : 'budgets';
+  const bounds = search.isConstrained ? 'budgets and constraints' : 'budgets';
   if (search.outcome === 'holds' && search.isComplete) return `${states}, within the ${bounds}`;
   const exhaustive = search.isComplete
     ? `${states} within default budgets`

@@ -25,6 +25,7 @@ it('completes a search without timer budgets, and names the constraint', () => {
   expect(protocol.find('low')).toMatchObject({
     outcome: 'holds',
     limit: 'The result holds within the constraint “small”.',
+    isConstrained: true,
   });
   expect(protocol.countViolations('low', 1)).toBe(1);
   expect(loadCounters(upTo(4)).find('low').outcome).toBe('violated');

@@ -10,7 +10,7 @@ import { CALLS_RETURN } from '../../base/calls-return.ts';
 import { formatList, formatNumber, formatTimes } from '../../base/format.ts';
 import { MAX_DRAWN_COMBINATIONS, MAX_DRAWN_VALUES } from '../../kernel/effects.ts';
 import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
-import { describeConstraints, HOLDS_WITHIN } from '../../lesson/derived-model.ts';
+import { describeConstraints } from '../../lesson/derived-model.ts';
 import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
@@ -39,7 +39,7 @@ export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null 
   const usedUp = limits.usedUp.filter((budget) => budget.includes('/'));
   const gap = findAnyGap({ ...searched, declaration }, { ...limits, usedUp });
   if (gap && !gap.isDeclared) return gap;
-  return { why: `${ONLY_AT_REST} ${gap?.why ?? ''}`.trimEnd(), isDeclared: true };
+  return { ...gap, why: `${ONLY_AT_REST} ${gap?.why ?? ''}`.trimEnd(), isDeclared: true };
 }
 
 function findAnyGap(searched: SearchedClaim, limits: LimitsMet): Gap | null {
@@ -66,11 +66,13 @@ function findAnyGap(searched: SearchedClaim, limits: LimitsMet): Gap | null {
     ...listAssumptions(searched.declaration, limits.budgets),
   ];
   const { constraints = [] } = limits;
+  const isConstrained = constraints.length > 0;
   const sentences = [
-    constraints.length > 0 && `${HOLDS_WITHIN} ${describeConstraints(constraints)}.`,
+    isConstrained && `The result holds within ${describeConstraints(constraints)}.`,
     bounds.length > 0 && `States beyond these bounds are not checked: ${bounds.join('; ')}.`,
   ].filter((sentence) => sentence !== false);
-  return sentences.length === 0 ? null : { why: sentences.join(' '), isDeclared: true };
+  if (sentences.length === 0) return null;
+  return { why: sentences.join(' '), isDeclared: true, ...(isConstrained && { isConstrained }) };
 }
 
 /** A timer may fire at any point of a search, which covers a jump unless the timer is long. */

@@ -7,7 +7,6 @@ import { DEADLOCK, type Scenario } from '../../lesson/scenario.ts';
 import type { Cause } from '../../lesson/semantics.ts';
 import { getSearchSeed } from '../../lesson/search-seed.ts';
 import type { Finding, SearchReport } from '../../reports/search.ts';
-import { startVerdictWarning } from '../../reports/verdict-warning.ts';
 import { toSeedSpec } from '../../run/example.ts';
 import { withSteps } from '../../run/steps.ts';
 import type { FaithfulSearch, SeedDifference } from './runs.ts';
@@ -38,13 +37,16 @@ export function withdrawProofs(
   return (faithful && compareVerdicts(scenario, variant, results, true).search) ?? search;
 }
 
-/** @param warnsOfProofs true to put a claim's warning in its finding too */
+/**
+ * Returns the warnings by claim.
+ * @param warnsOfProofs true to put a claim's warning in its finding too
+ */
 export function compareVerdicts(
   scenario: Scenario,
   variant: string,
   results: BothResults,
   warnsOfProofs = false,
-): { warnings: string[]; search: SearchReport | null } {
+): { warnings: ReadonlyMap<string, string>; search: SearchReport | null } {
   const { tally, search, faithful } = results;
   const claims = [...Object.keys(tally.claims), ...(search?.findings ?? []).map((f) => f.claim)];
   const warnings = new Map<string, string>();
@@ -63,10 +65,7 @@ export function compareVerdicts(
     if (claim === NO_ERRORS && warnings.size > 0) return RUNS_DIFFER;
     return faithful && search?.reach === 'all' ? findFaithfulGap(faithful, claim) : null;
   };
-  return {
-    warnings: [...warnings.values()],
-    search: search && withdrawFindings(search, findDoubt),
-  };
+  return { warnings, search: search && withdrawFindings(search, findDoubt) };
 }
 
 const SEE_WARNING = 'Plain TypeScript gives another verdict, as the warning explains.';
@@ -159,6 +158,6 @@ function toWarning(claim: string, difference: Difference, isPossibility: boolean
   const { line, subject, explanation, advice, isHidden } = difference;
   const verb = isPossibility ? 'reaches' : 'violates';
   const plain = `In plain TypeScript, ${isHidden ? 'a run' : 'no run that was tried'} ${verb} it.`;
-  const dependence = `${startVerdictWarning(claim)} ${subject}.`;
+  const dependence = `The verdict of ${claim} depends on ${subject}.`;
   return withLine(line, `${dependence} ${plain} ${explanation} ${advice}`).error;
 }

@@ -224,7 +224,10 @@ function toOutcome(status: ClaimStatus): Finding {
   if (isUnknown) return notChecked('The claim’s checker could not decide some runs.');
   if (gap?.isPartial) return { claim, outcome: 'not judged', why: gap.why, isPartial: true };
   if (gap && !gap.isDeclared) return notChecked(gap.why);
-  const limit = gap && { limit: gap.why };
+  const limit = gap && {
+    limit: gap.why,
+    ...(gap.isConstrained && { isConstrained: true as const }),
+  };
   const holds = { claim, outcome: 'holds', ...findVacuity(status), ...limit } as const;
   if (!needsRest) return holds;
   if (restsAfter !== null) return { ...holds, atRest: true };
