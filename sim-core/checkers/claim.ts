@@ -143,6 +143,8 @@ export interface Judgement extends VerdictDetails {
   readonly outcome: 'holds' | 'violated' | 'unknown';
   /** Describes this run to the user: "A read sedan after its put of roadster was acknowledged". */
   readonly sentence: string;
+  /** The start of the sentence, if the rest lists the values that a false claim read. */
+  readonly headline?: string;
   /** Indexes of the events that show the result, in ascending order. */
   readonly witness: readonly number[];
   /** Number of times that the premise was met. Zero means that the claim held vacuously. */

@@ -21,6 +21,7 @@ import { extractSteps, type TraceStep } from './extract-steps.ts';
 import { describeUserActions, describeUserMessage } from './describe-user-step.ts';
 import { describeUserTimeout } from '../trace/user-events.ts';
 import { capitalise, describeFault } from '../lesson/describe-fault.ts';
+import { describePartition } from '../trace/faults/phrases.ts';
 
 export interface StepDescription {
   /** Has no full stop, because it appears in a list. */
@@ -77,9 +78,10 @@ function describeStep(
 ): string {
   if ('fault' in step) {
     const { fault } = step;
+    if (fault.type === 'partition') return capitalise(describePartition(fault.wall, 'starts'));
     const isDefaultCrash = fault.type === 'crash' && fault.unsynced === 'lost';
     const words = describeFault(isDefaultCrash ? { type: 'crash', node: fault.node } : fault);
-    return capitalise(words.replace(/^a (?:random )?(?:one-way )?partition/, '$& starts'));
+    return capitalise(words);
   }
   const first = trace.event(event);
   const node = getActor(first);

@@ -314,7 +314,8 @@ function confirmViolations(
     const holdsLater = later.some(
       ({ claim, outcome }) => claim === verdict.claim && outcome === 'holds',
     );
-    return holdsLater ? { ...verdict, ...unknown(TOO_EARLY) } : verdict;
+    const { headline: _, ...rest } = verdict;
+    return holdsLater ? { ...rest, ...unknown(TOO_EARLY) } : verdict;
   });
 }
 

@@ -10,6 +10,7 @@ import {
   isFaultEvent,
   type ByOtherKind,
 } from '../../../sim-core/trace/faults/descriptors.ts';
+import { describePartition } from '../../../sim-core/trace/faults/phrases.ts';
 import { describeSkipped, describeUserFact } from '../../../sim-core/trace/user-events.ts';
 import { describeUserTimeout, formatUserCall } from '../../../sim-core/trace/user-events.ts';
 import { formatTime } from '../../../sim-core/base/time.ts';
@@ -110,8 +111,8 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
   end: (event) => `${event.node}’s ${event.type} ${describeOutcome(event)}`,
   fact: ({ node, type, data }) => describeFact(node, type, data),
   note: ({ node, data }) => `${node}: ${formatValue(data)}`,
-  partition: (event) => describePartition(event, 'starts'),
-  heal: (event) => describePartition(event, 'heals'),
+  partition: (event) => describePartitionEvent(event, 'starts'),
+  heal: (event) => describePartitionEvent(event, 'heals'),
   linkDown: ({ node, peer }) => `${node} loses its connection to ${peer}`,
   linkUp: ({ node, peer }) => `${node} reconnects to ${peer}`,
   blocked: (event) =>
@@ -161,10 +162,11 @@ function describeFaultEvent(event: TraceEvent): string {
   return event.data === null ? summarise(event) : describeFault(toFault(event));
 }
 
-function describePartition(event: TraceEvent, verb: 'starts' | 'heals'): string {
+function describePartitionEvent(event: TraceEvent, verb: 'starts' | 'heals'): string {
   if (event.data === null) return describeFaultEvent(event);
-  const partition = describeFault(FAULT_EVENTS.partition.toFault(event));
-  return partition.replace('partition', `partition ${verb}`);
+  const fault = FAULT_EVENTS.partition.toFault(event);
+  assert(fault.type === 'partition', 'the event records a partition');
+  return describePartition(fault.wall, verb);
 }
 
 /** `put (alias car)`, `RequestVoteReply (vote: no, term 3)`. */

@@ -57,6 +57,7 @@ describe('a claim about states', () => {
       sim.always('one leader', () => nodes.states.some(({ leads }) => !leads));`).run();
     expect(getVerdict(result, 'one-leader')).toMatchObject({
       sentence: '“one leader” is false: N1.leads = true, N2.leads = true.',
+      headline: '“one leader” is false',
       witness: listEvents(result, 'step').flatMap(({ type, index }) =>
         type === 'sleep' ? index : [],
       ),

@@ -76,9 +76,11 @@ export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): 
   const events = [...details.map(({ event }) => event), run.event].filter((event) => event >= 0);
   const nodes = run.changes.flatMap((changes) => changes.at(-1)?.view ?? []);
   const scripts = claim.kind === 'atEnd' ? describeWaitingScripts(nodes) : '';
-  const sentence = `“${claim.title}” ${RESULTS[claim.kind]}${because}.${scripts}`;
+  const headline = `“${claim.title}” ${RESULTS[claim.kind]}`;
   const own = evaluation.sentence?.replace(/[.?!]?$/, (end) => end || '.');
-  return violated(own ?? sentence, toWitness(events));
+  const judgement = violated(own ?? `${headline}${because}.${scripts}`, toWitness(events));
+  const listsValues = own === undefined && texts.length > 0 && claim.kind !== 'possible';
+  return listsValues ? { ...judgement, headline } : judgement;
 }
 
 /**

@@ -15,6 +15,8 @@ export interface LocatedBeat {
   readonly label?: string;
   /** True if the beat states a verdict. */
   readonly isAboutClaim?: boolean;
+  /** True if the beat tells one of the user's edits. */
+  readonly isEdit?: true;
   /** The claim whose verdict a generated beat states. */
   readonly claim?: string;
   /** Events of the messages that the beat names. */

@@ -123,7 +123,7 @@ function keepOneCaption(beats: readonly LocatedBeat[]): LocatedBeat[] {
   return beats.map((beat) => {
     const rivals = beats.filter(({ event, label }) => event === beat.event && label !== undefined);
     const verdict = rivals.find(isVerdict);
-    const kept = rivals.find(({ text }) => text.startsWith('You ')) ?? verdict;
+    const kept = rivals.find(({ isEdit }) => isEdit) ?? verdict;
     const { label: _, ...uncaptioned } = beat;
     return verdict && beat !== kept ? uncaptioned : beat;
   });

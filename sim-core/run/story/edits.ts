@@ -59,7 +59,7 @@ export function locateEdits(
 }
 
 export function tellEdit(trace: Trace, { edit, event }: LocatedEdit): LocatedBeat {
-  return toBeat(event, describeEdit(trace, edit, trace.event(event)));
+  return { ...toBeat(event, describeEdit(trace, edit, trace.event(event))), isEdit: true };
 }
 
 /** Tells how the sender of a dropped message sends the same message again, if it does. */

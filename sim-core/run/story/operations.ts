@@ -87,19 +87,22 @@ export function describeResult(trace: Trace, end: number): Wording | null {
   if (!operation) return null;
   const event = trace.event(end);
   const outcome = describeOutcome(event);
-  const brief = isLeftOpen(event) ? 'is still open' : outcome;
-  const label = `${event.type} ${brief.replace('ends with an unknown outcome', 'is unresolved')}`;
+  const brief = isLeftOpen(event) ? 'is still open' : describeOutcome(event, 'is unresolved');
+  const label = `${event.type} ${brief}`;
   return { sentence: `${formatOperation(operation)} ${outcome}`, label };
 }
 
 /** "returns sedan", "fails (timeout)" */
-export function describeOutcome(end: DisplayEvent): string {
+export function describeOutcome(
+  end: DisplayEvent,
+  unknown = 'ends with an unknown outcome',
+): string {
   if (isLeftOpen(end)) return 'is still open when the run ends';
   const { value = null, error = null } = getFields(end.said?.data ?? end.data);
   const reason = error === null ? '' : ` (${formatError(error)})`;
   if (end.why === 'fail') return `fails${reason}`;
   if (end.why !== 'ok') {
-    return error === 'crashed' ? 'is cut off by a crash' : `ends with an unknown outcome${reason}`;
+    return error === 'crashed' ? 'is cut off by a crash' : `${unknown}${reason}`;
   }
   if (value === null) return 'succeeds';
   return `returns ${end.said?.isLiteral ? formatShortData(value) : formatResult(value)}`;

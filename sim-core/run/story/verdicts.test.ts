@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stateVerdict } from './verdicts.ts';
+import { describeShiftedVerdict, omitValues, stateVerdict } from './verdicts.ts';
 
 const trace = { data: { guide: { happened: { stale: 'A client read a stale value' } } } };
 
@@ -24,4 +24,19 @@ it('leaves out the advice about an undecided claim', () => {
   expect(state('The run ended too soon. The claim holds if it continues.', 'unknown')).toBe(
     'The claim “stale” is undecided: the run ended too soon.',
   );
+});
+
+it('leaves out a long list of values, but not an author’s sentence that looks like one', () => {
+  const sentence = `“c” is false: ${'a.n = 1, '.repeat(30)}and more.`;
+  expect(omitValues({ sentence, headline: '“c” is false' }).sentence).toBe(
+    'The claim “c” is false.',
+  );
+  expect(omitValues({ sentence }).sentence).toBe(sentence);
+});
+
+it('does not contrast two lists of values', () => {
+  const now = { outcome: 'violated', sentence: 'Wrong: a.n = 1.' };
+  const was = { outcome: 'violated', sentence: 'Wrong: a.n = 2.' };
+  expect(describeShiftedVerdict(now, was, 'your edit')).toContain('a.n = 2');
+  expect(describeShiftedVerdict(now, { ...was, headline: 'Wrong' }, 'your edit')).toBe('');
 });

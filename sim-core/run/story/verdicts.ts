@@ -37,7 +37,6 @@ const MAX_VALUE_LIST = 260;
 const MAX_BOTH = 120;
 /** A shorter clause, such as “A read 0”, does not say what is wrong. */
 const FIRST_CLAUSE = /^[^:“"]{20,}(?=: )/;
-const VALUE_LIST = /^“.*?” is false(?: when the run ends)?(?=: )/;
 
 /**
  * Returns one sentence: what happened, and the checker's details.
@@ -68,9 +67,9 @@ function toOneSentence({ sentence, outcome }: Verdict): string {
 
 /** Leaves out a long list of the values that a claim read. */
 export function omitValues(verdict: TonedVerdict): TonedVerdict {
-  const head = VALUE_LIST.exec(verdict.sentence)?.[0];
-  const isLong = head !== undefined && verdict.sentence.length > MAX_VALUE_LIST;
-  return isLong ? { ...verdict, sentence: `The claim ${head}.` } : verdict;
+  const { headline, sentence } = verdict;
+  const isLong = headline !== undefined && sentence.length > MAX_VALUE_LIST;
+  return isLong ? { ...verdict, sentence: `The claim ${headline}.` } : verdict;
 }
 
 /** Says in a clause what the verdict is in the unedited run, where its outcome differs. */
@@ -111,7 +110,7 @@ export function describeShiftedVerdict(now: Verdict, was: Verdict | undefined, y
   const omitTimes = ({ sentence }: Verdict): string => sentence.replace(/[\d.]+ m?s\b/g, '');
   if (was?.outcome !== 'violated' || now.outcome !== 'violated') return '';
   // A list of the values that a claim read may differ in details that do not matter.
-  if (VALUE_LIST.test(was.sentence) || omitTimes(was) === omitTimes(now)) return '';
+  if (was.headline !== undefined || omitTimes(was) === omitTimes(now)) return '';
   const isBrief = now.sentence.length + was.sentence.length <= MAX_BOTH;
   if (isBrief) return `without ${yours}, ${toClause(toOneSentence(was))}`;
   return `without ${yours}, the verdict is the same but its details differ`;

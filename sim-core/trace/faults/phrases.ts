@@ -26,20 +26,27 @@ export function describeUnsynced(unsynced: 'lost' | 'torn' | undefined): string 
   return unsynced === 'lost' ? ', losing its unsynced writes' : ', tearing its unsynced writes';
 }
 
-export function describePartition(partition: Partition | RandomPartition): string {
+/** With a verb, the phrase becomes a clause: "a partition starts around S1". */
+export function describePartition(
+  partition: Partition | RandomPartition,
+  verb?: 'starts' | 'heals',
+): string {
+  const noun = verb ? `partition ${verb}` : 'partition';
   switch (partition.type) {
     case 'groups':
-      return describeSides(partition.groups);
+      return describeSides(partition.groups, noun);
     case 'oneWay':
-      return `a one-way partition from ${joinNodes(partition.from)} to ${joinNodes(partition.to)}`;
+      return `a one-way ${noun} from ${joinNodes(partition.from)} to ${joinNodes(partition.to)}`;
     case 'isolate':
-      return `a partition around ${describeNode(partition.node)}`;
-    case 'bridge':
-      return `${describeSides(partition.sides)}, with ${describeNode(partition.node)} as a bridge`;
+      return `a ${noun} around ${describeNode(partition.node)}`;
+    case 'bridge': {
+      const sides = describeSides(partition.sides, noun);
+      return `${sides}, with ${describeNode(partition.node)} as a bridge`;
+    }
     case 'majorityRing':
-      return `a partition in which each of ${joinNodes(partition.ring)} sees a different majority`;
+      return `a ${noun} in which each of ${joinNodes(partition.ring)} sees a different majority`;
     case 'drawn':
-      return describeRandomPartition(partition);
+      return describeRandomPartition(partition, noun);
     default:
       return unreachable(partition);
   }
@@ -53,23 +60,23 @@ export function describeSeparation(wall: Partition | RandomPartition): string | 
   return wall.groups.map(formatList).join(' from ');
 }
 
-function describeSides(sides: readonly (readonly NodeId[])[]): string {
-  return `a partition between ${sides.map(joinNodes).join(' and ')}`;
+function describeSides(sides: readonly (readonly NodeId[])[], noun: string): string {
+  return `a ${noun} between ${sides.map(joinNodes).join(' and ')}`;
 }
 
-function describeRandomPartition({ shape, of, node = '' }: RandomPartition): string {
+function describeRandomPartition({ shape, of, node = '' }: RandomPartition, noun: string): string {
   const among = `of ${joinNodes(of)}`;
   switch (shape) {
     case 'isolate':
-      return `a random partition around one ${among}`;
+      return `a random ${noun} around one ${among}`;
     case 'halves':
-      return `a random partition between two halves ${among}`;
+      return `a random ${noun} between two halves ${among}`;
     case 'bridge':
-      return `a random partition with one ${among} as a bridge`;
+      return `a random ${noun} with one ${among} as a bridge`;
     case 'majorityRing':
-      return `a random partition in which each ${among} sees a different majority`;
+      return `a random ${noun} in which each ${among} sees a different majority`;
     case 'reaches':
-      return `a random one-way partition from ${describeNode(node)} to some ${among}`;
+      return `a random one-way ${noun} from ${describeNode(node)} to some ${among}`;
     default:
       return unreachable(shape);
   }

@@ -31,7 +31,10 @@ export function toRecording(run: LessonRun): Recording {
   };
 }
 
-function toRecordedVerdict(verdict: Verdict, { lesson, spec }: LessonRun): RecordedVerdict {
+function toRecordedVerdict(
+  { headline: _, ...verdict }: Verdict,
+  { lesson, spec }: LessonRun,
+): RecordedVerdict {
   const { claim, kind, outcome, premises } = verdict;
   const definition = lesson.claims.find(({ name }) => name === claim);
   const conflictRule = definition?.conflict;
