@@ -2,7 +2,6 @@
 import type { ImportOptions } from '../../sim-core/formats/imports/source.ts';
 import { openRecording } from '../model/run/open-recording.ts';
 import { arriveAtRecording } from '../model/run/recording-view.ts';
-import { findNamedPage } from '../ui/page/manual-address.ts';
 import { current, reportRunFailure, showProblem } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
 import { player, START } from './player.ts';
@@ -19,7 +18,7 @@ export async function showRecording(files: readonly File[], options: ImportOptio
     const read = await requestImport({ files, options }, startVisit());
     if (read === null) return;
     if (!read.ok) {
-      const manual = findNamedPage(read.error) ?? 'guide/importing';
+      const manual = read.manual ?? 'guide/importing';
       return current.setState(showProblem({ sentence: read.error, links: [], manual }));
     }
     const { recording, choices, original } = read.value;

@@ -54,7 +54,7 @@ export async function readSources(items: readonly DownloadItem[]): Promise<reado
   for (const item of sortItems(items)) {
     if ('link' in item) sources.push([readLink(item.link, items.indexOf(item) + 1)]);
     else if ('read' in item) sources.push(await readFile(item, 0, { ...LIMITS }));
-    else sources.push([fail(item.path, item, item.error === EMPTY_FOLDER ? 'minor' : 'serious')]);
+    else sources.push([fail(item.path, item, item.isMinor ? 'minor' : 'serious')]);
   }
   const all = sources.flat();
   return [...all, ...listMissing(all)];
@@ -208,7 +208,7 @@ async function readMembers(
     const name = entry.name.replace(/\/$/, '');
     const path = `${archive.path}/${name}`;
     if (name !== entry.name) {
-      if (!filled.has(name)) sources.push([fail(path, EMPTY_FOLDER, 'minor')]);
+      if (!filled.has(name)) sources.push([fail(path, EMPTY_FOLDER.error, 'minor')]);
       continue;
     }
     const skipped = skipFile(path, entry.size, depth);

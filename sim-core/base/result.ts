@@ -7,7 +7,12 @@ import { describeLine, locateLine } from './source-line.ts';
 
 export type Result<T, E = string> =
   | { readonly ok: true; readonly value: T }
-  | ({ readonly ok: false } & Problem<E>);
+  | ({ readonly ok: false } & Problem<E> & ManualLink);
+
+export interface ManualLink {
+  /** The page of the manual that the message names, such as `guide/live`. `err` drops it. */
+  readonly manual?: string | undefined;
+}
 
 /** docs/reference/api.md explains each code. */
 export const ERROR_CODES = [

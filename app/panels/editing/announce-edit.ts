@@ -1,7 +1,7 @@
 /** Screen reader announcements of an edit and its effect on the run. */
 import type { LinkKind } from '../../../sim-core/spec/spec.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
-import type { Interventions } from '../../session/undo/history.ts';
+import type { Intervention, Interventions } from '../../session/undo/history.ts';
 import { describeSolution, describeVerdict } from '../../model/text/claim-text.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { findChangedVerdicts } from './previous-run.ts';
@@ -31,7 +31,7 @@ export function describeListChange(
   words?: DisplayNames,
 ): string {
   const added = missingFrom(before, now).map((intervention) =>
-    toPastTense(formatIntervention(intervention, links, words)),
+    toPastTense(intervention, formatIntervention(intervention, links, words)),
   );
   const removed = missingFrom(now, before).map((intervention) =>
     formatIntervention(intervention, links, words),
@@ -49,16 +49,20 @@ function describeRunChange(before: OpenRun, now: OpenRun): string {
   return changed.length > 0 ? changed.join(' ') : 'No verdict changed.';
 }
 
-const PAST_TENSES: readonly (readonly [RegExp, string])[] = [
-  [/^Drop /, 'Dropped '],
-  [/^Delay /, 'Delayed '],
-  [/^Duplicate /, 'Duplicated '],
-  [/^Deliver /, 'Delivered '],
-];
+const PAST_TENSES: { readonly [Kind in Intervention['do']]?: string } = {
+  drop: 'Dropped',
+  dropAt: 'Dropped',
+  loseReplies: 'Dropped',
+  delay: 'Delayed',
+  duplicate: 'Duplicated',
+  deliver: 'Delivered',
+  last: 'Delivered',
+};
 
-function toPastTense(words: string): string {
-  const rule = PAST_TENSES.find(([imperative]) => imperative.test(words));
-  return rule ? words.replace(...rule) : words;
+/** The title of each edit that has a past tense starts with its verb. */
+function toPastTense(intervention: Intervention, title: string): string {
+  const verb = PAST_TENSES[intervention.do];
+  return verb ? title.replace(/^\S+/, verb) : title;
 }
 
 function missingFrom(list: Interventions, others: Interventions): Interventions {

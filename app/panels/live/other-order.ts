@@ -1,6 +1,6 @@
 /** “Other order” searches the next seeds for one in which the same actions end differently. */
 import { count } from '../../../sim-core/base/format.ts';
-import { err, ok, type Result } from '../../../sim-core/base/result.ts';
+import { ok, type Result } from '../../../sim-core/base/result.ts';
 import type { LiveView } from '../../../sim-core/run/live/view.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
@@ -32,7 +32,7 @@ export async function showOtherOrder(race?: Race): Promise<void> {
     live.setState({ isComputing: true });
     return searchSeeds(race).finally(() => live.setState({ isComputing: false }));
   });
-  if (!found.ok) return current.setState(addNotices(found.error === CLOSED ? [] : [found.error]));
+  if (!found.ok) return current.setState(addNotices(found === CLOSED ? [] : [found.error]));
   const { seed, notice } = found.value;
   if (notice === null || !race) await replayLive(() => ({ seed }));
   if (notice !== null) current.setState(addNotices([notice]));
@@ -40,7 +40,7 @@ export async function showOtherOrder(race?: Race): Promise<void> {
 
 async function searchSeeds(chosen: Race | undefined): Promise<Result<Search>> {
   const [now, { view }] = [getLiveSnapshot(), live.getState()];
-  if (!now || !view) return err(CLOSED);
+  if (!now || !view) return CLOSED;
   const before = readOutput(view, now.spec);
   const race = chosen ?? before.findLast((line) => line.race)?.race;
   const hasResults = listResults(before) !== '';

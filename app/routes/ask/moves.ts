@@ -40,7 +40,7 @@ export function findOnwardMove(asking: QuestionState, mode: DisplayMode): Onward
     text: next ? describeNextStop(next) : 'Back to all lessons',
   };
   return {
-    label: link.text.replace(/^(Next lesson):.*/, '$1'),
+    label: next ? describeNextStop(next, true) : link.text,
     link,
     go: () => location.assign(link.href),
   };

@@ -1,6 +1,6 @@
 /** Controls of the live run: actions, playback, rewind and undo. They take effect in order. */
 import { count } from '../../../sim-core/base/format.ts';
-import { err, ok, type Result } from '../../../sim-core/base/result.ts';
+import { ok, type Result } from '../../../sim-core/base/result.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import { rewindSpec, toFinishRequest } from '../../../sim-core/run/live/view.ts';
@@ -188,7 +188,7 @@ export function getLiveLink(): string {
 function withRun<T>(task: (now: LiveSnapshot) => Promise<Result<T>>): Promise<Result<T>> {
   return enqueue(async () => {
     const now = getLiveSnapshot();
-    if (!now) return err(CLOSED);
+    if (!now) return CLOSED;
     live.setState({ isComputing: true });
     const result = await task(now).finally(() => live.setState({ isComputing: false }));
     replaceAddress();

@@ -30,7 +30,7 @@ export function enqueue<T>(task: () => Promise<Result<T>>): Promise<Result<T>> {
   own.length++;
   const run = async (): Promise<Result<T>> => {
     try {
-      return own === queue ? await task() : err(CLOSED);
+      return own === queue ? await task() : CLOSED;
     } catch (thrown) {
       live.setState({ isPlaying: false });
       reportPageError(thrown);
@@ -44,7 +44,8 @@ export function enqueue<T>(task: () => Promise<Result<T>>): Promise<Result<T>> {
   return result;
 }
 
-export const CLOSED = 'No live run is open.';
+/** The result of a task whose run has closed. Callers compare it by identity. */
+export const CLOSED = err('No live run is open.');
 
 export function hasTasks(): boolean {
   return queue.length > 0;

@@ -57,7 +57,7 @@ export function requestImport(
         default:
           abandon();
           return data.type === 'inputError'
-            ? resolve(err(data.error))
+            ? resolve({ ...err(data.error), manual: data.manual })
             : reject(new Error(data.error));
       }
     };

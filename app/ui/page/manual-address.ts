@@ -6,8 +6,3 @@ export const TUTORIAL = 'guide/writing-protocols';
 export function toManualHash(place = ''): string {
   return place === '' ? '#/docs' : `#/docs/${place.replace('#', '?section=')}`;
 }
-
-/** Returns the page that a message names, as `docs/guide/live.md`, or null. */
-export function findNamedPage(message: string): string | null {
-  return /\bdocs\/([a-z]+\/[a-z-]+)\.md/.exec(message)?.[1] ?? null;
-}

@@ -16,7 +16,7 @@ export function listItems(all: readonly File[]): readonly DownloadItem[] {
 
 function toItem(file: File): DownloadItem {
   const { name: path, size } = file;
-  if (path.endsWith('/')) return { path: path.slice(0, -1), error: EMPTY_FOLDER };
+  if (path.endsWith('/')) return { path: path.slice(0, -1), ...EMPTY_FOLDER };
   const read = async (start: number, end: number): Promise<Uint8Array> => {
     try {
       return new Uint8Array(await file.slice(start, end).arrayBuffer());

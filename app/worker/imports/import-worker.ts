@@ -28,7 +28,7 @@ scope.onmessage = ({ data }) => {
   try {
     const postponed: (() => void)[] = [];
     const imported = convert(data, (work) => postponed.push(work));
-    if (!imported.ok) return scope.postMessage({ type: 'inputError', error: imported.error });
+    if (!imported.ok) return scope.postMessage({ type: 'inputError', ...imported });
     const { trace } = imported.value.recording;
     scope.postMessage({ type: 'imported', ...imported.value }, getBuffers(trace));
     // The page draws the first frame while the details are packed.

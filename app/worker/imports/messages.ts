@@ -1,4 +1,5 @@
 /** Messages between the page and the worker that reads files. */
+import type { ManualLink } from '../../../sim-core/base/result.ts';
 import type { Imported } from '../../../sim-core/formats/imports/open.ts';
 import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';
 
@@ -20,4 +21,4 @@ export type ImportResponse =
   | ({ readonly type: 'imported' } & Imported)
   /** Follows `imported`, with the pages that its annotations' `details` still lack. */
   | { readonly type: 'details'; readonly pages: readonly Uint8Array[] }
-  | { readonly type: 'inputError' | 'internalError'; readonly error: string };
+  | ({ readonly type: 'inputError' | 'internalError'; readonly error: string } & ManualLink);

@@ -11,7 +11,7 @@ test('paths start at the named folder, however it is named', async () => {
   const top = basename(folder);
   for (const name of [folder, relative('.', folder), `${folder}/Bob/..`]) {
     expect(listDownload([name]).items).toMatchObject([
-      { path: `${top}/Ada`, error: EMPTY_FOLDER },
+      { path: `${top}/Ada`, ...EMPTY_FOLDER },
       { path: `${top}/Bob/a.ts`, size: 4 },
     ]);
   }

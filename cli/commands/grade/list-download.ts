@@ -83,7 +83,7 @@ function listFiles(
     const names = readdirSync(file, { withFileTypes: true })
       .filter((one) => !isSkipped(one.name) && (depth === 0 || !one.isSymbolicLink()))
       .map(({ name }) => name);
-    if (names.length === 0) return [{ path, error: EMPTY_FOLDER }];
+    if (names.length === 0) return [{ path, ...EMPTY_FOLDER }];
     return names
       .toSorted()
       .flatMap((name) => listFiles(join(file, name), `${path}/${name}`, seen, depth + 1));

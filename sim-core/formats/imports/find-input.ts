@@ -5,7 +5,7 @@ import { ok, err, type Result } from '../../base/result.ts';
 import { detectFormat, type Detected } from './detect.ts';
 import { groupInputs, omitIrrelevant, type DetectedFile, type Input } from './inputs.ts';
 import { INPUT_TOO_LARGE, MAX_FILES, MAX_INPUT_BYTES, TOO_MANY_FILES } from './limits.ts';
-import { REFUSALS } from './refusals.ts';
+import { REFUSAL_PAGES, REFUSALS } from './refusals.ts';
 import type { ImportOptions, InputFile, ReportProgress } from './source.ts';
 import { readStart, unpack } from './unpack.ts';
 
@@ -37,7 +37,7 @@ export function findInput(
   });
   const inputs = groupInputs(all);
   const input = inputs.find(({ name }) => name === options.input) ?? inputs[0];
-  if (!input) return err(explainRefusal(all));
+  if (!input) return explainRefusal(all);
   const names = inputs.map(({ name }) => name);
   return ok({ input, names, notices: describeUnread(input, inputs, all) });
 }
@@ -55,15 +55,16 @@ function isRefused(detected: Detected, reason: keyof typeof REFUSALS): boolean {
 }
 
 /** Explains why no file can be drawn, by the most specific reason. */
-function explainRefusal(all: readonly DetectedFile[]): string {
+function explainRefusal(all: readonly DetectedFile[]): Result<never> {
   const isVague = ({ detected }: DetectedFile): boolean =>
     isRefused(detected, 'unknown') || isRefused(detected, 'empty');
   const { file, detected } = all.find((one) => !isVague(one)) ?? all[0] ?? {};
-  if (!file || detected?.is !== 'refused') return 'There is no file to open.';
-  if (all.length > 1) return `${printable(file.name)}: ${REFUSALS[detected.reason]}`;
-  if (file.size > MAX_INPUT_BYTES) return INPUT_TOO_LARGE;
+  if (!file || detected?.is !== 'refused') return err('There is no file to open.');
+  const refusal = { ...err(REFUSALS[detected.reason]), manual: REFUSAL_PAGES[detected.reason] };
+  if (all.length > 1) return { ...refusal, error: `${printable(file.name)}: ${refusal.error}` };
+  if (file.size > MAX_INPUT_BYTES) return err(INPUT_TOO_LARGE);
   const unpacked = isVague(all[0]!) ? unpack(file, MAX_INPUT_BYTES, IGNORE_PROGRESS) : null;
-  return unpacked?.ok === false ? unpacked.error : REFUSALS[detected.reason];
+  return unpacked?.ok === false ? err(unpacked.error) : refusal;
 }
 
 function describeUnread(

@@ -87,7 +87,9 @@ it.each([
   ['empty', ' \n'],
   ['unknown', 'Dear diary,\n'],
 ] as const)('a file of the kind %s is refused by name', (reason, text) => {
-  expect(openFiles([toFile('file', text)])).toEqual({ ok: false, error: REFUSALS[reason] });
+  const error = REFUSALS[reason];
+  const page = /docs\/(\S+)\.md/.exec(error)?.[1];
+  expect(openFiles([toFile('file', text)])).toEqual({ ok: false, error, manual: page });
 });
 
 describe('gzip', () => {

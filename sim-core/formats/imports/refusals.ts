@@ -1,6 +1,7 @@
 /** Files that Lightcone recognises and does not draw. Each message says what to do instead. */
 
-const WRITE_RECORDING = 'write a recording, as docs/reference/recording-format.md describes';
+const RECORDING_FORMAT = 'reference/recording-format';
+const WRITE_RECORDING = `write a recording, as docs/${RECORDING_FORMAT}.md describes`;
 
 export const REFUSALS = {
   itf:
@@ -12,7 +13,7 @@ export const REFUSALS = {
     `line and an empty line below it. Otherwise ${WRITE_RECORDING}.`,
   'etcd-raft':
     'This is a trace of etcd-raft, which Lightcone does not read directly. ' +
-    'docs/reference/recording-format.md has a short script that converts it to a recording.',
+    `docs/${RECORDING_FORMAT}.md has a short script that converts it to a recording.`,
   protobuf: 'This is OTLP as protobuf. Export it as JSON, with the collector’s file exporter.',
   'console-spans':
     'These spans come from a console exporter that Lightcone does not read. It reads those of ' +
@@ -34,3 +35,11 @@ export const REFUSALS = {
 } as const;
 
 export type Refusal = keyof typeof REFUSALS;
+
+/** The pages of the manual that the messages name. */
+export const REFUSAL_PAGES: { readonly [Reason in Refusal]?: string } = {
+  itf: RECORDING_FORMAT,
+  tlc: RECORDING_FORMAT,
+  'etcd-raft': RECORDING_FORMAT,
+  unknown: RECORDING_FORMAT,
+};

@@ -71,7 +71,7 @@ export function describeFaults(
   const names = servers.map(({ name }) => name);
   const sentences = partitions.map((partition) => {
     const words = describeFault({ type: 'partition', wall: restrictToServers(partition, names) });
-    return `There ${words.startsWith('a ') ? 'is' : 'are'} ${words}.`;
+    return `There is ${words}.`;
   });
   return [...sentences, ...(down.length === 0 ? [] : [`Down: ${listed(down)}.`])];
 }
