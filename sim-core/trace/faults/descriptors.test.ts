@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Fault, FaultOfType } from '../../network/faults.ts';
 import { gossips } from '../../testing/gossip.ts';
 import { runTiny } from '../../testing/tiny.ts';
-import { FAULT_EVENTS, getDescriptor, getFaultDuration, readFault } from './descriptors.ts';
+import { FAULT_EVENTS, FAULTS, getDescriptor, getFaultDuration, readFault } from './descriptors.ts';
 
 /** In an order in which each fault applies. */
 const SAMPLES: { readonly [Type in Fault['type']]: FaultOfType<Type> } = {
@@ -33,6 +33,10 @@ const { events } = runTiny({
   }),
   network: { links: 'ordered', rules: [] },
   script,
+});
+
+it('every fault has a sample', () => {
+  expect(Object.keys(SAMPLES).sort()).toEqual(Object.keys(FAULTS).sort());
 });
 
 it.each(script)('$fault.type is read back from the event that records it', ({ at, fault }) => {

@@ -3,6 +3,7 @@
  */
 import { expect, it } from 'vitest';
 import type { Fault, Intervention, Rule } from '../../../../sim-core/spec/spec.ts';
+import { FAULTS } from '../../../../sim-core/trace/faults/descriptors.ts';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
 import { prepareRun } from '../../../../sim-core/run/prepare.ts';
 import { SAMPLE, sampleEditedRun, sampleRun } from '../../../testing/sample-run.ts';
@@ -49,23 +50,7 @@ it('has an edit for every kind of intervention', () => {
 });
 
 it('has an edit for every kind of fault', () => {
-  const kinds: Record<Exclude<Fault['type'], LiveOnly>, true> = {
-    partition: true,
-    heal: true,
-    clog: true,
-    unclog: true,
-    swizzle: true,
-    reset: true,
-    weather: true,
-    crash: true,
-    restart: true,
-    pause: true,
-    resume: true,
-    clockStep: true,
-    clockDrift: true,
-    slowSync: true,
-    liveness: true,
-  };
+  const { command: _, ...kinds } = FAULTS;
   expect(uniqueSorted(faults.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
 });
 
