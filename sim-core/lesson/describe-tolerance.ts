@@ -1,6 +1,6 @@
 /** Wording of what a variant tolerates. */
 import { formatList } from '../base/format.ts';
-import { FAULT_KINDS, type FaultKind } from './fault-model.ts';
+import { FAULT_KINDS, type FaultKind } from '../network/fault-kinds.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import { listToleratedFaults, type Guarantee, type Tolerance } from './tolerance.ts';
 

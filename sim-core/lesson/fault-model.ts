@@ -5,7 +5,7 @@
 import type { Micros } from '../base/time.ts';
 import type { FaultKind } from '../network/fault-kinds.ts';
 
-export { FAULT_KINDS, type FaultKind } from '../network/fault-kinds.ts';
+export type { FaultKind };
 
 /** The fault model of a system. It covers the fixed and correct variants. */
 export interface FaultModel {

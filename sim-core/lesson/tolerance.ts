@@ -1,7 +1,8 @@
 /** The faults that one variant tolerates, derived from its system's fault model. */
 import type { ClaimInfo } from '../checkers/claim.ts';
 import type { Family } from './family.ts';
-import { FAULT_KINDS, type Assumption, type FaultKind, type FaultModel } from './fault-model.ts';
+import { FAULT_KINDS, type FaultKind } from '../network/fault-kinds.ts';
+import type { Assumption, FaultModel } from './fault-model.ts';
 import type { Lesson, Variant } from './lesson.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 
