@@ -1,6 +1,6 @@
 /** Bundle size. The scripts needed for the first render are small and contain no state machines. */
 import { expect } from '@playwright/test';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { listSolutionRegions } from '../sim-core/teaching/students-copy.ts';
 import { plainTest } from './fixtures.ts';
@@ -9,9 +9,11 @@ import { plainTest } from './fixtures.ts';
 const MAX_KB = 250;
 /** The cards have their own limit, because only they grow with the number of lessons. */
 const MAX_CARDS_KB = 60;
+/** The worker, before it loads a family. */
+const MAX_WORKER_KB = 150;
 
 for (const route of ['gallery', 'lab']) {
-  plainTest(`the ${route} first loads at most 250 kB of JavaScript`, { tag: '@smoke' }, () => {
+  plainTest(`the ${route} first loads at most 250 kB of JavaScript`, () => {
     const size = getGzipSize(findInitialScripts(route).filter((file) => !isCards(file)));
     expect(size).toBeGreaterThan(100);
     expect(size).toBeLessThanOrEqual(MAX_KB);
@@ -27,17 +29,32 @@ plainTest('the cards of all lessons are one file, with a limit of its own', () =
 plainTest('a worker that shows one family loads none of the others', () => {
   const families = readdirSync('dist/assets').filter((file) => /^scenarios-.*\.js$/.test(file));
   expect(families.length).toBeGreaterThan(2);
-  const worker = read(assets().find((file) => file.includes('/worker-')) ?? '');
-  expect(worker).not.toMatch(/import\s*["'`{][^;]*scenarios-/);
+  expect(findWorkerScripts().filter((file) => file.includes('/scenarios-'))).toEqual([]);
+  expect(getGzipSize(findWorkerScripts())).toBeLessThanOrEqual(MAX_WORKER_KB);
 });
 
 plainTest('XState is bundled only with the worker, which runs the state machines', () => {
   for (const script of findInitialScripts('lab')) expect(read(script)).not.toContain('xstate.');
-  const worker = read(assets().find((file) => file.includes('/worker-')) ?? '');
-  const imported = [...worker.matchAll(/from"\.\/([^"]+)"/g)].map(([, file]) =>
-    read(`assets/${file}`),
-  );
-  expect([worker, ...imported].some((script) => script.includes('xstate.'))).toBe(true);
+  expect(findWorkerScripts().some((file) => read(file).includes('xstate.'))).toBe(true);
+});
+
+plainTest(
+  'the build is at most 28 MB, and has QuickJS once for the workers and the sandbox',
+  () => {
+    const files = readdirSync('dist', { recursive: true }).map((file) => statSync(`dist/${file}`));
+    expect(files.reduce((sum, { size }) => sum + size, 0)).toBeLessThanOrEqual(28_000_000);
+    // This is the start of a WebAssembly module, in base 64.
+    expect(listScripts().filter((file) => read(file).includes('AGFzbQEAAAA'))).toHaveLength(2);
+  },
+);
+
+plainTest('the licences cover every graph, the assets and the code inside packages', () => {
+  const licences = read('licenses.md');
+  const packages = ['react', 're2js', 'workbox-core', 'elkjs', '@fontsource-variable/inter'];
+  for (const name of packages) expect(licences).toContain(`\n## ${name} `);
+  expect(licences).toContain('It contains TypeScript');
+  expect(licences).toContain('END OF TERMS AND CONDITIONS');
+  expect(readFileSync('lib/licenses.md', 'utf8')).toContain('Fabrice Bellard');
 });
 
 plainTest('popovers and dialogs load after the first diagram: use `OverlayButton.tsx`', () => {
@@ -78,7 +95,6 @@ interface Chunk {
   readonly name?: string;
   readonly isEntry?: boolean;
   readonly imports?: readonly string[];
-  readonly assets?: readonly string[];
 }
 
 /**
@@ -101,8 +117,24 @@ function getGzipSize(files: readonly string[]): number {
   return files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0) / 1000;
 }
 
-function assets(): string[] {
-  return Object.values(manifest()).flatMap((chunk) => chunk.assets ?? []);
+function findWorker(): string {
+  return listScripts().find((file) => /\/worker-.{8}\.js$/.test(file));
+}
+
+function listScripts(): string[] {
+  return readdirSync('dist/assets').flatMap((file) =>
+    file.endsWith('.js') ? `assets/${file}` : [],
+  );
+}
+
+/** The worker's chunks are not in the manifest. */
+function findWorkerScripts(): string[] {
+  const files = new Set([findWorker()]);
+  for (const file of files) {
+    for (const [, name] of read(file).matchAll(/(?:from|import)"\.\/([^"]+)"/g))
+      files.add(`assets/${name}`);
+  }
+  return [...files];
 }
 
 function manifest(): Readonly<Record<string, Chunk>> {

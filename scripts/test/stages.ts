@@ -55,13 +55,14 @@ export const TIERS: Readonly<Record<Tier['name'], Tier>> = {
     name: 'quick',
     stages: [
       staticCheck('lint', tool('oxlint', '--deny-warnings')),
-      staticCheck('types', checkTypes('.')),
       BUILD,
       {
         name: 'unit tests',
         pattern: /^(?!e2e\/|.*\.slow\.)/,
         run: (options) => runVitest('quick', options),
       },
+      // It runs beside the unit tests, so that no core waits for it.
+      staticCheck('types', checkTypes('.')),
       {
         name: 'browser smoke tests',
         pattern: /^e2e\/smoke\./,
