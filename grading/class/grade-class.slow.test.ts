@@ -1,4 +1,6 @@
-/** The class job on a pack with code. `cli/commands/grade.slow.test.ts` has lessons and questions. */
+/**
+ * The class job on a pack with code. `cli/commands/grade.slow.test.ts` has lessons and questions.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';

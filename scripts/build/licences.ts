@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import { printNotices } from './notices.ts';
 
-/** Vite bundles each configuration with its imports, so the page and the library have a set each. */
+/** Vite bundles each configuration with its imports, so each build has its own set. */
 const shipped = new Set<string>();
 
 /** Adds a file that a plugin copies or inlines, and that is therefore in no graph. */

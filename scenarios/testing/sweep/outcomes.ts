@@ -26,8 +26,10 @@ export function checkOutcomes(scenario: Scenario, runs: LessonRuns): void {
       expect(mistakes).toEqual([]);
       expect(Object.keys(sampled)).toEqual(Object.keys(outcomes));
       const tried = listSampleSeeds(scenario, FEW_SEEDS);
-      for (const [variant, { seeds }] of Object.entries(sampled)) {
-        const early = seeds.map((seed) => (seed !== null && tried.includes(seed) ? seed : null));
+      for (const [variant, stored] of Object.entries(sampled)) {
+        const early = stored?.seeds.map((seed) =>
+          seed !== null && tried.includes(seed) ? seed : null,
+        );
         expect(outcomes[variant]?.seeds, variant).toEqual(early);
       }
     });

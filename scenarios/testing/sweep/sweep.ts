@@ -38,7 +38,7 @@ const CHECKS: readonly ((scenario: Scenario, runs: LessonRuns) => void)[] = [
   checkSearch,
 ];
 
-/** These run only for the lessons that `depth.ts` chooses. Some of the others then use more seeds. */
+/** These run only for a deep lesson, for which some of the others also use more seeds. */
 const DEEP_CHECKS: typeof CHECKS = [checkRates, checkToleratedEdits, checkSteppers, checkAllOrders];
 
 export function sweep(scenarios: readonly Scenario[]): void {
