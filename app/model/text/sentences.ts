@@ -71,6 +71,19 @@ export function summariseMessage(event: DisplayEvent): string {
   return nameMessage(event);
 }
 
+/** Returns the operation that an event begins: `put (alias car)`. */
+export function describeCall({ type, data, said }: DisplayEvent): string {
+  if (said?.isLiteral) return formatUserCall(type, data);
+  return `${type}${describeArguments(said ? said.data : data)}`;
+}
+
+/** Returns how an event ends its operation: "returned 3". */
+export function describeEnd(event: DisplayEvent): string {
+  const { value } = getFields(event.data);
+  const isLiteral = event.said?.isLiteral && value !== undefined;
+  return isLiteral ? `returned ${formatData(value)}` : describeOutcome(event);
+}
+
 type Sentence = (event: DisplayEvent) => string;
 type Sentences = Partial<Record<EventKind, Sentence>>;
 
@@ -106,9 +119,8 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
   synced: (event) => `${describePart(event)} is synced to disk`,
   open: ({ node, peerPart }) => `${node} opens its ${peerPart}`,
   close: ({ node, peerPart }) => `${node} closes its ${peerPart}`,
-  begin: (event) =>
-    `${event.node} calls ${event.type}${describeArguments((event.said ?? event).data)}`,
-  end: (event) => `${event.node}’s ${event.type} ${describeOutcome(event)}`,
+  begin: (event) => `${event.node} calls ${describeCall(event)}`,
+  end: (event) => `${event.node}’s ${event.type} ${describeEnd(event)}`,
   fact: ({ node, type, data }) => describeFact(node, type, data),
   note: ({ node, data }) => `${node}: ${formatValue(data)}`,
   partition: (event) => describePartitionEvent(event, 'starts'),
@@ -128,12 +140,6 @@ const USER_SENTENCES: Sentences = {
       : `${node} crashes${describeSkipped(data)}`,
   timerFired: describeUserTimeout,
   synced: ({ node }) => `${node}’s write is synced to disk`,
-  begin: ({ node, type, data }) => `${node} calls ${formatUserCall(type, data)}`,
-  end: (event) => {
-    const { value } = getFields(event.data);
-    const outcome = value === undefined ? describeOutcome(event) : `returned ${formatData(value)}`;
-    return `${event.node}’s ${event.type} ${outcome}`;
-  },
   fact: ({ node, type, data }) => `${node} ${describeUserFact(type, data)}`,
 };
 

@@ -6,8 +6,8 @@ import { formatTime } from '../../../sim-core/base/time.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { isShown } from '../../model/axis/steps.ts';
 import { SAME } from '../../model/run/comparison.ts';
-import { describeVerdict } from '../../model/text/claim-text.ts';
-import { describeEvent } from '../../model/text/sentences.ts';
+import { formatMarkLabel } from '../../model/text/claim-text.ts';
+import { describeEvent, describeEnd, getSubject } from '../../model/text/sentences.ts';
 import { sortBySeverity, type Tone } from '../../model/text/tone.ts';
 import { HALVES, listDifferences, verdictRows } from '../../session/pair.ts';
 import type { HalfName, RunPair } from '../../session/pair.ts';
@@ -44,7 +44,7 @@ function describeVerdicts(pair: RunPair): string | null {
       return FINDINGS.includes(tone) && findThere(claim)?.outcome !== outcome;
     });
     if (!own) return [];
-    const words = describeVerdict(own).replace(/^Observed: |\.$/g, '');
+    const words = formatMarkLabel(own).replace(/\.$/, '');
     const finding = `in “${nameRun(pair, half)}”: ${words}`;
     const there = findThere(own.claim);
     if (there?.outcome === 'holds') return `only ${finding}`;
@@ -127,11 +127,11 @@ function listEvents(pair: RunPair, half: HalfName, { includes, isTimed }: Topic)
     // The comparison does not pair facts.
     const isSame = differs[event] === SAME && trace.kind(event) !== 'fact';
     if (isSame || !includes(trace, event)) continue;
-    const words = describeEvent(trace.event(event));
+    const shown = trace.event(event);
+    const words = describeEvent(shown);
     const at = trace.at(event);
     // Two variants may have different calls with the same result.
-    const what =
-      trace.kind(event) === 'end' ? words.replace(`’s ${trace.type(event)} `, ' ') : words;
+    const what = trace.kind(event) === 'end' ? `${getSubject(shown)} ${describeEnd(shown)}` : words;
     events.push({
       half,
       words,

@@ -11,7 +11,7 @@ import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
-import { describeEvent } from '../../model/text/sentences.ts';
+import { describeCall, describeEvent, describeEnd } from '../../model/text/sentences.ts';
 import { listRaces, type Race } from './races.ts';
 import { formatSides } from './splits.ts';
 
@@ -97,7 +97,7 @@ function listCommandLines(command: Given, run: Run, faults: readonly OutputLine[
 function nameOperation({ node, name, key, args, begun }: Operation, trace: Trace): string {
   const { value } = args;
   if (key !== '' && typeof value === 'string') return `${node}’s ${name} of ${value} to ${key}`;
-  return describeEvent(trace.event(begun)).replace(`${node} calls `, () => `${node}’s `);
+  return `${node}’s ${describeCall(trace.event(begun))}`;
 }
 
 function findCrash({ interventions }: RunSpec, node: string, after: Micros): Micros {
@@ -139,11 +139,11 @@ function attachOperations(given: readonly Given[], operations: readonly Operatio
     );
 }
 
-function describeResult({ ended, outcome, node, value }: Operation, trace: Trace): Outcome {
+function describeResult({ ended, outcome, value }: Operation, trace: Trace): Outcome {
   if (ended < 0) return { result: 'waiting…', tone: 'waiting' };
   const event = trace.event(ended);
   const plain = event.said?.isLiteral ? null : describeValue(value);
-  const result = plain ?? describeEvent(event).replace(`${node}’s ${event.type} `, '');
+  const result = plain ?? describeEnd(event);
   return { result: result.replace(/\S+-[0-9a-f]{16,}/g, shortHash), tone: outcome };
 }
 
