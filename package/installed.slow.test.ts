@@ -18,6 +18,7 @@ import { tool } from '../scripts/command.ts';
 import { CONTENTS_FILE, listPages } from '../scripts/manual/contents.ts';
 import { findBrokenLinks } from '../scripts/manual/links.ts';
 import { writeSavedTest } from '../sim-core/run/live/saved-test.ts';
+import { byDepth } from '../sim-core/testing/depth.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-installed-'));
@@ -31,18 +32,16 @@ const fingerprint = extract(
   /^store\/counter get-and-update +\w+ +(\w+)/m,
 );
 
+const PACKED = ['a packed file', 'file', pack];
+/** An installation from git installs the build tools, and builds everything again. */
+const SOURCES = byDepth([PACKED], [PACKED, ['a git URL', 'git', commitTree]]);
+
 beforeAll(async () => {
-  await Promise.all([
-    pack().then((file) => install('file', file)),
-    commitTree().then((url) => install('git', url)),
-  ]);
+  await Promise.all(SOURCES.map(async ([, source, create]) => install(source, await create())));
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe.concurrent.each([
-  ['a packed file', 'file'],
-  ['a git URL', 'git'],
-])('installed from %s', (_, source) => {
+describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
   const home = join(folder, source);
   const packageFolder = join(home, 'node_modules/lightcone');
   const command = join(home, 'node_modules/.bin/lightcone');

@@ -1,6 +1,7 @@
 /** Every section of `npm run bench` works, with tiny workloads. No test depends on a time. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { chooseShare } from '../sim-core/testing/depth.ts';
 import { BASELINE_COMMIT } from './bench/baseline.ts';
 import type { Figures } from './bench/figure.ts';
 import { SECTIONS } from './bench/sections.ts';
@@ -65,12 +66,15 @@ const EXPECTED: Record<string, object> = {
   legibility: { random_screens: 7, random_screens_legible: MEASURED, failing_opening: 0 },
 };
 
-test.each(Object.keys(SECTIONS))('the %s section measures its figures', async (section) => {
-  const { figures } = await bench(section);
-  expect(EXPECTED).toHaveProperty(section);
-  expect(figures).toMatchObject(EXPECTED[section]!);
-  expect(Object.keys(figures).filter((name) => !Number.isFinite(figures[name]))).toEqual([]);
-});
+test.each(chooseShare('bench', Object.keys(SECTIONS)))(
+  'the %s section measures its figures',
+  async (section) => {
+    const { figures } = await bench(section);
+    expect(EXPECTED).toHaveProperty(section);
+    expect(figures).toMatchObject(EXPECTED[section]!);
+    expect(Object.keys(figures).filter((name) => !Number.isFinite(figures[name]))).toEqual([]);
+  },
+);
 
 test('without the earlier commit, only the current code is measured', async () => {
   const { figures, output } = await bench('explore', '--speed-ups', '--against=no-such-commit');

@@ -1,6 +1,7 @@
 /** Both exports of every lesson's run. */
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
+import { chooseLessons } from '../../testing/depth.ts';
 import { toRecording } from '../exchange/recording/from-run.ts';
 import { toInputFile } from '../imports/given.ts';
 import { openFiles } from '../imports/open.ts';
@@ -24,7 +25,9 @@ function record(scenario, variant) {
   return { recording, choices: toChoices(result.historyModel) };
 }
 
-test.each(SCENARIOS.map((one) => [one.lesson.id, one]))('%s', async (id, scenario) => {
+const DEEP = chooseLessons(SCENARIOS, ({ lesson }) => lesson.id);
+
+test.each(DEEP.map((one) => [one.lesson.id, one]))('%s', async (id, scenario) => {
   const { variants, claims } = scenario.lesson;
   const { text } = exportRecording(record(scenario, variants[0].id), 'mermaid').value;
   expect((await parseMermaid(text)).statements).toHaveLength(

@@ -8,6 +8,7 @@ import { randomSpec } from '../../../../scenarios/testing/random/random-spec.ts'
 import { buildCluster, runCluster } from '../../../run/run.ts';
 import type { Scenario } from '../../../lesson/scenario.ts';
 import type { RunSpec } from '../../../spec/spec.ts';
+import { chooseLessons } from '../../../testing/depth.ts';
 import { lightCone } from '../../../trace/causality.ts';
 import { computeSpans } from '../../../trace/spans.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
@@ -17,7 +18,9 @@ import { readRecording } from './read.ts';
 import type { Recording } from './recording.ts';
 import { writeRecording } from './write.ts';
 
-it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario] as const))(
+const DEEP = chooseLessons(SCENARIOS, ({ lesson }) => lesson.id);
+
+it.each(DEEP.map((scenario) => [scenario.lesson.id, scenario] as const))(
   'a recording of %s survives a round trip unchanged',
   (_, original) => {
     const scenario = withCachedBuilds(original);
