@@ -63,7 +63,7 @@ const DISPLAYS = [
   { colorScheme: 'dark', viewport: { width: 390, height: 844 }, hasTouch: true },
 ] as const;
 
-test('the lab passes axe, dark and wide', { tag: '@smoke' }, async ({ page }) => {
+test('the lab passes axe, dark and wide', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await open(page, LAB);
   await expectNoAxeViolations(page);

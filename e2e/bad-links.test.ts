@@ -67,7 +67,7 @@ test('an invalid link typed over a run keeps that run open', async ({ page }) =>
   }
 });
 
-test('an invalid link keeps the gallery open', { tag: '@smoke' }, async ({ page }) => {
+test('an invalid link keeps the gallery open', async ({ page }) => {
   await open(page, GOOD);
   await page.getByRole('link', { name: 'Lightcone' }).click();
   const gallery = page.getByRole('heading', { name: 'A distributed systems simulator' });

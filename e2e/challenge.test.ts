@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { waitForIdle, open, verdict } from './page-actions.ts';
 
-test('an edit solves a challenge, and undo reverts that', { tag: '@smoke' }, async ({ page }) => {
+test('an edit solves a challenge, and undo reverts that', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=1&tab=events');
   const story = page.getByRole('complementary', { name: 'Story' });
   await expect(story).not.toContainText('Solved');

@@ -48,7 +48,7 @@ test('steps can be put in order, and a run shows why an order is wrong', async (
   await expect(outcome).toContainText('Solved: 6 points.');
 });
 
-test('a rule is fixed, and a prediction counts once', { tag: '@smoke' }, async ({ page }) => {
+test('a rule is fixed, and a prediction counts once', async ({ page }) => {
   await open(page, '#/challenges?play=repair/refused-and-now');
   await page.getByRole('radio').last().check();
   await page.getByRole('button', { name: 'Run it' }).click();

@@ -137,23 +137,19 @@ test('a run can be compared with itself without an edit', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'First difference' })).toBeHidden();
 });
 
-test(
-  'a pasted link is compared, or rejected with a reason',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page, PUT);
-    await page.getByRole('button', { name: 'Compare', exact: true }).click();
-    const field = page.getByRole('textbox', { name: 'Link of the other run' });
-    await field.fill('#/store/counter');
-    await field.press('Enter');
-    await expect(page.getByRole('alert')).toContainText(
-      'Only runs of the same lesson can be compared',
-    );
-    await field.fill('https://example.org/#/store/put-versus-update?variant=both-put&seed=3');
-    await field.press('Enter');
-    await expect(half(page, 'Below')).toContainText('seed 3');
-  },
-);
+test('a pasted link is compared, or rejected with a reason', async ({ page }) => {
+  await open(page, PUT);
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  const field = page.getByRole('textbox', { name: 'Link of the other run' });
+  await field.fill('#/store/counter');
+  await field.press('Enter');
+  await expect(page.getByRole('alert')).toContainText(
+    'Only runs of the same lesson can be compared',
+  );
+  await field.fill('https://example.org/#/store/put-versus-update?variant=both-put&seed=3');
+  await field.press('Enter');
+  await expect(half(page, 'Below')).toContainText('seed 3');
+});
 
 test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });

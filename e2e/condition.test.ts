@@ -53,7 +53,7 @@ test('a user types a condition that counts no worker twice', async ({ page }) =>
   expect(page.url()).not.toContain('condition=');
 });
 
-test('a message in the table links to its delivery', { tag: '@smoke' }, async ({ page }) => {
+test('a message in the table links to its delivery', async ({ page }) => {
   await open(page, UNEVEN);
   await openTables(page);
   await status(page).getByRole('button', { name: 'message 6', exact: true }).click();

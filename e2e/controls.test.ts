@@ -5,7 +5,7 @@ import { open } from './page-actions.ts';
 
 const MAX_CONTROLS = 32;
 
-test('a Raft screen has about thirty controls', { tag: '@smoke' }, async ({ page }) => {
+test('a Raft screen has about thirty controls', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, '#/raft/leader-in-the-minority?show');
   const names = await listControls(page);

@@ -58,7 +58,7 @@ test('verdicts match Node’s for every lesson', async ({ page }) => {
   expect(fromBrowser).toEqual(fromNode);
 });
 
-test('the CLI replays a link from the page', { tag: '@smoke' }, async ({ page }) => {
+test('the CLI replays a link from the page', async ({ page }) => {
   await open(page, '#/store/counter?seed=12');
   const { link } = await getState(page);
   const fromNode = await runCli<{ fingerprint: string }>('replay', link);

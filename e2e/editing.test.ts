@@ -128,7 +128,7 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   await expect(previousRunNote(page)).toBeHidden();
 });
 
-test('a click selects a message and offers its actions', { tag: '@smoke' }, async ({ page }) => {
+test('a click selects a message and offers its actions', async ({ page }) => {
   await open(page, RACE);
   await dockInspector(page);
   const arrow = await findMessagePoint(page, 'A', 'server');

@@ -40,7 +40,7 @@ const SIZES = [
   [1200, 700],
 ] as const;
 
-freshTest('an embed keeps the theme set by its host page', { tag: '@smoke' }, async ({ page }) => {
+freshTest('an embed keeps the theme set by its host page', async ({ page }) => {
   await embed(page, `${RUN}&theme=dark`);
   const frame = await waitForFrame(page);
   await expect(frame.locator('html[data-theme=dark]')).toBeAttached();

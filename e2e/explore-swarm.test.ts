@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { freshTest, test } from './fixtures.ts';
 import { BRIEF, countSimulationWorkers, open, waitForIdle } from './page-actions.ts';
 
-test('a swarm’s counterexample opens, and survives Back', { tag: '@smoke' }, async ({ page }) => {
+test('a swarm’s counterexample opens, and survives Back', async ({ page }) => {
   await open(page, `#/explore/models/two-phase?${BRIEF}&variant=forgets-a-vote`);
   const checker = getChecker(page);
   await checker.getByRole('button', { name: 'Search harder' }).click();

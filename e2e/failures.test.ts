@@ -12,7 +12,7 @@ import { dockInspector, waitForIdle, inspector, open, pauseClock } from './page-
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-freshTest('a failing panel keeps the run', { tag: '@smoke' }, async ({ page, browserErrors }) => {
+freshTest('a failing panel keeps the run', async ({ page, browserErrors }) => {
   await page.route(/Topology-.*\.js$/, (route) =>
     fulfilScript(route, 'export default function Topology() { throw new Error("no such node"); }'),
   );

@@ -10,7 +10,7 @@ const TCP_DUPLICATES =
   '#/store/put-versus-update?variant=both-put&x=2.i45WSiktyMlMTixJVdJRcgTi4tSistQiICM9tURJx0D' +
   'HIDYWAA&seed=19';
 
-test('the story names a broken assumption', { tag: '@smoke' }, async ({ page }) => {
+test('the story names a broken assumption', async ({ page }) => {
   await open(page, REDIS_RESTARTS);
   const story = page.getByRole('complementary', { name: 'Story' });
   const note = story.getByRole('note');

@@ -10,7 +10,7 @@ import { getFingerprint, inspector, open } from './page-actions.ts';
 const CRASH = { do: 'fault', at: 30_000, fault: { type: 'crash', node: 'server' } };
 const RESTART = { do: 'fault', at: 60_000, fault: { type: 'restart', node: 'server' } };
 
-test('a crash and a restart are shown, and one is removed', { tag: '@smoke' }, async ({ page }) => {
+test('a crash and a restart are shown, and one is removed', async ({ page }) => {
   await open(page, linkWith(CRASH, RESTART));
   const before = await getFingerprint(page);
   const legend = page.getByRole('list', { name: 'Legend' });

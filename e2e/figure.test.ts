@@ -7,7 +7,7 @@ import { dockInspector, inspector, open, waitForIdle } from './page-actions.ts';
 
 const ELECTION = '#/raft/election?seed=3';
 
-test('a lesson opens on Elastic, and View gives Time', { tag: '@smoke' }, async ({ page }) => {
+test('a lesson opens on Elastic, and View gives Time', async ({ page }) => {
   await open(page, '#/raft/election?show');
   await expectAxis(page, 'Elastic');
   const figure = await getWindow(page);

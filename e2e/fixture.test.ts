@@ -6,7 +6,7 @@ import { plainTest } from './fixtures.ts';
 
 const test = mergeTests(plainTest, lessonTest);
 
-test('the documented test works without a server', { tag: '@smoke' }, async ({ openLesson }) => {
+test('the documented test works without a server', async ({ openLesson }) => {
   const body = /async \(\{ openLesson \}\) => \{\n(.*?)\n\}\);/s;
   const [, example = ''] = body.exec(readFileSync('docs/guide/playwright.md', 'utf8')) ?? [];
   expect(example.split('\n')).toHaveLength(2);

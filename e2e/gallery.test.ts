@@ -129,7 +129,7 @@ test('a search that matches a claim but not the card shows that claim', async ({
   await expect(cards(page).nth(30)).toBeAttached();
 });
 
-test('a search without results suggests other words', { tag: '@smoke' }, async ({ page }) => {
+test('a search without results suggests other words', async ({ page }) => {
   await open(page);
   await search(page).fill('linearisablity');
   await page.getByRole('button', { name: 'linearisability' }).click();

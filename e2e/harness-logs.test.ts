@@ -9,7 +9,7 @@ const LOG = [
   '{"at":"1714644000124306789","kind":"deliver","node":"default/etcd-0","cause":"1","peer":null}',
 ].join('\r\n');
 
-test('JSON Lines with nanoseconds and pod names are drawn', { tag: '@smoke' }, async ({ page }) => {
+test('JSON Lines with nanoseconds and pod names are drawn', async ({ page }) => {
   await openLog(page, 'cluster.jsonl', LOG);
   await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('cluster');

@@ -6,7 +6,7 @@ import { open, verdict, waitForIdle } from './page-actions.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('a buggy variant shows its bug in one click', { tag: '@smoke' }, async ({ page }) => {
+test('a buggy variant shows its bug in one click', async ({ page }) => {
   await open(page, '#/classics/two-phase-commit?variant=no-log&seed=1');
   await expect(verdict(page, 'every claim holds in this run')).toBeVisible();
   await showBug(page);
@@ -24,14 +24,6 @@ test('a bug that needs a fault or the model checker says so', async ({ page }) =
   await open(page, '#/models/election?variant=forgets-its-vote');
   await showBug(page);
   await expect(page.getByText('The model checker found this run.')).toBeVisible();
-});
-
-test('the playground’s starter shows its planted bug', async ({ page }) => {
-  await open(page, '#/playground');
-  await chooseVariant(page, 'forgets requests');
-  await showBug(page);
-  await expect(verdict(page, 'applied at most once')).toBeVisible();
-  await expect(page.getByRole('textbox', { name: 'Protocol source' })).toBeVisible();
 });
 
 test('ten variants fit in one row, and a chosen one keeps its button', async ({ page }) => {

@@ -16,7 +16,7 @@ import { serve } from './static-host.ts';
 
 const RACE = '#/store/put-versus-update?seed=1';
 
-freshTest('the build works under a subpath', { tag: '@smoke' }, async ({ page }) => {
+freshTest('the build works under a subpath', async ({ page }) => {
   const server = await serve('dist', '/courses/2026/lightcone/');
   try {
     const { port } = server.address() as AddressInfo;

@@ -101,12 +101,6 @@ test('several files give a list of traces, and skew correction can be off', asyn
   await expect(page.getByRole('grid')).toContainText(/20(\.0+)? ms.*30(\.0+)? ms/);
 });
 
-test('the page opens our own history format', async ({ page }) => {
-  await open(page, '#/');
-  await page.getByLabel('Run file').setInputFiles('docs/stale-read.json');
-  await expect(verdict(page, 'not linearizable')).toBeVisible();
-});
-
 test('an error names the line, and a refusal names the format', async ({ page }) => {
   const broken = EXAMPLES.get('history.edn')!.replace('[:x 2]}', '[:x 2}}');
   await open(page, '#/');

@@ -4,7 +4,7 @@ import { getState } from './automation.ts';
 import { test } from './fixtures.ts';
 import { open, stepToOverview } from './page-actions.ts';
 
-test('Figure 8 has five grids that lead to their steps', { tag: '@smoke' }, async ({ page }) => {
+test('Figure 8 has five grids that lead to their steps', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, '#/raft/figure-8?show');
   const grids = logGrids(page).getByRole('button');

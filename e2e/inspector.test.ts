@@ -30,7 +30,7 @@ test('a user follows a message through the statecharts of both ends', async ({ p
   );
 });
 
-test('the executed rule and the changed state are shown', { tag: '@smoke' }, async ({ page }) => {
+test('the executed rule and the changed state are shown', async ({ page }) => {
   await open(page, SENT);
   await executed(page).getByRole('button', { name: 'begin(operation)' }).click();
   const source = page.getByRole('figure', { name: 'Source of operation' });

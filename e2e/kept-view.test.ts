@@ -6,22 +6,18 @@ import { getFingerprint, open, stepper, waitForIdle } from './page-actions.ts';
 
 const TOPOLOGY = '#/raft/leader-in-the-minority?show=topology';
 
-test(
-  'a presented topology goes on after its leader crashes',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page, TOPOLOGY);
-    const unedited = await getFingerprint(page);
-    await page.getByRole('button', { name: 'Present' }).click();
-    await crashLeader(page);
-    await expect(page).toHaveURL(/run\.until=\d+.*show=topology&present/);
-    await page.keyboard.press('ArrowRight');
-    await expect(stepper(page)).toContainText('1 /');
-    await page.getByRole('button', { name: 'Undo' }).click();
-    await waitForIdle(page);
-    expect(await getFingerprint(page)).toBe(unedited);
-  },
-);
+test('a presented topology goes on after its leader crashes', async ({ page }) => {
+  await open(page, TOPOLOGY);
+  const unedited = await getFingerprint(page);
+  await page.getByRole('button', { name: 'Present' }).click();
+  await crashLeader(page);
+  await expect(page).toHaveURL(/run\.until=\d+.*show=topology&present/);
+  await page.keyboard.press('ArrowRight');
+  await expect(stepper(page)).toContainText('1 /');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await waitForIdle(page);
+  expect(await getFingerprint(page)).toBe(unedited);
+});
 
 test('an embedded topology has the actions', async ({ page }) => {
   await open(page, `${TOPOLOGY}&embed`);

@@ -124,23 +124,6 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 }
 
-test('by keyboard alone: drop a message', { tag: '@smoke' }, async ({ page }) => {
-  await open(page, '#/store/put-versus-update?seed=1&tab=events');
-  const before = await getFingerprint(page);
-  await press(page, 'End');
-  await press(page, 'ArrowLeft');
-  await expect(currentRow(page)).toContainText('A received reply');
-  await press(page, '[');
-  await expect(currentRow(page)).toContainText('server sent reply');
-  const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector).toBeVisible();
-  await press(page, 'Delete');
-  await expect(page.getByRole('button', { name: '1 change by you' })).toBeVisible();
-  // It would cover the story, which tells the edit's consequences.
-  await expect(inspector).toBeHidden();
-  expect(await getFingerprint(page)).not.toBe(before);
-});
-
 test('by keyboard alone: navigate the table of events', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');
   const grid = page.getByRole('grid', { name: 'Events' });

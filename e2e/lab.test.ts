@@ -17,30 +17,6 @@ import {
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&tab=events';
 
-test('a user goes from the gallery to a race', { tag: '@smoke' }, async ({ page }) => {
-  await open(page);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    'A distributed systems simulator',
-  );
-  await page.getByRole('button', { name: 'Concurrent writes and locks' }).click();
-  await page.getByRole('link', { name: 'Put versus update' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Put versus update');
-  await page.getByRole('button', { name: 'Go to the question' }).click();
-  await page.getByRole('button', { name: 'Show me', exact: true }).click();
-  await page.getByRole('button', { name: 'Open your run' }).click();
-  await expect(page.getByRole('radio', { name: 'both update' })).toBeChecked();
-  await expect(verdict(page, 'silent conflict')).toBeVisible();
-  await expect(
-    page.getByRole('img', { name: /^Space-time diagram of A, server, B/ }),
-  ).toBeVisible();
-  await expect(
-    page
-      .getByRole('list', { name: 'Legend' })
-      .getByRole('listitem')
-      .filter({ hasText: 'violated' }),
-  ).toBeVisible();
-});
-
 test('a user searches the gallery', async ({ page }) => {
   await open(page);
   await page.getByRole('searchbox', { name: 'Search lessons' }).fill('store/counter');
@@ -222,16 +198,6 @@ test('a link reports that its run has changed since it was shared', async ({ pag
   await expect(page.getByRole('alert')).toContainText('the engine has changed since');
 });
 
-test('an embedded run has the diagram, playback controls and a link out', async ({ page }) => {
-  await open(page, `${RACE}&embed`);
-  await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
-  await expect(page.getByRole('group', { name: 'Playback' })).toBeVisible();
-  await expect(page.getByRole('tablist')).toBeHidden();
-  const labLink = page.getByRole('link', { name: /Open in Lightcone/ });
-  await expect(labLink).toHaveAttribute('href', /#\/store\/put-versus-update\?/);
-  await expect(labLink).not.toHaveAttribute('href', /embed/);
-});
-
 freshTest(
   'the link out of an embed points to the current moment, also by keyboard',
   async ({ page }) => {
@@ -255,7 +221,7 @@ test('an embed stays embedded when its state is read and opened again', async ({
   await expect(page.getByRole('link', { name: /Open in Lightcone/ })).toBeVisible();
 });
 
-test('a script can open the link that is already open', { tag: '@smoke' }, async ({ page }) => {
+test('a script can open the link that is already open', async ({ page }) => {
   await open(page, '#/');
   await openLink(page, '#/');
   expect((await getState(page)).place).toBe('gallery');

@@ -31,7 +31,7 @@ test('lane headers hide, collapse and pin lanes, by mouse and by keyboard', asyn
   await expect(laneHeaders(page)).toHaveCount(6);
 });
 
-test('a user drags a lane to another position', { tag: '@smoke' }, async ({ page }) => {
+test('a user drags a lane to another position', async ({ page }) => {
   await open(page, RACE);
   await drag(page, laneHeader(page, 'S4'), laneHeader(page, 'S1'));
   await expect(laneHeaders(page)).toHaveText(['A', 'S4', 'S1', 'S2', 'S3', 'S5']);

@@ -89,7 +89,7 @@ function findClippedControls(page: Page): Promise<(string | null)[]> {
   });
 }
 
-test('in a short window, a button or a key opens tables', { tag: '@smoke' }, async ({ page }) => {
+test('in a short window, a button or a key opens tables', async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 520 });
   await open(page, LAB);
   await expect(entries(page)).toBeHidden();

@@ -6,7 +6,7 @@ import { test } from './fixtures.ts';
 import { answerQuestion, getFingerprint, hasFocus, open, openChoices } from './page-actions.ts';
 import { stepper, waitForIdle } from './page-actions.ts';
 
-test('the whole path works by keyboard', { tag: '@smoke' }, async ({ page }) => {
+test('the whole path works by keyboard', async ({ page }) => {
   await walkPath(page, async (control) => {
     await tabTo(page, control);
     const isCheckbox = (await control.getAttribute('type')) === 'checkbox';

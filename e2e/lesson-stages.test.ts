@@ -4,7 +4,7 @@ import { test } from './fixtures.ts';
 import { getFingerprint, getShareLink, open, openChoices, stepper } from './page-actions.ts';
 import { waitForIdle } from './page-actions.ts';
 
-test('“How it works” leads to the question', { tag: '@smoke' }, async ({ page }) => {
+test('“How it works” leads to the question', async ({ page }) => {
   await open(page, '#/raft/figure-8');
   await page.getByRole('link', { name: 'How it works: Raft' }).click();
   await expect(stepper(page)).toContainText('1 / 7');

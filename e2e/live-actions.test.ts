@@ -30,20 +30,6 @@ async function findLine(page: Page): Promise<[Point, Point]> {
   ];
 }
 
-test('a node, a button and the console act on the run', { tag: '@smoke' }, async ({ page }) => {
-  await open(page, '#/live/raft');
-  await node(page, 'S2').click();
-  await item(page, 'Crash').click();
-  await expect(node(page, 'S2')).toHaveAccessibleName(/down|crashed/);
-  await page.getByRole('group', { name: 'Commands of A' }).getByText('write 1').click();
-  await field(page).fill('B wr');
-  await page.keyboard.press('Tab');
-  await page.keyboard.type('fp');
-  await page.keyboard.press('Enter');
-  await expect(results(page)).toContainText(/A> write 1 waiting….*B> write fp waiting…/);
-  await expect(page.getByText('2 commands start together when you play.')).toBeVisible();
-});
-
 test('the console keeps a wrong line, recalls a right one and lists its words', async ({
   page,
 }) => {

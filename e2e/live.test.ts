@@ -42,7 +42,7 @@ async function waitForTime(page: Page, after: number | null): Promise<void> {
   await expect.poll(async () => (await getState(page)).at).toBeGreaterThan(after ?? 0);
 }
 
-test('a lecture in Present replays in the terminal', { tag: '@smoke' }, async ({ page }) => {
+test('a lecture in Present replays in the terminal', async ({ page }) => {
   await open(page, '#/live/raft');
   await press(page, 'Present');
   await give(page, 'A', /^write/);

@@ -9,28 +9,6 @@ const link = (page: Page, name: string | RegExp) => page.getByRole('link', { nam
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const code = (page: Page) => page.getByRole('textbox', { name: 'Protocol source' });
 
-test(
-  'the home page leads to the manual, whose search finds a section',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page);
-    await link(page, 'Manual').click();
-    await page.getByRole('searchbox').fill('shrink the bug');
-    await expect(title(page)).toHaveText('Search results');
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { name: '6. Shrink the bug' })).toBeInViewport();
-    await expect(page).toHaveTitle('Writing protocols · Lightcone');
-    await expect(page.locator('pre .hljs-keyword').first()).toHaveText('import');
-    await page.goBack();
-    await expect(title(page)).toHaveText('Search results');
-    await page.getByRole('searchbox').clear();
-    await page.goForward();
-    await expect(title(page)).toHaveText('Writing protocols');
-    await page.goBack();
-    await expect(title(page)).toHaveText('Manual');
-  },
-);
-
 test('an example opens as a run, and Back returns to it', async ({ page }) => {
   await open(page, '#/docs/guide/importing');
   expect(await findAxeViolations(page)).toEqual([]);

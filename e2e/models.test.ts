@@ -5,31 +5,27 @@ import { runCli } from './node.ts';
 import { freshTest, test } from './fixtures.ts';
 import { getFingerprint, open, verdict, waitForIdle } from './page-actions.ts';
 
-freshTest(
-  'the gallery loads the models on demand, and opens one',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    const requested: string[] = [];
-    page.on('request', (request) => requested.push(request.url()));
-    await open(page);
-    expect(requested.filter((url) => url.includes('model-cards'))).toEqual([]);
-    const models = page.getByRole('region', { name: 'Models' });
-    await models.getByRole('button', { name: 'Models' }).click();
-    const listed = await runCli<readonly { title: string }[]>('list', 'models');
-    await expect(models.getByRole('link')).toHaveText(listed.map(({ title }) => title));
-    expect(requested.filter((url) => url.includes('model-cards'))).toHaveLength(1);
+freshTest('the gallery loads the models on demand, and opens one', async ({ page }) => {
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  await open(page);
+  expect(requested.filter((url) => url.includes('model-cards'))).toEqual([]);
+  const models = page.getByRole('region', { name: 'Models' });
+  await models.getByRole('button', { name: 'Models' }).click();
+  const listed = await runCli<readonly { title: string }[]>('list', 'models');
+  await expect(models.getByRole('link')).toHaveText(listed.map(({ title }) => title));
+  expect(requested.filter((url) => url.includes('model-cards'))).toHaveLength(1);
 
-    await page.getByRole('searchbox').fill('TwoPhase');
-    await expect(models.getByRole('link')).toHaveText(['Two-phase commit (TwoPhase)']);
-    await models.getByRole('link').click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Two-phase commit (TwoPhase)');
-    const ran = await runCli<{ fingerprint: string }>('run', 'models/two-phase');
-    expect(await getFingerprint(page)).toBe(ran.fingerprint);
-    await expect(page.getByRole('link', { name: 'Model-check this variant' })).toBeVisible();
-    await waitForIdle(page);
-    expect(await findAxeViolations(page)).toEqual([]);
-  },
-);
+  await page.getByRole('searchbox').fill('TwoPhase');
+  await expect(models.getByRole('link')).toHaveText(['Two-phase commit (TwoPhase)']);
+  await models.getByRole('link').click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Two-phase commit (TwoPhase)');
+  const ran = await runCli<{ fingerprint: string }>('run', 'models/two-phase');
+  expect(await getFingerprint(page)).toBe(ran.fingerprint);
+  await expect(page.getByRole('link', { name: 'Model-check this variant' })).toBeVisible();
+  await waitForIdle(page);
+  expect(await findAxeViolations(page)).toEqual([]);
+});
 
 test('the link of a counterexample replays exactly, with its size', async ({ page }) => {
   const { claims } = await runCli<{ claims: { run: { link: string; sentence: string } }[] }>(

@@ -7,7 +7,7 @@ import { waitForIdle, open } from './page-actions.ts';
 
 const LESSON = 'raft/disruptive-server';
 
-test('the table fills on request, and opens runs', { tag: '@smoke' }, async ({ page }) => {
+test('the table fills on request, and opens runs', async ({ page }) => {
   await open(page, `#/${LESSON}?show`);
   const story = page.getByRole('complementary', { name: 'Story' });
   await story.getByRole('button', { name: /^Run all \d+$/ }).click();

@@ -43,44 +43,38 @@ async function press(control: Locator): Promise<void> {
   await waitForIdle(control.page());
 }
 
-test(
-  'a preview shows the students’ lesson, and stores nothing',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    test.slow();
-    await open(page, '#/playground');
-    await write(page, SOURCE.replace('  // END SOLUTION\n', ''));
-    await expect(page.getByRole('log', { name: 'Errors' })).toContainText(
-      'Line 10: BEGIN SOLUTION',
-    );
-    await expect(button(page, 'Preview as a student')).toBeDisabled();
-    await write(page, SOURCE);
-    const readStorage = () =>
-      page.evaluate(() => JSON.stringify(Object.entries(localStorage).sort()));
-    const stored = await readStorage();
+test('a preview shows the students’ lesson, and stores nothing', async ({ page }) => {
+  test.slow();
+  await open(page, '#/playground');
+  await write(page, SOURCE.replace('  // END SOLUTION\n', ''));
+  await expect(page.getByRole('log', { name: 'Errors' })).toContainText('Line 10: BEGIN SOLUTION');
+  await expect(button(page, 'Preview as a student')).toBeDisabled();
+  await write(page, SOURCE);
+  const readStorage = () =>
+    page.evaluate(() => JSON.stringify(Object.entries(localStorage).sort()));
+  const stored = await readStorage();
 
-    await press(button(page, 'Preview as a student'));
-    await expect(page.getByText('A client <b>may</b> retry.')).toBeVisible();
-    await expect(page.locator('body')).not.toContainText('at most once');
-    const code = /code=\d+\.([\w-]+)/.exec(page.url())?.[1] ?? '';
-    expect(inflateRawSync(Buffer.from(code, 'base64url')).toString()).not.toContain('secret');
-    for (const choice of await page.getByRole('checkbox').all()) await choice.check();
-    await press(button(page, 'Check'));
-    await expect(page.getByRole('main')).toContainText('The server adds one.');
-    await openChoices(page);
-    await press(button(page, 'Show a run: one'));
-    await expect(answer(page)).toContainText(/Correct.*“one”/);
+  await press(button(page, 'Preview as a student'));
+  await expect(page.getByText('A client <b>may</b> retry.')).toBeVisible();
+  await expect(page.locator('body')).not.toContainText('at most once');
+  const code = /code=\d+\.([\w-]+)/.exec(page.url())?.[1] ?? '';
+  expect(inflateRawSync(Buffer.from(code, 'base64url')).toString()).not.toContain('secret');
+  for (const choice of await page.getByRole('checkbox').all()) await choice.check();
+  await press(button(page, 'Check'));
+  await expect(page.getByRole('main')).toContainText('The server adds one.');
+  await openChoices(page);
+  await press(button(page, 'Show a run: one'));
+  await expect(answer(page)).toContainText(/Correct.*“one”/);
 
-    await press(button(page, 'See the fix'));
-    await page.reload();
-    await waitForIdle(page);
-    await expect(answer(page)).toContainText('The fix Every claim holds in this run.');
-    await press(button(page, 'Open your run'));
-    await expect(page.getByRole('complementary', { name: 'Story' })).toContainText('may');
-    await expect(editor(page)).toBeHidden();
+  await press(button(page, 'See the fix'));
+  await page.reload();
+  await waitForIdle(page);
+  await expect(answer(page)).toContainText('The fix Every claim holds in this run.');
+  await press(button(page, 'Open your run'));
+  await expect(page.getByRole('complementary', { name: 'Story' })).toContainText('may');
+  await expect(editor(page)).toBeHidden();
 
-    await press(page.getByRole('link', { name: 'Back to your code' }));
-    await expect(editor(page)).toContainText('A secret remark.');
-    expect(await readStorage()).toBe(stored);
-  },
-);
+  await press(page.getByRole('link', { name: 'Back to your code' }));
+  await expect(editor(page)).toContainText('A secret remark.');
+  expect(await readStorage()).toBe(stored);
+});

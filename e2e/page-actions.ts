@@ -3,10 +3,13 @@
  * signal to wait for.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { isWaitingForLink } from './shared-page.ts';
+import { isWaitingForLink, resetPage } from './shared-page.ts';
 
 /** Link fields for Explore: few seeds and swaps, and a coarse curve. The page is soon idle. */
 export const BRIEF = 'seeds.count=20&races.pairs=3000&races.curve=3000';
+
+/** The timeout for long work: a search, grading, saving offline, or loading the compiler. */
+export const LONG_WAIT = { timeout: 300_000 };
 
 /** Opens a route such as `#/store/counter?seed=7`, relative to the site root. */
 export async function open(page: Page, hash = ''): Promise<void> {
@@ -15,10 +18,22 @@ export async function open(page: Page, hash = ''): Promise<void> {
   await waitForIdle(page);
 }
 
+/**
+ * Opens a URL, by default the current one, with no state or storage. This costs a fraction of a
+ * reload or a new context, because the page's code stays compiled.
+ */
+export async function openAsNewUser(page: Page, url?: string): Promise<void> {
+  await waitForIdle(page);
+  const link = url ?? page.url();
+  await resetPage(page);
+  await page.goto(link);
+  await waitForIdle(page);
+}
+
 /** Waits until nothing is computing, loading or animating. */
 export async function waitForIdle(page: Page): Promise<void> {
   // `expect` would take a snapshot of the whole accessibility tree after each unsuccessful poll.
-  await page.locator('body[data-idle]').waitFor({ state: 'attached' });
+  await page.locator('body[data-idle]').waitFor({ state: 'attached', ...LONG_WAIT });
 }
 
 /**
@@ -63,6 +78,17 @@ export async function getFingerprint(page: Page): Promise<string> {
   const body = page.locator('body');
   await expect(body).toHaveAttribute('data-fingerprint', /^[0-9a-f]{16}$/);
   return (await body.getAttribute('data-fingerprint')) ?? '';
+}
+
+export async function expectFingerprint(page: Page, fingerprint: string): Promise<void> {
+  await waitForIdle(page);
+  await expect(page.locator('body')).toHaveAttribute('data-fingerprint', fingerprint);
+}
+
+export async function expectOtherFingerprint(page: Page, former: string): Promise<void> {
+  await waitForIdle(page);
+  const other = new RegExp(`^(?!${former})[0-9a-f]{16}$`);
+  await expect(page.locator('body')).toHaveAttribute('data-fingerprint', other);
 }
 
 /** `evaluateAll` needs fewer round trips than `evaluate`, which matters in a loop. */

@@ -11,7 +11,7 @@ interface Interval {
   readonly until: number;
 }
 
-test('by mouse: zoom, drag, use the scrubber, and fit', { tag: '@smoke' }, async ({ page }) => {
+test('by mouse: zoom, drag, use the scrubber, and fit', async ({ page }) => {
   await open(page, RACE);
   const { x, y, width, height } = await getBox(diagram(page));
   const whole = await getVisibleInterval(page);

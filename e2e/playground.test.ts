@@ -40,23 +40,14 @@ async function listDrafts(page: Page): Promise<Locator> {
   return page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
 }
 
-test(
-  'the home page leads to the playground, where an edit runs',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page);
-    await page.getByRole('link', { name: 'Write your own protocol' }).click();
-    const starter = await getFingerprint(page);
-    await write(page, SOURCE);
-    await expect(heading(page)).toHaveText('Ping');
-    expect(await getFingerprint(page)).not.toBe(starter);
-    await expect(code(page)).toBeFocused();
-  },
-);
-
 test('a syntax error keeps the last run, and its text survives a reload', async ({ page }) => {
-  await openWith(page, SOURCE);
+  await open(page, '#/playground');
+  const starter = await getFingerprint(page);
+  await write(page, SOURCE);
+  await expect(heading(page)).toHaveText('Ping');
+  await expect(code(page)).toBeFocused();
   const fingerprint = await getFingerprint(page);
+  expect(fingerprint).not.toBe(starter);
   await write(page, BROKEN);
   for (const isReloaded of [false, true]) {
     if (isReloaded) await page.reload();

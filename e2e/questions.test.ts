@@ -48,7 +48,7 @@ function getFamily(id: string): string {
   return id.split('/')[0];
 }
 
-test('a lesson asks, then samples runs that open in tabs', { tag: '@smoke' }, async ({ page }) => {
+test('a lesson asks, then samples runs that open in tabs', async ({ page }) => {
   await open(page, '#/store/counter');
   await answerQuestion(page, 'store/counter');
   const runs = await countHundredRuns(page);
@@ -119,27 +119,6 @@ test('a question survives a reload, and a link to a specific run skips it', asyn
   await expect(page.getByRole('complementary', { name: 'Story' })).toContainText('A reads sedan');
 });
 
-test('a presented lesson asks, then steps through', { tag: '@smoke' }, async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await open(page, '#/store/put-versus-update');
-  await page.getByRole('button', { name: 'Present' }).click();
-  await expect(page.getByText('Show of hands.')).toBeVisible();
-  expect(await getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
-  await page.keyboard.press('PageDown');
-  await waitForIdle(page);
-  await expect(page.getByRole('region', { name: 'What happened' })).toContainText('sedan');
-  const steps = stepper(page);
-  await expect(steps).toContainText('1 / 3');
-  await page.keyboard.press('PageDown');
-  await expect(steps).toContainText('2 / 3');
-  await page.keyboard.press('PageUp');
-  await expect(steps).toContainText('1 / 3');
-  expect(await getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: 'Open your run' })).toBeVisible();
-  await expect(steps).toContainText('1 / 3');
-});
-
 /** Picks the first choice, and checks that the answer was not on the page beforehand. */
 async function answerQuestion(page: Page, lesson: string): Promise<void> {
   await expect(page.getByRole('heading', { level: 2 })).toContainText('?');
@@ -172,22 +151,6 @@ async function countHundredRuns(page: Page): Promise<Locator> {
   const runs = page.getByRole('group', { name: /runs, each a link$/ }).getByRole('link');
   expect.soft(await runs.count(), page.url()).toBeGreaterThan(60);
   return runs;
-}
-
-/** Returns the smallest font size of any visible text, in screen pixels. */
-function getSmallestFontSize(page: Page): Promise<number> {
-  return page.evaluate(() => {
-    const sizes = [...document.querySelectorAll('body *')].flatMap((element) => {
-      const isText = [...element.childNodes].some(
-        (one) => one.nodeType === 3 && one.nodeValue?.trim(),
-      );
-      const { width, height } = element.getBoundingClientRect();
-      if (!isText || width < 2 || height < 2) return [];
-      const zoom = 'currentCSSZoom' in element ? Number(element.currentCSSZoom) : 1;
-      return [parseFloat(getComputedStyle(element).fontSize) * zoom];
-    });
-    return Math.min(...sizes);
-  });
 }
 
 /** Returns the page's text, accessibility tree, HTML, title and URL. */

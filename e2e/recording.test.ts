@@ -41,7 +41,7 @@ test('buttons, menus and keys that would rerun a recording are absent', async ({
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
-test('a recording is saved, and opens again unchanged', { tag: '@smoke' }, async ({ page }) => {
+test('a recording is saved, and opens again unchanged', async ({ page }) => {
   await page.getByRole('button', { name: 'Share' }).click();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the recording' }).click();

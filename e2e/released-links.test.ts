@@ -8,7 +8,7 @@ import { waitForIdle, getFingerprint, open, getShareLink } from './page-actions.
 
 const FIGURE_8 = '#/raft/figure-8?variant=counts-old-terms&seed=181&fp=b4d90289c18a4a5d&v=2';
 
-test('a corrected run offers a seed that shows the bug', { tag: '@smoke' }, async ({ page }) => {
+test('a corrected run offers a seed that shows the bug', async ({ page }) => {
   await open(page, FIGURE_8);
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('Seed 149 is the nearest that shows it.');

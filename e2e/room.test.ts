@@ -74,7 +74,7 @@ test('a button shows the full legend, and the diagram stays in place', async ({ 
   expect(await diagram(page).boundingBox()).toEqual(before);
 });
 
-test('a selection opens the inspector and moves nothing', { tag: '@smoke' }, async ({ page }) => {
+test('a selection opens the inspector and moves nothing', async ({ page }) => {
   await open(page, LAB);
   await expect(inspector(page)).toBeHidden();
   const before = await diagram(page).boundingBox();

@@ -29,7 +29,7 @@ test('stepping through a lesson announces every event as the table describes it'
   expect(announced.size).toBe(Number(await grid.getAttribute('aria-rowcount')) - 1);
 });
 
-test('a verdict and a new outcome are announced', { tag: '@smoke' }, async ({ page }) => {
+test('a verdict and a new outcome are announced', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1');
   const expected = 'both update (last write wins), seed 1. A silent conflict occurred. B read';
   expect(await getAnnouncement(page)).toContain(expected);

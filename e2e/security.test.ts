@@ -56,28 +56,24 @@ freshTest('no route violates the policy or has an inline style or script', async
   }
 });
 
-plainTest(
-  'the policy is strict, and the browser enforces it',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await listenForViolations(page);
-    await open(page);
-    const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
-    await expect(policy).toHaveAttribute('content', POLICY);
-    await page.evaluate(() => {
-      const script = document.createElement('script');
-      script.textContent = 'document.body.dataset.injected = "yes"';
-      const style = document.createElement('style');
-      style.textContent = 'body { display: none }';
-      document.head.append(script, style);
-    });
-    await expect(page.locator('body')).toBeVisible();
-    await expect(page.locator('body')).not.toHaveAttribute('data-injected');
-    expect(await getViolations(page)).toEqual(
-      expect.arrayContaining(['script-src-elem', 'style-src-elem']),
-    );
-  },
-);
+plainTest('the policy is strict, and the browser enforces it', async ({ page }) => {
+  await listenForViolations(page);
+  await open(page);
+  const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
+  await expect(policy).toHaveAttribute('content', POLICY);
+  await page.evaluate(() => {
+    const script = document.createElement('script');
+    script.textContent = 'document.body.dataset.injected = "yes"';
+    const style = document.createElement('style');
+    style.textContent = 'body { display: none }';
+    document.head.append(script, style);
+  });
+  await expect(page.locator('body')).toBeVisible();
+  await expect(page.locator('body')).not.toHaveAttribute('data-injected');
+  expect(await getViolations(page)).toEqual(
+    expect.arrayContaining(['script-src-elem', 'style-src-elem']),
+  );
+});
 
 /**
  * Lists the uses of the global `eval` and the calls of `Function`. Strings do not count, because

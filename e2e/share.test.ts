@@ -8,7 +8,7 @@ import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict';
 
-test('a user exports the diagram as SVG and as PNG', { tag: '@smoke' }, async ({ page }) => {
+test('a user exports the diagram as SVG and as PNG', async ({ page }) => {
   await open(page, RACE);
   const dialog = await openShareTab(page, 'Image');
   await expect(dialog.getByRole('img', { name: /^Diagram of Put versus update/ })).toBeVisible();

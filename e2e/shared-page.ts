@@ -45,7 +45,11 @@ export async function returnPage(page: Page): Promise<void> {
   for (const event of EVENTS)
     for (const emitter of [page, context]) emitter.removeAllListeners(event);
   for (const other of context.pages()) if (other !== page) await other.close();
+  await resetPage(page);
+}
 
+/** Clears the app's state, storage and history. The app stays unmounted until the next link. */
+export async function resetPage(page: Page): Promise<void> {
   const app = await page.evaluateHandle<RestartHooks>(`window[Symbol.for('lightcone.restart')]`);
   await app.evaluate(({ unmount }) => unmount());
   await releaseInput(page);
@@ -54,7 +58,7 @@ export async function returnPage(page: Page): Promise<void> {
   expect(await app.evaluate(resetApp, WAITING), 'what the reset left behind').toEqual([]);
   await app.dispose();
 
-  const session = await context.newCDPSession(page);
+  const session = await page.context().newCDPSession(page);
   await session.send('Page.resetNavigationHistory');
   await session.detach();
 }

@@ -8,7 +8,7 @@ const CRASH =
   '#/raft/election?variant=five&seed=3' +
   '&x=2.i65WSixRsjIyNDUxNddRSslXslJKSyzNKVHSgdJW1Up5-SmpQPFgE6BgSWUBiJ1clFicoVRbGwsA';
 
-test('a crashed leader’s successor is a step', { tag: '@smoke' }, async ({ page }) => {
+test('a crashed leader’s successor is a step', async ({ page }) => {
   await open(page, CRASH);
   const stepper = page.getByRole('group', { name: 'Steps of the story' });
   const sentence = page.getByRole('status', { name: 'This step' });

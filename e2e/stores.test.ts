@@ -10,7 +10,7 @@ const LATE = '#/rpc/blocked-forever?variant=no-time-out&seed=11&at=36';
 const RING = '#/ring/resize?variant=first-only-lossy&seed=2';
 const CHAINED = '#/kvs/watch-chaining?variant=chained';
 
-test('an entry shows its writer and links to the write', { tag: '@smoke' }, async ({ page }) => {
+test('an entry shows its writer and links to the write', async ({ page }) => {
   await open(page, RACE);
   await openTables(page);
   await expect(page.getByRole('tab', { name: 'Store' })).toHaveAttribute('aria-selected', 'true');

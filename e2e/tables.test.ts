@@ -103,7 +103,7 @@ test('a user searches by the light cone of the selected event', async ({ page })
   await expect(page.getByText(/^\d+ of 38$/)).toBeVisible();
 });
 
-test('the tables show node states, and sort calls by time', { tag: '@smoke' }, async ({ page }) => {
+test('the tables show node states, and sort calls by time', async ({ page }) => {
   await open(page, `${RACE}&tab=state`);
   const states = page.getByRole('treegrid', { name: 'States at the playhead' });
   await expect(states.getByRole('row', { name: /server/ }).first()).toBeVisible();

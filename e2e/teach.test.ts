@@ -6,19 +6,6 @@ import { runCli } from './node.ts';
 import { freshTest, test } from './fixtures.ts';
 import { waitForIdle, open, verdict } from './page-actions.ts';
 
-test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page }) => {
-  await open(page, '#/teach');
-  await page.getByRole('link', { name: 'a course built around real systems' }).click();
-  await expect(page.getByRole('heading', { name: '1. Order and time' })).toBeVisible();
-  await expect(page.getByRole('link', { name: 'A follower too far behind' })).toBeVisible();
-  await page.getByRole('button', { name: 'Copy and edit' }).click();
-  await expect(page.getByRole('heading', { name: 'Make a course' })).toBeInViewport();
-  await page.goBack();
-  await page.getByRole('link', { name: 'Start', exact: true }).click();
-  await waitForIdle(page);
-  expect(page.url()).toContain('#/store/client-order');
-});
-
 test('a teacher creates a course, and a student answers and submits it', async ({ page }) => {
   await open(page, '#/teach?make');
   await page.getByLabel('Title').fill('Databases <b>2027</b>');

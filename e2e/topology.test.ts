@@ -103,7 +103,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('two clients and a server are laid out in columns', { tag: '@smoke' }, async ({ page }) => {
+test('two clients and a server are laid out in columns', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=7&show=topology&at=30');
   await expect(page.getByRole('radio', { name: 'Columns' })).toBeChecked();
   await expect(page.getByRole('table', { name: 'Logs of the servers' })).toBeHidden();

@@ -16,7 +16,7 @@ const READING_STEPS = [
 
 const ONE_BOOKING = /You dropped B’s get request.* B timed out .* A had the seat.* is gone/;
 
-test('the whole tour by mouse', { tag: '@smoke' }, async ({ page }) => {
+test('the whole tour by mouse', async ({ page }) => {
   await open(page, '#/tour');
   const stored = await readStorage(page);
   await readSteps(page, () => button(page, 'Next').click());

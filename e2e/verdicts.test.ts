@@ -83,7 +83,7 @@ test('the table of verdicts matches the CLI', async ({ page }) => {
   await expect(callOrder(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
-test('a claim that holds shows a valid order of the calls', { tag: '@smoke' }, async ({ page }) => {
+test('a claim that holds shows a valid order of the calls', async ({ page }) => {
   await open(page, `${RUN}&claim=${CLAIM}`);
   await expect(callOrder(page)).toContainText('An order that explains every response');
   await expect(callOrder(page).getByRole('listitem')).toHaveCount(4);

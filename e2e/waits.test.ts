@@ -59,7 +59,7 @@ test('a paused holder overwrites a newer value, and a fencing token prevents it'
   await expect(operations).toContainText('stale token');
 });
 
-test('two blocking sends wait for each other', { tag: '@smoke' }, async ({ page }) => {
+test('two blocking sends wait for each other', async ({ page }) => {
   await open(page, '#/proxy/crossed-sends?seed=1&tab=waits');
   await page.keyboard.press('End');
   await expect(verdict(page, 'deadlock')).toBeVisible();
