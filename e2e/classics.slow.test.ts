@@ -1,6 +1,7 @@
 /** The classic lessons: reading a protocol, editing it, and sharing the result. */
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
+import { chooseLessons } from '../sim-core/testing/depth.ts';
 import { getCatalogue, getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
@@ -55,15 +56,19 @@ test('the story shows the code, and Back leaves the editor', async ({ page }) =>
   await expect.poll(async () => (await getState(page)).link).toContain('classics/');
 });
 
-test('every classic offers its protocol for editing, also on a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await open(page);
-  const classics = (await getCatalogue(page)).filter(({ id }) => id.startsWith('classics/'));
-  expect(classics).toHaveLength(18);
-  for (const { id } of classics) {
-    await open(page, `#/${id}?show`);
-    await page.getByRole('button', { name: 'Story', exact: true }).first().click();
-    await expect(editButton(page), id).toBeVisible();
-    await page.keyboard.press('Escape');
-  }
-});
+test(
+  'every classic offers its protocol for editing, also on a phone',
+  { tag: '@deep' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await open(page);
+    const classics = (await getCatalogue(page)).filter(({ id }) => id.startsWith('classics/'));
+    expect(classics).toHaveLength(18);
+    for (const { id } of chooseLessons(classics, (lesson) => lesson.id)) {
+      await open(page, `#/${id}?show`);
+      await page.getByRole('button', { name: 'Story', exact: true }).first().click();
+      await expect(editButton(page), id).toBeVisible();
+      await page.keyboard.press('Escape');
+    }
+  },
+);

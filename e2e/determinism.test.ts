@@ -1,6 +1,7 @@
 /** Cross-platform determinism. The engine computes the same results in Node and in the browser. */
 import { expect } from '@playwright/test';
 import { readFingerprints } from '../scenarios/testing/stored/fingerprints.ts';
+import { chooseLessons } from '../sim-core/testing/depth.ts';
 import { getCatalogue, checkInPage, openLink, runInPage, getState } from './automation.ts';
 import { runCli, runScript } from './node.ts';
 import { test } from './fixtures.ts';
@@ -16,10 +17,10 @@ interface FingerprintedSpec {
 const SEEDS = 2;
 
 // The sweeps compare Node's fingerprints with the stored ones.
-test('fingerprints match the stored ones for every variant', async ({ page }) => {
+test('fingerprints match the stored ones for every variant', { tag: '@deep' }, async ({ page }) => {
   await open(page);
   const stored = readFingerprints();
-  const runs = (await getCatalogue(page)).flatMap(({ id: scenario, variants }) =>
+  const all = (await getCatalogue(page)).flatMap(({ id: scenario, variants }) =>
     variants.flatMap(({ id: variant }) => {
       // The first column is a hash over all seeds.
       const columns = stored.get(`${scenario} ${variant}`)!.split(/ +/);
@@ -29,7 +30,12 @@ test('fingerprints match the stored ones for every variant', async ({ page }) =>
       }));
     }),
   );
-  expect(runs).toHaveLength(SEEDS * stored.size);
+  expect(all).toHaveLength(SEEDS * stored.size);
+  const deep = new Set(chooseLessons(all, ({ spec }) => spec.scenario));
+  // Every lesson has at least one run, which shows that the worker can load it.
+  const runs = all.filter(
+    (run, at) => deep.has(run) || run.spec.scenario !== all[at - 1]?.spec.scenario,
+  );
   const fromBrowser = await runInPage(
     page,
     runs.map(({ spec }) => spec),
@@ -48,10 +54,10 @@ test('fingerprints match Node’s for 50 unusual specs', async ({ page }) => {
   expect(fromBrowser).toEqual(fromNode.map(({ fingerprint, events }) => ({ fingerprint, events })));
 });
 
-test('verdicts match Node’s for every lesson', async ({ page }) => {
+test('verdicts match Node’s for every lesson', { tag: '@deep' }, async ({ page }) => {
   await open(page);
-  const ids = (await getCatalogue(page)).map(({ id }) => id);
-  expect(new Set(ids.map((id) => id.split('/')[0])).size).toBeGreaterThan(6);
+  const ids = chooseLessons(await getCatalogue(page), ({ id }) => id).map(({ id }) => id);
+  expect(ids).not.toEqual([]);
   const fromBrowser: object[] = [];
   for (const id of ids) fromBrowser.push(...(await checkInPage(page, id, SEEDS)));
   const fromNode = await runCli('check', ...ids, '--seeds', String(SEEDS));

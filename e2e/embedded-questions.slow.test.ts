@@ -1,24 +1,29 @@
 /** Embedded questions. Every lesson's question fits the frame that Share suggests for it. */
 import { expect, type Page } from '@playwright/test';
+import { chooseLessons } from '../sim-core/testing/depth.ts';
 import { getCatalogue, openLink } from './automation.ts';
 import { test } from './fixtures.ts';
 import { open, waitForIdle } from './page-actions.ts';
 
-test('every question and its diagram fit the suggested frames', async ({ page }) => {
-  test.slow();
-  const sizes = await getSuggestedSizes(page);
-  for (const { id } of await getCatalogue(page)) {
-    await openLink(page, `#/${id}?ask&embed`);
-    await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
-    for (const size of sizes) {
-      await page.setViewportSize(size);
-      const overflow = await page
-        .getByRole('main')
-        .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
-      expect.soft(overflow, `${id}, ${size.width} px wide`).toBe(0);
+test(
+  'every question and its diagram fit the suggested frames',
+  { tag: '@deep' },
+  async ({ page }) => {
+    test.slow();
+    const sizes = await getSuggestedSizes(page);
+    for (const { id } of chooseLessons(await getCatalogue(page), (lesson) => lesson.id)) {
+      await openLink(page, `#/${id}?ask&embed`);
+      await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
+      for (const size of sizes) {
+        await page.setViewportSize(size);
+        const overflow = await page
+          .getByRole('main')
+          .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
+        expect.soft(overflow, `${id}, ${size.width} px wide`).toBe(0);
+      }
     }
-  }
-});
+  },
+);
 
 interface Size {
   readonly width: number;

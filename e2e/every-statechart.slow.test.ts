@@ -4,6 +4,7 @@
  * lessons in `LIGHTCONE_CHARTS`, to draw every statechart of all their variants instead.
  */
 import { expect, type Page } from '@playwright/test';
+import { chooseLessons } from '../sim-core/testing/depth.ts';
 import { getCatalogue, openLink, getState } from './automation.ts';
 import { runScript } from './node.ts';
 import { test } from './fixtures.ts';
@@ -24,14 +25,19 @@ interface SampledStep {
 
 const args = process.env['LIGHTCONE_CHARTS']?.split(',') ?? [];
 
-test('every lesson shows its inspector and statecharts, and goes to its end', async ({ page }) => {
-  test.slow();
-  const runs = await runScript<SampledRun[]>('scripts/machine-steps.ts', ...args);
-  await open(page);
-  const lessons = args.length > 0 ? args : (await getCatalogue(page)).map(({ id }) => id);
-  expect(new Set(runs.map(({ scenario }) => scenario))).toEqual(new Set(lessons));
-  for (const run of runs) await test.step(run.scenario, () => inspectRun(page, run));
-});
+test(
+  'every lesson shows its inspector and statecharts, and goes to its end',
+  { tag: '@deep' },
+  async ({ page }) => {
+    test.slow();
+    const runs = await runScript<SampledRun[]>('scripts/machine-steps.ts', ...args);
+    await open(page);
+    const lessons = args.length > 0 ? args : (await getCatalogue(page)).map(({ id }) => id);
+    expect(new Set(runs.map(({ scenario }) => scenario))).toEqual(new Set(lessons));
+    const chosen = args.length > 0 ? runs : chooseLessons(runs, ({ scenario }) => scenario);
+    for (const run of chosen) await test.step(run.scenario, () => inspectRun(page, run));
+  },
+);
 
 async function inspectRun(page: Page, run: SampledRun): Promise<void> {
   const { scenario, variant, seed, steps } = run;

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import * as library from '../lib/index.js';
+import { byDepth } from '../sim-core/testing/depth.ts';
 import { test } from './fixtures.ts';
 import { BRIEF, open } from './page-actions.ts';
 
@@ -17,8 +18,9 @@ const SUBJECTS = [
   { name: 'a protocol', subject: { source }, variant: 'main', fails: ['applied-at-most-once'] },
 ];
 
-for (const { name, subject, variant, fails } of SUBJECTS) {
-  test(`all front ends agree about ${name}`, async ({ page }, info) => {
+// Other tests compare the page's checks and searches of a lesson with the terminal's.
+for (const { name, subject, variant, fails } of byDepth(SUBJECTS.slice(1), SUBJECTS)) {
+  test(`all front ends agree about ${name}`, { tag: '@deep' }, async ({ page }, info) => {
     const isLesson = typeof subject === 'string';
     const { link, scenario } = await library.run(
       isLesson ? { scenario: subject, variant } : subject,

@@ -3,16 +3,18 @@
  * page reveals the answer early.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { byDepth, chooseLessons } from '../sim-core/testing/depth.ts';
 import { getCatalogue, openLink } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
 import { waitForIdle, open, verdict, openChoices, stepper } from './page-actions.ts';
 
-/** The families are divided among tests. One long test would still run after all the others. */
-const PARTS = 3;
+/** At full depth, the families are divided among tests, so that no test runs long on its own. */
+const PARTS = byDepth(1, 3);
 
 for (let part = 0; part < PARTS; part++) {
   freshTest(
     `every lesson asks, takes an answer, and samples 100 runs: part ${part + 1}`,
+    { tag: '@deep' },
     async ({ page }) => {
       test.slow();
       // Each Web Worker of a pool compiles the engine again. The other tests use the full pool.
@@ -20,7 +22,7 @@ for (let part = 0; part < PARTS; part++) {
         Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }),
       );
       await open(page);
-      const all = (await getCatalogue(page)).map(({ id }) => id);
+      const all = chooseLessons(await getCatalogue(page), ({ id }) => id).map(({ id }) => id);
       const families = [...new Set(all.map(getFamily))].filter(
         (_, index) => index % PARTS === part,
       );
@@ -39,7 +41,8 @@ for (let part = 0; part < PARTS; part++) {
           await expect(verdict(page, /^Verdict/)).toBeVisible();
         });
       }
-      expect(new Set(counted.map(getFamily))).toEqual(new Set(families));
+      // Every family has such a guess, but a share of its lessons may not.
+      expect(counted.map(getFamily)).toEqual(expect.arrayContaining(byDepth([], families)));
     },
   );
 }
