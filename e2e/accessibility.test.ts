@@ -19,9 +19,7 @@ const ROUTES: Readonly<Record<string, string>> = {
   'a linearizable history': `${LAB}&claim=store-is-linearizable`,
   'a non-linearizable history': `${LATE_COPY}&claim=store-is-linearizable`,
   'the table of events': `${LAB}&tab=events`,
-  'the table of states': `${LAB}&tab=state`,
-  'the table of operations': `${LAB}&tab=operations`,
-  'the table of verdicts': `${LAB}&tab=verdicts`,
+
   'the topology': `${LAB}&show=topology`,
   'a comparison': `${LAB}&with-variant=both-put`,
   'a long run, zoomed to its story': '#/raft/forgotten-vote',
@@ -40,8 +38,9 @@ const ANSWERS = [
   ['#/raft/forgotten-vote?ask&present', 'Continue'],
 ] as const;
 
-/** State panels. A link that names a tab opens the tables. */
+/** Tables and state panels. A link that names a tab opens the tables. */
 const STORES = [
+  ...['state', 'operations', 'verdicts'].map((tab) => `${LAB}&tab=${tab}`),
   '#/store/migration-hole?tab=store',
   '#/kvs/watch-chaining?tab=store',
   '#/rpc/blocked-forever?tab=store',
@@ -80,10 +79,7 @@ for (const display of DISPLAYS) {
         await test.step(name, async () => {
           await page.evaluate((to) => void (location.hash = to), hash);
           await expectNoAxeViolations(page);
-          const overflow = await page.evaluate((viewportWidth) => {
-            return document.documentElement.scrollWidth - viewportWidth;
-          }, width);
-          expect(overflow).toBeLessThanOrEqual(0);
+          await expectToFit(page, width);
         });
       }
     });
@@ -109,10 +105,11 @@ for (const display of DISPLAYS) {
       }
     });
 
-    test('the state panels pass axe', async ({ page }) => {
+    test('the tables and state panels pass axe and fit the window', async ({ page }) => {
       for (const hash of STORES) {
         await open(page, hash);
         await expectNoAxeViolations(page, 'footer');
+        await expectToFit(page, width);
       }
     });
 
@@ -122,7 +119,7 @@ for (const display of DISPLAYS) {
       for (const name of [...OVERLAYS, ...folded]) {
         await page.getByRole('button', { name, exact: true }).click();
         await expect(page.getByRole('dialog')).toBeVisible();
-        await expectNoAxeViolations(page);
+        await expectNoAxeViolations(page, '[role="dialog"], [aria-expanded="true"]');
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toBeHidden();
       }
@@ -133,4 +130,10 @@ for (const display of DISPLAYS) {
 async function expectNoAxeViolations(page: Page, within = 'html'): Promise<void> {
   await waitForIdle(page);
   expect(await findAxeViolations(page, within)).toEqual([]);
+}
+
+async function expectToFit(page: Page, width: number): Promise<void> {
+  await expect
+    .poll(() => page.evaluate(() => document.documentElement.scrollWidth))
+    .toBeLessThanOrEqual(width);
 }

@@ -9,33 +9,18 @@ import { typeSeed } from './header-actions.ts';
 import { getFingerprint, open } from './page-actions.ts';
 
 const GOOD = '#/store/put-versus-update?variant=both-put&seed=5';
+/** One error each from the catalogue, the parser and the worker. A unit test has the others. */
 const BAD: readonly (readonly [what: string, hash: string, sentence: RegExp])[] = [
   ['an unknown lesson', '#/store/put-versus-updat', /Unknown lesson “store\/put-versus-updat”/],
-  ['an unknown variant', '#/store/counter?variant=best', /no variant “best”\. Did you mean/],
-  ['a seed out of range', '#/store/counter?seed=4294967296', /“?seed”?.*4294967295/],
-  ['a seed that is not a number', '#/store/counter?seed=lucky', /“?seed”?.*not “lucky”/],
-  ['an unknown parameter', '#/store/counter?speed-of-light=3', /speed-of-light/],
-  ['a parameter out of bounds', '#/store/counter?think=99999999', /“think”.*99999999/],
   ['a repeated field', '#/store/counter?seed=1&seed=2', /sets “seed” twice/],
-  ['a damaged percent sign', '#/store/%E0%A4%A?%=%', /has an invalid field name “%”\./],
-  ['a damaged lesson id', '#/store/%E0%A4%A', /should be an id like .* not “store\/%E0%A4%A”/],
-  ['an oversized link', `#/store/counter?seed=${'1'.repeat(9000)}`, /characters long/],
-  ['truncated interventions', '#/store/counter?x=1.q1ZKz', /damaged or cut off/],
-  [
-    'interventions from another version',
-    '#/store/counter?x=99.AAAA',
-    /created by a newer version of Lightcone/,
-  ],
-  ['a decompression bomb', `#/store/counter?x=${bomb()}`, /exceed the size limit/],
   [
     'an unknown node',
     `#/store/counter?x=${packEdits([dropFrom('nobody')])}`,
     /the unknown node “nobody”/,
   ],
-  ['nonsense', '#/%00/../<script>?=&&==', /has an invalid field name “”\./],
 ];
 
-test('every invalid link shows an error and a link to the gallery', async ({ page }) => {
+test('an invalid link shows an error and a link to the gallery', async ({ page }) => {
   for (const [what, hash, message] of BAD) {
     await test.step(what, async () => {
       await open(page, hash);
@@ -77,14 +62,6 @@ test('an invalid link keeps the gallery open', async ({ page }) => {
   await expect(gallery).toBeVisible();
 });
 
-test('an edit that matches no message is reported, and the run is shown', async ({ page }) => {
-  await open(page, `#/store/counter?x=${packEdits([['drop', 'A', 'server', 'get', 77, 0]])}`);
-  await expect(
-    page.getByRole('status').filter({ hasText: /get 78 from A to server/ }),
-  ).toBeVisible();
-  await getFingerprint(page);
-});
-
 test('a run that exceeds its limits is cut off with a notice, and is shown', async ({ page }) => {
   const tenHours = ['delay', 'A', 'server', 'put', 0, 0, 36_000_000_000];
   await open(page, `#/store/put-versus-update?variant=both-put&x=${packEdits([tenHours])}`);
@@ -93,12 +70,6 @@ test('a run that exceeds its limits is cut off with a notice, and is shown', asy
   const banner = { hasText: message, has: page.getByRole('button', { name: 'Dismiss' }) };
   const notice = page.getByRole('status').filter(banner);
   await expect(notice).toBeVisible();
-  await getFingerprint(page);
-});
-
-test('an event that is not in the run is reported, and the run is shown', async ({ page }) => {
-  await open(page, '#/store/counter?at=99999');
-  await expect(page.getByRole('status').filter({ hasText: /event 99999/ })).toBeVisible();
   await getFingerprint(page);
 });
 
@@ -117,9 +88,4 @@ function packEdits(rows: readonly unknown[]): string {
 
 function dropFrom(node: string): readonly unknown[] {
   return ['drop', node, 'server', 'get', 0, 0];
-}
-
-/** Returns two million spaces, compressed to two thousand characters. */
-function bomb(): string {
-  return `1.${deflateRawSync(' '.repeat(2_000_000), { level: 9 }).toString('base64url')}`;
 }

@@ -5,7 +5,7 @@ import { chooseLessons } from '../sim-core/testing/depth.ts';
 import { getCatalogue, getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { getFingerprint, getShareLink, open, waitForIdle } from './page-actions.ts';
+import { getFingerprint, getShareLink, open, waitForIdle, openAsNewUser } from './page-actions.ts';
 
 const LESSON = '#/classics/lamport-clocks?variant=max-plus-one&seed=1';
 const FILE = readFileSync('scenarios/classics/lamport-clocks/protocol.ts', 'utf8');
@@ -15,10 +15,7 @@ const VIOLATION = /a → b implies L\(a\) < L\(b\)” is false/;
 const editButton = (page: Page) => page.getByRole('button', { name: 'Edit this protocol' }).first();
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Protocol source' });
 
-test('a student edits a lesson’s code, breaks it and shares the link', async ({
-  page,
-  browser,
-}) => {
+test('a student edits a lesson’s code, breaks it and shares the link', async ({ page }) => {
   await open(page, LESSON);
   const correct = await getFingerprint(page);
   await editButton(page).click();
@@ -35,12 +32,10 @@ test('a student edits a lesson’s code, breaks it and shares the link', async (
   const [broken, link] = [await getFingerprint(page), await getShareLink(page)];
   expect(broken).not.toBe(correct);
 
-  const friend = await browser.newPage();
-  await friend.goto(link);
-  await friend.getByRole('button', { name: 'Run this code' }).click();
-  await expect(friend.getByText(VIOLATION).first()).toBeVisible();
-  expect(await getFingerprint(friend)).toBe(broken);
-  await friend.close();
+  await openAsNewUser(page, link);
+  await page.getByRole('button', { name: 'Run this code' }).click();
+  await expect(page.getByText(VIOLATION).first()).toBeVisible();
+  expect(await getFingerprint(page)).toBe(broken);
 });
 
 test('the story shows the code, and Back leaves the editor', async ({ page }) => {

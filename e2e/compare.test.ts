@@ -3,7 +3,14 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { openTables, waitForIdle, currentRow, getFingerprint, open } from './page-actions.ts';
+import {
+  openTables,
+  waitForIdle,
+  currentRow,
+  getFingerprint,
+  open,
+  openAsNewUser,
+} from './page-actions.ts';
 import { stepper } from './page-actions.ts';
 
 const PUT = '#/store/put-versus-update?variant=both-put&seed=7';
@@ -75,7 +82,7 @@ test('the stepper tells the steps of both runs, and a link keeps the frame', asy
   await expect(sentence(page)).toContainText('both put (create if absent): ');
   await expect(page).toHaveURL(/story\.step=2/);
   const text = await sentence(page).textContent();
-  await page.reload();
+  await openAsNewUser(page);
   await expect(sentence(page)).toHaveText(text!);
   await half(page, 'Below').getByRole('button', { name: 'Inspect' }).click();
   await expect(sentence(page)).toHaveText(text!);
@@ -111,8 +118,7 @@ test('a link to a comparison restores the view of both runs', async ({ page }) =
   await half(page, 'Above').getByRole('button', { name: 'Inspect' }).click();
   await waitForIdle(page);
   const [link, fingerprint] = [page.url(), await getFingerprint(page)];
-  await page.reload();
-  await waitForIdle(page);
+  await openAsNewUser(page);
   expect(page.url()).toBe(link);
   expect(await getFingerprint(page)).toBe(fingerprint);
   await expect(fit('Below')).toBeVisible();

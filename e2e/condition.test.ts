@@ -12,6 +12,7 @@ import {
   inspector,
   open,
   verdict,
+  openAsNewUser,
 } from './page-actions.ts';
 
 /** The first batch of this run has three updates, all from the fast worker. */
@@ -44,7 +45,7 @@ test('a user types a condition that counts no worker twice', async ({ page }) =>
 
   const fingerprint = await getFingerprint(page);
   expect(new URL(page.url()).hash).toContain('condition=');
-  await page.reload();
+  await openAsNewUser(page);
   expect(await getFingerprint(page)).toBe(fingerprint);
   await expect(condition).toHaveValue(ONE_PER_WORKER);
   await table(page).getByRole('button', { name: 'Reset', exact: true }).click();

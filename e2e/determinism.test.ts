@@ -64,18 +64,14 @@ test('verdicts match Node’s for every lesson', { tag: '@deep' }, async ({ page
   expect(fromBrowser).toEqual(fromNode);
 });
 
-test('the CLI replays a link from the page', async ({ page }) => {
-  await open(page, '#/store/counter?seed=12');
-  const { link } = await getState(page);
-  const fromNode = await runCli<{ fingerprint: string }>('replay', link);
-  expect(fromNode.fingerprint).toBe(await getFingerprint(page));
-});
-
-test('the page opens a link from the CLI', async ({ page }) => {
+test('the page and the CLI open each other’s links', async ({ page }) => {
   const args = ['run', 'store/counter', '--seed', '3'];
   const fromNode = await runCli<{ link: string; fingerprint: string }>(...args);
-  await open(page);
+  await open(page, '#/teach');
   await openLink(page, fromNode.link);
   expect(await getFingerprint(page)).toBe(fromNode.fingerprint);
   expect((await getState(page)).problem).toBeNull();
+
+  const { link } = await getState(page);
+  expect(await runCli('replay', link)).toMatchObject({ fingerprint: fromNode.fingerprint });
 });

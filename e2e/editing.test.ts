@@ -5,7 +5,7 @@
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
-import { collectBrowserErrors, freshTest, plainTest, test } from './fixtures.ts';
+import { freshTest, test } from './fixtures.ts';
 import { expectSeed } from './header-actions.ts';
 import {
   chooseAction,
@@ -210,35 +210,33 @@ freshTest(
   },
 );
 
-plainTest('by touch on a phone: tap for actions, and long-press for all', async ({ browser }) => {
-  const context = await browser.newContext({
+test.describe('on a phone', () => {
+  test.use({
     hasTouch: true,
     isMobile: true,
     viewport: { width: 390, height: 844 },
-    reducedMotion: 'reduce',
     colorScheme: 'dark',
   });
-  const browserErrors = collectBrowserErrors(context);
-  const page = await context.newPage();
-  await open(page, RACE);
-  const first = await getFingerprint(page);
-  const { x, y } = await findLanePoint(page, 'server', 0.85);
-  await page.touchscreen.tap(x, y + 18);
-  const partition = page.getByRole('menuitem', { name: 'Partition A, server from B' });
-  expect((await partition.boundingBox())?.height).toBeGreaterThanOrEqual(44);
-  await partition.tap();
-  expect(await getFingerprint(page)).not.toBe(first);
-  const finger = await context.newCDPSession(page);
-  // A's calls have ended by this point, so no message is under the finger.
-  await touchStart(finger, await findLanePoint(page, 'A', 0.75));
-  const menu = page.getByRole('menu', { name: /^A, at/ });
-  await expect(menu).toBeVisible();
-  await touchEnd(finger);
-  await menu.getByRole('menuitem', { name: 'Pause', exact: true }).tap();
-  await expect(menu).toBeHidden();
-  await expect(announcer(page)).toContainText(/^A is paused at/);
-  await context.close();
-  expect(browserErrors).toEqual([]);
+
+  test('a tap offers actions, and a long press offers all', async ({ page, context }) => {
+    await open(page, RACE);
+    const first = await getFingerprint(page);
+    const { x, y } = await findLanePoint(page, 'server', 0.85);
+    await page.touchscreen.tap(x, y + 18);
+    const partition = page.getByRole('menuitem', { name: 'Partition A, server from B' });
+    expect((await partition.boundingBox())?.height).toBeGreaterThanOrEqual(44);
+    await partition.tap();
+    expect(await getFingerprint(page)).not.toBe(first);
+    const finger = await context.newCDPSession(page);
+    // A's calls have ended by this point, so no message is under the finger.
+    await touchStart(finger, await findLanePoint(page, 'A', 0.75));
+    const menu = page.getByRole('menu', { name: /^A, at/ });
+    await expect(menu).toBeVisible();
+    await touchEnd(finger);
+    await menu.getByRole('menuitem', { name: 'Pause', exact: true }).tap();
+    await expect(menu).toBeHidden();
+    await expect(announcer(page)).toContainText(/^A is paused at/);
+  });
 });
 
 test('an intent makes two timers collide, and is listed as an edit', async ({ page }) => {

@@ -1,7 +1,7 @@
 /** Embedded runs. Checks the size and behaviour that docs/guide/embedding.md promises. */
 import { expect, type FrameLocator, type Page } from '@playwright/test';
 import { freshTest, plainTest } from './fixtures.ts';
-import { pauseClock } from './page-actions.ts';
+import { pauseClock, LONG_WAIT } from './page-actions.ts';
 
 const RUN = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict&embed';
 
@@ -40,47 +40,48 @@ const SIZES = [
   [1200, 700],
 ] as const;
 
-freshTest('an embed keeps the theme set by its host page', async ({ page }) => {
+freshTest('an embed keeps its host’s theme, and Tab leaves it', async ({ page }) => {
   await embed(page, `${RUN}&theme=dark`);
   const frame = await waitForFrame(page);
   await expect(frame.locator('html[data-theme=dark]')).toBeAttached();
   await frame.getByRole('button', { name: 'Step back' }).click();
   await expect.poll(() => getHash(frame)).toMatch(/&embed&theme=dark&/);
+
+  await page.getByRole('button', { name: 'Before' }).focus();
+  const after = page.getByRole('button', { name: 'After' });
+  const isReached = () => after.evaluate((button) => button === document.activeElement);
+  for (let presses = 0; presses < 60 && !(await isReached()); presses++) {
+    await page.keyboard.press('Tab');
+  }
+  await expect(after).toBeFocused();
 });
 
-for (const sandbox of [null, 'allow-scripts allow-same-origin']) {
-  const where = sandbox === null ? 'without a sandbox' : `in a sandbox (${sandbox})`;
-
-  // The browser logs errors for whatever a sandbox forbids, so console errors are not checked.
-  plainTest(
-    `an embed never navigates or messages its host, ${where}`,
-    async ({ page, context }) => {
-      await embed(page, RUN, sandbox);
-      const frame = await waitForFrame(page);
-      const before = page.url();
-      context.on('page', (opened) => void opened.close());
-      for (const link of await frame.getByRole('link').all()) {
-        await expect(link).toHaveAttribute('target', '_blank');
-        await expect(link).toHaveAttribute('rel', /noopener/);
-        await link.click();
-      }
-      await frame.getByRole('img', { name: /^Space-time/ }).focus();
-      for (const key of ['v', 'r', '.', 'c', 'Delete', '?', '/', 'Escape']) {
-        await page.keyboard.press(key);
-      }
-      for (const hash of HOSTILE) {
-        await frame.locator('body').evaluate((_body, next) => (location.hash = next), hash);
-        await waitForFrame(page);
-        const hrefs = await frame
-          .getByRole('link')
-          .evaluateAll((links) => links.map((link) => String(link.getAttribute('href'))));
-        for (const href of hrefs) expect(href).toMatch(/^(http:\/\/127\.0\.0\.1:\d+\/)?#\//);
-      }
-      expect(page.url()).toBe(before);
-      expect(await page.evaluate(() => document.body.dataset['messages'])).toBeUndefined();
-    },
-  );
-}
+// This frame has no sandbox, which could only hide an attempt.
+plainTest('an embed never navigates or messages its host', async ({ page, context }) => {
+  await embed(page, RUN);
+  const frame = await waitForFrame(page);
+  const before = page.url();
+  context.on('page', (opened) => void opened.close());
+  for (const link of await frame.getByRole('link').all()) {
+    await expect(link).toHaveAttribute('target', '_blank');
+    await expect(link).toHaveAttribute('rel', /noopener/);
+    await link.click();
+  }
+  await frame.getByRole('img', { name: /^Space-time/ }).focus();
+  for (const key of ['v', 'r', '.', 'c', 'Delete', '?', '/', 'Escape']) {
+    await page.keyboard.press(key);
+  }
+  for (const hash of HOSTILE) {
+    await frame.locator('body').evaluate((_body, next) => (location.hash = next), hash);
+    await waitForFrame(page);
+    const hrefs = await frame
+      .getByRole('link')
+      .evaluateAll((links) => links.map((link) => String(link.getAttribute('href'))));
+    for (const href of hrefs) expect(href).toMatch(/^(http:\/\/127\.0\.0\.1:\d+\/)?#\//);
+  }
+  expect(page.url()).toBe(before);
+  expect(await page.evaluate(() => document.body.dataset['messages'])).toBeUndefined();
+});
 
 /** URL fragments of hostile links. */
 const HOSTILE = [
@@ -136,18 +137,6 @@ plainTest('a file can be saved in the tab that a sandboxed frame opens', async (
   expect((await saved).suggestedFilename()).toMatch(/\.json$/);
 });
 
-freshTest('Tab moves through an embed and out of it', async ({ page }) => {
-  await embed(page, RUN);
-  await waitForFrame(page);
-  await page.getByRole('button', { name: 'Before' }).focus();
-  const after = page.getByRole('button', { name: 'After' });
-  const isReached = () => after.evaluate((button) => button === document.activeElement);
-  for (let presses = 0; presses < 60 && !(await isReached()); presses++) {
-    await page.keyboard.press('Tab');
-  }
-  await expect(after).toBeFocused();
-});
-
 /** Opens a host page that has the run in an iframe between two buttons. */
 async function embed(page: Page, hash: string, sandbox: string | null = null): Promise<void> {
   const html = `<!doctype html><title>A course</title>
@@ -167,7 +156,7 @@ async function embed(page: Page, hash: string, sandbox: string | null = null): P
 
 async function waitForFrame(page: Page): Promise<FrameLocator> {
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('body[data-idle]')).toBeAttached();
+  await frame.locator('body[data-idle]').waitFor({ state: 'attached', ...LONG_WAIT });
   return frame;
 }
 

@@ -44,23 +44,29 @@ test('a search that is stopped or runs out of memory does not say “never”', 
   await checker.getByRole('button', { name: 'Stop' }).click();
   await expect(checker.getByRole('img', { name: /^Threads/ })).toBeVisible();
   await expect(caveat).toBeVisible();
-});
 
-test('a result is not shown for another claim, or kept when budgets change', async ({ page }) => {
-  await explore(page, 'raft/leader-in-the-minority?claim=committed-while-walled-off');
-  const checker = section(page, 'All states');
+  // Leaving the page ends a search.
+  await checker.getByRole('spinbutton', { name: 'Memory in MB' }).fill('256');
   await checker.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(
-    checker.getByText(/^always holds \(model-checked, [\d,]+ states\)$/).first(),
-  ).toBeVisible();
-  await expect(checker.getByRole('heading', { level: 3 })).toHaveText('Not checked');
-  await expect(checker.getByRole('figure')).toContainText('This claim depends on the fault script');
-  await checker.getByRole('spinbutton', { name: 'Crashes' }).fill('1');
-  await expect(checker.getByRole('heading', { level: 3 })).toHaveCount(0);
+  await expect(checker.getByRole('progressbar')).toBeVisible();
+  await page.getByRole('link', { name: 'Back to the run' }).click();
+  await waitForIdle(page);
+  await expect.poll(() => countSimulationWorkers(page)).toBeLessThanOrEqual(1);
 });
 
-test('a model-checked violation has a minimal counterexample that opens', async ({ page }) => {
+test('a counterexample is proven minimal, saved as a test and opened', async ({ page }) => {
   await explore(page, FAILS);
+  const shortest = section(page, 'The shortest run');
+  await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible();
+  expect(await findAxeViolations(page, 'section[aria-label="The shortest run"]')).toEqual([]);
+  await shortest.getByRole('button', { name: 'Save as a test' }).click();
+  const text = await page.getByRole('textbox', { name: 'Test' }).inputValue();
+  expect(text).toContain("await follow('silent-conflict'");
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a file' }).click();
+  expect(await readFile(await (await saved).path(), 'utf8')).toBe(text);
+
+  await page.keyboard.press('Escape');
   const checker = section(page, 'All states');
   await checker.getByRole('button', { name: 'Run the model checker' }).click();
   await expect(checker.getByRole('heading', { name: /^Happens in \d+ steps$/ })).toBeVisible();
@@ -73,27 +79,12 @@ test('a model-checked violation has a minimal counterexample that opens', async 
   await expect(verdict(page, 'A silent conflict occurred')).toBeVisible();
 });
 
-test('a counterexample is proven minimal, and can be saved as a test', async ({ page }) => {
-  await explore(page, FAILS);
-  const shortest = section(page, 'The shortest run');
-  await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible();
-  expect(await findAxeViolations(page, 'section[aria-label="The shortest run"]')).toEqual([]);
-  await shortest.getByRole('button', { name: 'Save as a test' }).click();
-  const text = await page.getByRole('textbox', { name: 'Test' }).inputValue();
-  expect(text).toContain("await follow('silent-conflict'");
-  const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as a file' }).click();
-  expect(await readFile(await (await saved).path(), 'utf8')).toBe(text);
-});
-
 test('a passing run links to a failing one', async ({ page }) => {
-  await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
+  await explore(page, 'store/counter?variant=compare-and-swap&seed=1&claim=update-lost');
   const shortest = section(page, 'The shortest run');
-  await expect(
-    shortest.getByText(/^Seed \d+ of “votedFor in memory only” violates it/),
-  ).toBeVisible();
+  await expect(shortest.getByText(/^Seed \d+ of “read, then write” violates it/)).toBeVisible();
   await shortest.getByRole('link').click();
-  await expect(shortest.getByRole('heading')).toHaveText(/Eight\ssteps reproduce the result/);
+  await expect(shortest.getByRole('heading')).toHaveText(/\ssteps reproduce the result/);
 });
 
 test('coverage is shown as a curve, a table and a fraction of the state space', async ({
@@ -109,17 +100,6 @@ test('coverage is shown as a curve, a table and a fraction of the state space', 
   await expect(coverage.getByRole('img', { name: /^Plot of new states/ })).toBeVisible();
   await expect(coverage.getByRole('progressbar')).toHaveCount(0);
   expect(await findAxeViolations(page, 'section[aria-label="Coverage"]')).toEqual([]);
-});
-
-test('leaving the page ends a search', async ({ page }) => {
-  await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
-  const checker = section(page, 'All states');
-  await checker.getByRole('spinbutton', { name: 'Other timeouts' }).fill('');
-  await checker.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(checker.getByRole('progressbar')).toBeVisible();
-  await page.getByRole('link', { name: 'Back to the run' }).click();
-  await waitForIdle(page);
-  await expect.poll(() => countSimulationWorkers(page)).toBeLessThanOrEqual(1);
 });
 
 /**

@@ -2,14 +2,14 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
-import { freshTest, test } from './fixtures.ts';
-import { BRIEF, open, waitForIdle } from './page-actions.ts';
+import { test } from './fixtures.ts';
+import { BRIEF, open, waitForIdle, openAsNewUser } from './page-actions.ts';
 
 const BUGGY = `#/explore/models/two-phase?variant=forgets-a-vote&${BRIEF}`;
 /** Without a limit on timeouts, this search ends only at the memory limit. */
 const ENDLESS = `#/explore/models/election?${BRIEF}&check.timeouts.raft/electionTimeout=any`;
 
-freshTest('budgets and results survive Back and a new tab', async ({ page }) => {
+test('budgets and results survive Back, and their link repeats them', async ({ page }) => {
   await open(page, BUGGY);
   const entries = await page.evaluate(() => history.length);
   await limit(page, 'Duplicates').fill('1');
@@ -38,10 +38,10 @@ freshTest('budgets and results survive Back and a new tab', async ({ page }) => 
   expect(await countWork()).toBe(0);
   expect(page.url()).toBe(link);
 
-  const tab = await openTab(page, link);
-  await expect(limit(tab, 'Partitions')).toHaveValue('1');
-  expect(await readSections(tab)).toEqual(shown);
-  await expect(checker(tab).getByRole('heading', { level: 3 })).toBeInViewport();
+  await openAsNewUser(page, link);
+  await expect(limit(page, 'Partitions')).toHaveValue('1');
+  expect(await readSections(page)).toEqual(shown);
+  await expect(checker(page).getByRole('heading', { level: 3 })).toBeInViewport();
 });
 
 test('the link of a stopped search repeats it up to the same state', async ({ page }) => {
@@ -52,7 +52,8 @@ test('the link of a stopped search repeats it up to the same state', async ({ pa
   expect(page.url()).toMatch(/check\.stop=\d+/);
   const shown = await checker(page).innerText();
   expect(shown).toMatch(/The search was stopped after [\d,]+ states/);
-  expect(await checker(await openTab(page, page.url())).innerText()).toBe(shown);
+  await openAsNewUser(page);
+  await expect(checker(page)).toHaveText(shown, { useInnerText: true });
 });
 
 test('Back shows a search that the user left as stopped, and can restart it', async ({ page }) => {
@@ -68,7 +69,7 @@ test('Back shows a search that the user left as stopped, and can restart it', as
   await expect(page).not.toHaveURL(/check\.stop/);
 });
 
-freshTest('the searched variant, sampling and coverage are in the link', async ({ page }) => {
+test('the searched variant, sampling and coverage are in the link', async ({ page }) => {
   await open(page, `${BUGGY}&coverage.seeds=30`);
   await expect(page.getByRole('heading', { name: /^30 runs/ })).toBeVisible();
   await checker(page).getByRole('combobox').selectOption('as-published');
@@ -99,6 +100,10 @@ test('a bad value gets a message, and starts no search', async ({ page }) => {
   await checker(page).getByRole('button', { name: 'Run the model checker' }).click();
   await expect(checker(page).getByRole('heading', { level: 3 })).toHaveText(/^Violated in/);
   await expect(checker(page).getByRole('alert')).toHaveCount(0);
+
+  // The result does not apply to other budgets.
+  await limit(page, 'Duplicates').fill('1');
+  await expect(checker(page).getByRole('heading', { level: 3 })).toHaveCount(0);
 });
 
 test('a model names its published count, and the page reaches it', async ({ page }) => {
@@ -125,23 +130,21 @@ function readSections(page: Page): Promise<string[]> {
   return page.getByRole('main').getByRole('region').allInnerTexts();
 }
 
-async function openTab(page: Page, link: string): Promise<Page> {
-  const tab = await page.context().newPage();
-  await open(tab, new URL(link).hash);
-  return tab;
-}
-
-/** Returns a function that counts the requests for Explore's results that workers have received. */
+/** Returns a function that stops watching, and counts the jobs that workers have received. */
 async function watchWork(page: Page): Promise<() => Promise<number>> {
   const requests = await page.evaluateHandle(() => {
     const types: string[] = [];
-    Worker.prototype.postMessage = new Proxy(Reflect.get(Worker.prototype, 'postMessage'), {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = new Proxy(postMessage, {
       apply(post, worker, args: [{ type: string }]) {
         types.push(args[0].type);
         return Reflect.apply(post, worker, args);
       },
     });
-    return types;
+    return () => {
+      Worker.prototype.postMessage = postMessage;
+      return types.filter((type) => type === 'job').length;
+    };
   });
-  return async () => (await requests.jsonValue()).filter((type) => type === 'job').length;
+  return () => requests.evaluate((stop) => stop());
 }

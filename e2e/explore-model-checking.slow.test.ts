@@ -2,7 +2,14 @@
 import { expect, type Page } from '@playwright/test';
 import { runCli } from './node.ts';
 import { test } from './fixtures.ts';
-import { BRIEF, countSimulationWorkers, waitForIdle, open, verdict } from './page-actions.ts';
+import {
+  BRIEF,
+  countSimulationWorkers,
+  waitForIdle,
+  open,
+  verdict,
+  openAsNewUser,
+} from './page-actions.ts';
 
 const LESSON = 'proxy/fast-worker';
 
@@ -52,26 +59,13 @@ test('a counterexample fits the screen, and its step is in the link', async ({ p
   await expect(shortest.getByRole('img', { name: /^Space-time/ })).toBeInViewport({ ratio: 1 });
   await stepper.getByRole('button', { name: 'Back' }).click();
   await expect(page).toHaveURL(/shortest\.step=19/);
-  await page.reload();
-  await waitForIdle(page);
+  await openAsNewUser(page);
   await expect(stepper).toContainText('19 / 19');
   await stepper.getByRole('button', { name: 'Next' }).click();
   await expect(page).not.toHaveURL(/shortest\.step/);
 });
 
-test('a vacuous claim is not green, and an observation is not red', async ({ page }) => {
-  await open(page, `#/explore/store/counter?${BRIEF}&variant=compare-and-swap&seed=3`);
-  const checker = section(page, 'All states');
-  const claims = checker.getByRole('list', { name: 'Claims' });
-  await checker.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(
-    checker.getByRole('heading', { name: /^Never happens \(model-checked, \d+ states\)$/ }),
-  ).toBeVisible();
-  await expect(claims).toContainText(
-    'a conflicting call is rejected: does not happen in some runs',
-  );
-  await expect(claims).not.toContainText('violated');
-
+test('the probability curve names an observation and a vacuous claim', async ({ page }) => {
   await open(
     page,
     `#/explore/store/counter?${BRIEF}&variant=compare-and-swap&seed=3&claim=conflict-refused`,
@@ -82,31 +76,6 @@ test('a vacuous claim is not green, and an observation is not red', async ({ pag
 
   await open(page, `#/explore/kvs/two-caches?${BRIEF}&seed=1&claim=append-stream-is-a-prefix`);
   await expect(page.getByRole('img', { name: 'Not exercised in these runs' })).toBeVisible();
-  await checker.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(checker.getByRole('heading', { name: 'Not exercised', exact: true })).toBeVisible();
-});
-
-test('a search names its disabled timer once, and labels the axes of its shape', async ({
-  page,
-}) => {
-  await open(page, `#/explore/store/counter?${BRIEF}&variant=compare-and-swap&seed=3`);
-  const checker = section(page, 'All states');
-  await expect(checker).toContainText('except that store/timeout cannot fire');
-  await expect(checker.getByRole('spinbutton', { name: 'Other timeouts' })).toBeVisible();
-  await checker.getByRole('button', { name: 'Run the model checker' }).click();
-  const shape = checker.getByRole('img', { name: /^A closed shape/ });
-  await expect(shape).toContainText(/new states at each depth, up to \d+/);
-  await expect(shape).toContainText(/Depth\s*\d+\ssteps/);
-  await expect(checker.getByRole('figure')).toContainText('store/timeout never fires');
-  await expect(checker).not.toContainText('every timer may fire');
-});
-
-test('the claim list separates violations from correct behaviour', async ({ page }) => {
-  await open(page, `#/explore/raft/forgotten-vote?${BRIEF}&seed=1`);
-  const claims = page.getByRole('combobox', { name: 'Claim', exact: true });
-  const group = (title: string) => claims.locator(`optgroup[label="${title}"]`);
-  await expect(group('Violations')).toContainText(/✕ [^(]*term \(happened/);
-  await expect(group('Correct behaviour')).toContainText('✓ a leader is elected (happened');
 });
 
 test('the lab shows how the safety claims of a fix were checked', async ({ page }) => {

@@ -1,6 +1,6 @@
 /** Search harder: a swarm in the Explore page's model-checking section. */
 import { expect, type Page } from '@playwright/test';
-import { freshTest, test } from './fixtures.ts';
+import { test } from './fixtures.ts';
 import { BRIEF, countSimulationWorkers, open, waitForIdle } from './page-actions.ts';
 
 test('a swarm’s counterexample opens, and survives Back', async ({ page }) => {
@@ -22,64 +22,28 @@ test('a swarm’s counterexample opens, and survives Back', async ({ page }) => 
   await expect(heading).toHaveText(text);
 });
 
-test('a swarm without a violation claims no proof', async ({ page }) => {
-  await open(page, `#/explore/models/two-phase?${BRIEF}&check.run=swarm`);
-  const checker = getChecker(page);
-  await expect(checker.getByRole('heading', { name: 'Not found in 64 searches' })).toBeVisible();
-  await expect(checker).toContainText('a violation may still be possible');
-  await expect(checker.getByRole('list', { name: 'Claims' })).not.toContainText(/holds|never/);
-});
-
-freshTest('a stopped swarm keeps its result, and its link repeats it', async ({ page }) => {
-  await open(page, `#/explore/models/two-phase?${BRIEF}`);
-  const checker = getChecker(page);
-  await holdResults(page);
-  await checker.getByRole('button', { name: 'Search harder' }).click();
-  await expect(checker.getByRole('progressbar', { name: /^4 of 64 searches/ })).toBeVisible();
-  await checker.getByRole('button', { name: 'Stop' }).click();
-  const heading = checker.getByRole('heading', { name: 'Not found in 4 searches' });
-  await expect(heading).toBeVisible();
-  await expect(page).toHaveURL(/check\.stop=4/);
-  await page.reload();
-  await waitForIdle(page);
-  await expect(heading).toBeVisible();
-  await expect(checker.getByRole('progressbar')).toBeHidden();
-});
-
-test('a full swarm runs after the link of a stopped swarm', async ({ page }) => {
+test('a stopped swarm keeps its result, and a full swarm claims no proof', async ({ page }) => {
   const link = `#/explore/models/two-phase?${BRIEF}&check.run=swarm`;
-  const heading = getChecker(page).getByRole('heading', { level: 3 });
   await open(page, `${link}&check.stop=2`);
-  await expect(heading).toHaveText('Not found in 2 searches');
-  await expect(page).toHaveURL(/check\.stop=2/);
-  await open(page, link);
-  await expect(heading).toHaveText('Not found in 64 searches');
-  await expect(page).not.toHaveURL(/check\.stop/);
-});
-
-freshTest('a full swarm runs after Stop', async ({ page }) => {
-  const link = `#/explore/models/two-phase?${BRIEF}&check.run=swarm`;
-  await open(page, `#/explore/models/two-phase?${BRIEF}`);
   const checker = getChecker(page);
+  const heading = checker.getByRole('heading', { level: 3 });
+  await expect(heading).toHaveText('Not found in 2 searches');
+  await expect(checker.getByRole('progressbar')).toBeHidden();
+  await expect(page).toHaveURL(/check\.stop=2/);
+
   const release = await holdResults(page);
   await checker.getByRole('button', { name: 'Search harder' }).click();
   await expect(checker.getByRole('progressbar', { name: /^4 of 64 searches/ })).toBeVisible();
   await checker.getByRole('button', { name: 'Stop' }).click();
+  await expect(heading).toHaveText('Not found in 4 searches');
   await expect(page).toHaveURL(/check\.stop=4/);
   await release();
-  await open(page, link);
-  await expect(checker.getByRole('heading', { name: 'Not found in 64 searches' })).toBeVisible();
-});
 
-test('a variant without a minimal model gets a warning about timing', async ({ page }) => {
-  await open(page, `#/explore/ring/master-dies?variant=standby&claim=two-masters&${BRIEF}`);
-  const checker = getChecker(page);
-  await checker.getByRole('button', { name: 'Search harder' }).click();
-  const result = checker.getByRole('figure').filter({ hasText: /^Found by search \d+[A-Z]/ });
-  await expect(result).toContainText('This variant has no minimal model. It depends on timing');
-  await expect(result).toContainText('which the lesson’s timing may rule out');
-  await expect(checker).toContainText('a shorter one may exist');
-  await expect(checker).not.toContainText(/model’s (own )?limits/);
+  await open(page, link);
+  await expect(heading).toHaveText('Not found in 64 searches');
+  await expect(page).not.toHaveURL(/check\.stop/);
+  await expect(checker).toContainText('a violation may still be possible');
+  await expect(checker.getByRole('list', { name: 'Claims' })).not.toContainText(/holds|never/);
 });
 
 test('a swarm shows its upper limits, and a typed default is a limit', async ({ page }) => {
@@ -109,13 +73,13 @@ test('a swarm shows its upper limits, and a typed default is a limit', async ({ 
 async function holdResults(page: Page): Promise<() => Promise<void>> {
   const hold = await page.evaluateHandle(() => {
     const { postMessage } = Worker.prototype;
-    const state = { isOn: true };
+
     Worker.prototype.postMessage = function (message) {
-      if (!(state.isOn && message.step?.task > 4)) postMessage.call(this, message);
+      if (!(message.step?.task > 4)) postMessage.call(this, message);
     };
-    return state;
+    return () => void (Worker.prototype.postMessage = postMessage);
   });
-  return () => hold.evaluate((state) => void (state.isOn = false));
+  return () => hold.evaluate((release) => release());
 }
 
 function getChecker(page: Page) {

@@ -25,7 +25,7 @@ test('a race that decides the verdict opens as a comparison', async ({ page }) =
 });
 
 test('the probability is shown, and each of 10,000 dots opens a run', async ({ page }) => {
-  await page.goto(`./#/explore/${RUN}`);
+  await open(page, `#/explore/${RUN}`);
   const orders = section(page, 'Other orders');
   await expect(orders.getByText(/^The probability starts at \d+% and ends at 100%/)).toBeVisible();
   await expect(orders.getByText(/set its “.+” timer/).first()).toBeVisible();
@@ -47,13 +47,6 @@ test('the probability is shown, and each of 10,000 dots opens a run', async ({ p
   await expectSeed(page, Number(seed));
   await page.goBack();
   await expect(seeds.getByRole('heading')).toHaveText(title);
-});
-
-test('nothing links to Explore until the lesson’s question is answered', async ({ page }) => {
-  await open(page, '#/store/aba');
-  await expect(
-    page.getByRole('button', { name: /^(Explore|Minimal counterexample)$/ }),
-  ).toHaveCount(0);
 });
 
 function section(page: Page, name: string) {

@@ -227,34 +227,30 @@ test('a canvas is redrawn after the browser clears it', async ({ page }) => {
   await expect.poll(drawn).toBe(before);
 });
 
-for (const [browser, limit] of [
-  ['Safari, which throws', { after: 100, throws: true }],
-  // Chromium's real limit is 200, which would only make the test slower.
-  ['Chromium, which fails silently', { after: 100, throws: false }],
-] as const) {
-  freshTest(`holding a key ends at the right URL in ${browser}`, async ({ page }) => {
-    // Use a fake clock, so that the key repeats at the same rate on a slow machine.
-    await page.clock.install({ time: 0 });
-    await page.addInitScript(limitHistory, limit);
-    await open(page, '#/kvs/watch-chaining?at=0&all');
-    await pauseClock(page);
-    for (let step = 0; step < 110; step++) {
-      await page.keyboard.down('ArrowRight');
-      await page.clock.runFor(REPEAT);
-    }
-    await page.keyboard.up('ArrowRight');
-    await page.clock.resume();
-    await waitForIdle(page);
-    await expect(diagram(page)).toBeVisible();
-    const { link } = await getState(page);
-    await expect.poll(() => page.url()).toBe(link);
-  });
-}
+freshTest('holding a key ends at the right URL in Safari', async ({ page }) => {
+  // Use a fake clock, so that the key repeats at the same rate on a slow machine.
+  await page.clock.install({ time: 0 });
+  await page.addInitScript(limitHistory);
+  // A small window has no inspector, and little to paint.
+  await page.setViewportSize({ width: 480, height: 480 });
+  await open(page, '#/kvs/watch-chaining?at=0&all');
+  await pauseClock(page);
+  for (let step = 0; step < 110; step++) {
+    await page.keyboard.down('ArrowRight');
+    await page.clock.runFor(REPEAT);
+  }
+  await page.keyboard.up('ArrowRight');
+  await page.clock.resume();
+  await waitForIdle(page);
+  await expect(diagram(page)).toBeVisible();
+  const { link } = await getState(page);
+  await expect.poll(() => page.url()).toBe(link);
+});
 
 /** Key repeat interval, in milliseconds. */
 const REPEAT = 33;
 
-freshTest('a URL update that the browser rejects is retried', async ({ page }) => {
+test('a URL update that the browser rejects is retried', async ({ page }) => {
   await open(page, `${LAB}&at=3`);
   await page.evaluate(() => {
     const replace = history.replaceState.bind(history);
@@ -269,19 +265,19 @@ freshTest('a URL update that the browser rejects is retried', async ({ page }) =
   expect(page.url()).toBe((await getState(page)).link);
 });
 
-/** Imitates the browsers' limit on history updates within ten seconds. */
-function limitHistory({ after, throws }: { readonly after: number; readonly throws: boolean }) {
+/** Imitates Safari's limit on history updates within ten seconds. */
+function limitHistory() {
   let written: number[] = [];
   for (const name of ['pushState', 'replaceState'] as const) {
     const write = history[name].bind(history);
     history[name] = (...args) => {
       const now = performance.now();
       written = written.filter((at) => now - at < 10_000);
-      if (written.length < after) {
+      if (written.length < 100) {
         written.push(now);
         return write(...args);
       }
-      if (throws) throw new DOMException('Attempt to use history too often', 'SecurityError');
+      throw new DOMException('Attempt to use history too often', 'SecurityError');
     };
   }
 }

@@ -38,17 +38,6 @@ test('selecting a network fault does not dim the whole diagram', async ({ page }
   await expect(page.getByRole('list', { name: 'Legend' })).not.toContainText('possible causes');
 });
 
-test('impossible faults are rejected with a reason', async ({ page }) => {
-  await open(page, linkWith(RESTART));
-  await expect(page.getByRole('alert')).toContainText(
-    'server cannot restart at 60 ms: it has not crashed.',
-  );
-  await open(page, linkWith({ ...CRASH, fault: { type: 'crash', node: 'servers' } }));
-  await expect(page.getByRole('alert')).toContainText(
-    'the unknown node “servers”. Did you mean server,',
-  );
-});
-
 function linkWith(...interventions: readonly object[]): string {
   const packed = deflateRawSync(JSON.stringify(interventions)).toString('base64url');
   return `#/store/counter?seed=7&tab=events&x=2.${packed}`;

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { open, stepper, stepToOverview, waitForIdle } from './page-actions.ts';
+import { open, stepper, stepToOverview, waitForIdle, openAsNewUser } from './page-actions.ts';
 
 const LESSON = '#/store/put-versus-update';
 
@@ -23,9 +23,7 @@ for (const width of [360, 1280]) {
       await page.getByRole('button', { name: 'Open your run' }).click();
       await waitForIdle(page);
       const answer = await getView(page);
-      await open(page, `${LESSON}?show`);
-      await page.reload();
-      await waitForIdle(page);
+      await openAsNewUser(page, `./${LESSON}?show`);
       expect(answer).toEqual(await getView(page));
     });
 
@@ -71,16 +69,10 @@ test('a comparison keeps the Story axis and marks where the outcomes part', asyn
   await expect(labels).toHaveCount(1);
   const view = await getView(page);
   expect(view.axis).toBe('story');
-  await page.reload();
-  await waitForIdle(page);
+  await openAsNewUser(page);
   expect(await getView(page)).toEqual(view);
   await labels.first().click();
   expect((await getState(page)).selected).not.toBeNull();
-});
-
-test('a comparison link that names no axis opens on true time', async ({ page }) => {
-  await open(page, `${LESSON}?variant=both-put&seed=7&with-variant=compare-and-swap`);
-  expect((await getView(page)).axis).toBeNull();
 });
 
 test('an image is the figure with its steps by default', async ({ page }) => {

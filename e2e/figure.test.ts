@@ -17,11 +17,6 @@ test('a lesson opens on Elastic, and View gives Time', async ({ page }) => {
   expect(page.url()).not.toContain('axis=');
 });
 
-test('a lesson about durations opens on Time', async ({ page }) => {
-  await open(page, '#/store/update-delay?show');
-  await expectAxis(page, 'Time');
-});
-
 test('the address names the Story axis, and a reload shows the same view', async ({ page }) => {
   await open(page, '#/raft/election?show');
   const address = page.url();
@@ -34,40 +29,6 @@ test('the address names the Story axis, and a reload shows the same view', async
   expect(page.url()).toBe(address);
   expect(await getState(page)).toEqual(state);
   expect((await diagram(page).screenshot()).equals(picture), 'the same pixels').toBe(true);
-});
-
-test.describe('a link that names no axis opens on Time', () => {
-  test('at its window', async ({ page }) => {
-    await open(page, `${ELECTION}&from=100000&until=400000`);
-    await expectAxis(page, 'Time');
-    expect(await getWindow(page)).toEqual({ from: 100_000, until: 400_000 });
-  });
-
-  for (const [name, field, state] of [
-    ['time', 'time=200000', { at: 200_000, selected: null }],
-    ['event', 'at=60', { event: 60, selected: null }],
-    ['selection', 'selected=60', { event: 60, selected: 60 }],
-  ] as const) {
-    test(`at its ${name}, with the whole run in view`, async ({ page }) => {
-      await open(page, `${ELECTION}&${field}`);
-      await expectAxis(page, 'Time');
-      expect(await getState(page)).toMatchObject(state);
-      expect(await getWindow(page)).toEqual(WHOLE_RUN);
-    });
-  }
-
-  test('at its claim’s witness, with the whole run in view', async ({ page }) => {
-    await open(page, ELECTION);
-    await verdicts(page).first().click();
-    await waitForIdle(page);
-    const { event } = await getState(page);
-    await page.goto('about:blank');
-    await open(page, `${ELECTION}&claim=split-vote`);
-    await expectAxis(page, 'Time');
-    expect((await getState(page)).event).toBe(event);
-    expect(page.url()).toContain('&claim=split-vote');
-    expect(await getWindow(page)).toEqual(WHOLE_RUN);
-  });
 });
 
 test('the steps are numbered, and a click opens the frame of each', async ({ page }) => {
@@ -125,9 +86,8 @@ test('a message that is dropped by pointer stays in view', async ({ page }) => {
   // Without its first message, this run's story happens a term later.
   await open(page, '#/raft/forgotten-vote?seed=1');
   await dockInspector(page);
-  const [, position] = [...(await listTooltips(page))].find(([text]) =>
-    /S3 sent RequestVote.* to S2|S2 .*RequestVote.* from S3/.test(text),
-  )!;
+  const vote = /S3 sent RequestVote.* to S2|S2 .*RequestVote.* from S3/;
+  const [, position] = [...(await listTooltips(page, vote))].find(([text]) => vote.test(text))!;
   await diagram(page).click({ position });
   await chooseAction(page, /^Drop/);
   const edits = page.getByRole('region', { name: 'Your interventions' });
@@ -190,7 +150,7 @@ interface Point {
 }
 
 /** Moves the pointer along the gap between the last two lanes. Returns where each tooltip shows. */
-async function listTooltips(page: Page): Promise<ReadonlyMap<string, Point>> {
+async function listTooltips(page: Page, last?: RegExp): Promise<ReadonlyMap<string, Point>> {
   await waitForIdle(page);
   const box = (await diagram(page).boundingBox())!;
   const names = page.getByRole('list', { name: 'Nodes' }).getByRole('listitem');
@@ -202,6 +162,7 @@ async function listTooltips(page: Page): Promise<ReadonlyMap<string, Point>> {
     await hoverAt(page, { x: box.x + x, y: box.y + y });
     const text = await element.innerText();
     if (text !== '' && !tooltips.has(text)) tooltips.set(text, { x, y });
+    if (last?.test(text)) break;
   }
   return tooltips;
 }

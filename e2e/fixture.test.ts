@@ -17,7 +17,9 @@ test('the documented test works without a server', async ({ openLesson }) => {
   );
 });
 
-test('openLesson leaves each lesson idle, at its end', async ({ openLesson }) => {
+test('openLesson leaves a lesson idle, at its end or at the link’s moment', async ({
+  openLesson,
+}) => {
   const fingerprints: (string | null)[] = [];
   for (const link of ['store/counter?seed=7', '#/store/counter?seed=8', 'store/counter?seed=7']) {
     const page = await openLesson(link);
@@ -28,6 +30,9 @@ test('openLesson leaves each lesson idle, at its end', async ({ openLesson }) =>
   const [one, other, again] = fingerprints;
   expect(one).toMatch(/^[0-9a-f]{16}$/);
   expect([other === one, again]).toEqual([false, one]);
+
+  const page = await openLesson('store/counter?seed=8&time=20000');
+  expect(page.url()).toContain('time=20000');
 });
 
 test('openLesson warns of a broken link, and still resolves', async ({ openLesson }, info) => {
@@ -45,9 +50,4 @@ test('openLesson warns of a broken link, and still resolves', async ({ openLesso
   ])
     expect(await warn(link)).toEqual([expect.stringMatching(`^warning .*: .*${problem}`)]);
   expect(await warn('store/counter?seed=7')).toEqual([]);
-});
-
-test('openLesson keeps the moment that a link names', async ({ openLesson }) => {
-  const page = await openLesson('store/counter?seed=8&time=20000');
-  expect(page.url()).toContain('time=20000');
 });

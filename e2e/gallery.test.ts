@@ -1,7 +1,7 @@
 /** The home page: starter lessons, topics, search and filters, and their persistence. */
 import { expect, type Page } from '@playwright/test';
 import { freshTest, test } from './fixtures.ts';
-import { waitForIdle, open } from './page-actions.ts';
+import { waitForIdle, open, openAsNewUser } from './page-actions.ts';
 
 test('the home page offers live clusters, the tour, six lessons and topics', async ({ page }) => {
   await open(page);
@@ -88,7 +88,7 @@ test('the system filter shows only that system, and is kept in the URL', async (
   await open(page);
   await page.getByRole('radio', { name: 'Raft' }).click();
   await expect(page).toHaveURL(/#\/\?system=raft$/);
-  await page.reload();
+  await openAsNewUser(page);
   await expect(page.getByRole('radio', { name: 'Raft' })).toBeChecked();
   await expect(cards(page).first()).toBeVisible();
   await expect(catalogue(page).locator('a:not([href^="#/raft/"])')).toHaveCount(0);
@@ -96,13 +96,6 @@ test('the system filter shows only that system, and is kept in the URL', async (
   await expect(page.getByText('This system has no lesson in this topic.')).toBeVisible();
   await topic(page).click();
   await expect(page).toHaveURL(/#\/\?system=raft$/);
-});
-
-test('a subject without a lesson is reported, with related lessons', async ({ page }) => {
-  await open(page, '#/?find=zookeeper');
-  await expect(page.getByText('There is no lesson on “zookeeper”.')).toBeVisible();
-  await expect(page.getByRole('status').filter({ hasText: /^0 lessons$/ })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Related lessons' })).toBeVisible();
 });
 
 test('the course maker finds a lesson by its concept', async ({ page }) => {
@@ -129,12 +122,29 @@ test('a search that matches a claim but not the card shows that claim', async ({
   await expect(cards(page).nth(30)).toBeAttached();
 });
 
-test('a search without results suggests other words', async ({ page }) => {
+test('a search offers results, other words, related lessons or all lessons', async ({ page }) => {
   await open(page);
   await search(page).fill('linearisablity');
   await page.getByRole('button', { name: 'linearisability' }).click();
   await expect(search(page)).toHaveValue('linearisability');
   await expect(cards(page).first()).toBeVisible();
+
+  await search(page).fill('zookeeper');
+  await expect(page.getByText('There is no lesson on “zookeeper”.')).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: /^0 lessons$/ })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Related lessons' })).toBeVisible();
+
+  await search(page).fill('store/counter');
+  await expect(page.getByRole('status').filter({ hasText: '1 lesson' })).toBeAttached();
+  await expect(page.getByRole('region', { name: 'Found' }).getByRole('link')).toHaveText([
+    'A counter',
+  ]);
+  await expect(page.getByRole('link', { name: 'Put versus update' })).toBeHidden();
+
+  await search(page).fill('no such word');
+  await expect(page.getByText('No lesson matches “no such word”.')).toBeVisible();
+  await page.getByRole('button', { name: 'Show all lessons' }).click();
+  await expect(page.getByRole('button', { name: 'Consensus' })).toBeVisible();
 });
 
 test('the theme and search survive a reload and Back', async ({ page }) => {
@@ -201,10 +211,13 @@ async function expectLock(page: Page): Promise<void> {
   await expect(cards(page)).toHaveText(['A lock and a lost reply']);
 }
 
-/** Stores an answer to a lesson, and reloads the page. */
+/** Stores an answer to a lesson, as another tab would. */
 async function storeAnswer(page: Page, lesson: string): Promise<void> {
   const answers = [{ lesson, variant: 'any', seed: 1, parameters: {}, choice: 0, sure: 'sure' }];
   const text = JSON.stringify({ answers });
-  await page.evaluate((value) => localStorage.setItem('lightcone.answers', value), text);
-  await page.reload();
+  await page.evaluate((newValue) => {
+    const key = 'lightcone.answers';
+    localStorage.setItem(key, newValue);
+    dispatchEvent(new StorageEvent('storage', { key, newValue, storageArea: localStorage }));
+  }, text);
 }

@@ -1,19 +1,20 @@
 /** The graph that a protocol draws with `me.draw.vertex` and `me.draw.edge`. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { open, waitForIdle } from './page-actions.ts';
 
 /** Runs a protocol that makes the given drawings, and moves the playhead to the end. */
 async function draw(page: Page, first: string, later = ''): Promise<void> {
-  await open(page, '#/playground');
-  await page.getByRole('textbox', { name: 'Protocol source' }).press('ControlOrMeta+a');
-  await page.keyboard.insertText(`import { protocol } from 'lightcone';
+  const code = packCode(`import { protocol } from 'lightcone';
 export default protocol('Graph', (sim) => {
   const node = sim.role('node');
   node.onStart((me) => { ${first}; me.setTimer('later', 10); });
   node.onTimer('later', (me) => { ${later}; });
 });`);
+  await open(page, `#/playground/protocol?code=${code}`);
+  await page.getByRole('button', { name: 'Run this code' }).click();
   await waitForIdle(page);
   await page.getByRole('slider').first().press('End');
 }

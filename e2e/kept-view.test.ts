@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { chooseAction } from './lab-actions.ts';
-import { getFingerprint, open, stepper, waitForIdle } from './page-actions.ts';
+import { getFingerprint, open, stepper, waitForIdle, openAsNewUser } from './page-actions.ts';
 
 const TOPOLOGY = '#/raft/leader-in-the-minority?show=topology';
 
@@ -25,14 +25,13 @@ test('an embedded topology has the actions', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
 });
 
-test('a presented comparison steps through both runs, also after a reload', async ({ page }) => {
+test('a presented comparison steps through both runs, also from its link', async ({ page }) => {
   await open(page, '#/store/counter?seed=7&with-variant=compare-and-swap');
   await page.getByRole('button', { name: 'Present' }).click();
   await waitForIdle(page);
   await page.keyboard.press('PageDown');
   await expect(page).toHaveURL(/present&story\.step=1/);
-  await page.reload();
-  await waitForIdle(page);
+  await openAsNewUser(page);
   await page.keyboard.press('PageDown');
   await expect(stepper(page)).toContainText('2 /');
   await expect(page.getByRole('img', { name: /^Space-time/ })).toHaveCount(2);

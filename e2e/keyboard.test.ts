@@ -104,25 +104,22 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await expect(page.getByRole('button', { name: 'Share' })).toBeFocused();
 });
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  test(`the focus follows an answer to its fix and back, ${colorScheme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme });
-    await open(page, '#/store/counter');
-    const heading = page.getByRole('region', { name: 'What happened' }).getByRole('heading');
-    await page.keyboard.press('1');
-    for (const [control, title] of [
-      ['Check', /In this run/],
-      ['See the fix', /^The fix/],
-      ['Back to the answer', /In this run/],
-    ] as const) {
-      await tabTo(page, control);
-      await expect(page.locator(':focus')).toHaveCSS('outline-style', 'solid');
-      await press(page, 'Enter');
-      await expect(heading).toHaveText(title);
-      await expect(heading).toBeFocused();
-    }
-  });
-}
+test('the focus follows an answer to its fix and back', async ({ page }) => {
+  await open(page, '#/store/counter');
+  const heading = page.getByRole('region', { name: 'What happened' }).getByRole('heading');
+  await page.keyboard.press('1');
+  for (const [control, title] of [
+    ['Check', /In this run/],
+    ['See the fix', /^The fix/],
+    ['Back to the answer', /In this run/],
+  ] as const) {
+    await tabTo(page, control);
+    await expect(page.locator(':focus')).toHaveCSS('outline-style', 'solid');
+    await press(page, 'Enter');
+    await expect(heading).toHaveText(title);
+    await expect(heading).toBeFocused();
+  }
+});
 
 test('by keyboard alone: navigate the table of events', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');

@@ -13,19 +13,10 @@ import {
   pauseClock,
   getShareLink,
   verdict,
+  openAsNewUser,
 } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&tab=events';
-
-test('a user searches the gallery', async ({ page }) => {
-  await open(page);
-  await page.getByRole('searchbox', { name: 'Search lessons' }).fill('store/counter');
-  await expect(page.getByRole('status').filter({ hasText: '1 lesson' })).toBeAttached();
-  await expect(page.getByRole('region', { name: 'Found' }).getByRole('link')).toHaveText([
-    'A counter',
-  ]);
-  await expect(page.getByRole('link', { name: 'Put versus update' })).toBeHidden();
-});
 
 test('a user steps through a run, and scrubs back', async ({ page }) => {
   await open(page, RACE);
@@ -48,17 +39,21 @@ test('a user steps through a run, and scrubs back', async ({ page }) => {
   expect((await getState(page)).at).toBeLessThan(before - 20_000);
 });
 
-freshTest('a user plays a run to its end', async ({ page }) => {
+freshTest('a run plays to its end, which clears the witness', async ({ page }) => {
   await page.clock.install();
   await open(page, RACE);
   await chooseSpeed(page, 4);
+  await verdict(page, 'silent conflict').click();
+  await expect(page).toHaveURL(/&selected=\d+.*&claim=silent-conflict/);
   await pauseClock(page);
-  await page.getByRole('button', { name: 'Play again' }).click();
+  await page.getByRole('button', { name: /^Play/ }).click();
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await expect(page.locator('body[data-idle]')).toBeHidden();
   await page.clock.resume();
   await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();
   await waitForIdle(page);
+
+  await expect(page).not.toHaveURL(/selected=|claim=/);
 });
 
 test.describe('with motion', () => {
@@ -180,22 +175,12 @@ test('another user opens a shared link and sees the same view', async ({ page, b
     inspector(other).getByRole('checkbox', { name: 'Show the light cone' }),
   ).not.toBeChecked();
   // After a drag, the visible range ends at fractions of a microsecond, but a link stores whole
-  // microseconds. Reload, so that both pages use the link's values.
-  await page.reload();
+  // microseconds. Reopen, so that both pages use the link's values.
+  await openAsNewUser(page);
   const [here, there] = [await screenshotDiagram(page), await screenshotDiagram(other)];
   expect(there.equals(here), 'the diagrams are the same, pixel by pixel').toBe(true);
   expect(browserErrors).toEqual([]);
   await context.close();
-});
-
-test('a link reports that its run has changed since it was shared', async ({ page }) => {
-  await open(page, RACE);
-  const { hash } = new URL(await getShareLink(page));
-  await open(page, hash.replace(/fp=[0-9a-f]{16}/, 'fp=0123456789abcdef'));
-  await expect(page.getByRole('alert')).toContainText('the lesson has changed since');
-  await open(page);
-  await open(page, `${RACE}&fp=0123456789abcdef&v=999`);
-  await expect(page.getByRole('alert')).toContainText('the engine has changed since');
 });
 
 freshTest(

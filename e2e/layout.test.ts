@@ -177,14 +177,6 @@ function getFieldFontSizes(page: Page): Promise<number[]> {
     .evaluateAll((fields) => fields.map((field) => parseFloat(getComputedStyle(field).fontSize)));
 }
 
-test('a search without results says so, and offers to show all lessons', async ({ page }) => {
-  await open(page);
-  await page.getByRole('searchbox', { name: 'Search lessons' }).fill('no such word');
-  await expect(page.getByText('No lesson matches “no such word”.')).toBeVisible();
-  await page.getByRole('button', { name: 'Show all lessons' }).click();
-  await expect(page.getByRole('button', { name: 'Consensus' })).toBeVisible();
-});
-
 freshTest(
   'without a canvas, the lab shows a notice and the tables still work',
   async ({ page }) => {

@@ -3,7 +3,14 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { answerQuestion, getFingerprint, hasFocus, open, openChoices } from './page-actions.ts';
+import {
+  answerQuestion,
+  getFingerprint,
+  hasFocus,
+  open,
+  openChoices,
+  openAsNewUser,
+} from './page-actions.ts';
 import { stepper, waitForIdle } from './page-actions.ts';
 
 test('the whole path works by keyboard', async ({ page }) => {
@@ -18,11 +25,14 @@ test.describe('at 390 px', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
   test('the whole path works by touch, and the next step is always in view', async ({ page }) => {
+    let previous: string | undefined;
     await walkPath(page, async (control) => {
-      if (/^(See the fix|Next)/.test(await control.innerText()))
-        await expect(control).toBeInViewport({ ratio: 1 });
+      const name = await control.innerText();
+      if (/^(See the fix|Next)/.test(name)) await expect(control).toBeInViewport({ ratio: 1 });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-      expect(await findAxeViolations(page)).toEqual([]);
+      // The steps of one story have the same controls.
+      if (name !== previous) expect(await findAxeViolations(page)).toEqual([]);
+      previous = name;
       await control.tap();
     });
   });
@@ -149,7 +159,7 @@ test('a reload keeps the slide, and the slides before and after it', async ({ pa
   ] as const) {
     await click(page);
     await expect(page).toHaveURL(new RegExp(`story.slide=${slide}`));
-    await page.reload();
+    await (slide === 'fix' ? page.reload() : openAsNewUser(page));
     await waitForIdle(page);
     await expect(caption).toHaveText(text);
   }

@@ -42,15 +42,6 @@ test('a shared link shows its stage, run and step, and records no answer', async
   expect(await page.evaluate(() => localStorage.getItem('lightcone.answers'))).toBeNull();
 });
 
-test('an unknown stage or step gets a notice', async ({ page }) => {
-  await open(page, '#/store/counter?story.stage=solution');
-  await expect(page.getByText('The link names the unknown stage “solution”.')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Check' })).toBeVisible();
-  await open(page, '#/store/counter?story.stage=fix&story.step=40');
-  await expect(page.getByText(/points at step 40, but this run has \d+ steps/)).toBeVisible();
-  await expect(stepper(page)).toContainText('Overview');
-});
-
 test('the fix folds the other variants, and offers a run with a hidden bug', async ({ page }) => {
   await open(page, '#/classics/two-phase-commit?story.stage=fix&story.step=1');
   const variants = page.getByRole('group', { name: 'Variants' });

@@ -8,7 +8,7 @@ import { writeLink } from '../sim-core/spec/link.ts';
 import { MAX_INTERVENTIONS } from '../sim-core/spec/pack-interventions.ts';
 import { packCode, PROTOCOL_ID } from '../sim-core/spec/protocol-code.ts';
 import { findAxeViolations } from './axe.ts';
-import { freshTest, test } from './fixtures.ts';
+import { test } from './fixtures.ts';
 import { runCli } from './node.ts';
 import { getFingerprint, open, verdict, waitForIdle } from './page-actions.ts';
 
@@ -67,24 +67,21 @@ test('a lecture in Present replays in the terminal', async ({ page }) => {
   expect(await runCli('replay', page.url())).toMatchObject({ fingerprint });
 });
 
-freshTest(
-  'a reload keeps the run and its Undo, and so does Back from the lab',
-  async ({ page }) => {
-    await open(page, '#/live/raft');
-    const start = await getFingerprint(page);
-    await give(page, 'A', /^write/);
-    await press(page, 'Step');
-    const { fingerprint, at } = await getState(page);
-    await page.reload();
-    await waitForIdle(page);
-    expect(await getState(page)).toMatchObject({ fingerprint, at, notices: [] });
-    await press(page, 'Inspect');
-    expect(await getState(page)).toMatchObject({ place: 'lab', fingerprint });
-    await page.goBack();
-    await press(page, 'Undo');
-    expect(await getFingerprint(page)).toBe(start);
-  },
-);
+test('a reload keeps the run and its Undo, and so does Back from the lab', async ({ page }) => {
+  await open(page, '#/live/raft');
+  const start = await getFingerprint(page);
+  await give(page, 'A', /^write/);
+  await press(page, 'Step');
+  const { fingerprint, at } = await getState(page);
+  await page.reload();
+  await waitForIdle(page);
+  expect(await getState(page)).toMatchObject({ fingerprint, at, notices: [] });
+  await press(page, 'Inspect');
+  expect(await getState(page)).toMatchObject({ place: 'lab', fingerprint });
+  await page.goBack();
+  await press(page, 'Undo');
+  expect(await getFingerprint(page)).toBe(start);
+});
 
 test('a bug switch repeats the actions, and a violation is announced', async ({ page }) => {
   await open(page, '#/live/raft');

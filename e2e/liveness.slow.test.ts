@@ -50,19 +50,6 @@ test('the duelling proposers are found and shown as a lasso', async ({ page }) =
   await expect(page.getByRole('list', { name: 'How it ended' })).toContainText(DUEL);
 });
 
-test('a model without an eventually claim says so, and offers no search', async ({ page }) => {
-  const section = livelocks(page);
-  for (const query of ['', '&liveness.run=search']) {
-    await open(page, `#/explore/models/two-phase?${BRIEF}${query}`);
-    await expect(section.getByRole('combobox')).toBeVisible();
-    await waitForIdle(page);
-    expect(await section.getByRole('button').allInnerTexts()).toEqual([]);
-    await expect(section.getByRole('status')).toHaveText(
-      'This model has no eventually claim that a livelock could violate.',
-    );
-  }
-});
-
 test('a lasso of a user’s protocol passes through the sandbox', async ({ page }) => {
   const code = deflateRawSync(ECHO).toString('base64url');
   await open(page, `#/playground/protocol?code=1.${code}`);

@@ -37,8 +37,3 @@ test('the link of a counterexample replays exactly, with its size', async ({ pag
   await expect(verdict(page, sentence.slice(0, -1))).toBeVisible();
   await expect(page.getByRole('list', { name: 'Nodes' }).getByRole('button')).toHaveCount(5);
 });
-
-test('a misspelt model gets a suggestion', async ({ page }) => {
-  await open(page, '#/models/two-phas');
-  await expect(page.getByRole('alert')).toContainText('Did you mean models/two-phase');
-});

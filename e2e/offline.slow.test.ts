@@ -7,7 +7,7 @@ import { readBuild, sealBuild, type SiteFiles } from '../cli/site/seal-build.ts'
 import { toInputFile } from '../sim-core/formats/imports/given.ts';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { plainTest } from './fixtures.ts';
-import { answerQuestion, getFingerprint, verdict, waitForIdle } from './page-actions.ts';
+import { answerQuestion, getFingerprint, verdict, waitForIdle, LONG_WAIT } from './page-actions.ts';
 import { ChangingHost } from './static-host.ts';
 
 // Playwright would inspect each of the service worker's downloads.
@@ -86,7 +86,10 @@ function listCached(page: Page): Promise<readonly string[]> {
   });
 }
 
-test('a saved site works without its server, under a sub-path', async ({ page, host }) => {
+test('a saved site under a sub-path works without its server, and updates', async ({
+  page,
+  host,
+}) => {
   const read = serving(publish('Databases'));
   const requested: string[] = [];
   host.read = (path) => (requested.push(path), read(path));
@@ -119,8 +122,13 @@ test('a saved site works without its server, under a sub-path', async ({ page, h
     await visit(tab, `${site}index.html?from=mail#/playground`);
     await getFingerprint(tab);
     await tab.getByRole('textbox', { name: 'Protocol source' }).press('ControlOrMeta+End');
-    await tab.keyboard.insertText(`const wrong: number = 'text';`);
-    await expect(tab.getByRole('log', { name: 'Errors' })).toContainText('not assignable');
+    await tab.keyboard.insertText(`const wrong: number = 'text'; // Mine`);
+    await expect(tab.getByRole('log', { name: 'Errors' })).toContainText(
+      'not assignable',
+      LONG_WAIT,
+    );
+    await waitForIdle(tab);
+    await tab.close();
   });
   await test.step('the manual, an import, grading, and code in QuickJS', async () => {
     await visit(page, `${site}#/docs/guide/importing`);
@@ -133,29 +141,24 @@ test('a saved site works without its server, under a sub-path', async ({ page, h
     await visit(page, `${site}#/playground/protocol?code=${code}&embed`);
     await expect(page.getByRole('img', { name: /^Space-time/ })).toBeVisible();
   });
+
+  await host.start();
+  await test.step('an update is whole, and waits for a click in each tab', () =>
+    update(page, host, site));
 });
 
-test('an update is whole, and waits for a click in each tab', async ({ page, context, host }) => {
-  const first = publish('Databases');
+async function update(page: Page, host: ChangingHost, site: string): Promise<void> {
+  const context = page.context();
   const second = withSmallCopy(publish('Databases II', '-edited'));
-  host.read = serving(first);
-  const site = `${await host.start()}/${FOLDER}`;
-  await visit(page, site);
-  await save(page);
+
   const oldBuild = await readBuildId(page);
   await visit(page, `${site}#/store/counter`);
   await answerQuestion(page, 'ends at 11');
   await expect(page.getByText('Not quite: more can happen')).toBeVisible();
-  await visit(page, `${site}#/playground`);
-  await page.getByRole('textbox', { name: 'Protocol source' }).press('ControlOrMeta+End');
-  await page.keyboard.insertText('// Mine');
-  await waitForIdle(page);
+
   const work = await readWork(page);
   expect(work).toEqual([expect.stringContaining('store/counter'), expect.stringContaining('Mine')]);
-  // The address of the site's course works in a browser that has not stored it.
-  await visit(page, `${site}#/teach?course=mine&step=1`);
-  await expect(heading(page)).toHaveText('Databases');
-  await expect(page).toHaveURL(/&step=1$/);
+  await visit(page, `${site}#/teach?course=mine`);
   const lecture = await context.newPage();
   await visit(lecture, `${site}#/store/counter?seed=7&present`);
 
@@ -193,7 +196,7 @@ test('an update is whole, and waits for a click in each tab', async ({ page, con
   await page.reload();
   const isOld = (url: string): boolean => /assets\/.*(?<!-edited)\.js\?/.test(url);
   await expect.poll(async () => (await listCached(page)).filter(isOld)).toEqual([]);
-});
+}
 
 test('a copy can be removed, and gives way to other programs on its port', async ({
   page,
@@ -201,7 +204,11 @@ test('a copy can be removed, and gives way to other programs on its port', async
 }) => {
   host.read = serving(withSmallCopy(publish('Databases')), '');
   const origin = await host.start();
-  await visit(page, origin);
+  // The address of the site's course works in a browser that has not stored it.
+  await visit(page, `${origin}/#/teach?course=mine&step=1`);
+  await expect(heading(page)).toHaveText('Databases');
+  await expect(page).toHaveURL(/&step=1$/);
+  await visit(page, `${origin}/#/`);
   await save(page);
   const build = await readBuildId(page);
 

@@ -32,8 +32,12 @@ test('the table fills on request, and opens runs', async ({ page }) => {
   await expect(story.locator('tbody').first().locator('[aria-current="true"]')).toHaveCount(1);
 });
 
-test('the table is hidden until the question is answered', async ({ page }) => {
+test('the table and Explore are hidden until the question is answered', async ({ page }) => {
   await open(page, `#/${LESSON}`);
   await expect(page.getByRole('button', { name: 'Show me', exact: true })).toBeVisible();
   await expect(page.getByRole('button', { name: /^Run all/ })).toHaveCount(0);
+
+  await expect(
+    page.getByRole('button', { name: /^(Explore|Minimal counterexample)$/ }),
+  ).toHaveCount(0);
 });

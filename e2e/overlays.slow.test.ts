@@ -5,9 +5,9 @@ import { open } from './page-actions.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-for (const name of ['Compare', 'Share']) {
-  freshTest(`${name} opens its overlay, and gets the focus back`, async ({ page }) => {
-    await open(page, LAB);
+freshTest('a button opens its overlay, and gets the focus back', async ({ page }) => {
+  await open(page, LAB);
+  for (const name of ['Compare', 'Share']) {
     const button = page.getByRole('button', { name, exact: true, includeHidden: true });
     const overlay = page.getByRole('dialog');
     await button.click();
@@ -17,8 +17,8 @@ for (const name of ['Compare', 'Share']) {
     await expect(overlay).toBeHidden();
     await expect(button).toBeFocused();
     await expect(button).toHaveAttribute('aria-expanded', 'false');
-  });
-}
+  }
+});
 
 test('a second click on its button closes a popover', async ({ page }) => {
   await open(page, LAB);

@@ -1,11 +1,11 @@
 /** A lecturer writes, hands out and grades a course of their own, with only a static host. */
-import { expect, type Browser, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { inflateRawSync } from 'node:zlib';
-import { collectBrowserErrors, freshTest } from './fixtures.ts';
-import { stepToOverview, waitForIdle } from './page-actions.ts';
+import { freshTest } from './fixtures.ts';
+import { stepToOverview, waitForIdle, openAsNewUser } from './page-actions.ts';
 import { serve } from './static-host.ts';
 
 const SOLUTION = 'if (number < me.state.latest) return;';
@@ -60,7 +60,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Protocol source' });
 
-freshTest('an original lesson and assignment need no terminal', async ({ page, browser }, info) => {
+freshTest('an original lesson and assignment need no terminal', async ({ page }, info) => {
   freshTest.slow();
   const server = await serve('dist', '/courses/lightcone/');
   const site = `http://127.0.0.1:${(server.address() as AddressInfo).port}/courses/lightcone/`;
@@ -71,7 +71,7 @@ freshTest('an original lesson and assignment need no terminal', async ({ page, b
     const files: Record<string, Uint8Array> = {};
     for (const [index, student] of STUDENTS.entries()) {
       const folder = `${student.name}_${index + 1}_assignsubmission_file`;
-      files[`${folder}/answers.json`] = strToU8(await takeCourse(browser, site, students, student));
+      files[`${folder}/answers.json`] = strToU8(await takeCourse(page, site, students, student));
     }
     const zip = info.outputPath('download.zip');
     writeFileSync(zip, zipSync(files));
@@ -123,14 +123,11 @@ async function makeCourse(page: Page, site: string) {
 
 /** Returns the student's submission. */
 async function takeCourse(
-  browser: Browser,
+  page: Page,
   site: string,
   pack: string,
   { ticks, code }: (typeof STUDENTS)[number],
 ): Promise<string> {
-  const context = await browser.newContext({ reducedMotion: 'reduce' });
-  const errors = collectBrowserErrors(context);
-  const page = await context.newPage();
   await openCourse(page, site, pack);
   await link(page, 'Start').click();
   await answer(page, ticks);
@@ -147,13 +144,12 @@ async function takeCourse(
   const submission = await saveFile(page, 'Save as a file');
   expectNoSolution(submission);
   expect(await page.evaluate(() => localStorage.getItem('lightcone.confirmed-code'))).toBeNull();
-  await context.close();
-  expect(errors).toEqual([]);
+
   return submission;
 }
 
 async function openCourse(page: Page, site: string, pack: string): Promise<void> {
-  await page.goto(`${site}#/teach`);
+  await openAsNewUser(page, `${site}#/teach`);
   const file = { name: 'sensors.json', mimeType: 'application/json', buffer: Buffer.from(pack) };
   await page.getByLabel('Run file').setInputFiles(file);
   await expect(page.getByRole('heading', { name: 'Sensors', level: 1 })).toBeVisible();

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
-import { getFingerprint, getShareLink, open, waitForIdle } from './page-actions.ts';
+import { getFingerprint, getShareLink, open, waitForIdle, openAsNewUser } from './page-actions.ts';
 
 const SOURCE = `import { protocol } from 'lightcone';
 export default protocol<{ ping: object }>('Ping', (sim) => {
@@ -118,20 +118,25 @@ test('a selected event highlights its line, while the text is the text that ran'
   await expect(selected).toHaveCount(0);
 });
 
-freshTest('typing fires no shortcut, Ctrl+Enter runs at once, and Tab leaves', async ({ page }) => {
+test('typing fires no shortcut, Ctrl+Enter runs at once, and Tab leaves', async ({ page }) => {
   await openWith(page, SOURCE);
   const fingerprint = await getFingerprint(page);
   await page.keyboard.type('// r v x ?');
   await expect(code(page)).toContainText('// r v x ?');
   expect(await getFingerprint(page)).toBe(fingerprint);
   // Without timers, only the key can start the run.
-  await page.evaluate(
-    'const later = setTimeout; setTimeout = (f, ms) => ms === 300 ? 0 : later(f, ms)',
-  );
+  const restore = await page.evaluateHandle(() => {
+    const later = window.setTimeout;
+    window.setTimeout = (task, delay) => (delay === 300 ? 0 : later(task, delay));
+    return () => void (window.setTimeout = later);
+  });
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(retitle('Now'));
   await page.keyboard.press('ControlOrMeta+Enter');
   await expect(heading(page)).toHaveText('Now');
+  await restore.evaluate((undo) => undo());
+  // The dropped timer would keep the page busy, if the key had not cancelled it.
+  await waitForIdle(page);
   await page.keyboard.press('Tab');
   await expect(code(page)).not.toBeFocused();
 });
@@ -186,15 +191,19 @@ test('two tabs that edit one draft keep both texts', async ({ page, context }) =
   await expect(await listDrafts(page)).toHaveText([/^First/, /^Other/]);
 });
 
-freshTest('full storage is reported, and the protocol still runs', async ({ page }) => {
-  await page.addInitScript(() => {
+test('full storage is reported, and the protocol still runs', async ({ page }) => {
+  await open(page, '#/playground');
+  const restore = await page.evaluateHandle(() => {
+    const { setItem } = Storage.prototype;
     Storage.prototype.setItem = () => {
       throw new DOMException('', 'QuotaExceededError');
     };
+    return () => void (Storage.prototype.setItem = setItem);
   });
-  await openWith(page, SOURCE);
+  await write(page, SOURCE);
   await expect(page.getByRole('alert')).toContainText('browser storage is full');
   await expect(heading(page)).toHaveText('Ping');
+  await restore.evaluate((undo) => undo());
 });
 
 test('a file can be opened, dropped and downloaded', async ({ page }) => {
@@ -246,22 +255,21 @@ test('a file that is dropped outside the editor opens as a further draft', async
 });
 
 for (const route of ['#/', '#/explore/']) {
-  test(`a link to ${route}playground runs only after a click`, async ({ page, browser }) => {
+  test(`a link to ${route}playground runs only after a click`, async ({ page }) => {
     await openWith(page, SOURCE);
     const link = (await getShareLink(page)).replace('#/', route);
-    const visitor = await browser.newPage();
-    await visitor.goto(link);
-    await code(visitor).press('x');
-    await code(visitor).press('ControlOrMeta+Enter');
-    await waitForIdle(visitor);
-    await expect(code(visitor)).toContainText(/^import.*server\.on/);
-    await expect(visitor.locator('body')).not.toHaveAttribute('data-fingerprint');
-    expect(await findAxeViolations(visitor)).toEqual([]);
-    await button(visitor, 'Run this code').click();
-    await expect(visitor).toHaveTitle(route === '#/' ? /^Ping/ : /^Explore Ping/);
-    await waitForIdle(visitor);
-    expect(visitor.url()).toContain(await getFingerprint(page));
-    await visitor.close();
+    const fingerprint = await getFingerprint(page);
+    await openAsNewUser(page, link);
+    await code(page).press('x');
+    await code(page).press('ControlOrMeta+Enter');
+    await waitForIdle(page);
+    await expect(code(page)).toContainText(/^import.*server\.on/);
+    await expect(page.locator('body')).not.toHaveAttribute('data-fingerprint');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await button(page, 'Run this code').click();
+    await expect(page).toHaveTitle(route === '#/' ? /^Ping/ : /^Explore Ping/);
+    await waitForIdle(page);
+    expect(page.url()).toContain(fingerprint);
   });
 }
 

@@ -6,50 +6,11 @@ import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
 import { storySteps } from './lab-actions.ts';
-import { dockInspector, waitForIdle, open, pauseClock, verdict } from './page-actions.ts';
+import { dockInspector, waitForIdle, open, pauseClock } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 const LONG = '#/raft/forgotten-vote?seed=1';
 const MANY_STEPS = '#/raft/figure-8?variant=counts-old-terms';
-
-for (const reducedMotion of ['reduce', 'no-preference'] as const) {
-  test.describe(reducedMotion === 'reduce' ? 'with reduced motion' : 'with motion', () => {
-    test.use({ contextOptions: { reducedMotion } });
-
-    test('a link to an event or a verdict shows when it happened', async ({ page }) => {
-      await open(page, `${RACE}&selected=45`);
-      expect(await getState(page)).toMatchObject({ event: 45, selected: 45, playing: false });
-      await open(page, `${RACE}&claim=silent-conflict`);
-      const linked = await getState(page);
-      await verdict(page, 'silent conflict').click();
-      expect(await getState(page)).toMatchObject({ event: linked.event, at: linked.at });
-    });
-  });
-}
-
-test('a link mangled by a mail program shows the same moment', async ({ page }) => {
-  const link = `${RACE}&at=45`;
-  for (const mailed of [
-    `#${encodeURIComponent(link.slice(1))}`,
-    link.replace('?', '%3F').replaceAll('=', '%3D').replaceAll('&', '%26'),
-    link.replaceAll('&', '&amp;'),
-    `${link}&utm_source=mail&mc_cid=0a1b&mc_eid=UNIQID&_hsmi=9`,
-    `${link}).`,
-  ]) {
-    await open(page, '#/');
-    await open(page, mailed);
-    expect(await getState(page), mailed).toMatchObject({ event: 45, problem: null });
-  }
-});
-
-test('a reload keeps the visible interval, even if the playhead is outside it', async ({
-  page,
-}) => {
-  await open(page, `${RACE}&time=10500&from=30000&until=50000`);
-  await page.reload();
-  await waitForIdle(page);
-  expect(parseWindow((await getState(page)).link)).toEqual({ from: 30_000, until: 50_000 });
-});
 
 test.describe('on a short screen', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
@@ -66,7 +27,17 @@ test.describe('on a short screen', () => {
     await expect(currentStep(page)).toBeInViewport({ ratio: 1 });
     await dockInspector(page);
     await page.keyboard.press('Home');
-    for (let presses = 0; presses < 120; presses++) await page.keyboard.press('ArrowRight');
+    // Twenty presses share a frame, because painting each step takes seconds in all.
+    for (let frames = 0; frames < 6; frames++) {
+      await page.evaluate(() => {
+        for (let presses = 0; presses < 20; presses++) {
+          document.body.dispatchEvent(
+            new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }),
+          );
+        }
+      });
+      await waitForIdle(page);
+    }
     await expect(currentStep(page)).toBeInViewport({ ratio: 1 });
   });
 
@@ -99,14 +70,10 @@ test.describe('in a background tab, which gets no animation frames', () => {
     expect(playing).toBe(true);
     expect(at).toBeGreaterThan(start.at);
     expect(at).toBeLessThan(start.at + 2_000);
-  });
 
-  freshTest('a link to a moment shows that moment', async ({ page }) => {
-    await page.clock.install({ time: 0 });
-    await page.goto('./');
-    await pauseClock(page);
+    // A link to a moment does not play.
     await page.evaluate((hash) => void (location.hash = hash), `${RACE}&at=45`);
-    await expect(page.getByRole('slider', { name: 'Time' })).toBeAttached();
+    await expect.poll(() => getState(page)).toMatchObject({ event: 45 });
     await page.clock.fastForward(600_000);
     expect(await getState(page)).toMatchObject({ event: 45, playing: false });
   });
@@ -120,17 +87,6 @@ test('the view follows the playhead when the slider moves', async ({ page }) => 
   const { at, link } = await getState(page);
   expect(at).toBeGreaterThan(50_000);
   expect(parseWindow(link).until).toBeGreaterThanOrEqual(at);
-});
-
-freshTest('playing clears the verdict’s witness and the selection', async ({ page }) => {
-  await page.clock.install();
-  await open(page, RACE);
-  await verdict(page, 'silent conflict').click();
-  await pauseClock(page);
-  expect((await getState(page)).link).toMatch(/&selected=\d+.*&claim=silent-conflict/);
-  await page.getByRole('button', { name: /^Play/ }).click();
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  expect((await getState(page)).link).not.toMatch(/selected=|claim=/);
 });
 
 for (const reducedMotion of ['reduce', 'no-preference'] as const) {

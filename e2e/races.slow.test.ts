@@ -2,7 +2,14 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { chooseVariant } from './header-actions.ts';
-import { getFingerprint, inspector, open, getShareLink, verdict } from './page-actions.ts';
+import {
+  getFingerprint,
+  inspector,
+  open,
+  getShareLink,
+  verdict,
+  openAsNewUser,
+} from './page-actions.ts';
 
 interface Race {
   readonly lesson: string;
@@ -37,7 +44,6 @@ const RACES: readonly Race[] = [
 for (const { lesson, violation, cure, fixedVerdict } of RACES) {
   test(`a user inspects the race in ${lesson}, fixes it, and shares both runs`, async ({
     page,
-    context,
   }) => {
     await open(page, `#/${lesson}?show`);
     await verdict(page, violation).click();
@@ -49,15 +55,14 @@ for (const { lesson, violation, cure, fixedVerdict } of RACES) {
     await expect(verdict(page, fixedVerdict)).toBeVisible();
     const fixedRun = await shareRun(page);
     expect(fixedRun.fingerprint).not.toBe(race.fingerprint);
-    const otherTab = await context.newPage();
+
     for (const [{ link, fingerprint }, expectedVerdict] of [
       [race, violation],
       [fixedRun, fixedVerdict],
     ] as const) {
-      await otherTab.goto('about:blank');
-      await otherTab.goto(link);
-      expect(await getFingerprint(otherTab)).toBe(fingerprint);
-      await expect(verdict(otherTab, expectedVerdict)).toBeVisible();
+      await openAsNewUser(page, link);
+      expect(await getFingerprint(page)).toBe(fingerprint);
+      await expect(verdict(page, expectedVerdict)).toBeVisible();
     }
   });
 }

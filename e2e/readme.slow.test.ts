@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { plainTest, test } from './fixtures.ts';
 import { expectSeed } from './header-actions.ts';
-import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts';
+import { openTables, waitForIdle, getFingerprint, open, BRIEF } from './page-actions.ts';
 
 const lessons = readFileSync('docs/guide/lessons.md', 'utf8');
 
@@ -23,7 +23,7 @@ test('the links in docs/guide/lessons.md open as described', async ({ page }) =>
   const [duplicated = '', shared = '', explored = '', ...more] = links;
   expect(more).toEqual([]);
 
-  await page.goto(`/${explored}`);
+  await page.goto(`/${explored}&${BRIEF}`);
   const shortest = {
     name: /^The failing run has 1,\d{3} events\. Eight steps reproduce the result/,
   };

@@ -4,7 +4,7 @@
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { test } from './fixtures.ts';
-import { waitForIdle, getFingerprint, open, getShareLink } from './page-actions.ts';
+import { waitForIdle, getFingerprint, open, getShareLink, openAsNewUser } from './page-actions.ts';
 
 const FIGURE_8 = '#/raft/figure-8?variant=counts-old-terms&seed=181&fp=b4d90289c18a4a5d&v=2';
 
@@ -20,10 +20,10 @@ test('a corrected run offers a seed that shows the bug', async ({ page }) => {
 });
 
 for (const link of [FIGURE_8, '#/raft/figure-8?seed=181']) {
-  test(`the notice survives a reload and Back: ${link}`, async ({ page }) => {
+  test(`the notice stays in the address, and survives Back: ${link}`, async ({ page }) => {
     const offer = page.getByRole('link', { name: 'Open seed 149' });
     await open(page, link);
-    await reload(page);
+    await openAsNewUser(page);
     await offer.click();
     await expect(page.getByText('replayed exactly')).toBeAttached();
     await page.goBack();
@@ -85,7 +85,7 @@ test('a link opens without the edits that no longer apply', async ({ page }) => 
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
     await expect(page.getByRole('alert')).toContainText('This lesson was corrected');
     expect(await getFingerprint(page)).toBe(fingerprint);
-    await reload(page);
+    await openAsNewUser(page);
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
   }
 });

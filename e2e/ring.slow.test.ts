@@ -1,6 +1,6 @@
 /** The ring family's main case, in which a member crashes while the ring is resized. */
 import { expect, type Page } from '@playwright/test';
-import { freshTest } from './fixtures.ts';
+import { freshTest, test } from './fixtures.ts';
 import { chooseVariant } from './header-actions.ts';
 import {
   dockInspector,
@@ -43,7 +43,7 @@ freshTest(
   },
 );
 
-freshTest('the fix has the ring beside its figure, and the ring’s words', async ({ page }) => {
+test('the fix has the ring beside its figure, and the ring’s words', async ({ page }) => {
   await open(page, '#/ring/resize?story.stage=fix');
   await expect(page.getByRole('region', { name: 'Ring' })).toContainText('4 members are active');
   const legend = page.getByRole('list', { name: 'Legend' });

@@ -11,9 +11,11 @@ import { deflateRawSync } from 'node:zlib';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { readBuild, sealBuild } from '../cli/site/seal-build.ts';
 import { BROWSER_ARGS, findSystemFirefox } from '../scripts/browser.ts';
+import { byDepth } from '../sim-core/testing/depth.ts';
 import type { PageState } from './automation.ts';
 import { runCli } from './node.ts';
 import { plainTest } from './fixtures.ts';
+import { LONG_WAIT } from './page-actions.ts';
 import { ChangingHost } from './static-host.ts';
 
 const EXAMPLE = readFileSync('examples/two-phase-commit.ts', 'utf8');
@@ -156,7 +158,7 @@ async function expectConfined(tab: Page, name: 'Chromium' | 'Firefox'): Promise<
       await control.evaluate(`workers.push(new Worker('/probe.js'))`);
       expect(listReached('control')).toEqual(CHANNELS);
       expect(await control.evaluate(FIND_LEAKS)).toEqual([true, true, true]);
-    }).toPass({ intervals: [2000], timeout: 180_000 });
+    }).toPass({ intervals: [2000], ...LONG_WAIT });
     expect(listReached('sandbox')).toEqual([]);
     expect(await tab.evaluate(FIND_LEAKS)).toEqual([false, false, false]);
   } finally {
@@ -174,7 +176,7 @@ async function saveSandbox(tab: Page): Promise<ChangingHost> {
   await tab.goto(await host.start());
   await settle(tab);
   await tab.click('button::-p-text(Save for offline use)');
-  await expect.poll(() => readText(tab)).toContain('Saved for offline use.');
+  await expect.poll(() => readText(tab), LONG_WAIT).toContain('Saved for offline use.');
   files.delete('sandbox.html');
   return host;
 }
@@ -194,11 +196,12 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
       const context = await browser.createBrowserContext();
       try {
         const tab = await context.newPage();
+        tab.setDefaultTimeout(LONG_WAIT.timeout);
         if (name === 'Chromium') {
           await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
         }
         await tab.setViewport({ width: 1440, height: 900 });
-        await tab.goto(baseURL ?? '');
+        await tab.goto(`${baseURL}#/teach`);
         await settle(tab);
         await provide(tab);
       } finally {
@@ -241,8 +244,10 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     await expectConfined(tab, name).finally(() => host.stop());
   });
 
-  test('floods, forgeries and endless loops are stopped', async ({ tab }) => {
-    for (const [change, message] of TAMPERING) {
+  test('floods, forgeries and endless loops are stopped', { tag: '@deep' }, async ({ tab }) => {
+    // The checks of a response's content do not depend on the browser.
+    const cases = name === 'Firefox' ? byDepth(1, TAMPERING.length) : TAMPERING.length;
+    for (const [change, message] of TAMPERING.slice(0, cases)) {
       await tab.evaluate(HOLD_WATCHDOG);
       await expectStopped(tab, intercept(change), message);
     }
@@ -255,20 +260,18 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
   test('an embed runs in QuickJS without a click, and confirms nothing', async ({ tab }) => {
     const greedy = `const kept = []; for (;;) kept.push(new Array(1e6).fill(0));`;
     expect((await open(tab, linkTo(greedy, '&embed'))).problem).toMatch(/memory/);
+    // QuickJS has the stack for the deepest calls that Node allows.
+    const deep = `const f = (n) => n && 1 + f(n - 1), g = (n) => n && [n - 1].map((m) => g(m));
+      f(1000), g(330);
+      const endless = () => endless();
+      endless();`;
+    const { problem } = await open(tab, linkTo(deep, '&embed'));
+    expect(problem).toMatch(/^Line 3: .*over 1,024 calls deep/);
     const prelude = `if ('postMessage' in ${GLOBAL}) throw new Error('This is not QuickJS.');`;
     const { place, fingerprint } = await open(tab, linkTo(prelude, '&embed'));
     expect(place).toBe('lab');
     expect(await runCli('replay', linkTo(prelude))).toMatchObject({ fingerprint });
     await open(tab, linkTo(prelude));
     await expectUnconfirmed(tab);
-  });
-
-  test('QuickJS has the stack for the deepest calls that Node allows', async ({ tab }) => {
-    const prelude = `const f = (n) => n && 1 + f(n - 1), g = (n) => n && [n - 1].map((m) => g(m));
-      f(1000), g(330);
-      const endless = () => endless();
-      endless();`;
-    const { problem } = await open(tab, linkTo(prelude, '&embed'));
-    expect(problem).toMatch(/^Line 3: .*over 1,024 calls deep/);
   });
 }

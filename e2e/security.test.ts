@@ -6,7 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { parse, type AnyNode } from 'acorn';
 import { readdirSync, readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
-import { freshTest, plainTest } from './fixtures.ts';
+import { freshTest, plainTest, test } from './fixtures.ts';
 import { pickFile, typeSeed } from './header-actions.ts';
 import { waitForIdle, open } from './page-actions.ts';
 
@@ -105,7 +105,11 @@ plainTest('nothing in the page or its workers evaluates text', () => {
     'eval',
     'eval',
   ]);
-  const calls = readScripts().flatMap(([file, text]) =>
+  // Parsing is slow, and few scripts have either word.
+  const suspects = readScripts().filter(([, text]) =>
+    /\beval\b|new Function\b|\bFunction\s*[(?)]/.test(text),
+  );
+  const calls = suspects.flatMap(([file, text]) =>
     findEvaluations(text).map((call) => `${file}: ${call}`),
   );
   expect(calls).toEqual([]);
@@ -122,7 +126,7 @@ const HOSTILE =
   '\u202Egnp.exe\u202C \u2066left\u2069 שלום مرحبا 👩🏽‍💻🇺🇳' +
   'x'.repeat(300);
 
-freshTest('input from a link is treated as text', async ({ page }) => {
+test('input from a link is treated as text', async ({ page }) => {
   // A name of the maximum length, with the same kinds of content.
   const name = `<b data-hostile>\u202Egnp\u202C שלום 👩🏽‍💻${'x'.repeat(64)}`.slice(0, 64);
   const links = [
@@ -136,14 +140,14 @@ freshTest('input from a link is treated as text', async ({ page }) => {
   ];
   await open(page);
   for (const link of links) {
-    await freshTest.step(decodeURIComponent(link).slice(0, 60), async () => {
+    await test.step(decodeURIComponent(link).slice(0, 60), async () => {
       await navigate(page, link);
       await expectHarmless(page);
     });
   }
 });
 
-freshTest('typed input is treated as text', async ({ page }) => {
+test('typed input is treated as text', async ({ page }) => {
   await open(page);
   await page.getByRole('searchbox', { name: 'Search lessons' }).fill(HOSTILE);
   await expect(page.getByText(/^No lesson matches/)).toBeVisible();
@@ -154,7 +158,7 @@ freshTest('typed input is treated as text', async ({ page }) => {
   await expectHarmless(page);
 });
 
-freshTest('input from a file is treated as text', async ({ page }) => {
+test('input from a file is treated as text', async ({ page }) => {
   await open(page);
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter', seed: 1 } };
   for (const file of [
@@ -180,12 +184,11 @@ freshTest('a scenario’s node names and stored values are treated as text', asy
   // A name with an angle bracket is rejected before the run starts.
   const node = value.replaceAll(/[<>]/g, '&');
   await page.route(/assets\/.*\.js$/, async (route) => {
-    const response = await route.fetch();
-    const script = await response.text();
+    const script = readFileSync(`dist${new URL(route.request().url()).pathname}`, 'utf8');
     const body = script
       .replaceAll('`server`', `\`${node}\``)
       .replaceAll('`roadster`', `\`${value}\``);
-    await route.fulfill({ response, body });
+    await route.fulfill({ contentType: 'text/javascript', body });
   });
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1&selected=45');
   await expect(page.getByRole('list', { name: 'Nodes' })).toContainText('&img src=x');

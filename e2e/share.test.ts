@@ -2,7 +2,7 @@
 import { expect, type Download, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
-import { freshTest, test } from './fixtures.ts';
+import { test } from './fixtures.ts';
 import { expectSeed, openExport, openShareTab, pickFile } from './header-actions.ts';
 import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts';
 
@@ -107,7 +107,7 @@ test('a saved run file opens again, by button and by drag and drop', async ({ pa
   await waitForIdle(page);
 });
 
-freshTest('UTF-16 files and percent-encoded links open', async ({ page }) => {
+test('UTF-16 files and percent-encoded links open', async ({ page }) => {
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter', seed: 3 } };
   await open(page, '#/');
   const utf16 = Buffer.from(`\ufeff${JSON.stringify(run)}`, 'utf16le');

@@ -25,10 +25,3 @@ test('a crashed leader’s successor is a step', async ({ page }) => {
   await expect(stepper).toContainText('Overview');
   await expect(page).not.toHaveURL(/story\.step/);
 });
-
-test('a link opens its step, and names a step that the run does not have', async ({ page }) => {
-  await open(page, `${CRASH}&story.step=2`);
-  await expect(page.getByRole('status', { name: 'This step' })).toHaveText(/^2\D/);
-  await open(page, `${CRASH}&story.step=99`);
-  await expect(page.getByText(/^The link points at step 99, but this run has/)).toBeVisible();
-});

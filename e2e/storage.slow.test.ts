@@ -5,10 +5,8 @@
 import { expect, type BrowserContext, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
-import { freshTest } from './fixtures.ts';
-import { waitForIdle, open } from './page-actions.ts';
-
-freshTest.use({ contextOptions: { reducedMotion: 'reduce' } });
+import { freshTest, test } from './fixtures.ts';
+import { waitForIdle, open, openAsNewUser } from './page-actions.ts';
 
 const LESSON = '#/store/put-versus-update';
 const COURSE = '#/teach?course=ninety-minutes';
@@ -25,9 +23,9 @@ const PACK = JSON.stringify({
   solutions: { who: { choice: 2 } },
 });
 
-freshTest('answers from two tabs are both stored', async ({ context }) => {
+test('answers from two tabs are both stored', async ({ page: first, context }) => {
   const course = await openTab(context, COURSE);
-  const first = await openTab(context, LESSON);
+  await open(first, LESSON);
   const second = await openTab(context, '#/store/counter');
   await answerLesson(first);
   await answerLesson(second);
@@ -36,8 +34,11 @@ freshTest('answers from two tabs are both stored', async ({ context }) => {
   await expect(course.getByText(/^2 of \d+ answered/)).toBeVisible();
 });
 
-freshTest('two tabs edit one draft, and each undoes only its own edits', async ({ context }) => {
-  const first = await openTab(context, '#/teach?make');
+test('two tabs edit one draft, and each undoes only its own edits', async ({
+  page: first,
+  context,
+}) => {
+  await open(first, '#/teach?make');
   const second = await openTab(context, '#/teach?make');
   expect(await readStorage(first)).toEqual({});
   await first.getByLabel('Title').fill('Locks');
@@ -54,24 +55,24 @@ freshTest('two tabs edit one draft, and each undoes only its own edits', async (
   expect(await findAxeViolations(second)).toEqual([]);
 });
 
-freshTest(
-  'tabs share the theme, the name and the packs, but not their course',
-  async ({ context }) => {
-    const first = await openTab(context, COURSE);
-    const second = await openTab(context, '#/teach');
-    await first.getByRole('button', { name: /dark/i }).click();
-    await expect(second.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await openFile(second, PACK);
-    await second.getByLabel('Why?').fill('Because.');
-    await second.getByLabel(/^Your name/).fill('Ada');
-    await expect(first.getByRole('button', { name: 'Leave the course' })).toBeVisible();
-    await open(first, '#/teach');
-    await expect(first.getByLabel(/^Your name/)).toHaveValue('Ada');
-    await first.getByRole('button', { name: 'Remove Mine' }).click();
-    await expect(second.getByRole('alert')).toContainText('That course is not on this device.');
-    expect(await readStorage(second)).toMatchObject({ 'lightcone.course': 'null' });
-  },
-);
+test('tabs share the theme, the name and the packs, but not their course', async ({
+  page: first,
+  context,
+}) => {
+  await open(first, COURSE);
+  const second = await openTab(context, '#/teach');
+  await first.getByRole('button', { name: /dark/i }).click();
+  await expect(second.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await openFile(second, PACK);
+  await second.getByLabel('Why?').fill('Because.');
+  await second.getByLabel(/^Your name/).fill('Ada');
+  await expect(first.getByRole('button', { name: 'Leave the course' })).toBeVisible();
+  await open(first, '#/teach');
+  await expect(first.getByLabel(/^Your name/)).toHaveValue('Ada');
+  await first.getByRole('button', { name: 'Remove Mine' }).click();
+  await expect(second.getByRole('alert')).toContainText('That course is not on this device.');
+  expect(await readStorage(second)).toMatchObject({ 'lightcone.course': 'null' });
+});
 
 freshTest(
   'a course whose pack is unreadable can be left, and opening writes nothing',
@@ -144,37 +145,33 @@ for (const failure of ['throws', 'is null']) {
   });
 }
 
-freshTest(
-  'a saved file restores answers, points and name, but only on request',
-  async ({ page }) => {
-    await open(page, LESSON);
-    await answerLesson(page);
-    await answerChallenge(page);
-    await open(page, '#/teach');
-    await page.getByLabel(/^Your name/).fill('Ada');
-    const file = await download(page, 'Save as a file');
-    await page.evaluate(() => localStorage.clear());
-    await page.reload();
+test('a saved file restores answers, points and name, but only on request', async ({ page }) => {
+  await open(page, LESSON);
+  await answerLesson(page);
+  await answerChallenge(page);
+  await open(page, '#/teach');
+  await page.getByLabel(/^Your name/).fill('Ada');
+  const file = await download(page, 'Save as a file');
+  await openAsNewUser(page);
 
-    await openFile(page, file);
-    const restore = page.getByRole('button', { name: 'Restore my answers' });
-    await expect(restore).toBeVisible();
-    expect(await readStorage(page)).toEqual({});
-    await restore.click();
-    await page.getByRole('button', { name: 'Undo' }).click();
-    expect(await readStorage(page)).toMatchObject({ 'lightcone.answers': '{"answers":[]}' });
-    await restore.dblclick();
-    await expect(page.getByText('2 new answers restored.')).toBeVisible();
-    expect(await findAxeViolations(page)).toEqual([]);
-    await open(page, '#/challenges');
-    await expect(page.getByRole('banner')).toContainText('6 points');
-    await open(page, COURSE);
-    await expect(page.getByText(/^1 of \d+ answered/)).toBeVisible();
-    await expect(page.getByLabel(/^Your name/)).toHaveValue('Ada');
-  },
-);
+  await openFile(page, file);
+  const restore = page.getByRole('button', { name: 'Restore my answers' });
+  await expect(restore).toBeVisible();
+  expect(await readStorage(page)).toEqual({});
+  await restore.click();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  expect(await readStorage(page)).toMatchObject({ 'lightcone.answers': '{"answers":[]}' });
+  await restore.dblclick();
+  await expect(page.getByText('2 new answers restored.')).toBeVisible();
+  expect(await findAxeViolations(page)).toEqual([]);
+  await open(page, '#/challenges');
+  await expect(page.getByRole('banner')).toContainText('6 points');
+  await open(page, COURSE);
+  await expect(page.getByText(/^1 of \d+ answered/)).toBeVisible();
+  await expect(page.getByLabel(/^Your name/)).toHaveValue('Ada');
+});
 
-freshTest('a restored free text replaces the stored one only on request', async ({ page }) => {
+test('a restored free text replaces the stored one only on request', async ({ page }) => {
   await open(page, '#/teach');
   await openFile(page, PACK);
   await page.getByLabel('Why?').fill('Written here.');
@@ -189,8 +186,8 @@ freshTest('a restored free text replaces the stored one only on request', async 
   await expect(page.getByLabel('Why?')).toHaveValue('Written at home.');
 });
 
-freshTest('a second answer to a lesson does not replace the first', async ({ context }) => {
-  const first = await openTab(context, LESSON);
+test('a second answer to a lesson does not replace the first', async ({ page: first, context }) => {
+  await open(first, LESSON);
   const second = await openTab(context, LESSON);
   await answerLesson(first, 0);
   await expect(
@@ -204,21 +201,20 @@ freshTest('a second answer to a lesson does not replace the first', async ({ con
   });
 });
 
-freshTest(
-  'a course’s question counts the first choice, and arrow keys do not choose',
-  async ({ page }) => {
-    await open(page, '#/teach');
-    await openFile(page, PACK);
-    await page.getByRole('radio', { name: 'Ada' }).press('ArrowUp');
-    await page.keyboard.press('ArrowUp');
-    await page.keyboard.press('Space');
-    await expect(page.getByText('The correct answer is: neither.')).toBeVisible();
-    await page.getByRole('radio', { name: 'neither' }).check();
-    await expect(page.getByText('Your first answer counts: Bob')).toBeVisible();
-    await page.reload();
-    await expect(page.getByRole('radio', { name: 'Bob' })).toBeChecked();
-  },
-);
+test('a course’s question counts the first choice, and arrow keys do not choose', async ({
+  page,
+}) => {
+  await open(page, '#/teach');
+  await openFile(page, PACK);
+  await page.getByRole('radio', { name: 'Ada' }).press('ArrowUp');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('Space');
+  await expect(page.getByText('The correct answer is: neither.')).toBeVisible();
+  await page.getByRole('radio', { name: 'neither' }).check();
+  await expect(page.getByText('Your first answer counts: Bob')).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('radio', { name: 'Bob' })).toBeChecked();
+});
 
 async function openTab(context: BrowserContext, hash: string): Promise<Page> {
   const page = await context.newPage();

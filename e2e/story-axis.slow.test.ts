@@ -3,20 +3,20 @@ import { expect, type Page } from '@playwright/test';
 import { getState } from './automation.ts';
 import { test } from './fixtures.ts';
 import { chooseView, expectAxis, storySteps } from './lab-actions.ts';
-import { open, waitForIdle } from './page-actions.ts';
+import { open, waitForIdle, openAsNewUser } from './page-actions.ts';
 
 const LESSON = '#/raft/leader-in-the-minority?seed=1';
 /** A run that continues after its figure. */
 const LONG = '#/raft/forgotten-vote?seed=1';
 
-test('a reload keeps the axis, window and playhead', async ({ page }) => {
+test('a link keeps the axis, window and playhead', async ({ page }) => {
   await open(page, LESSON);
   await expectAxis(page, 'Elastic');
-  await expectSameAfterReload(page, 'Elastic');
+  await expectSameFromLink(page, 'Elastic');
   await page.getByRole('button', { name: 'Fit the whole run' }).click();
-  await expectSameAfterReload(page, 'Elastic');
+  await expectSameFromLink(page, 'Elastic');
   await chooseView(page, 'Time');
-  await expectSameAfterReload(page, 'Time');
+  await expectSameFromLink(page, 'Time');
 });
 
 test('a user zooms and drags the figure, and a step brings itself into view', async ({ page }) => {
@@ -35,7 +35,7 @@ test('a user zooms and drags the figure, and a step brings itself into view', as
   const dragged = await getWindow(page);
   expect(dragged.from).toBeGreaterThan(zoomed.from);
   expect(dragged.until).toBeGreaterThan(zoomed.until);
-  await expectSameAfterReload(page, 'Elastic');
+  await expectSameFromLink(page, 'Elastic');
 
   await storySteps(page).first().click();
   const { link, at } = await getState(page);
@@ -72,11 +72,10 @@ async function getWindow(page: Page): Promise<{ readonly from: number; readonly 
   return { from: Number(from), until: Number(until) };
 }
 
-async function expectSameAfterReload(page: Page, axisName: string): Promise<void> {
+async function expectSameFromLink(page: Page, axisName: string): Promise<void> {
   await waitForIdle(page);
   const before = await getState(page);
-  await page.reload();
-  await waitForIdle(page);
+  await openAsNewUser(page);
   await expectAxis(page, axisName);
   expect(await getState(page)).toEqual(before);
 }

@@ -4,12 +4,12 @@ import { getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { closeActions } from './lab-actions.ts';
-import { waitForIdle, inspector, open } from './page-actions.ts';
+import { waitForIdle, inspector, open, openAsNewUser } from './page-actions.ts';
 
 /** The leader has just sent the client's second write to the others. */
 const LOGS = '#/raft/replication?variant=after-one&seed=7&show=topology&at=340';
 
-test('stepping moves a message and updates the logs, and a reload keeps the view', async ({
+test('stepping moves a message and updates the logs, and a link keeps the view', async ({
   page,
 }) => {
   await open(page, LOGS);
@@ -20,8 +20,7 @@ test('stepping moves a message and updates the logs, and a reload keeps the view
   const before = await getCentre(sent);
   await stepUntil(page, async () => (await getCentre(sent)).x !== before.x);
   await stepUntil(page, () => table.getByRole('cell', { name: /write 2.*changed/ }).isVisible());
-  await page.reload();
-  await waitForIdle(page);
+  await openAsNewUser(page);
   await expect(page.getByRole('region', { name: 'Topology' })).toBeVisible();
   await expect(table.getByRole('cell', { name: /write 2.*changed/ })).toBeVisible();
   await expectNoAxeViolations(page);
