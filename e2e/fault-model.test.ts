@@ -6,6 +6,9 @@ import { answerQuestion, open, stepToOverview } from './page-actions.ts';
 const REDIS_RESTARTS =
   '#/locks/lease?variant=all-checked&x=2.i65WSixRsjKysDQw11FKyVeyUkpLLM0pUdKB0lbVSnn5KalA8aDU' +
   'lMxioHhJZQGIm1yUWJyhVFurAzHBnHQTilKLSxKLSoBmxAIA&seed=2';
+const TCP_DUPLICATES =
+  '#/store/put-versus-update?variant=both-put&x=2.i45WSiktyMlMTixJVdJRcgTi4tSistQiICM9tURJx0D' +
+  'HIDYWAA&seed=19';
 
 test('the story names a broken assumption', async ({ page }) => {
   await open(page, REDIS_RESTARTS);
@@ -18,6 +21,13 @@ test('the story names a broken assumption', async ({ page }) => {
   await page.getByRole('button', { name: 'Clear', exact: true }).click();
   await expect(note).toBeHidden();
   await expect(story.getByRole('group', { name: 'Fault model' })).toContainText('Safety tolerates');
+});
+
+test('a duplicate on a TCP link gets a notice, and leads to its lesson', async ({ page }) => {
+  await open(page, TCP_DUPLICATES);
+  await expect(page.getByText('Your edit duplicates a message on a TCP link.')).toBeVisible();
+  await page.getByRole('note').getByRole('link').click();
+  await expect(page).toHaveURL(/#\/rpc\/executed-twice/);
 });
 
 test('a phone shows the broken assumption above the diagram', async ({ page }) => {

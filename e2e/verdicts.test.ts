@@ -123,6 +123,22 @@ test('a verdict stays open while the run changes', async ({ page }) => {
   await expect(page).toHaveURL(new RegExp(`variant=a-put-b-update.*claim=${CLAIM}`));
 });
 
+test('the story reports the claims that an edit violated', async ({ page }) => {
+  await open(page, VIOLATED);
+  const story = page.getByRole('complementary', { name: 'Story' });
+  const ended = story.getByRole('list', { name: 'How it ended' });
+  await expect(ended.getByRole('button')).toHaveText([
+    /^A silent conflict occurred\./,
+    /^The store is not linearizable\./,
+    /^server executed A#1 twice:/,
+    /^Holds: each client reads its own writes, in order\./,
+  ]);
+  const warning = 'You edited this run, and it shows something that the lesson says never happens:';
+  await expect(story).toContainText(`${warning} The store is not linearizable,`);
+  await page.getByRole('button', { name: 'Clear', exact: true }).click();
+  await expect(story).not.toContainText(warning);
+});
+
 test('a verdict without a witness event clears the selected event', async ({ page }) => {
   await open(page, `${RUN}&selected=45&tab=verdicts`);
   await expect(inspector(page)).toContainText('Selected event');

@@ -1,5 +1,7 @@
-import { expect, it } from 'vitest';
-import { canWrite } from './address-bar.ts';
+import { afterEach, expect, it, vi } from 'vitest';
+import { canWrite, writeHash } from './address-bar.ts';
+
+afterEach(() => vi.unstubAllGlobals());
 
 it('stays below Safari’s limit however long a key is held', () => {
   const times: number[] = [];
@@ -10,4 +12,14 @@ it('stays below Safari’s limit however long a key is held', () => {
   }
   // Writes still get through.
   expect(times.length).toBeGreaterThan(200);
+});
+
+it.each(['throws', 'is silent'])('reports a refusal by a browser that %s', (manner) => {
+  vi.stubGlobal('location', { hash: '#/' });
+  vi.stubGlobal('history', {
+    replaceState() {
+      if (manner === 'throws') throw new DOMException('Too often.', 'SecurityError');
+    },
+  });
+  expect(writeHash('replace', '#/teach')).toBe('refused');
 });
