@@ -6,9 +6,7 @@ import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { toStarter } from '../sim-core/teaching/students-copy.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { open, waitForIdle } from './page-actions.ts';
-
-const GRADED = { timeout: 120_000 };
+import { open, waitForIdle, LONG_WAIT } from './page-actions.ts';
 
 /** Its workload never sends a negative number, so one mutant survives. */
 const TEACHERS = `import { protocol } from 'lightcone';
@@ -59,20 +57,21 @@ test('a student sees a counterexample, fixes the code and hands it in', async ({
   await expect(code(page).getByText('// Your code')).toBeInViewport();
   await expect(code(page)).not.toContainText('sim.assignment');
   await button(page, 'Grade').press('Enter');
-  await expect(result(page)).toContainText(/Your code fails\. The coordinator decided/, GRADED);
+  await waitForIdle(page);
+  await expect(result(page)).toContainText(/Your code fails\. The coordinator decided/);
   await expect(result(page)).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('img', { name: /^Space-time diagram/ })).toBeInViewport();
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('crash');
   await waitForIdle(page);
   expect(await findAxeViolations(page)).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
 
   await replaceCode(page, solve('two-phase-commit'));
   await expect(result(page)).toContainText('You have edited the code since.');
   await page.reload();
   await button(page, 'Grade').click();
   await waitForIdle(page);
-  expect(await result(page).textContent()).toMatch(
+  await expect(result(page)).toHaveText(
     /Your code passes\. No claim is violated.*every participant finishes.*not a proof/,
   );
   expect(await readSavedFile(page)).toBe(solve('two-phase-commit'));
@@ -89,7 +88,7 @@ test('a teacher’s assignment marks errors, and keeps the draft when it changes
   await expect(code(page)).toBeFocused();
   await page.keyboard.insertText("throw new Error('mine');");
   await page.keyboard.press('ControlOrMeta+Enter');
-  await expect(result(page)).toContainText(/Your code fails.*mine/, GRADED);
+  await expect(result(page)).toContainText(/Your code fails.*mine/, LONG_WAIT);
   await expect(code(page).locator('[data-error]')).toHaveText(/throw new Error/);
 
   await open(page, `${toLink(STARTER.replace('Double the', 'Twice the'))}&open=course/doubling`);
@@ -112,7 +111,8 @@ test('a teacher’s assignment marks errors, and keeps the draft when it changes
   await page.getByRole('region', { name: 'Task' }).dispatchEvent('drop', { dataTransfer });
   await expect(code(page)).toContainText('2 * n');
   await button(page, 'Grade').click();
-  await expect(result(page)).toContainText('Your code passes.', GRADED);
+  await waitForIdle(page);
+  await expect(result(page)).toContainText('Your code passes.');
 
   await open(page, toLink(STARTER.replace(/.*sim.assignment.*/, '')));
   await expect(page.getByRole('alert')).toContainText('does not call sim.assignment');
@@ -122,9 +122,11 @@ test('a teacher tests the grader, and goes to a survivor’s line', async ({ pag
   test.slow();
   await open(page, `#/playground/protocol?code=${packCode(TEACHERS)}`);
   await button(page, 'Run this code').click();
+  await waitForIdle(page);
   const report = page.getByRole('region', { name: 'Test of the grader' });
   await button(page, 'Test the grader').click();
-  await expect(report).toContainText('The solution passes, and the starter fails.', GRADED);
+  await waitForIdle(page);
+  await expect(report).toContainText('The solution passes, and the starter fails.');
   await report
     .getByRole('button', { name: /^Line 6: / })
     .first()

@@ -6,7 +6,7 @@ import { expect } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { test } from './fixtures.ts';
 import { typeSeed } from './header-actions.ts';
-import { getFingerprint, open } from './page-actions.ts';
+import { getFingerprint, open, expectFingerprint } from './page-actions.ts';
 
 const GOOD = '#/store/put-versus-update?variant=both-put&seed=5';
 /** One error each from the catalogue, the parser and the worker. A unit test has the others. */
@@ -43,11 +43,11 @@ test('an invalid link typed over a run keeps that run open', async ({ page }) =>
       await page.evaluate((typed) => void (location.hash = typed), hash);
       const alert = page.getByRole('alert');
       await expect(alert).toContainText(message);
-      expect(await getFingerprint(page)).toBe(before);
+      await expectFingerprint(page, before);
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Put versus update');
       await alert.getByRole('button', { name: 'Dismiss' }).click();
       await expect(alert).toBeHidden();
-      expect(await getFingerprint(page)).toBe(before);
+      await expectFingerprint(page, before);
     });
   }
 });
@@ -78,7 +78,7 @@ test('typing an invalid seed shows an error and keeps the run', async ({ page })
   const before = await getFingerprint(page);
   await typeSeed(page, '-3');
   await expect(page.getByRole('alert')).toContainText('not “-3”');
-  expect(await getFingerprint(page)).toBe(before);
+  await expectFingerprint(page, before);
 });
 
 /** Encodes interventions as a link does, as a deflated list of lists. */

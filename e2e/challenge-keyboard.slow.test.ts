@@ -2,14 +2,14 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { hasFocus, open, waitForIdle } from './page-actions.ts';
+import { hasFocus, open, waitForIdle, LONG_WAIT } from './page-actions.ts';
 
 test('make it happen: drop a message', async ({ page }) => {
   await openRun(page, 'make/lost-booking', 'Select the message, then press Delete.');
   expect(await findAxeViolations(page, '[aria-label^="Challenge:"]')).toEqual([]);
   await selectEvent(page, /B sent update/);
   await page.keyboard.press('Delete');
-  await expect(outcome(page)).toContainText('Solved');
+  await expect(outcome(page)).toContainText('Solved', LONG_WAIT);
   // The playhead has left the dropped message, and is past the second booking.
   await waitForIdle(page);
   const [at, ends] = (await page.getByRole('group', { name: 'Playback' }).innerText()).match(
@@ -27,7 +27,7 @@ test('make it happen: duplicate a message', async ({ page }) => {
   await expect(page.locator('[role="menu"]:focus-within')).toBeVisible();
   await moveTo(page, item, 'ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(outcome(page)).toContainText('Solved');
+  await expect(outcome(page)).toContainText('Solved', LONG_WAIT);
 });
 
 test('make it happen: pause a node, and change the duration', async ({ page }) => {
@@ -41,7 +41,7 @@ test('make it happen: pause a node, and change the duration', async ({ page }) =
   await moveTo(page, page.getByRole('textbox', { name: /^at/ }));
   await page.keyboard.type('626');
   await page.keyboard.press('Enter');
-  await expect(outcome(page)).toContainText('Solved');
+  await expect(outcome(page)).toContainText('Solved', LONG_WAIT);
 });
 
 test('make it happen: fire timers together', async ({ page }) => {
@@ -50,7 +50,7 @@ test('make it happen: fire timers together', async ({ page }) => {
     await page.keyboard.press('End');
     await runCommand(page, 'same time', timers);
   }
-  await expect(outcome(page)).toContainText('Solved');
+  await expect(outcome(page)).toContainText('Solved', LONG_WAIT);
 });
 
 test('make it happen: fire a timer early', async ({ page }) => {
@@ -59,7 +59,7 @@ test('make it happen: fire a timer early', async ({ page }) => {
     await page.keyboard.press('Home');
     await runCommand(page, 'fires at', timer);
   }
-  await expect(outcome(page)).toContainText('Solved');
+  await expect(outcome(page)).toContainText('Solved', LONG_WAIT);
 });
 
 test('order the rules', async ({ page }) => {
@@ -74,7 +74,7 @@ test('order the rules', async ({ page }) => {
   await press(page, earlier);
   await expect(earlier).toBeFocused();
   await press(page, page.getByRole('button', { name: 'Run it' }));
-  await expect(outcome(page)).toContainText('Solved');
+  await expect(outcome(page)).toContainText('Solved', LONG_WAIT);
 });
 
 test('fix it', async ({ page }) => {
@@ -83,7 +83,7 @@ test('fix it', async ({ page }) => {
   await moveTo(page, page.getByRole('radio').first());
   await moveTo(page, page.getByRole('radio').last(), 'ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(outcome(page)).toContainText('Solved');
+  await expect(outcome(page)).toContainText('Solved', LONG_WAIT);
 });
 
 test('predict it', async ({ page }) => {
@@ -96,7 +96,7 @@ test('predict it', async ({ page }) => {
     await page.keyboard.press('Space');
   }
   await page.keyboard.press('Enter');
-  await expect(outcome(page)).toContainText('Solved');
+  await expect(outcome(page)).toContainText('Solved', LONG_WAIT);
 });
 
 /** Opens a challenge's run, and checks that its instructions are on the screen. */

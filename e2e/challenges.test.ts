@@ -37,6 +37,7 @@ test('steps can be put in order, and a run shows why an order is wrong', async (
   await addStep(/^get the counter/);
   await addStep(/^update the counter/);
   await page.getByRole('button', { name: 'Run it' }).click();
+  await waitForIdle(page);
   const outcome = page.getByRole('region', { name: 'What came of it' });
   await expect(outcome).toContainText('Not yet.');
   await expect(outcome.getByRole('img', { name: /^Space-time diagram/ })).toBeVisible();
@@ -45,6 +46,7 @@ test('steps can be put in order, and a run shows why an order is wrong', async (
   await page.getByRole('button', { name: /^Earlier: put the lock/ }).click();
   await addStep(/^remove the lock/);
   await page.getByRole('button', { name: 'Run it' }).click();
+  await waitForIdle(page);
   await expect(outcome).toContainText('Solved: 6 points.');
 });
 
@@ -52,6 +54,7 @@ test('a rule is fixed, and a prediction counts once', async ({ page }) => {
   await open(page, '#/challenges?play=repair/refused-and-now');
   await page.getByRole('radio').last().check();
   await page.getByRole('button', { name: 'Run it' }).click();
+  await waitForIdle(page);
   await expect(page.getByRole('region', { name: 'What came of it' })).toContainText('Solved');
   await open(page, '#/challenges?play=predict/one-more-server');
   const outcome = page.getByRole('region', { name: 'What came of it' });
@@ -63,6 +66,7 @@ test('a rule is fixed, and a prediction counts once', async ({ page }) => {
       await choice.check();
     }
     await page.getByRole('button', { name: 'See what happens' }).click();
+    await waitForIdle(page);
     await expect(outcome).toContainText(text);
   }
 });

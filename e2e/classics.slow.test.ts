@@ -5,7 +5,14 @@ import { chooseLessons } from '../sim-core/testing/depth.ts';
 import { getCatalogue, getState } from './automation.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { getFingerprint, getShareLink, open, waitForIdle, openAsNewUser } from './page-actions.ts';
+import {
+  getFingerprint,
+  getShareLink,
+  open,
+  waitForIdle,
+  openAsNewUser,
+  expectFingerprint,
+} from './page-actions.ts';
 
 const LESSON = '#/classics/lamport-clocks?variant=max-plus-one&seed=1';
 const FILE = readFileSync('scenarios/classics/lamport-clocks/protocol.ts', 'utf8');
@@ -20,7 +27,7 @@ test('a student edits a lesson’s code, breaks it and shares the link', async (
   const correct = await getFingerprint(page);
   await editButton(page).click();
   await expect(editor(page)).toContainText("from 'lightcone'");
-  expect(await getFingerprint(page)).toBe(correct);
+  await expectFingerprint(page, correct);
   await expect(page.getByText(VIOLATION)).toHaveCount(0);
 
   await editor(page).press('ControlOrMeta+a');
@@ -34,8 +41,9 @@ test('a student edits a lesson’s code, breaks it and shares the link', async (
 
   await openAsNewUser(page, link);
   await page.getByRole('button', { name: 'Run this code' }).click();
+  await waitForIdle(page);
   await expect(page.getByText(VIOLATION).first()).toBeVisible();
-  expect(await getFingerprint(page)).toBe(broken);
+  await expectFingerprint(page, broken);
 });
 
 test('the story shows the code, and Back leaves the editor', async ({ page }) => {

@@ -10,6 +10,7 @@ import {
   getFingerprint,
   open,
   openAsNewUser,
+  expectFingerprint,
 } from './page-actions.ts';
 import { stepper } from './page-actions.ts';
 
@@ -43,7 +44,7 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Stop comparing' }).click();
   await expect(half(page, 'Above')).toBeHidden();
-  expect((await getState(page)).link).not.toContain('with-');
+  await expect.poll(async () => (await getState(page)).link).not.toContain('with-');
 });
 
 test.describe('at 1280×720', () => {
@@ -119,8 +120,8 @@ test('a link to a comparison restores the view of both runs', async ({ page }) =
   await waitForIdle(page);
   const [link, fingerprint] = [page.url(), await getFingerprint(page)];
   await openAsNewUser(page);
-  expect(page.url()).toBe(link);
-  expect(await getFingerprint(page)).toBe(fingerprint);
+  await expect(page).toHaveURL(link);
+  await expectFingerprint(page, fingerprint);
   await expect(fit('Below')).toBeVisible();
   await expect(fit('Above')).toBeHidden();
   await expect(half(page, 'Above').getByRole('button', { pressed: true })).toBeVisible();
@@ -171,14 +172,14 @@ test.describe('by touch', () => {
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();
     // Playback continues until both runs end. The lower run takes longer.
-    expect((await getState(page)).at).toBeGreaterThan(73_000);
+    await expect.poll(async () => (await getState(page)).at).toBeGreaterThan(73_000);
   });
 
   test('a phone shows the whole summary, and scrolls to the lower run', async ({ page }) => {
     await open(page, '#/locks/lease?variant=lease&with-variant=all-checked');
     const summary = sentence(page);
     await expect(summary).toContainText(/^Only in “lease without fencing”: An update was lost/);
-    expect(await summary.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+    await expect.poll(() => summary.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
     const lower = half(page, 'Below');
     await lower.evaluate((one) => one.scrollIntoView({ block: 'end' }));
     await expect(lower).toBeInViewport({ ratio: 0.99 });

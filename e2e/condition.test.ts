@@ -13,6 +13,7 @@ import {
   open,
   verdict,
   openAsNewUser,
+  expectFingerprint,
 } from './page-actions.ts';
 
 /** The first batch of this run has three updates, all from the fast worker. */
@@ -44,14 +45,14 @@ test('a user types a condition that counts no worker twice', async ({ page }) =>
   await expectEvenBatches(page);
 
   const fingerprint = await getFingerprint(page);
-  expect(new URL(page.url()).hash).toContain('condition=');
+  await expect(page).toHaveURL(/condition=/);
   await openAsNewUser(page);
-  expect(await getFingerprint(page)).toBe(fingerprint);
+  await expectFingerprint(page, fingerprint);
   await expect(condition).toHaveValue(ONE_PER_WORKER);
   await table(page).getByRole('button', { name: 'Reset', exact: true }).click();
   await expect(condition).toHaveValue('*:update:3');
   await waitForIdle(page);
-  expect(page.url()).not.toContain('condition=');
+  await expect(page).not.toHaveURL(/condition=/);
 });
 
 test('a message in the table links to its delivery', async ({ page }) => {

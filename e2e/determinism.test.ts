@@ -5,7 +5,7 @@ import { chooseLessons } from '../sim-core/testing/depth.ts';
 import { getCatalogue, checkInPage, openLink, runInPage, getState } from './automation.ts';
 import { runCli, runScript } from './node.ts';
 import { test } from './fixtures.ts';
-import { getFingerprint, open } from './page-actions.ts';
+import { open, expectFingerprint } from './page-actions.ts';
 
 interface FingerprintedSpec {
   readonly spec: object;
@@ -69,7 +69,7 @@ test('the page and the CLI open each other’s links', async ({ page }) => {
   const fromNode = await runCli<{ link: string; fingerprint: string }>(...args);
   await open(page, '#/teach');
   await openLink(page, fromNode.link);
-  expect(await getFingerprint(page)).toBe(fromNode.fingerprint);
+  await expectFingerprint(page, fromNode.fingerprint);
   expect((await getState(page)).problem).toBeNull();
 
   const { link } = await getState(page);

@@ -22,6 +22,8 @@ import {
   inspector,
   open,
   verdict,
+  expectFingerprint,
+  expectOtherFingerprint,
 } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?seed=1&tab=events';
@@ -74,10 +76,10 @@ test('by mouse: crash a node, partition the network, and undo both', async ({ pa
   await expect(edits(page)).not.toContainText('A partition between A and server, B at 5 ms');
   await expect(previousRunNote(page)).toBeHidden();
   await edits(page).getByRole('button', { name: 'Undo' }).click();
-  expect(await getFingerprint(page)).toBe(crashed);
+  await expectFingerprint(page, crashed);
   await expect(previousRunNote(page)).toBeHidden();
   await edits(page).getByRole('button', { name: 'Undo' }).click();
-  expect(await getFingerprint(page)).toBe(first);
+  await expectFingerprint(page, first);
 });
 
 test('by keyboard alone: crash, partition, search all commands, undo and redo', async ({
@@ -89,7 +91,7 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   await expect(edits(page).getByRole('listitem')).toHaveText([/^A crashes at 58.067 ms/]);
   await page.keyboard.press('Control+z');
   await waitForIdle(page);
-  expect(await getFingerprint(page)).toBe(first);
+  await expectFingerprint(page, first);
   await page.keyboard.press('Control+Shift+z');
   await expect(edits(page).getByRole('listitem')).toHaveText([/^A crashes at 58.067 ms/]);
   await page.keyboard.press('Control+z');
@@ -140,7 +142,7 @@ test('a click selects a message and offers its actions', async ({ page }) => {
   const { selected } = await getState(page);
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByRole('menu')).toBeHidden();
-  expect((await getState(page)).selected).toBeLessThan(selected!);
+  await expect.poll(async () => (await getState(page)).selected).toBeLessThan(selected!);
   await clickAt(page, arrow);
   await chooseAction(page, 'Delay by 10 ms');
   await expect(edits(page).getByRole('listitem')).toHaveText([/^Delay .* from A to server by 10/]);
@@ -180,7 +182,7 @@ test('an edit of a clicked message leaves the story uncovered', async ({ page })
   await expect(inspector(page)).toBeVisible();
   await chooseAction(page, 'Delay by 10 ms');
   await expect(inspector(page)).toBeHidden();
-  expect((await getState(page)).selected).toBeNull();
+  await expect.poll(async () => (await getState(page)).selected).toBeNull();
 });
 
 test('the actions work in a frame of the stepper', async ({ page }) => {
@@ -224,9 +226,11 @@ test.describe('on a phone', () => {
     const { x, y } = await findLanePoint(page, 'server', 0.85);
     await page.touchscreen.tap(x, y + 18);
     const partition = page.getByRole('menuitem', { name: 'Partition A, server from B' });
-    expect((await partition.boundingBox())?.height).toBeGreaterThanOrEqual(44);
+    await expect
+      .poll(async () => (await partition.boundingBox())?.height)
+      .toBeGreaterThanOrEqual(44);
     await partition.tap();
-    expect(await getFingerprint(page)).not.toBe(first);
+    await expectOtherFingerprint(page, first);
     const finger = await context.newCDPSession(page);
     // A's calls have ended by this point, so no message is under the finger.
     await touchStart(finger, await findLanePoint(page, 'A', 0.75));

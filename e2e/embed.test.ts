@@ -79,7 +79,7 @@ plainTest('an embed never navigates or messages its host', async ({ page, contex
       .evaluateAll((links) => links.map((link) => String(link.getAttribute('href'))));
     for (const href of hrefs) expect(href).toMatch(/^(http:\/\/127\.0\.0\.1:\d+\/)?#\//);
   }
-  expect(page.url()).toBe(before);
+  await expect(page).toHaveURL(before);
   expect(await page.evaluate(() => document.body.dataset['messages'])).toBeUndefined();
 });
 

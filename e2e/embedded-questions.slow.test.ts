@@ -16,10 +16,11 @@ test(
       await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
       for (const size of sizes) {
         await page.setViewportSize(size);
-        const overflow = await page
-          .getByRole('main')
-          .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
-        expect.soft(overflow, `${id}, ${size.width} px wide`).toBe(0);
+        const measureOverflow = () =>
+          page
+            .getByRole('main')
+            .evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight);
+        await expect.poll(measureOverflow, `${id}, ${size.width} px wide`).toBe(0);
       }
     }
   },

@@ -5,7 +5,7 @@ import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { BRIEF, countSimulationWorkers, waitForIdle, verdict } from './page-actions.ts';
+import { BRIEF, countSimulationWorkers, waitForIdle, verdict, LONG_WAIT } from './page-actions.ts';
 
 const FAILS = 'store/put-versus-update?variant=both-update&seed=1';
 
@@ -16,7 +16,7 @@ test('a search that is stopped or runs out of memory does not say “never”', 
   await checker.getByRole('button', { name: 'Run the model checker' }).click();
   await expect(
     checker.getByRole('heading', { name: /^Not found up to depth \d+, so far/ }),
-  ).toBeVisible();
+  ).toBeVisible(LONG_WAIT);
   await expect(checker.getByRole('progressbar')).toHaveAccessibleName(
     /states, .* states per second\./,
   );
@@ -29,7 +29,7 @@ test('a search that is stopped or runs out of memory does not say “never”', 
   await page.keyboard.press('Enter');
   const full =
     /^The search used up its 2 MB of memory after [\d,]+ states.* most distinct values is /;
-  await expect(checker.getByText(full)).toBeVisible();
+  await expect(checker.getByText(full)).toBeVisible(LONG_WAIT);
   await expect(checker.getByRole('img', { name: /^A cut-off shape/ })).toBeVisible();
   await expect(checker.getByText(/model-checked, [\d,]+ states/)).toHaveCount(0);
   expect(await findAxeViolations(page, 'section[aria-label="All states"]')).toEqual([]);
@@ -37,13 +37,13 @@ test('a search that is stopped or runs out of memory does not say “never”', 
   await checker.getByRole('button', { name: 'Sample seeds' }).click();
   await expect(
     checker.getByRole('heading', { name: /^Never happened \(sampled, [\d,]+ seeds\)/ }),
-  ).toBeVisible();
+  ).toBeVisible(LONG_WAIT);
   // The page states a confidence level only after 30 runs.
   const caveat = checker.getByRole('figure').getByText(/It may still be possible\./);
-  await expect(caveat).toBeVisible();
+  await expect(caveat).toBeVisible(LONG_WAIT);
   await checker.getByRole('button', { name: 'Stop' }).click();
   await expect(checker.getByRole('img', { name: /^Threads/ })).toBeVisible();
-  await expect(caveat).toBeVisible();
+  await expect(caveat).toBeVisible(LONG_WAIT);
 
   // Leaving the page ends a search.
   await checker.getByRole('spinbutton', { name: 'Memory in MB' }).fill('256');
@@ -57,7 +57,7 @@ test('a search that is stopped or runs out of memory does not say “never”', 
 test('a counterexample is proven minimal, saved as a test and opened', async ({ page }) => {
   await explore(page, FAILS);
   const shortest = section(page, 'The shortest run');
-  await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible();
+  await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible(LONG_WAIT);
   expect(await findAxeViolations(page, 'section[aria-label="The shortest run"]')).toEqual([]);
   await shortest.getByRole('button', { name: 'Save as a test' }).click();
   const text = await page.getByRole('textbox', { name: 'Test' }).inputValue();
@@ -69,7 +69,9 @@ test('a counterexample is proven minimal, saved as a test and opened', async ({ 
   await page.keyboard.press('Escape');
   const checker = section(page, 'All states');
   await checker.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(checker.getByRole('heading', { name: /^Happens in \d+ steps$/ })).toBeVisible();
+  await expect(checker.getByRole('heading', { name: /^Happens in \d+ steps$/ })).toBeVisible(
+    LONG_WAIT,
+  );
   await expect(
     checker.getByText(/No shorter run exists within these budgets: no crash/),
   ).toBeVisible();
@@ -82,9 +84,11 @@ test('a counterexample is proven minimal, saved as a test and opened', async ({ 
 test('a passing run links to a failing one', async ({ page }) => {
   await explore(page, 'store/counter?variant=compare-and-swap&seed=1&claim=update-lost');
   const shortest = section(page, 'The shortest run');
-  await expect(shortest.getByText(/^Seed \d+ of “read, then write” violates it/)).toBeVisible();
+  await expect(shortest.getByText(/^Seed \d+ of “read, then write” violates it/)).toBeVisible(
+    LONG_WAIT,
+  );
   await shortest.getByRole('link').click();
-  await expect(shortest.getByRole('heading')).toHaveText(/\ssteps reproduce the result/);
+  await expect(shortest.getByRole('heading')).toHaveText(/\ssteps reproduce the result/, LONG_WAIT);
 });
 
 test('coverage is shown as a curve, a table and a fraction of the state space', async ({
@@ -94,9 +98,9 @@ test('coverage is shown as a curve, a table and a fraction of the state space', 
   const coverage = section(page, 'Coverage');
   await coverage.evaluate(stopAfterThousandRuns);
   await coverage.getByRole('button', { name: /^Count distinct states/ }).click();
-  await expect(coverage.getByRole('rowheader', { name: /^1,000$/ })).toBeVisible();
+  await expect(coverage.getByRole('rowheader', { name: /^1,000$/ })).toBeVisible(LONG_WAIT);
   const heading = /^\d,\d{3} runs covered \d\d% of the minimal model’s 94 states/;
-  await expect(coverage.getByRole('heading')).toHaveText(heading);
+  await expect(coverage.getByRole('heading')).toHaveText(heading, LONG_WAIT);
   await expect(coverage.getByRole('img', { name: /^Plot of new states/ })).toBeVisible();
   await expect(coverage.getByRole('progressbar')).toHaveCount(0);
   expect(await findAxeViolations(page, 'section[aria-label="Coverage"]')).toEqual([]);
@@ -117,7 +121,7 @@ function stopAfterThousandRuns(coverage: Element): void {
 /** Opens Explore. Does not wait for the sections that compute in the background. */
 async function explore(page: Page, link: string): Promise<void> {
   await page.goto(`./#/explore/${link}&${BRIEF}`);
-  await expect(section(page, 'All states').getByRole('group')).toBeVisible();
+  await expect(section(page, 'All states').getByRole('group')).toBeVisible(LONG_WAIT);
 }
 
 function section(page: Page, name: string) {

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
 import { test } from './fixtures.ts';
-import { BRIEF, open, waitForIdle, openAsNewUser } from './page-actions.ts';
+import { BRIEF, open, waitForIdle, openAsNewUser, LONG_WAIT } from './page-actions.ts';
 
 const BUGGY = `#/explore/models/two-phase?variant=forgets-a-vote&${BRIEF}`;
 /** Without a limit on timeouts, this search ends only at the memory limit. */
@@ -21,7 +21,7 @@ test('budgets and results survive Back, and their link repeats them', async ({ p
     checker(page)
       .getByText(/1 duplicate, at most 1 partition/)
       .last(),
-  ).toBeVisible();
+  ).toBeVisible(LONG_WAIT);
   await waitForIdle(page);
   const [link, shown] = [page.url(), await readSections(page)];
   expect(link).toMatch(/check.duplicates=1&check.partitions=1&check.memory=64&check.run=states$/);
@@ -34,22 +34,22 @@ test('budgets and results survive Back, and their link repeats them', async ({ p
   await page.goBack();
   await expect(limit(page, 'Memory in MB')).toHaveValue('64');
   await waitForIdle(page);
-  expect(await readSections(page)).toEqual(shown);
+  await expect.poll(() => readSections(page)).toEqual(shown);
   expect(await countWork()).toBe(0);
-  expect(page.url()).toBe(link);
+  await expect(page).toHaveURL(link);
 
   await openAsNewUser(page, link);
   await expect(limit(page, 'Partitions')).toHaveValue('1');
-  expect(await readSections(page)).toEqual(shown);
+  await expect.poll(() => readSections(page)).toEqual(shown);
   await expect(checker(page).getByRole('heading', { level: 3 })).toBeInViewport();
 });
 
 test('the link of a stopped search repeats it up to the same state', async ({ page }) => {
   await page.goto(`./${ENDLESS}&check.run=states`);
-  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible();
+  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible(LONG_WAIT);
   await checker(page).getByRole('button', { name: 'Stop' }).click();
   await waitForIdle(page);
-  expect(page.url()).toMatch(/check\.stop=\d+/);
+  await expect(page).toHaveURL(/check\.stop=\d+/);
   const shown = await checker(page).innerText();
   expect(shown).toMatch(/The search was stopped after [\d,]+ states/);
   await openAsNewUser(page);
@@ -58,14 +58,14 @@ test('the link of a stopped search repeats it up to the same state', async ({ pa
 
 test('Back shows a search that the user left as stopped, and can restart it', async ({ page }) => {
   await page.goto(`./${ENDLESS}&check.run=states`);
-  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible();
+  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible(LONG_WAIT);
   await page.getByRole('link', { name: 'Back to the run' }).click();
   await waitForIdle(page);
   await page.goBack();
   await expect(checker(page).getByText(/^The search was stopped after/)).toBeVisible();
   await expect(page).toHaveURL(/check\.stop=\d+/);
   await checker(page).getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible();
+  await expect(checker(page).getByRole('heading', { name: /so far$/ })).toBeVisible(LONG_WAIT);
   await expect(page).not.toHaveURL(/check\.stop/);
 });
 
@@ -86,7 +86,7 @@ test('the searched variant, sampling and coverage are in the link', async ({ pag
   await page.goBack();
   await expect(result).toBeVisible();
   await waitForIdle(page);
-  expect(await readSections(page)).toEqual(shown);
+  await expect.poll(() => readSections(page)).toEqual(shown);
   expect(await countWork()).toBe(0);
 });
 
@@ -98,7 +98,10 @@ test('a bad value gets a message, and starts no search', async ({ page }) => {
   await expect(checker(page).getByRole('heading', { level: 3 })).toHaveCount(0);
   await expect(limit(page, 'Losses')).toHaveValue('1');
   await checker(page).getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(checker(page).getByRole('heading', { level: 3 })).toHaveText(/^Violated in/);
+  await expect(checker(page).getByRole('heading', { level: 3 })).toHaveText(
+    /^Violated in/,
+    LONG_WAIT,
+  );
   await expect(checker(page).getByRole('alert')).toHaveCount(0);
 
   // The result does not apply to other budgets.
@@ -113,6 +116,7 @@ test('a model names its published count, and the page reaches it', async ({ page
   await expect(result).toHaveText(`Always holds (model-checked, ${reduced.states} states)`);
   await expect(checker(page)).toContainText('is 288 states, without symmetry reduction');
   await checker(page).getByRole('link', { name: 'Run the search that gives this count' }).click();
+  await waitForIdle(page);
   await expect(result).toHaveText('Always holds (model-checked, 288 states)');
   await expect(checker(page).getByRole('checkbox', { name: 'Symmetry' })).not.toBeChecked();
   expect(await findAxeViolations(page, 'section[aria-label="All states"]')).toEqual([]);

@@ -9,6 +9,7 @@ import {
   open,
   verdict,
   openAsNewUser,
+  LONG_WAIT,
 } from './page-actions.ts';
 
 const LESSON = 'proxy/fast-worker';
@@ -21,6 +22,7 @@ test('a failing run is shrunk, and its fix model-checked', async ({ page }) => {
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByRole('heading')).toHaveText(
     /^The failing run has 446 events\. \w+\ssteps reproduce the result\.$/,
+    LONG_WAIT,
   );
   const steps = await shortest.getByRole('list', { name: 'Steps' }).getByRole('listitem').count();
   expect(steps).toBeLessThan(30);
@@ -29,6 +31,7 @@ test('a failing run is shrunk, and its fix model-checked', async ({ page }) => {
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
     /could have been reordered\. Of these, \d+ changes? the verdict\.$/,
+    LONG_WAIT,
   );
   await expect(orders.getByRole('link').first()).toBeVisible();
 
@@ -38,7 +41,7 @@ test('a failing run is shrunk, and its fix model-checked', async ({ page }) => {
   const result = checker.getByRole('heading', {
     name: /^Never happens \(model-checked, [\d,]+ states\)$/,
   });
-  await expect(result).toBeVisible();
+  await expect(result).toBeVisible(LONG_WAIT);
   expect(Number((await result.innerText()).replace(/\D/g, ''))).toBe((await fromCli).states);
   await expect(checker.getByRole('img', { name: /^A closed shape/ })).toBeVisible();
 

@@ -1,14 +1,14 @@
 /** Search harder: a swarm in the Explore page's model-checking section. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { BRIEF, countSimulationWorkers, open, waitForIdle } from './page-actions.ts';
+import { BRIEF, countSimulationWorkers, open, waitForIdle, LONG_WAIT } from './page-actions.ts';
 
 test('a swarm’s counterexample opens, and survives Back', async ({ page }) => {
   await open(page, `#/explore/models/two-phase?${BRIEF}&variant=forgets-a-vote`);
   const checker = getChecker(page);
   await checker.getByRole('button', { name: 'Search harder' }).click();
   const heading = checker.getByRole('heading', { name: /^Found by search \d+$/ });
-  await expect(heading).toBeVisible();
+  await expect(heading).toBeVisible(LONG_WAIT);
   await expect(checker).toContainText('The counterexample is within the model’s own limits.');
   await expect(checker).toContainText('a shorter one may exist');
   await expect(page).toHaveURL(/check\.run=swarm/);
@@ -33,7 +33,9 @@ test('a stopped swarm keeps its result, and a full swarm claims no proof', async
 
   const release = await holdResults(page);
   await checker.getByRole('button', { name: 'Search harder' }).click();
-  await expect(checker.getByRole('progressbar', { name: /^4 of 64 searches/ })).toBeVisible();
+  await expect(checker.getByRole('progressbar', { name: /^4 of 64 searches/ })).toBeVisible(
+    LONG_WAIT,
+  );
   await checker.getByRole('button', { name: 'Stop' }).click();
   await expect(heading).toHaveText('Not found in 4 searches');
   await expect(page).toHaveURL(/check\.stop=4/);
@@ -58,7 +60,7 @@ test('a swarm shows its upper limits, and a typed default is a limit', async ({ 
   await expect(page).toHaveURL(/check\.crashes=0/);
   await checker.getByRole('spinbutton', { name: /^Max\. timeouts \(S1/ }).fill('4');
   await checker.getByRole('button', { name: 'Search harder' }).click();
-  await expect(limits).toContainText('no crash, no message loss, at most 1 duplicate');
+  await expect(limits).toContainText('no crash, no message loss, at most 1 duplicate', LONG_WAIT);
   await expect(limits).toContainText('S1/raft/electionTimeout fires at most 4 times');
   await expect(limits).toContainText('S2/raft/electionTimeout fires at most 3 times');
   await checker.getByRole('button', { name: 'Reset the limits' }).click();

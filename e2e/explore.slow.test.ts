@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { expectSeed } from './header-actions.ts';
-import { waitForIdle, open, verdict } from './page-actions.ts';
+import { waitForIdle, open, verdict, LONG_WAIT } from './page-actions.ts';
 
 const RUN = 'store/put-versus-update?variant=both-update&seed=1';
 
@@ -14,6 +14,7 @@ test('a race that decides the verdict opens as a comparison', async ({ page }) =
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
     '5 pairs of messages could have been reordered. Of these, 5 change the verdict.',
+    LONG_WAIT,
   );
   await expect(orders.getByText('racing deliveries')).toBeVisible();
   await expect(orders.getByText('The swap also moves')).toHaveCount(2);

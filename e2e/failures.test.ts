@@ -78,7 +78,7 @@ freshTest('only an unusual link needs the schemas to load', async ({ page, brows
   await page.getByRole('button', { name: /^Reload/ }).click();
   await expect(diagram(page)).toBeVisible();
   await expect(page.getByRole('alert')).toHaveCount(0);
-  expect(page.url()).toContain('speed=2');
+  await expect(page).toHaveURL(/speed=2/);
   clearErrors(browserErrors);
 });
 
@@ -259,10 +259,10 @@ test('a URL update that the browser rejects is retried', async ({ page }) => {
   });
   await page.keyboard.press('ArrowRight');
   await waitForIdle(page);
-  expect(page.url()).toContain('at=3');
+  await expect(page).toHaveURL(/at=3/);
   await page.evaluate(() => dispatchEvent(new Event('allow')));
   await expect.poll(() => page.url()).not.toContain('at=3&');
-  expect(page.url()).toBe((await getState(page)).link);
+  await expect(page).toHaveURL((await getState(page)).link);
 });
 
 /** Imitates Safari's limit on history updates within ten seconds. */

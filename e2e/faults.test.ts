@@ -5,7 +5,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { getFingerprint, inspector, open } from './page-actions.ts';
+import { getFingerprint, inspector, open, expectOtherFingerprint } from './page-actions.ts';
 
 const CRASH = { do: 'fault', at: 30_000, fault: { type: 'crash', node: 'server' } };
 const RESTART = { do: 'fault', at: 60_000, fault: { type: 'restart', node: 'server' } };
@@ -27,7 +27,7 @@ test('a crash and a restart are shown, and one is removed', async ({ page }) => 
   await edits.getByRole('button', { name: 'Remove: server restarts at 60 ms' }).click();
   await expect(edits.getByRole('listitem')).toHaveText(['server crashes at 30 ms']);
   await expect(legend.getByText('restart', { exact: true })).toBeHidden();
-  expect(await getFingerprint(page)).not.toBe(before);
+  await expectOtherFingerprint(page, before);
 });
 
 test('selecting a network fault does not dim the whole diagram', async ({ page }) => {

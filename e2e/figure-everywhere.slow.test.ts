@@ -18,7 +18,7 @@ for (const width of [360, 1280]) {
       await page.getByRole('button', { name: 'Check' }).click();
       await expect(stepper(page)).toContainText('1 / 3');
       await stepToOverview(page);
-      expect(await getOverflow(page)).toBe(0);
+      await expect.poll(() => getOverflow(page)).toBe(0);
       expect(await findAxeViolations(page)).toEqual([]);
       await page.getByRole('button', { name: 'Open your run' }).click();
       await waitForIdle(page);
@@ -35,7 +35,7 @@ for (const width of [360, 1280]) {
       const first = stepList(page).getByRole('button').first();
       await first.click();
       await expect(first).toHaveAttribute('aria-current', 'step');
-      expect(await getOverflow(page)).toBe(0);
+      await expect.poll(() => getOverflow(page)).toBe(0);
     });
   });
 }
@@ -72,7 +72,7 @@ test('a comparison keeps the Story axis and marks where the outcomes part', asyn
   await openAsNewUser(page);
   expect(await getView(page)).toEqual(view);
   await labels.first().click();
-  expect((await getState(page)).selected).not.toBeNull();
+  await expect.poll(async () => (await getState(page)).selected).not.toBeNull();
 });
 
 test('an image is the figure with its steps by default', async ({ page }) => {

@@ -14,7 +14,7 @@ test('a lesson opens on Elastic, and View gives Time', async ({ page }) => {
   await chooseView(page, 'Time');
   await expectAxis(page, 'Time');
   expect(await getWindow(page)).toEqual(figure);
-  expect(page.url()).not.toContain('axis=');
+  await expect(page).not.toHaveURL(/axis=/);
 });
 
 test('the address names the Story axis, and a reload shows the same view', async ({ page }) => {
@@ -26,7 +26,7 @@ test('the address names the Story axis, and a reload shows the same view', async
   await page.reload();
   await waitForIdle(page);
   await expectAxis(page, 'Elastic');
-  expect(page.url()).toBe(address);
+  await expect(page).toHaveURL(address);
   expect(await getState(page)).toEqual(state);
   expect((await diagram(page).screenshot()).equals(picture), 'the same pixels').toBe(true);
 });

@@ -56,8 +56,10 @@ for (const colorScheme of ['light', 'dark'] as const) {
       const slider = page.getByRole('slider', { name: 'Time' });
       const bar = page.getByRole('group', { name: 'Playback' });
       const background = await getBackground(page.locator('body'));
-      expect(await getBackground(slider)).not.toBe(background);
-      expect(await getBackground(bar.getByRole('button', { name: /^Play/ }))).not.toBe(background);
+      await expect.poll(() => getBackground(slider)).not.toBe(background);
+      await expect
+        .poll(() => getBackground(bar.getByRole('button', { name: /^Play/ })))
+        .not.toBe(background);
       const edge = page.getByRole('separator', { name: 'Width of the story' });
       for (const control of [slider, edge]) {
         await control.focus();
@@ -69,7 +71,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 }
 
 async function expectDistinct(selected: Locator, other: Locator): Promise<void> {
-  expect(await getBackground(selected)).not.toBe(await getBackground(other));
+  await expect.poll(() => getBackground(selected)).not.toBe(await getBackground(other));
 }
 
 function getBackground(element: Locator): Promise<string> {

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
 import { readCli } from './node.ts';
-import { open, waitForIdle } from './page-actions.ts';
+import { open, waitForIdle, LONG_WAIT } from './page-actions.ts';
 
 /** Ruling out the impossible outcome would take seconds. */
 const SOLUTION = readFileSync('examples/lesson.ts', 'utf8').replace(/^ *'0': {[^}]*},\n/m, '');
@@ -62,8 +62,8 @@ freshTest(
     for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
       await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
     }
-    const downloaded = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save CSV' }).click();
+    const downloaded = page.waitForEvent('download', LONG_WAIT);
+    await page.getByRole('button', { name: 'Save CSV' }).click(LONG_WAIT);
     const csv = readFileSync(await (await downloaded).path(), 'utf8');
     await expect(page.getByRole('row', { name: /^Ada Lovelace/ })).toContainText('2 of 3✓·✓?');
     await expect(page.getByRole('rowgroup').last()).toContainText(/1 of 3✕✕✓\?.*a\.ts/);

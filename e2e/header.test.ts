@@ -43,7 +43,7 @@ function bugButton(page: Page) {
 
 async function showBug(page: Page): Promise<void> {
   await bugButton(page).click();
-  await expect(verdict(page, /^Verdict/)).toHaveAttribute('data-tone', 'violated');
   await waitForIdle(page);
+  await expect(verdict(page, /^Verdict/)).toHaveAttribute('data-tone', 'violated');
   await expect(bugButton(page)).toBeHidden();
 }

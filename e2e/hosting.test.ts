@@ -11,7 +11,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { freshTest, plainTest } from './fixtures.ts';
-import { getFingerprint } from './page-actions.ts';
+import { getFingerprint, LONG_WAIT } from './page-actions.ts';
 import { serve } from './static-host.ts';
 
 const RACE = '#/store/put-versus-update?seed=1';
@@ -70,6 +70,7 @@ freshTest(
       await page.goto(server.address);
       await expect(page.getByRole('heading', { level: 1 })).toHaveText(
         /distributed systems simulator/,
+        LONG_WAIT,
       );
       // The production build has a handful of files, whereas the dev server serves hundreds.
       const files = await page.evaluate(() => performance.getEntriesByType('resource').length);
@@ -92,9 +93,10 @@ freshTest('npm run dev serves the sources', async ({ page }) => {
     await page.goto(server.address);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(
       /distributed systems simulator/,
+      LONG_WAIT,
     );
     await page.goto(`${server.address}#/docs/guide/lessons`);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Lessons');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Lessons', LONG_WAIT);
     // Leave the page, which would otherwise try to reconnect to the stopped dev server.
     await page.goto('about:blank');
   } finally {

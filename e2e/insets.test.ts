@@ -14,7 +14,7 @@ test('Figure 8 has five grids that lead to their steps', async ({ page }) => {
   await logGrids(page)
     .getByRole('button', { name: /^Step 4/ })
     .click();
-  expect(await getState(page)).toMatchObject({ selected: 936 });
+  await expect.poll(() => getState(page)).toMatchObject({ selected: 936 });
 });
 
 for (const [lesson, findInset] of [

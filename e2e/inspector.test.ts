@@ -95,7 +95,7 @@ test('a large statechart opens in a dialog, and keys pan and zoom it', async ({ 
   const before = await drawing.getAttribute('viewBox');
   await dialog.getByRole('group', { name: 'Pan and zoom the state machine' }).press('ArrowDown');
   await dialog.getByRole('group', { name: 'Pan and zoom the state machine' }).press('-');
-  expect(await drawing.getAttribute('viewBox')).not.toBe(before);
+  await expect(drawing).not.toHaveAttribute('viewBox', before);
   await dialog.getByRole('button', { name: 'Zoom to fit' }).click();
   await expectNoAxeViolations(page);
   await page.keyboard.press('Escape');

@@ -2,7 +2,14 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { chooseAction } from './lab-actions.ts';
-import { getFingerprint, open, stepper, waitForIdle, openAsNewUser } from './page-actions.ts';
+import {
+  getFingerprint,
+  open,
+  stepper,
+  waitForIdle,
+  openAsNewUser,
+  expectFingerprint,
+} from './page-actions.ts';
 
 const TOPOLOGY = '#/raft/leader-in-the-minority?show=topology';
 
@@ -16,7 +23,7 @@ test('a presented topology goes on after its leader crashes', async ({ page }) =
   await expect(stepper(page)).toContainText('1 /');
   await page.getByRole('button', { name: 'Undo' }).click();
   await waitForIdle(page);
-  expect(await getFingerprint(page)).toBe(unedited);
+  await expectFingerprint(page, unedited);
 });
 
 test('an embedded topology has the actions', async ({ page }) => {

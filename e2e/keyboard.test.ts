@@ -11,6 +11,8 @@ import {
   inspector,
   open,
   verdict,
+  expectFingerprint,
+  expectOtherFingerprint,
 } from './page-actions.ts';
 
 test('a radio group is one tab stop, and its arrow keys wrap around', async ({ page }) => {
@@ -69,10 +71,10 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   const start = await currentRow(page).textContent();
   await press(page, 'ArrowRight');
   await press(page, 'ArrowRight');
-  expect(await currentRow(page).textContent()).not.toBe(start);
+  await expect(currentRow(page)).not.toHaveText(start);
   await press(page, 'ArrowLeft');
   await press(page, 'ArrowLeft');
-  expect(await currentRow(page).textContent()).toBe(start);
+  await expect(currentRow(page)).toHaveText(start);
 
   await press(page, '.');
   await expect(inspector(page).getByRole('heading', { name: 'Selected event' })).toBeVisible();
@@ -91,7 +93,7 @@ test('by keyboard alone: find a race, inspect it, change it, share it', async ({
   await expect(page.getByRole('radio', { name: 'A put, B update' })).toBeChecked();
   await press(page, 'r');
   await expectSeed(page, 20);
-  expect(await getFingerprint(page)).not.toBe(first);
+  await expectOtherFingerprint(page, first);
 
   await tabTo(page, 'Share');
   await page.keyboard.press('Enter');
@@ -141,7 +143,7 @@ test('keys keep stepping after a table is chosen, and the table follows', async 
   await press(page, 'Home');
   await press(page, 'ArrowRight');
   await expect(page.getByRole('tab', { name: 'State' })).toHaveAttribute('aria-selected', 'true');
-  expect(await states.textContent()).not.toBe(before);
+  await expect(states).not.toHaveText(before);
   await page.getByRole('tab', { name: 'State' }).focus();
   await press(page, 'ArrowRight');
   await expect(page.getByRole('tab', { name: 'Operations' })).toBeFocused();
@@ -174,9 +176,9 @@ test('shortcuts work on a Russian keyboard, and with AltGr on a German one', asy
 test('by keyboard alone: fit the selection, then the whole run', async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&selected=45');
   await press(page, 'f');
-  expect(page.url()).toMatch(/&from=\d+&until=\d+/);
+  await expect(page).toHaveURL(/&from=\d+&until=\d+/);
   await press(page, 'f');
-  expect(page.url()).not.toMatch(/&from=/);
+  await expect(page).not.toHaveURL(/&from=/);
 });
 
 test('shortcuts are listed in the help, and do nothing in a text field', async ({ page }) => {
@@ -187,7 +189,7 @@ test('shortcuts are listed in the help, and do nothing in a text field', async (
   await press(page, 'Escape');
   await page.getByRole('combobox', { name: 'Search events' }).focus();
   await page.keyboard.type('v r . x');
-  expect(await getFingerprint(page)).toBe(before);
+  await expectFingerprint(page, before);
   await expect(page.getByRole('combobox', { name: 'Search events' })).toHaveValue('v r . x');
 });
 

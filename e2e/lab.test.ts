@@ -14,6 +14,8 @@ import {
   getShareLink,
   verdict,
   openAsNewUser,
+  expectFingerprint,
+  expectOtherFingerprint,
 } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&tab=events';
@@ -36,7 +38,7 @@ test('a user steps through a run, and scrubs back', async ({ page }) => {
   await expect(currentRow(page)).toContainText('A received reply (content roadster) from server');
   const before = (await getState(page)).at;
   await dragLeft(page, page.getByRole('slider', { name: 'Time' }), 400);
-  expect((await getState(page)).at).toBeLessThan(before - 20_000);
+  await expect.poll(async () => (await getState(page)).at).toBeLessThan(before - 20_000);
 });
 
 freshTest('a run plays to its end, which clears the witness', async ({ page }) => {
@@ -110,11 +112,11 @@ test('a user switches the variant with the same seed, and goes back', async ({ p
   const before = await getFingerprint(page);
   await chooseVariant(page, 'both put (create if absent)');
   await expect(verdict(page, 'silent conflict')).toBeHidden();
-  expect(await getFingerprint(page)).not.toBe(before);
+  await expectOtherFingerprint(page, before);
   await expectSeed(page, 1);
   await page.goBack();
   await expect(page.getByRole('radio', { name: 'both update' })).toBeChecked();
-  expect(await getFingerprint(page)).toBe(before);
+  await expectFingerprint(page, before);
 });
 
 test('a user tries another seed', async ({ page }) => {
@@ -122,9 +124,9 @@ test('a user tries another seed', async ({ page }) => {
   const before = await getFingerprint(page);
   await chooseNewSeed(page);
   await expectSeed(page, 2);
-  expect(await getFingerprint(page)).not.toBe(before);
+  await expectOtherFingerprint(page, before);
   await typeSeed(page, '1');
-  expect(await getFingerprint(page)).toBe(before);
+  await expectFingerprint(page, before);
 });
 
 test('a user resets a connection at a message, and undoes it', async ({ page }) => {
@@ -135,10 +137,10 @@ test('a user resets a connection at a message, and undoes it', async ({ page }) 
   await inspector(page).getByRole('button', { name: 'Drop this message' }).click();
   const edits = page.getByRole('region', { name: 'Your interventions' });
   await expect(edits.getByRole('listitem')).toHaveCount(1);
-  expect(await getFingerprint(page)).not.toBe(before);
+  await expectOtherFingerprint(page, before);
   await expect(page.getByRole('listitem').filter({ hasText: /lost/ })).not.toHaveCount(0);
   await edits.getByRole('button', { name: 'Undo' }).click();
-  expect(await getFingerprint(page)).toBe(before);
+  await expectFingerprint(page, before);
 });
 
 test('another user opens a shared link and sees the same view', async ({ page, browser }) => {
@@ -165,7 +167,7 @@ test('another user opens a shared link and sees the same view', async ({ page, b
   const browserErrors = collectBrowserErrors(context);
   const other = await context.newPage();
   await other.goto(link);
-  expect(await getFingerprint(other)).toBe(await getFingerprint(page));
+  await expectFingerprint(other, await getFingerprint(page));
   await expect(other.getByText('replayed exactly')).toBeVisible();
   await expect(currentRow(other)).toBeVisible();
   expect(link).toMatch(/&time=\d+&.*&cone=off&all&/);

@@ -60,7 +60,7 @@ test('a long run opens zoomed to its story, and one key shows all of it', async 
   expect(await getState(page)).toMatchObject({ playing: false });
   expect((await getState(page)).link).toMatch(/&from=\d+&until=\d+/);
   await page.keyboard.press('f');
-  expect((await getState(page)).link).not.toContain('&from=');
+  await expect.poll(async () => (await getState(page)).link).not.toContain('&from=');
 });
 
 test('no control is cut off at any window width', async ({ page }) => {

@@ -10,6 +10,8 @@ import {
   open,
   openChoices,
   openAsNewUser,
+  expectFingerprint,
+  expectOtherFingerprint,
 } from './page-actions.ts';
 import { stepper, waitForIdle } from './page-actions.ts';
 
@@ -29,7 +31,7 @@ test.describe('at 390 px', () => {
     await walkPath(page, async (control) => {
       const name = await control.innerText();
       if (/^(See the fix|Next)/.test(name)) await expect(control).toBeInViewport({ ratio: 1 });
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
       // The steps of one story have the same controls.
       if (name !== previous) expect(await findAxeViolations(page)).toEqual([]);
       previous = name;
@@ -144,7 +146,7 @@ test('a clicker goes back from the fix to the run that it fixes', async ({ page 
   await click(page, 'PageUp');
   await expect(caption).toContainText('The fix: compare-and-swap loop.');
   await click(page, 'PageUp');
-  expect(await getFingerprint(page)).toBe(buggy);
+  await expectFingerprint(page, buggy);
 });
 
 test('a reload keeps the slide, and the slides before and after it', async ({ page }) => {
@@ -164,7 +166,7 @@ test('a reload keeps the slide, and the slides before and after it', async ({ pa
     await expect(caption).toHaveText(text);
   }
   await click(page, 'PageUp');
-  expect(await getFingerprint(page)).toBe(buggy);
+  await expectFingerprint(page, buggy);
   await page.goBack();
   await expect(caption).toHaveText(/^The fix:/);
   expect((await clickThroughSlides(page)).join()).not.toContain('Lost update.');
@@ -225,7 +227,7 @@ async function walkPath(page: Page, activate: (control: Locator) => Promise<void
   const lost = await getFingerprint(page);
   await press('button', /^Show a run: .*12/);
   await expect(heading).toContainText('The counter holds 12');
-  expect(await getFingerprint(page)).not.toBe(lost);
+  await expectOtherFingerprint(page, lost);
   const next = stepper(page).getByRole('button', { name: 'Next', exact: true });
   while (await next.isVisible()) await press('button', /^Next$/);
   await expect(page.getByRole('region', { name: 'Notes' })).toContainText('buggy');

@@ -1,7 +1,14 @@
 /** A lesson's stages: “How it works”, links to a stage and a step, and the room for the figure. */
 import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { getFingerprint, getShareLink, open, openChoices, stepper } from './page-actions.ts';
+import {
+  getFingerprint,
+  getShareLink,
+  open,
+  openChoices,
+  stepper,
+  expectFingerprint,
+} from './page-actions.ts';
 import { waitForIdle } from './page-actions.ts';
 
 test('“How it works” leads to the question', async ({ page }) => {
@@ -38,7 +45,7 @@ test('a shared link shows its stage, run and step, and records no answer', async
   await open(page, '#/');
   await open(page, new URL(link).hash);
   await expect(stepper(page)).toContainText('2 /');
-  expect(await getFingerprint(page)).toBe(fingerprint);
+  await expectFingerprint(page, fingerprint);
   expect(await page.evaluate(() => localStorage.getItem('lightcone.answers'))).toBeNull();
 });
 
@@ -49,6 +56,7 @@ test('the fix folds the other variants, and offers a run with a hidden bug', asy
   await variants.getByRole('button', { name: '2 more variants' }).click();
   await variants.getByRole('button', { name: /buggy$/ }).click();
   await variants.getByRole('button', { name: 'Show the bug' }).click();
+  await waitForIdle(page);
   await expect(page).toHaveURL(/story.stage=fix&story.variant=no-log&story.seed=\d+/);
   await expect(variants.getByRole('button', { name: 'Show the bug' })).toBeHidden();
 });
@@ -72,5 +80,5 @@ for (const [width, height, share] of [
 async function expectFigureInView(page: Page, leastHeight: number): Promise<void> {
   const figure = page.getByRole('figure');
   await expect(figure).toBeInViewport({ ratio: 1 });
-  expect((await figure.boundingBox())!.height).toBeGreaterThan(leastHeight);
+  await expect.poll(async () => (await figure.boundingBox())!.height).toBeGreaterThan(leastHeight);
 }

@@ -10,7 +10,7 @@ import { packCode, PROTOCOL_ID } from '../sim-core/spec/protocol-code.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { runCli } from './node.ts';
-import { getFingerprint, open, verdict, waitForIdle } from './page-actions.ts';
+import { getFingerprint, open, verdict, waitForIdle, expectFingerprint } from './page-actions.ts';
 
 async function press(page: Page, ...names: readonly (string | RegExp)[]): Promise<void> {
   for (const name of names) {
@@ -62,7 +62,7 @@ test('a lecture in Present replays in the terminal', async ({ page }) => {
   await press(page, 'Heal', 'Finish', 'Step back');
   await expect(page.getByRole('button', { name: /^S\d: leader/ })).toHaveCount(1);
   await expect(verdict(page, 'holds')).toBeVisible();
-  expect(page.url()).toContain('&present');
+  await expect(page).toHaveURL(/&present/);
   const fingerprint = await getFingerprint(page);
   expect(await runCli('replay', page.url())).toMatchObject({ fingerprint });
 });
@@ -77,10 +77,10 @@ test('a reload keeps the run and its Undo, and so does Back from the lab', async
   await waitForIdle(page);
   expect(await getState(page)).toMatchObject({ fingerprint, at, notices: [] });
   await press(page, 'Inspect');
-  expect(await getState(page)).toMatchObject({ place: 'lab', fingerprint });
+  await expect.poll(() => getState(page)).toMatchObject({ place: 'lab', fingerprint });
   await page.goBack();
   await press(page, 'Undo');
-  expect(await getFingerprint(page)).toBe(start);
+  await expectFingerprint(page, start);
 });
 
 test('a bug switch repeats the actions, and a violation is announced', async ({ page }) => {
@@ -100,10 +100,10 @@ test('a bug switch repeats the actions, and a violation is announced', async ({ 
   await expect(alert).toContainText('Later in this run');
   await expect(page.getByRole('button', { name: /^Verdict: Later/ })).toBeVisible();
   await press(page, 'Inspect');
-  expect(await getState(page)).toMatchObject({ place: 'lab', at: 0 });
+  await expect.poll(() => getState(page)).toMatchObject({ place: 'lab', at: 0 });
   await page.goBack();
   await press(page, 'Why?');
-  expect(page.url()).toMatch(/variant=local-reads.*run\.screen=lab.*claim=/);
+  await expect(page).toHaveURL(/variant=local-reads.*run\.screen=lab.*claim=/);
 });
 
 test('Space plays after a click, and Back returns to a run that started over', async ({ page }) => {
@@ -113,7 +113,7 @@ test('Space plays after a click, and Back returns to a run that started over', a
   await press(page, 'Start over', 'Inspect');
   await page.goBack();
   await press(page, 'Undo');
-  expect(await getFingerprint(page)).toBe(fingerprint);
+  await expectFingerprint(page, fingerprint);
   await page.keyboard.press('Space');
   await press(page, 'Pause', 'Start over');
   await page.goBack();
@@ -156,7 +156,7 @@ test('a hidden tab pauses, and so does leaving', async ({ page }) => {
   await waitForIdle(page);
   const { playing, at } = await getState(page);
   expect(playing).toBe(false);
-  expect(page.url()).toContain(`run.until=${at}&`);
+  await expect.poll(() => page.url()).toContain(`run.until=${at}&`);
   await page.getByRole('button', { name: 'Play' }).click();
   await page.getByRole('link', { name: 'Lightcone: all lessons' }).click();
   await waitForIdle(page);
@@ -186,7 +186,7 @@ test('a link to a protocol goes live after the consent', async ({ page }) => {
   await press(page, 'Run this code');
   await give(page, 'B', /^write/);
   expect(await getState(page)).toMatchObject({ place: 'live', problem: null });
-  expect(page.url()).toMatch(/&x=.*run\.screen=live/);
+  await expect(page).toHaveURL(/&x=.*run\.screen=live/);
   await press(page, 'Edit the code');
   await expect(page.getByRole('region', { name: 'Editor' })).toBeVisible();
   await page.getByRole('link', { name: 'Go live' }).click();

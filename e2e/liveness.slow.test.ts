@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { deflateRawSync } from 'node:zlib';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { BRIEF, open, verdict, waitForIdle } from './page-actions.ts';
+import { BRIEF, open, verdict, waitForIdle, LONG_WAIT } from './page-actions.ts';
 
 const DUEL = 'steps 26 to 51 repeat with higher values of ballot and promised';
 
@@ -20,7 +20,7 @@ function livelocks(page: Page) {
 }
 
 async function search(page: Page): Promise<void> {
-  await livelocks(page).getByRole('button', { name: 'Search for a livelock' }).click();
+  await livelocks(page).getByRole('button', { name: 'Search for a livelock' }).click(LONG_WAIT);
   await waitForIdle(page);
 }
 
@@ -54,6 +54,7 @@ test('a lasso of a user’s protocol passes through the sandbox', async ({ page 
   const code = deflateRawSync(ECHO).toString('base64url');
   await open(page, `#/playground/protocol?code=1.${code}`);
   await page.getByRole('button', { name: 'Run this code' }).click();
+  await waitForIdle(page);
   await page.getByRole('button', { name: 'Explore', exact: true }).click();
   await search(page);
   await livelocks(page).getByRole('link', { name: 'Open the lasso as a run' }).click();

@@ -2,7 +2,13 @@
 import { expect, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
-import { getFingerprint, open, verdict, waitForIdle } from './page-actions.ts';
+import {
+  getFingerprint,
+  open,
+  verdict,
+  waitForIdle,
+  expectOtherFingerprint,
+} from './page-actions.ts';
 
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
 const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
@@ -42,7 +48,7 @@ test('the tutorial loads each step beside the editor, and keeps an edit', async 
   await code(page).press('ControlOrMeta+End');
   await page.keyboard.insertText('// Mine');
   await button(page, 'Load step 4').click();
-  expect(await getFingerprint(page)).not.toBe(second);
+  await expectOtherFingerprint(page, second);
   await button(page, 'Step 6').click();
   await expect(verdict(page, /reader read 0/)).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);

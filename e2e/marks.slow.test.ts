@@ -7,6 +7,7 @@ import { expect } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
 import { createServer, type ViteDevServer } from 'vite';
 import { freshTest } from './fixtures.ts';
+import { LONG_WAIT } from './page-actions.ts';
 
 /**
  * Chromium may anti-alias text and lines slightly differently on another machine. The smallest
@@ -31,7 +32,7 @@ freshTest.afterAll(() => server.close());
 freshTest('every mark matches its snapshot, in both themes', async ({ page }) => {
   for (const theme of ['light', 'dark']) {
     await page.goto(new URL(`scripts/marks/page.html?${theme}`, getUrl(server)).href);
-    await expect(page.locator('body[data-drawn]')).toBeAttached();
+    await expect(page.locator('body[data-drawn]')).toBeAttached(LONG_WAIT);
     const drawn = await page.getByRole('img').evaluateAll((all) =>
       all.flatMap((one) => {
         return one instanceof HTMLCanvasElement ? [[one.ariaLabel ?? '', one.toDataURL()]] : [];

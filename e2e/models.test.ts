@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
 import { freshTest, test } from './fixtures.ts';
-import { getFingerprint, open, verdict, waitForIdle } from './page-actions.ts';
+import { open, verdict, waitForIdle, expectFingerprint } from './page-actions.ts';
 
 freshTest('the gallery loads the models on demand, and opens one', async ({ page }) => {
   const requested: string[] = [];
@@ -21,7 +21,7 @@ freshTest('the gallery loads the models on demand, and opens one', async ({ page
   await models.getByRole('link').click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Two-phase commit (TwoPhase)');
   const ran = await runCli<{ fingerprint: string }>('run', 'models/two-phase');
-  expect(await getFingerprint(page)).toBe(ran.fingerprint);
+  await expectFingerprint(page, ran.fingerprint);
   await expect(page.getByRole('link', { name: 'Model-check this variant' })).toBeVisible();
   await waitForIdle(page);
   expect(await findAxeViolations(page)).toEqual([]);

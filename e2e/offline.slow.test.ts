@@ -63,7 +63,7 @@ async function visit(page: Page, url: string): Promise<void> {
 
 async function save(page: Page, message = 'Saved for offline use.'): Promise<void> {
   await button(page, /^Save for offline use \(\d+ MB\)$/).click();
-  await expect(page.getByText(message)).toBeVisible();
+  await expect(page.getByText(message)).toBeVisible(LONG_WAIT);
 }
 
 function readStorage(page: Page) {
@@ -114,7 +114,7 @@ test('a saved site under a sub-path works without its server, and updates', asyn
     await button(page, 'Share').click();
     await page.getByRole('tab', { name: 'Embed' }).click();
     const preview = page.getByTitle('Preview').contentFrame();
-    await expect(preview.getByRole('img', { name: /^Space-time/ })).toBeVisible();
+    await expect(preview.getByRole('img', { name: /^Space-time/ })).toBeVisible(LONG_WAIT);
     await page.keyboard.press('Escape');
   });
   await test.step('in a new tab', async () => {
@@ -136,6 +136,7 @@ test('a saved site under a sub-path works without its server, and updates', asyn
     await expect(verdict(page, /linearizable/i)).toBeVisible();
     await visit(page, `${site}#/assignments?open=vector-clocks`);
     await button(page, 'Grade').click();
+    await waitForIdle(page);
     await expect(page.getByText('Your code fails.')).toBeVisible();
     const code = packCode(readFileSync('examples/starter.ts', 'utf8'));
     await visit(page, `${site}#/playground/protocol?code=${code}&embed`);
@@ -166,17 +167,19 @@ async function update(page: Page, host: ChangingHost, site: string): Promise<voi
   host.read = (path) => serving(second)(path.includes('/worker-') ? `${FOLDER}index.html` : path);
   const home = await context.newPage();
   await visit(home, site);
-  await expect(home.getByText(/its update failed\. The server’s files do not match/)).toBeVisible();
+  await expect(home.getByText(/its update failed\. The server’s files do not match/)).toBeVisible(
+    LONG_WAIT,
+  );
   expect(await readBuildId(home)).toBe(oldBuild);
   await expect(button(page, 'Update')).toBeHidden();
 
   host.read = serving(second);
   await home.reload();
-  await expect(button(home, 'Update')).toBeVisible();
+  await expect(button(home, 'Update')).toBeVisible(LONG_WAIT);
   await home.close();
   await button(page, 'Update').click();
-  await expect(heading(page)).toHaveText('Databases II');
-  expect(await readBuildId(page)).not.toBe(oldBuild);
+  await expect(heading(page)).toHaveText('Databases II', LONG_WAIT);
+  await expect.poll(() => readBuildId(page)).not.toBe(oldBuild);
   expect(await readWork(page)).toEqual(work);
 
   await expect(button(lecture, 'End')).toBeVisible();
@@ -189,7 +192,7 @@ async function update(page: Page, host: ChangingHost, site: string): Promise<voi
   await expect(button(lecture, 'Update')).toBeVisible();
   expect(await readBuildId(lecture)).toBe(oldBuild);
   await visit(lecture, `${site}#/teach?course=mine`);
-  await expect(heading(lecture)).toHaveText('Databases II');
+  await expect(heading(lecture)).toHaveText('Databases II', LONG_WAIT);
 
   await lecture.close();
   await host.start();

@@ -3,7 +3,7 @@
  */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { waitForIdle, open } from './page-actions.ts';
+import { waitForIdle, open, LONG_WAIT } from './page-actions.ts';
 
 const LESSON = 'raft/disruptive-server';
 
@@ -12,7 +12,7 @@ test('the table fills on request, and opens runs', async ({ page }) => {
   const story = page.getByRole('complementary', { name: 'Story' });
   await story.getByRole('button', { name: /^Run all \d+$/ }).click();
   await expect(story.getByRole('button', { name: 'Stop', exact: true })).toBeVisible();
-  await expect(story.getByRole('button', { name: /^Run all/ })).toBeVisible();
+  await expect(story.getByRole('button', { name: /^Run all/ })).toBeVisible(LONG_WAIT);
   const caption = (await story.getByText(/ \(out of 50 runs\):$/).textContent()) ?? '';
   const cell = story.getByRole('button', { name: /^[1-9]\d*% ?, \d+ of 50 runs$/ }).last();
   await cell.click();

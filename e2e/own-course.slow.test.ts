@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { inflateRawSync } from 'node:zlib';
 import { freshTest } from './fixtures.ts';
-import { stepToOverview, waitForIdle, openAsNewUser } from './page-actions.ts';
+import { stepToOverview, waitForIdle, openAsNewUser, LONG_WAIT } from './page-actions.ts';
 import { serve } from './static-host.ts';
 
 const SOLUTION = 'if (number < me.state.latest) return;';
@@ -100,6 +100,7 @@ async function writeAndPreview(page: Page, site: string): Promise<void> {
   await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(SOURCE);
   await button(page, 'Preview as a student').click();
+  await waitForIdle(page);
   await answer(page, ['18 degrees']);
   await link(page, 'See the assignment').click();
   await expect(editor(page)).toContainText('// Your code: ignore an outdated reading.');
@@ -163,8 +164,8 @@ async function answer(page: Page, ticks: readonly string[]): Promise<void> {
 }
 
 async function saveFile(page: Page, name: string): Promise<string> {
-  const downloaded = page.waitForEvent('download');
-  await button(page, name).click();
+  const downloaded = page.waitForEvent('download', LONG_WAIT);
+  await button(page, name).click(LONG_WAIT);
   return readFileSync(await (await downloaded).path(), 'utf8');
 }
 

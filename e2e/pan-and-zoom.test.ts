@@ -35,7 +35,7 @@ test('by mouse: zoom, drag, use the scrubber, and fit', async ({ page }) => {
   expect(narrowed.from).toBeCloseTo(panned.from, -1);
   expect(narrowed.until).toBeLessThan(panned.until);
   await page.getByRole('button', { name: 'Fit the whole run' }).click();
-  expect(await getVisibleInterval(page)).toEqual({ from: NaN, until: NaN });
+  await expect.poll(() => getVisibleInterval(page)).toEqual({ from: NaN, until: NaN });
 });
 
 test('the legend jumps to the next mark of a kind, and reports hidden marks', async ({ page }) => {
@@ -51,7 +51,7 @@ test('the legend jumps to the next mark of a kind, and reports hidden marks', as
   const first = (await getState(page)).selected ?? -1;
   await lost.click();
   await waitForIdle(page);
-  expect((await getState(page)).selected).toBeGreaterThan(first);
+  await expect.poll(async () => (await getState(page)).selected).toBeGreaterThan(first);
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('partition');
 });
 
@@ -85,7 +85,7 @@ test.describe('on a phone, in the dark theme', () => {
     await page.clock.resume();
     expect(getDuration(await getVisibleInterval(page))).toBeLessThan(0.5 * getDuration(before));
     await page.getByRole('button', { name: 'Fit the whole run' }).tap();
-    expect(await getVisibleInterval(page)).toEqual({ from: NaN, until: NaN });
+    await expect.poll(() => getVisibleInterval(page)).toEqual({ from: NaN, until: NaN });
   });
 
   freshTest('one finger pans along the run and scrolls the lanes', async ({ page, context }) => {

@@ -3,7 +3,14 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
-import { getFingerprint, getShareLink, open, waitForIdle, openAsNewUser } from './page-actions.ts';
+import {
+  getFingerprint,
+  getShareLink,
+  open,
+  waitForIdle,
+  openAsNewUser,
+  expectFingerprint,
+} from './page-actions.ts';
 
 const SOURCE = `import { protocol } from 'lightcone';
 export default protocol<{ ping: object }>('Ping', (sim) => {
@@ -51,9 +58,10 @@ test('a syntax error keeps the last run, and its text survives a reload', async 
   await write(page, BROKEN);
   for (const isReloaded of [false, true]) {
     if (isReloaded) await page.reload();
+    await waitForIdle(page);
     await expect(errors(page)).toContainText(/out of date.*Line 6: Syntax error/);
     await expect(page.locator('.cm-line[data-error]')).toHaveText("me.send(server, 'ping';");
-    expect(await getFingerprint(page)).toBe(fingerprint);
+    await expectFingerprint(page, fingerprint);
   }
   await write(page, SOURCE);
   await expect(errors(page)).toBeEmpty();
@@ -123,7 +131,7 @@ test('typing fires no shortcut, Ctrl+Enter runs at once, and Tab leaves', async 
   const fingerprint = await getFingerprint(page);
   await page.keyboard.type('// r v x ?');
   await expect(code(page)).toContainText('// r v x ?');
-  expect(await getFingerprint(page)).toBe(fingerprint);
+  await expectFingerprint(page, fingerprint);
   // Without timers, only the key can start the run.
   const restore = await page.evaluateHandle(() => {
     const later = window.setTimeout;
@@ -267,9 +275,10 @@ for (const route of ['#/', '#/explore/']) {
     await expect(page.locator('body')).not.toHaveAttribute('data-fingerprint');
     expect(await findAxeViolations(page)).toEqual([]);
     await button(page, 'Run this code').click();
+    await waitForIdle(page);
     await expect(page).toHaveTitle(route === '#/' ? /^Ping/ : /^Explore Ping/);
     await waitForIdle(page);
-    expect(page.url()).toContain(fingerprint);
+    await expect.poll(() => page.url()).toContain(fingerprint);
   });
 }
 
@@ -348,7 +357,7 @@ for (const [colorScheme, width] of [
     expect(await findAxeViolations(page)).toEqual([]);
     await write(page, BROKEN);
     expect(await findAxeViolations(page)).toEqual([]);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
   });
 }
 

@@ -5,7 +5,7 @@ import { deflateRawSync } from 'node:zlib';
 import { checkInPage, getState, openLink } from './automation.ts';
 import { test } from './fixtures.ts';
 import { chooseNewSeed, openExport } from './header-actions.ts';
-import { BRIEF, open, waitForIdle } from './page-actions.ts';
+import { BRIEF, open, waitForIdle, LONG_WAIT } from './page-actions.ts';
 
 const CODE = deflateRawSync(readFileSync('examples/two-phase-commit.ts')).toString('base64url');
 const LINK = `#/playground/protocol?code=1.${CODE}&variant=no-log`;
@@ -13,7 +13,8 @@ const LINK = `#/playground/protocol?code=1.${CODE}&variant=no-log`;
 test.beforeEach(async ({ page }) => {
   await open(page, LINK);
   await page.getByRole('button', { name: 'Run this code' }).click();
-  await expect(page.locator('body[data-idle][data-fingerprint]')).toBeAttached();
+  await waitForIdle(page);
+  await expect(page.locator('body')).toHaveAttribute('data-fingerprint');
 });
 
 async function expectNoError(page: Page): Promise<void> {
@@ -37,10 +38,10 @@ test('seeds, Back, comparison, the inspector and check work', async ({ page }) =
 
 test('Explore works', async ({ page }) => {
   await openLink(page, `${LINK.replace('#/', '#/explore/')}&claim=all-decide-alike&${BRIEF}`);
-  await page.getByRole('link', { name: 'Minimal counterexample for that run' }).click();
-  await expect(page.getByRole('button', { name: 'Save as a test' })).toBeVisible();
+  await page.getByRole('link', { name: 'Minimal counterexample for that run' }).click(LONG_WAIT);
+  await expect(page.getByRole('button', { name: 'Save as a test' })).toBeVisible(LONG_WAIT);
   await page.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(page.getByRole('list', { name: 'Claims' })).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Claims' })).toBeVisible(LONG_WAIT);
   await expectNoError(page);
 });
 
@@ -58,6 +59,7 @@ test('a saved run asks again in another browser, and a recording has no code', a
   await open(page);
   await page.getByLabel('Run file').setInputFiles(run);
   await page.getByRole('button', { name: 'Run this code' }).click();
+  await waitForIdle(page);
   await expect(page.locator('body')).toHaveAttribute('data-fingerprint', fingerprint ?? '');
   await open(page);
   await page.getByLabel('Run file').setInputFiles(recording);

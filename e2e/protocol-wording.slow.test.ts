@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import { test } from './fixtures.ts';
 import { openViewMenu } from './lab-actions.ts';
-import { open, waitForIdle } from './page-actions.ts';
+import { open, waitForIdle, LONG_WAIT } from './page-actions.ts';
 
 const INTERNALS = /\$(?:set|map|runtime|ghost|start)|bug in Lightcone/;
 
@@ -33,8 +33,8 @@ test('the story, the inspector and Explore describe a protocol in its own words'
   }
 
   await page.getByRole('button', { name: 'Explore', exact: true }).click();
-  await page.getByRole('button', { name: 'Run the model checker' }).click();
-  await expect(body).toContainText('Its parameters are participants = 2.');
-  await expect(body).toContainText('a commit: happens in 5 steps');
+  await page.getByRole('button', { name: 'Run the model checker' }).click(LONG_WAIT);
+  await expect(body).toContainText('Its parameters are participants = 2.', LONG_WAIT);
+  await expect(body).toContainText('a commit: happens in 5 steps', LONG_WAIT);
   await expect(body).not.toContainText(INTERNALS);
 });

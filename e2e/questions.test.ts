@@ -88,6 +88,7 @@ test('a guess can be cancelled, and an untouched slider is not a guess', async (
   await expect(stepper(page)).toBeVisible();
   await page.getByRole('button', { name: 'How often?' }).click();
   await page.getByRole('button', { name: 'Run 100' }).click();
+  await waitForIdle(page);
   await expect(page.getByRole('heading', { name: /^\d+ of 100\.$/ })).toBeVisible();
   expect(await page.evaluate(() => localStorage.getItem('lightcone.answers'))).not.toContain(
     'often',
@@ -114,7 +115,7 @@ test('“Show me” skips one question, and only a switch skips the later ones',
 
 test('a question survives a reload, and a link to a specific run skips it', async ({ page }) => {
   await open(page, '#/store/put-versus-update');
-  expect(page.url()).toMatch(/#\/store\/put-versus-update\?ask$/);
+  await expect(page).toHaveURL(/#\/store\/put-versus-update\?ask$/);
   await page.reload();
   await waitForIdle(page);
   await expect(page.getByRole('button', { name: 'Show me', exact: true })).toBeVisible();

@@ -9,6 +9,7 @@ import {
   getShareLink,
   verdict,
   openAsNewUser,
+  expectFingerprint,
 } from './page-actions.ts';
 
 interface Race {
@@ -61,7 +62,7 @@ for (const { lesson, violation, cure, fixedVerdict } of RACES) {
       [fixedRun, fixedVerdict],
     ] as const) {
       await openAsNewUser(page, link);
-      expect(await getFingerprint(page)).toBe(fingerprint);
+      await expectFingerprint(page, fingerprint);
       await expect(verdict(page, expectedVerdict)).toBeVisible();
     }
   });

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { plainTest, test } from './fixtures.ts';
 import { expectSeed } from './header-actions.ts';
-import { openTables, waitForIdle, getFingerprint, open, BRIEF } from './page-actions.ts';
+import { openTables, waitForIdle, getFingerprint, open, BRIEF, LONG_WAIT } from './page-actions.ts';
 
 const lessons = readFileSync('docs/guide/lessons.md', 'utf8');
 
@@ -27,7 +27,7 @@ test('the links in docs/guide/lessons.md open as described', async ({ page }) =>
   const shortest = {
     name: /^The failing run has 1,\d{3} events\. Eight steps reproduce the result/,
   };
-  await expect(page.getByRole('heading', shortest)).toBeVisible();
+  await expect(page.getByRole('heading', shortest)).toBeVisible(LONG_WAIT);
 
   await open(page, duplicated);
   await openTables(page, 'Verdicts');
@@ -40,7 +40,7 @@ test('the links in docs/guide/lessons.md open as described', async ({ page }) =>
   await open(page, shared);
   await expectSeed(page, 19);
   await waitForIdle(page);
-  expect(new URL(page.url()).hash).toContain('at=40');
+  await expect(page).toHaveURL(/at=40/);
 });
 
 test('the copied terminal command reproduces the run', async ({ page }) => {

@@ -4,7 +4,14 @@
 import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { test } from './fixtures.ts';
-import { waitForIdle, getFingerprint, open, getShareLink, openAsNewUser } from './page-actions.ts';
+import {
+  waitForIdle,
+  getFingerprint,
+  open,
+  getShareLink,
+  openAsNewUser,
+  expectFingerprint,
+} from './page-actions.ts';
 
 const FIGURE_8 = '#/raft/figure-8?variant=counts-old-terms&seed=181&fp=b4d90289c18a4a5d&v=2';
 
@@ -16,7 +23,7 @@ test('a corrected run offers a seed that shows the bug', async ({ page }) => {
   await alert.getByRole('link', { name: 'Open seed 149' }).click();
   await expect(page.getByText('replayed exactly')).toBeAttached();
   await expect(alert).toHaveCount(0);
-  expect(page.url()).toMatch(/seed=149&.*claim=committed-entry-overwritten/);
+  await expect(page).toHaveURL(/seed=149&.*claim=committed-entry-overwritten/);
 });
 
 for (const link of [FIGURE_8, '#/raft/figure-8?seed=181']) {
@@ -84,7 +91,7 @@ test('a link opens without the edits that no longer apply', async ({ page }) => 
     await open(page, link);
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
     await expect(page.getByRole('alert')).toContainText('This lesson was corrected');
-    expect(await getFingerprint(page)).toBe(fingerprint);
+    await expectFingerprint(page, fingerprint);
     await openAsNewUser(page);
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
   }

@@ -9,6 +9,7 @@ import {
   open,
   getShareLink,
   verdict,
+  expectFingerprint,
 } from './page-actions.ts';
 
 freshTest(
@@ -38,7 +39,7 @@ freshTest(
 
     for (const { link, fingerprint } of [stuck, repaired]) {
       await page.goto(link);
-      expect(await getFingerprint(page)).toBe(fingerprint);
+      await expectFingerprint(page, fingerprint);
     }
   },
 );

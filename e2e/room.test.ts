@@ -33,7 +33,9 @@ test('the diagram has most of the window, and the legend has one row', async ({ 
     // A phone's stepper needs a row for its sentence and a row for its buttons.
     const share = size.height < 800 && size.width < 600 ? 0.55 : 0.6;
     await expect.poll(() => measureShare(page), where).toBeGreaterThanOrEqual(share);
-    expect((await page.locator('figcaption').boundingBox())?.height, where).toBeLessThan(30);
+    await expect
+      .poll(async () => (await page.locator('figcaption').boundingBox())?.height, where)
+      .toBeLessThan(30);
     for (const name of ['Show all', 'Legend']) {
       await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
     }
@@ -115,7 +117,9 @@ test('with the story folded, the inspector floats away from the click', async ({
   await page.keyboard.press('End');
   await waitForIdle(page);
   const before = (await diagram(page).boundingBox())!;
-  expect((await inspector(page).boundingBox())?.x).toBeGreaterThan(before.width / 2);
+  await expect
+    .poll(async () => (await inspector(page).boundingBox())?.x)
+    .toBeGreaterThan(before.width / 2);
   await page.keyboard.press('Escape');
   const x = await selectLastEventOfLane(page, 'A');
   const floating = (await inspector(page).boundingBox())!;

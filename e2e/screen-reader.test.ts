@@ -32,7 +32,7 @@ test('stepping through a lesson announces every event as the table describes it'
 test('a verdict and a new outcome are announced', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1');
   const expected = 'both update (last write wins), seed 1. A silent conflict occurred. B read';
-  expect(await getAnnouncement(page)).toContain(expected);
+  await expect(announcer(page)).toContainText(expected);
   await page.keyboard.press('.');
   await expect(announcer(page)).toHaveText(/^A silent conflict occurred\. B read roadster after/);
   await page.keyboard.press('v');

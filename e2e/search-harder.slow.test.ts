@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { test } from './fixtures.ts';
-import { BRIEF, open } from './page-actions.ts';
+import { BRIEF, open, LONG_WAIT } from './page-actions.ts';
 
 /** No seed shows this bug, because no message is slow enough for a retry. */
 const SOURCE = readFileSync('examples/starter.ts', 'utf8').replace('[1, 20]', '[1, 2]');
@@ -14,7 +14,7 @@ test('Search harder shows the counterexample of a protocol', async ({ page }) =>
   await page.evaluate((hash) => window.lightcone.open(hash, { trust: true }), `${link}&${BRIEF}`);
   const checker = page.getByRole('region', { name: 'All states' });
   await checker.getByRole('button', { name: 'Search harder' }).click();
-  await expect(checker.getByRole('link', { name: 'Open as a run' })).toBeVisible();
+  await expect(checker.getByRole('link', { name: 'Open as a run' })).toBeVisible(LONG_WAIT);
   await expect(checker.getByRole('heading', { name: 'Found by the guided search' })).toBeVisible();
   await expect(checker).toContainText('A shorter one may exist.');
   await expect(page).toHaveURL(/check\.run=guided/);

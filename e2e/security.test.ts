@@ -70,9 +70,9 @@ plainTest('the policy is strict, and the browser enforces it', async ({ page }) 
   });
   await expect(page.locator('body')).toBeVisible();
   await expect(page.locator('body')).not.toHaveAttribute('data-injected');
-  expect(await getViolations(page)).toEqual(
-    expect.arrayContaining(['script-src-elem', 'style-src-elem']),
-  );
+  await expect
+    .poll(() => getViolations(page))
+    .toEqual(expect.arrayContaining(['script-src-elem', 'style-src-elem']));
 });
 
 /**
@@ -213,8 +213,9 @@ async function expectHarmless(page: Page): Promise<void> {
   await expect(page.getByText(/[\u202a-\u202e\u2066-\u2069]/)).toHaveCount(0);
   for (const width of [390, 1440]) {
     await page.setViewportSize({ width, height: 844 });
-    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-    expect(overflow).toBeLessThanOrEqual(0);
+    await expect
+      .poll(() => page.evaluate(() => document.documentElement.scrollWidth))
+      .toBeLessThanOrEqual(width);
   }
 }
 

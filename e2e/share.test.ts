@@ -4,7 +4,13 @@ import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { expectSeed, openExport, openShareTab, pickFile } from './header-actions.ts';
-import { openTables, waitForIdle, getFingerprint, open } from './page-actions.ts';
+import {
+  openTables,
+  waitForIdle,
+  getFingerprint,
+  open,
+  expectFingerprint,
+} from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict';
 
@@ -97,7 +103,7 @@ test('a saved run file opens again, by button and by drag and drop', async ({ pa
   await pickFile(page);
   await (await chooser).setFiles({ name: 'run.json', mimeType: '', buffer: file.bytes });
   await expect(page.getByText('replayed exactly')).toBeVisible();
-  expect(await getFingerprint(page)).toBe(fingerprint);
+  await expectFingerprint(page, fingerprint);
 
   await drop(page, '{"format":"lightcone-run","version":9}');
   await expect(page.getByRole('alert')).toContainText('created by a newer version of Lightcone');

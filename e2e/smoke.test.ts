@@ -11,6 +11,7 @@ import {
   verdict,
   waitForIdle,
   openAsNewUser,
+  expectFingerprint,
 } from './page-actions.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&tab=events';
@@ -44,7 +45,7 @@ test('a presented lesson asks, then steps through', async ({ page }) => {
   await open(page, '#/store/put-versus-update');
   await page.getByRole('button', { name: 'Present' }).click();
   await expect(page.getByText('Show of hands.')).toBeVisible();
-  expect(await getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
+  await expect.poll(() => getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
   await page.keyboard.press('PageDown');
   await waitForIdle(page);
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('sedan');
@@ -54,7 +55,7 @@ test('a presented lesson asks, then steps through', async ({ page }) => {
   await expect(steps).toContainText('2 / 3');
   await page.keyboard.press('PageUp');
   await expect(steps).toContainText('1 / 3');
-  expect(await getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
+  await expect.poll(() => getSmallestFontSize(page)).toBeGreaterThanOrEqual(16);
   await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: 'Open your run' })).toBeVisible();
   await expect(steps).toContainText('1 / 3');
@@ -78,7 +79,7 @@ test('a user drops a message by keyboard, and shares the link', async ({ page })
   expect(edited).not.toBe(before);
   await openAsNewUser(page, await getShareLink(page));
   await expect(page.getByText('replayed exactly')).toBeVisible();
-  expect(await getFingerprint(page)).toBe(edited);
+  await expectFingerprint(page, edited);
 });
 
 test('a node, a button and the console act on a live cluster', async ({ page }) => {
@@ -125,7 +126,7 @@ test('a course leads from lesson to lesson', async ({ page }) => {
   await page.goBack();
   await page.getByRole('link', { name: 'Start', exact: true }).click();
   await waitForIdle(page);
-  expect(page.url()).toContain('#/store/client-order');
+  await expect(page).toHaveURL(/#\/store\/client-order/);
 });
 
 test('an embedded run has the diagram, playback controls and a link out', async ({ page }) => {

@@ -71,7 +71,7 @@ test('tabs share the theme, the name and the packs, but not their course', async
   await expect(first.getByLabel(/^Your name/)).toHaveValue('Ada');
   await first.getByRole('button', { name: 'Remove Mine' }).click();
   await expect(second.getByRole('alert')).toContainText('That course is not on this device.');
-  expect(await readStorage(second)).toMatchObject({ 'lightcone.course': 'null' });
+  await expect.poll(() => readStorage(second)).toMatchObject({ 'lightcone.course': 'null' });
 });
 
 freshTest(
@@ -88,7 +88,7 @@ freshTest(
     expect(await readStorage(page)).toEqual(stored);
     expect(await download(page, 'Save the unreadable data')).toBe(stored['lightcone.answers']);
     await page.getByRole('button', { name: 'Leave the course' }).click();
-    expect(await readStorage(page)).toEqual({ ...stored, 'lightcone.course': 'null' });
+    await expect.poll(() => readStorage(page)).toEqual({ ...stored, 'lightcone.course': 'null' });
   },
 );
 
@@ -160,7 +160,9 @@ test('a saved file restores answers, points and name, but only on request', asyn
   expect(await readStorage(page)).toEqual({});
   await restore.click();
   await page.getByRole('button', { name: 'Undo' }).click();
-  expect(await readStorage(page)).toMatchObject({ 'lightcone.answers': '{"answers":[]}' });
+  await expect
+    .poll(() => readStorage(page))
+    .toMatchObject({ 'lightcone.answers': '{"answers":[]}' });
   await restore.dblclick();
   await expect(page.getByText('2 new answers restored.')).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);

@@ -33,7 +33,7 @@ test('the store panel works by keyboard, and the link stores the open table', as
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();
   await waitForIdle(page);
-  expect(page.url()).toContain('&tab=events');
+  await expect(page).toHaveURL(/&tab=events/);
   await open(page, '#/raft/election?tab=store');
   await expect(page.getByText('The link names the unknown table “store”')).toBeVisible();
   await expect(page.getByRole('grid', { name: 'Events' })).toBeVisible();

@@ -19,7 +19,7 @@ test.describe('with a clipboard', () => {
     await expect(page.getByText('4 of 38')).toBeVisible();
     await expect(events(page).getByRole('row')).toHaveCount(5);
     await waitForIdle(page);
-    expect(new URL(page.url()).hash).toContain('find=node%3Dserver%20kind%3Ddeliver');
+    await expect(page).toHaveURL(/find=node%3Dserver%20kind%3Ddeliver/);
 
     await events(page)
       .getByRole('row', { name: /received update/ })
@@ -140,7 +140,7 @@ test.describe('on a phone', () => {
     const cell = row.getByRole('gridcell').last();
     const fits = await cell.evaluate((one) => one.scrollWidth <= one.clientWidth);
     expect(fits).toBe(true);
-    expect((await row.boundingBox())?.height).toBeGreaterThanOrEqual(before);
+    await expect.poll(async () => (await row.boundingBox())?.height).toBeGreaterThanOrEqual(before);
   });
 
   for (const tab of ['state', 'operations', 'verdicts']) {

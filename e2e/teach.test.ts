@@ -132,7 +132,7 @@ freshTest(
     // The link includes the full stop of the sentence that it was copied from.
     await open(page, '#/teach?pack=courses/mine.json.');
     await expect(page.getByRole('heading', { name: 'Mine' })).toBeVisible();
-    expect(page.url()).toMatch(/#\/teach\?course=mine$/);
+    await expect(page).toHaveURL(/#\/teach\?course=mine$/);
     await open(page, '#/teach?packed=1.abc');
     await expect(page.getByRole('alert')).toContainText('damaged or cut off');
     await expect(page.getByRole('link', { name: 'Mine' })).toBeVisible();

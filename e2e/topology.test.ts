@@ -77,7 +77,7 @@ test('the topology works by keyboard', async ({ page }) => {
   const at = (await getState(page)).at;
   await page.keyboard.press('Enter');
   await waitForIdle(page);
-  expect((await getState(page)).selected).not.toBeNull();
+  await expect.poll(async () => (await getState(page)).selected).not.toBeNull();
   expect((await getState(page)).at).toBe(at);
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menu')).toBeVisible();
@@ -91,7 +91,7 @@ test.describe('on a phone', () => {
     await open(page, LOGS);
     await node(page, 'S3').tap();
     await expect(node(page, 'S3')).toHaveAttribute('aria-pressed', 'true');
-    expect((await getState(page)).selected).not.toBeNull();
+    await expect.poll(async () => (await getState(page)).selected).not.toBeNull();
     await expect(page.getByRole('menu')).toContainText('Isolate');
     await closeActions(page);
     await expectNoAxeViolations(page);
@@ -116,7 +116,7 @@ test('a log that is too long for its table shows its end, in whole columns', asy
   const table = page.getByRole('table', { name: 'Logs of the servers' });
   await expect(table.getByRole('columnheader', { name: '5', exact: true })).toBeInViewport();
   await expect(table.getByRole('columnheader', { name: '6', exact: true })).toBeInViewport();
-  expect(await getHiddenWidth(table)).toBeLessThan(1);
+  await expect.poll(() => getHiddenWidth(table)).toBeLessThan(1);
 });
 
 function node(page: Page, name: string): Locator {
