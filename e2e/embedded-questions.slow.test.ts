@@ -11,7 +11,10 @@ test(
   async ({ page }) => {
     test.slow();
     const sizes = await getSuggestedSizes(page);
-    for (const { id } of chooseLessons(await getCatalogue(page), (lesson) => lesson.id)) {
+    const lessons = await getCatalogue(page);
+    // A long text overflows first.
+    const longest = lessons.toSorted((a, b) => b.setting.length - a.setting.length).slice(0, 5);
+    for (const { id } of new Set([...longest, ...chooseLessons(lessons, (lesson) => lesson.id)])) {
       await openLink(page, `#/${id}?ask&embed`);
       await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
       for (const size of sizes) {

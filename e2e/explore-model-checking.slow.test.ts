@@ -18,6 +18,8 @@ test('a failing run is shrunk, and its fix model-checked', async ({ page }) => {
   const fromCli = runCli<{ readonly states: number }>('explore', LESSON, '--variant', 'senders');
   await open(page, `#/${LESSON}?seed=3`);
   await page.getByRole('button', { name: 'Minimal counterexample' }).first().click();
+  await expect(page).toHaveURL(/#\/explore\//);
+  await open(page, `${new URL(page.url()).hash}&seeds.count=20&races.curve=3000`);
 
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByRole('heading')).toHaveText(

@@ -70,31 +70,37 @@ for (const { name, subject, variant, fails } of byDepth(SUBJECTS.slice(1), SUBJE
 }
 
 // The library does not offer these three jobs, and only the page offers races.
-test('the terminal and the page agree about a swarm, a sample and a livelock', async ({ page }) => {
-  const checker = page.getByRole('region', { name: 'All states' });
-  const [variant, claim] = ['get-and-update', 'update-lost'];
-  const command = ['explore', 'store/counter', '--variant', variant, '--claim', claim];
-  const link = `#/explore/store/counter?${BRIEF}&variant=${variant}&claim=${claim}`;
+test(
+  'the terminal and the page agree about a swarm, a sample and a livelock',
+  { tag: '@deep' },
+  async ({ page }) => {
+    const checker = page.getByRole('region', { name: 'All states' });
+    const [variant, claim] = ['get-and-update', 'update-lost'];
+    const command = ['explore', 'store/counter', '--variant', variant, '--claim', claim];
+    const link = `#/explore/store/counter?${BRIEF}&variant=${variant}&claim=${claim}`;
 
-  const { swarm, claims } = runCommand(...command, '--swarm');
-  await open(page, `${link}&check.run=swarm`);
-  await expect(
-    checker.getByText(`Found by search ${swarm.searches}`, { exact: true }),
-  ).toBeVisible();
-  for (const step of claims[0].run.told) await expect(checker).toContainText(step);
+    const { swarm, claims } = runCommand(...command, '--swarm');
+    await open(page, `${link}&check.run=swarm`);
+    await expect(
+      checker.getByText(`Found by search ${swarm.searches}`, { exact: true }),
+    ).toBeVisible();
+    for (const step of claims[0].run.told) await expect(checker).toContainText(step);
 
-  const [{ violated, first }] = runCommand(...command, '--seeds', '60').claims;
-  await open(page, `${link}&check.run=seeds&check.stop=60`);
-  await expect(checker).toContainText(`in ${violated} of 60 seeds`);
-  await expect(checker.getByRole('link', { name: `Open seed ${first}` }).first()).toBeVisible();
+    const [{ violated, first }] = runCommand(...command, '--seeds', '60').claims;
+    await open(page, `${link}&check.run=seeds&check.stop=60`);
+    await expect(checker).toContainText(`in ${violated} of 60 seeds`);
+    await expect(checker.getByRole('link', { name: `Open seed ${first}` }).first()).toBeVisible();
 
-  const duel = 'retries-at-once';
-  const lassos = runCommand('explore', 'classics/paxos', '--variant', duel, '--liveness').claims;
-  await open(page, `#/explore/classics/paxos?${BRIEF}&variant=${duel}&liveness.run=search`);
-  const lasso = page.getByRole('link', { name: 'Open the lasso as a run' });
-  const fromPage = await library.run(await lasso.getAttribute('href'));
-  expect(fromPage.fingerprint).toBe((await library.run(lassos[0].run.link)).fingerprint);
-});
+    // The tests of liveness check the page's lasso in every commit.
+    if (byDepth(true, false)) return;
+    const duel = 'retries-at-once';
+    const lassos = runCommand('explore', 'classics/paxos', '--variant', duel, '--liveness').claims;
+    await open(page, `#/explore/classics/paxos?${BRIEF}&variant=${duel}&liveness.run=search`);
+    const lasso = page.getByRole('link', { name: 'Open the lasso as a run' });
+    const fromPage = await library.run(await lasso.getAttribute('href'));
+    expect(fromPage.fingerprint).toBe((await library.run(lassos[0].run.link)).fingerprint);
+  },
+);
 
 function runCommand(...args: string[]) {
   const command = ['lightcone.js', ...args, '--trust', '--json'];

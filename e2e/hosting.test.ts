@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
+import { byDepth } from '../sim-core/testing/depth.ts';
 import { freshTest, plainTest } from './fixtures.ts';
 import { getFingerprint, LONG_WAIT } from './page-actions.ts';
 import { serve } from './static-host.ts';
@@ -87,9 +88,13 @@ freshTest(
   },
 );
 
-freshTest('npm run dev serves the sources', async ({ page }) => {
+freshTest('npm run dev serves the sources', { tag: '@deep' }, async ({ page }) => {
   const server = await startNpmServer('.', 'run', 'dev');
   try {
+    const entry = await page.request.get(`${server.address}app/main.tsx`, LONG_WAIT);
+    expect(await entry.text()).toContain('/app/App.tsx');
+    // To show the page, the server must transform every module.
+    if (byDepth(true, false)) return;
     await page.goto(server.address);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(
       /distributed systems simulator/,

@@ -38,7 +38,8 @@ test('seeds, Back, comparison, the inspector and check work', async ({ page }) =
 
 test('Explore works', async ({ page }) => {
   await openLink(page, `${LINK.replace('#/', '#/explore/')}&claim=all-decide-alike&${BRIEF}`);
-  await page.getByRole('link', { name: 'Minimal counterexample for that run' }).click(LONG_WAIT);
+  const failing = page.getByRole('link', { name: 'Minimal counterexample for that run' });
+  await openLink(page, `${await failing.getAttribute('href')}&${BRIEF}`);
   await expect(page.getByRole('button', { name: 'Save as a test' })).toBeVisible(LONG_WAIT);
   await page.getByRole('button', { name: 'Run the model checker' }).click();
   await expect(page.getByRole('list', { name: 'Claims' })).toBeVisible(LONG_WAIT);

@@ -210,52 +210,7 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     },
   });
 
-  test('code runs only after a click, and gives Node’s fingerprint', async ({ tab }) => {
-    const link = linkTo();
-    const explored = link.replace('#/', '#/explore/');
-    // The student's view runs in QuickJS, which confirms nothing.
-    await open(tab, `${link}&ask`);
-    expect(await settle(tab)).toMatchObject({ place: 'lab' });
-    await open(tab, '#/store/counter?seed=1');
-    const routes = ['&present', '&with-seed=4'].map((view) => link + view);
-    for (const route of [explored, `${explored}&embed`, ...routes, link]) {
-      await open(tab, route);
-      await expectUnconfirmed(tab);
-    }
-    const spec = { scenario: 'playground/protocol', code: /code=([^&]+)/.exec(link)?.[1] };
-    await expect(tab.evaluate(`lightcone.run(${JSON.stringify(spec)})`)).rejects.toThrow(
-      'not open',
-    );
-    expect(await countFrames(tab)).toBe(0);
-    await tab.click('[aria-label="Run"] button');
-    await tab.waitForSelector('body[data-fingerprint]');
-    const { fingerprint } = await settle(tab);
-    expect(await runCli('replay', link, '--trust')).toMatchObject({ fingerprint });
-    await tab.reload();
-    expect(await settle(tab)).toMatchObject({ place: 'lab', fingerprint });
-    await open(tab, '#/store/counter?seed=1');
-    expect(await countFrames(tab)).toBe(0);
-  });
-
   test('code reaches no server, storage or channel', ({ tab }) => expectConfined(tab, name));
-
-  test('code from the offline copy is confined in the same way', async ({ tab }) => {
-    const host = await saveSandbox(tab);
-    await expectConfined(tab, name).finally(() => host.stop());
-  });
-
-  test('floods, forgeries and endless loops are stopped', { tag: '@deep' }, async ({ tab }) => {
-    // The checks of a response's content do not depend on the browser.
-    const cases = name === 'Firefox' ? byDepth(1, TAMPERING.length) : TAMPERING.length;
-    for (const [change, message] of TAMPERING.slice(0, cases)) {
-      await tab.evaluate(HOLD_WATCHDOG);
-      await expectStopped(tab, intercept(change), message);
-    }
-    // Firefox gives up on this regular expression, so an uncounted loop follows it.
-    const backtracking = `try { /^(a+)+$/.test('a'.repeat(60) + 'b'); } catch {}`;
-    await expectStopped(tab, backtracking + unguarded('for (;;);'), 'seconds without a result');
-    expect(await open(tab, linkTo(), true)).toMatchObject({ place: 'lab' });
-  });
 
   test('an embed runs in QuickJS without a click, and confirms nothing', async ({ tab }) => {
     const greedy = `const kept = []; for (;;) kept.push(new Array(1e6).fill(0));`;
@@ -273,5 +228,59 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     expect(await runCli('replay', linkTo(prelude))).toMatchObject({ fingerprint });
     await open(tab, linkTo(prelude));
     await expectUnconfirmed(tab);
+  });
+
+  // The rest tests the page's own logic, so Firefox repeats it only at full depth.
+  if (name === 'Firefox' && byDepth(true, false)) return;
+
+  test(
+    'code runs only after a click, and gives Node’s fingerprint',
+    { tag: '@deep' },
+    async ({ tab }) => {
+      const link = linkTo();
+      const explored = link.replace('#/', '#/explore/');
+      // The student's view runs in QuickJS, which confirms nothing.
+      await open(tab, `${link}&ask`);
+      expect(await settle(tab)).toMatchObject({ place: 'lab' });
+      await open(tab, '#/store/counter?seed=1');
+      const routes = ['&present', '&with-seed=4'].map((view) => link + view);
+      for (const route of [explored, `${explored}&embed`, ...routes, link]) {
+        await open(tab, route);
+        await expectUnconfirmed(tab);
+      }
+      const spec = { scenario: 'playground/protocol', code: /code=([^&]+)/.exec(link)?.[1] };
+      await expect(tab.evaluate(`lightcone.run(${JSON.stringify(spec)})`)).rejects.toThrow(
+        'not open',
+      );
+      expect(await countFrames(tab)).toBe(0);
+      await tab.click('[aria-label="Run"] button');
+      await tab.waitForSelector('body[data-fingerprint]');
+      const { fingerprint } = await settle(tab);
+      expect(await runCli('replay', link, '--trust')).toMatchObject({ fingerprint });
+      await tab.reload();
+      expect(await settle(tab)).toMatchObject({ place: 'lab', fingerprint });
+      await open(tab, '#/store/counter?seed=1');
+      expect(await countFrames(tab)).toBe(0);
+    },
+  );
+
+  test(
+    'code from the offline copy is confined in the same way',
+    { tag: '@deep' },
+    async ({ tab }) => {
+      const host = await saveSandbox(tab);
+      await expectConfined(tab, name).finally(() => host.stop());
+    },
+  );
+
+  test('floods, forgeries and endless loops are stopped', { tag: '@deep' }, async ({ tab }) => {
+    for (const [change, message] of TAMPERING) {
+      await tab.evaluate(HOLD_WATCHDOG);
+      await expectStopped(tab, intercept(change), message);
+    }
+    // Firefox gives up on this regular expression, so an uncounted loop follows it.
+    const backtracking = `try { /^(a+)+$/.test('a'.repeat(60) + 'b'); } catch {}`;
+    await expectStopped(tab, backtracking + unguarded('for (;;);'), 'seconds without a result');
+    expect(await open(tab, linkTo(), true)).toMatchObject({ place: 'lab' });
   });
 }
