@@ -6,42 +6,42 @@ import { deflateRawSync } from 'node:zlib';
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SCENARIOS } from '../../scenarios/all.ts';
-import { SCENARIOS as MODELS } from '../../scenarios/models/scenarios.ts';
-import { Banners } from '../panels/notices/Banners.tsx';
+import { SCENARIOS } from '../../../scenarios/all.ts';
+import { SCENARIOS as MODELS } from '../../../scenarios/models/scenarios.ts';
+import { Banners } from '../../panels/notices/Banners.tsx';
 
-import { MarkedChoices } from '../routes/ask/MarkedChoices.tsx';
-import { PredictionView } from '../routes/ask/PredictionView.tsx';
-import { Explore } from '../routes/explore/page/Explore.tsx';
-import { resetState } from '../ui/page/state.ts';
-import { buildRunPayload } from '../worker/run-payload.ts';
-import { serveJob } from '../worker/serve-job.ts';
-import { current } from './current.ts';
-import { player } from './player.ts';
-import { follow } from './visit.ts';
+import { MarkedChoices } from '../../routes/ask/MarkedChoices.tsx';
+import { PredictionView } from '../../routes/ask/PredictionView.tsx';
+import { Explore } from '../../routes/explore/page/Explore.tsx';
+import { resetState } from '../../ui/page/state.ts';
+import { buildRunPayload } from '../../worker/run-payload.ts';
+import { serveJob } from '../../worker/serve-job.ts';
+import { current } from '../current.ts';
+import { player } from '../player.ts';
+import { follow } from '../visit.ts';
 
 // Rendering on a server would read each store's initial state.
 vi.mock('zustand', () => ({
   useStore: (store, select = (state) => state) => select(store.getState()),
 }));
-vi.mock('../ui/page/motion.ts', () => ({ prefersReducedMotion: () => true }));
-vi.mock('../ui/page/use-media.ts', () => ({
+vi.mock('../../ui/page/motion.ts', () => ({ prefersReducedMotion: () => true }));
+vi.mock('../../ui/page/use-media.ts', () => ({
   NARROW: {},
   CRAMPED: {},
   PHONE: {},
   useMedia: () => false,
 }));
-vi.mock('../model/run/load-cards.ts', () => ({
+vi.mock('../../model/run/load-cards.ts', () => ({
   loadCardsFor: async () => MODELS.map(({ lesson }) => lesson),
 }));
 // These components need a canvas.
-vi.mock('../routes/explore/seeds/Seeds.tsx', () => ({ Seeds: () => null }));
-vi.mock('../routes/explore/races/Orders.tsx', () => ({ Orders: () => null }));
-vi.mock('./client.ts', () => ({
+vi.mock('../../routes/explore/seeds/Seeds.tsx', () => ({ Seeds: () => null }));
+vi.mock('../../routes/explore/races/Orders.tsx', () => ({ Orders: () => null }));
+vi.mock('../client.ts', () => ({
   requestRun: (spec, asks) => respond(buildRunPayload(ALL, spec, asks)),
   requestCorrection: () => respond({ ok: true, value: null }),
 }));
-vi.mock('../routes/explore/counterexample/use-search.ts', () => ({
+vi.mock('../../routes/explore/counterexample/use-search.ts', () => ({
   useSearch(request) {
     if (!request) return { found: {}, is: 'unasked', trouble: null };
     if (['shrink', 'failure'].includes(request.job))
