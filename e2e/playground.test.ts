@@ -133,16 +133,14 @@ test('typing fires no shortcut, Ctrl+Enter runs at once, and Tab leaves', async 
   await expect(code(page)).toContainText('// r v x ?');
   await expectFingerprint(page, fingerprint);
   // Without timers, only the key can start the run.
-  const restore = await page.evaluateHandle(() => {
-    const later = window.setTimeout;
-    window.setTimeout = (task, delay) => (delay === 300 ? 0 : later(task, delay));
-    return () => void (window.setTimeout = later);
-  });
+  await page.evaluate(
+    'window.later = setTimeout; setTimeout = (f, ms) => ms === 300 ? 0 : later(f, ms); 0',
+  );
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(retitle('Now'));
   await page.keyboard.press('ControlOrMeta+Enter');
   await expect(heading(page)).toHaveText('Now');
-  await restore.evaluate((undo) => undo());
+  await page.evaluate('setTimeout = later; delete window.later');
   // The dropped timer would keep the page busy, if the key had not cancelled it.
   await waitForIdle(page);
   await page.keyboard.press('Tab');
