@@ -13,7 +13,7 @@ const WITH_CODE = readJson('storage-9150c62.json');
 /** A course with its own lesson and assignment, as its author and a student left it. */
 const OWN_COURSE = readJson('storage-f44e75c.json');
 
-freshTest('stored packs, answers, name and draft are used', { tag: '@smoke' }, async ({ page }) => {
+freshTest('stored packs, answers, name and draft are used', async ({ page }) => {
   await restoreStorage(page);
   await open(page, '#/teach?course=databases');
   await expect(page.getByRole('heading', { name: 'Databases, spring 2027' })).toBeVisible();

@@ -1,4 +1,4 @@
-/** The offline copy and its updates. `sandbox.slow.test.ts` probes the sandbox of a copy. */
+/** The offline copy and its updates. `sandbox.test.ts` probes the sandbox of a copy. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { serveFiles } from '../cli/commands/open.ts';
