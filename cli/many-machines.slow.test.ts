@@ -11,6 +11,7 @@ import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { chooseShare } from '../sim-core/testing/depth.ts';
 import { COMMAND } from './testing/command.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -67,33 +68,36 @@ test.each(SCHEDULERS)('$name has as many shards as its command says', ({ shards 
   expect(shards).toHaveLength(Number(/\/(\d+) --out/.exec(shards[0]!.command)?.[1]));
 });
 
-describe.each(SCHEDULERS)('$name', ({ shards: all, merge, output, lesson }) => {
-  const shards = all.map(withLittleWork);
+describe.each(chooseShare('schedulers', SCHEDULERS))(
+  '$name',
+  ({ shards: all, merge, output, lesson }) => {
+    const shards = all.map(withLittleWork);
 
-  test('gives the result of a single machine, even if a shard is killed', async () => {
-    rmSync(join(folder, 'shards'), { recursive: true, force: true });
-    expect(await runToEnd({ command: merge })).toEqual({
-      exit: 2,
-      out: '',
-      error: expect.stringMatching(/There is no shard to merge\.\n$/),
+    test('gives the result of a single machine, even if a shard is killed', async () => {
+      rmSync(join(folder, 'shards'), { recursive: true, force: true });
+      expect(await runToEnd({ command: merge })).toEqual({
+        exit: 2,
+        out: '',
+        error: expect.stringMatching(/There is no shard to merge\.\n$/),
+      });
+      const [first, victim, ...others] = shards as [Launch, Launch, ...Launch[]];
+      // With little work, the shard could finish before the signal arrives.
+      await killWhileRunning(all[1]!);
+      const survivors = await Promise.all([first, ...others].map(runToEnd));
+      expect(survivors.map(({ exit }) => exit)).toEqual(survivors.map(() => 0));
+      expect(readdirSync(join(folder, output))).toHaveLength(shards.length - 1);
+      const error = `Shard 2 of ${shards.length} is missing.\n`;
+      expect(await runToEnd({ command: merge })).toEqual({ exit: 2, out: '', error });
+
+      expect((await runToEnd(victim)).exit).toBe(0);
+      for (const format of ['', ' --json']) {
+        const alone = await runToEnd({ command: first.command.replace(/ --shard .*/, format) });
+        expect(alone.out).toContain(lesson);
+        expect(await runToEnd({ command: merge + format })).toEqual(alone);
+      }
     });
-    const [first, victim, ...others] = shards as [Launch, Launch, ...Launch[]];
-    // With little work, the shard could finish before the signal arrives.
-    await killWhileRunning(all[1]!);
-    const survivors = await Promise.all([first, ...others].map(runToEnd));
-    expect(survivors.map(({ exit }) => exit)).toEqual(survivors.map(() => 0));
-    expect(readdirSync(join(folder, output))).toHaveLength(shards.length - 1);
-    const error = `Shard 2 of ${shards.length} is missing.\n`;
-    expect(await runToEnd({ command: merge })).toEqual({ exit: 2, out: '', error });
-
-    expect((await runToEnd(victim)).exit).toBe(0);
-    for (const format of ['', ' --json']) {
-      const alone = await runToEnd({ command: first.command.replace(/ --shard .*/, format) });
-      expect(alone.out).toContain(lesson);
-      expect(await runToEnd({ command: merge + format })).toEqual(alone);
-    }
-  });
-});
+  },
+);
 
 test('the merge job runs after a failed shard', () => {
   expect(workflow).toContain('  merge:\n    needs: shard\n    if: ${{ !cancelled() }}\n');

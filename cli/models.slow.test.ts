@@ -4,6 +4,7 @@ import { follow } from '../package/index.ts';
 import { MODELS } from '../scenarios/models/all.ts';
 import { SCENARIOS } from '../scenarios/models/scenarios.ts';
 import { parseLink } from '../sim-core/spec/schema.ts';
+import { byDepth } from '../sim-core/testing/depth.ts';
 import { explore } from './commands/explore.ts';
 import { loadLessonsAndModels } from './library.ts';
 import { list } from './commands/list.ts';
@@ -30,7 +31,7 @@ it('lists the models with the lessons, and alone', async () => {
 });
 
 it('checks every variant of every model', async () => {
-  const { out, exit } = await check(['models', '--seeds', '10', '--json']);
+  const { out, exit } = await check(['models', '--seeds', byDepth('1', '10'), '--json']);
   const rows: { scenario: string; variant: string; ok: boolean }[] = JSON.parse(out);
   expect(rows.filter(({ ok }) => !ok)).toEqual([]);
   expect([...new Set(rows.map(({ scenario, variant }) => `${scenario} ${variant}`))]).toEqual(
@@ -40,7 +41,14 @@ it('checks every variant of every model', async () => {
 });
 
 it('finds no violation among the ring’s late results', async () => {
-  const args = ['models/ring-faults', '--variant', 'late-results', '--seeds', '60', '--json'];
+  const args = [
+    'models/ring-faults',
+    '--variant',
+    'late-results',
+    '--seeds',
+    byDepth('10', '60'),
+    '--json',
+  ];
   const { out, exit } = await check(args);
   expect(out).toContain('the-ring-finishes');
   expect(exit).toBe(0);

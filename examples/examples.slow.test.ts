@@ -3,9 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { checkRows } from '../sim-core/explore/check.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
+import { chooseShare } from '../sim-core/testing/depth.ts';
 import { getVerdict, loadSource } from '../sim-core/testing/user-protocol.ts';
 
 const files = readdirSync(import.meta.dirname).filter((name) => /^[\w-]+\.ts$/.test(name));
+const searched = chooseShare('examples', files);
 
 describe.each(files)('%s', (file) => {
   const source = readFileSync(new URL(file, import.meta.url), 'utf8');
@@ -18,23 +20,26 @@ describe.each(files)('%s', (file) => {
     expect(lesson.variants.map(({ ends }) => ends).slice(0, 2)).toEqual(expected);
   });
 
-  it.each(lesson.variants)('$id meets its expectations over seeds and in the search', (variant) => {
-    const protocol = loadSource(source, variant.id);
-    const tally = tallyRuns(protocol.scenario, protocol.spec, { first: 1, last: 200 });
-    expect(checkRows(lesson, variant.id, tally).filter(({ ok }) => !ok)).toEqual([]);
-    const { reach, findings } = protocol.search({ mostBytes: 400_000_000 });
-    expect(reach).toBe('all');
-    for (const finding of findings) {
-      const { claim, outcome } = finding;
-      const expectation = variant.expect[claim];
-      if (expectation.is !== 'holds' && !expectation.isOptional) {
-        const replayed = protocol.replayCounterexample(claim, finding);
-        expect(getVerdict(replayed, claim).outcome).toBe('violated');
-      } else if (variant.ends === 'holds') {
-        const isAboutTheEnd =
-          lesson.claims.find(({ name }) => name === claim).kind === 'eventually';
-        expect(outcome, claim).toMatch(isAboutTheEnd ? /holds|not judged/ : /holds/);
+  it.each(searched.includes(file) ? lesson.variants : [])(
+    '$id meets its expectations over seeds and in the search',
+    (variant) => {
+      const protocol = loadSource(source, variant.id);
+      const tally = tallyRuns(protocol.scenario, protocol.spec, { first: 1, last: 200 });
+      expect(checkRows(lesson, variant.id, tally).filter(({ ok }) => !ok)).toEqual([]);
+      const { reach, findings } = protocol.search({ mostBytes: 400_000_000 });
+      expect(reach).toBe('all');
+      for (const finding of findings) {
+        const { claim, outcome } = finding;
+        const expectation = variant.expect[claim];
+        if (expectation.is !== 'holds' && !expectation.isOptional) {
+          const replayed = protocol.replayCounterexample(claim, finding);
+          expect(getVerdict(replayed, claim).outcome).toBe('violated');
+        } else if (variant.ends === 'holds') {
+          const isAboutTheEnd =
+            lesson.claims.find(({ name }) => name === claim).kind === 'eventually';
+          expect(outcome, claim).toMatch(isAboutTheEnd ? /holds|not judged/ : /holds/);
+        }
       }
-    }
-  });
+    },
+  );
 });

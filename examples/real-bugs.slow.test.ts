@@ -1,6 +1,7 @@
 /** `check` finds the published bugs at its default effort, and passes their fixes. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { byDepth, chooseShare } from '../sim-core/testing/depth.ts';
 import { getVerdict, loadSource, replayLink } from '../sim-core/testing/user-protocol.ts';
 
 function load(file, variant?) {
@@ -10,28 +11,36 @@ function load(file, variant?) {
 /** The guided search does not depend on how far the exhaustive one has come. */
 const FEW = { seeds: 5, states: 200 };
 
-it.each([
+const GUIDED_BUGS = [
   ['raft-figure8.ts', 'commits-old-terms'],
   ['kafka.ts', 'before-kip-101'],
   ['k8s-stale-cache.ts', 'lists-from-the-cache'],
   ['three-phase.ts', 'no-quorum'],
-])('the guided search finds the bug of %s, %s', (file, variant) => {
-  const { rows } = load(file, variant).runJob('check', FEW);
-  const broken = rows.filter((row) => row.expect !== 'holds');
-  expect(broken).not.toEqual([]);
-  for (const { claim, search, example } of broken) {
-    expect(search).toMatchObject({ outcome: 'violated', isGuided: true });
-    expect(getVerdict(replayLink(example.link), claim).outcome).toBe('violated');
-  }
-  expect(rows.filter(({ ok }) => !ok)).toEqual([]);
-});
+];
+
+it.each(chooseShare('guided bugs', GUIDED_BUGS))(
+  'the guided search finds the bug of %s, %s',
+  (file, variant) => {
+    const { rows } = load(file, variant).runJob('check', FEW);
+    const broken = rows.filter((row) => row.expect !== 'holds');
+    expect(broken).not.toEqual([]);
+    for (const { claim, search, example } of broken) {
+      expect(search).toMatchObject({ outcome: 'violated', isGuided: true });
+      expect(getVerdict(replayLink(example.link), claim).outcome).toBe('violated');
+    }
+    expect(rows.filter(({ ok }) => !ok)).toEqual([]);
+  },
+);
 
 // `check` would spend its whole budget on the claim that this variant keeps.
-it('the guided search finds the bug of kafka.ts, before-kip-279', () => {
-  const claims = ['committed-logs-agree'];
-  const { report } = load('kafka.ts', 'before-kip-279').runJob('guided', { claims, effort: 1 });
-  expect(report.violations.map(({ claim }) => claim)).toEqual(claims);
-});
+it.each(byDepth([], ['before-kip-279']))(
+  'the guided search finds the bug of kafka.ts, %s',
+  (variant) => {
+    const claims = ['committed-logs-agree'];
+    const { report } = load('kafka.ts', variant).runJob('guided', { claims, effort: 1 });
+    expect(report.violations.map(({ claim }) => claim)).toEqual(claims);
+  },
+);
 
 it.each(['restarts-at-once', 'clock-jump'])('seeds find the bug of redlock.ts, %s', (variant) => {
   const { rows } = load('redlock.ts', variant).runJob('check', { states: 0 });

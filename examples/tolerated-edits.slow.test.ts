@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { sweepEdits } from '../scenarios/testing/random/tolerated-edits.ts';
+import { byDepth } from '../sim-core/testing/depth.ts';
 import { loadSource } from '../sim-core/testing/user-protocol.ts';
 
 const keepDisks = (...nodes) => ({ neededFor: 'safety', faults: ['disk-loss'], nodes });
@@ -43,6 +44,9 @@ it.each(files)('%s', (file) => {
     variants: [{ ...scenario.lesson.variants.find(({ id }) => id === 'main'), kind: 'correct' }],
     faultModel: { assumptions: ASSUMPTIONS[file] },
   };
-  const { violations } = sweepEdits({ ...scenario, lesson }, 'main', { runs: 120, seed: 1 });
+  const { violations } = sweepEdits({ ...scenario, lesson }, 'main', {
+    runs: byDepth(15, 120),
+    seed: 1,
+  });
   expect(violations.map(({ edits, sentence }) => `${edits}: ${sentence}`)).toEqual([]);
 });

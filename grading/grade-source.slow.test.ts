@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { ASSIGNMENTS } from '../scenarios/assignments/all.ts';
 import { ALTERNATIVES, edit, MISTAKES, solve } from '../scenarios/testing/assignment-answers.ts';
 import { readReleasedStarter, readStarter } from '../scenarios/testing/assignment-answers.ts';
+import { chooseShare } from '../sim-core/testing/depth.ts';
 import { gradeSource } from './grade-source.ts';
 
 const grade = (id, source, options = {}, isTrusted = true) =>
@@ -34,15 +35,21 @@ test.each(IDS)('answers to the released starter of %s are graded', async (id) =>
 });
 
 // The sandbox has the smallest budget, so the wrong answers run there.
-test.each(MISTAKES)('%s: an answer that %s fails', async (id, _, from, to, claim) => {
-  const { failure } = await grade(id, edit(solve(id), from, to), { skipsShrinking: true }, false);
-  expect(failure).toMatchObject({ claim });
-});
+test.each(chooseShare('mistakes', MISTAKES))(
+  '%s: an answer that %s fails',
+  async (id, _, from, to, claim) => {
+    const { failure } = await grade(id, edit(solve(id), from, to), { skipsShrinking: true }, false);
+    expect(failure).toMatchObject({ claim });
+  },
+);
 
-test.each(ALTERNATIVES)('%s: an answer that %s passes', async (id, _, from, to) => {
-  const graded = await grade(id, edit(solve(id), from, to), { seeds: 100, states: 6000 });
-  expect(graded).toMatchObject({ mark: 'right', checked: { seeds: 100 } });
-});
+test.each(chooseShare('alternatives', ALTERNATIVES))(
+  '%s: an answer that %s passes',
+  async (id, _, from, to) => {
+    const graded = await grade(id, edit(solve(id), from, to), { seeds: 100, states: 6000 });
+    expect(graded).toMatchObject({ mark: 'right', checked: { seeds: 100 } });
+  },
+);
 
 const editMistake = (name) => {
   const [id, , from, to] = MISTAKES.find((one) => one[1] === name);

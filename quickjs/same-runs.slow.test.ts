@@ -6,6 +6,7 @@ import { finish } from '../sim-core/base/computation.ts';
 import { searchProtocol } from '../sim-core/explore/search-protocol.ts';
 import { toSeedSpec } from '../sim-core/run/example.ts';
 import { run } from '../sim-core/run/run.ts';
+import { byDepth } from '../sim-core/testing/depth.ts';
 import { ORDINARY_DATA } from '../sim-core/testing/ordinary-data.ts';
 import { toSource } from '../sim-core/testing/user-protocol.ts';
 import { loadAssets } from './assets.ts';
@@ -25,7 +26,7 @@ test.each(FILES)('%s has the same runs, lines and states in every variant', asyn
         return { fingerprint, verdicts };
       }),
       lines: scenario.findSourceLines(toSeedSpec(scenario, id, 1)),
-      search: finish(searchProtocol(scenario, id, { states: 500 })),
+      search: finish(searchProtocol(scenario, id, { states: byDepth(50, 500) })),
     });
     const [actual, expected] = [observe(inside), observe(outside)];
     expect(actual.runs).toEqual(expected.runs);
@@ -52,7 +53,9 @@ test('shared choices and traitors have the same runs and states', async () => {
     sim.byzantine(a, { lies: { say: ({ n }) => [{ n: -n }, null] } });
     sim.always('true', () => a.nodes.every((one) => one.isTraitor || one.state.heard >= 0));`);
   const observe = (scenario) => {
-    const { states, findings } = finish(searchProtocol(scenario, 'main', { states: 500 }));
+    const { states, findings } = finish(
+      searchProtocol(scenario, 'main', { states: byDepth(50, 500) }),
+    );
     const runs = [1, 2, 3, 4, 5, 6].map((seed) =>
       run(scenario, toSeedSpec(scenario, 'main', seed)),
     );

@@ -1,19 +1,20 @@
 /** Stated rates of the models and examples, which no sweep includes, and planted wrong rates. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { chooseShare } from '../sim-core/testing/depth.ts';
 import { loadSource } from '../sim-core/testing/user-protocol.ts';
 import { SCENARIOS as MODELS } from './models/scenarios.ts';
 import { LessonRuns } from './testing/sweep/lesson-runs.ts';
 import { findWrongRates } from './testing/sweep/rates.ts';
 import { sometimes } from './vocabulary.ts';
 
-it.each(MODELS)('$lesson.id states the right rates', (scenario) => {
+it.each(chooseShare('models', MODELS))('$lesson.id states the right rates', (scenario) => {
   expect(findWrongRates(new LessonRuns(scenario))).toEqual([]);
 });
 
 const EXAMPLES = readdirSync('examples').filter((name) => /^[\w-]+\.ts$/.test(name));
 
-it.each(EXAMPLES)('examples/%s states the right rates', (name) => {
+it.each(chooseShare('examples', EXAMPLES))('examples/%s states the right rates', (name) => {
   const { scenario } = loadSource(readFileSync(`examples/${name}`, 'utf8'));
   expect(findWrongRates(new LessonRuns(scenario))).toEqual([]);
 });

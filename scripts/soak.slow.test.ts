@@ -1,5 +1,6 @@
 /** Every stage and mode of `npm run soak` works, on one lesson and one model. */
 import { expect, test } from 'vitest';
+import { chooseShare } from '../sim-core/testing/depth.ts';
 import { STAGES, type StageName } from './soak/options.ts';
 import { runNpmScript } from './testing/npm-script.ts';
 
@@ -19,7 +20,10 @@ const RESULTS: Record<StageName, RegExp> = {
 
 test('the stages of a soak with a fixed count pass', async () => {
   // The timed soak below draws the charts.
-  const stages = STAGES.filter((stage) => stage !== 'charts');
+  const stages = chooseShare(
+    'soak',
+    STAGES.filter((stage) => stage !== 'charts'),
+  );
   const options = ['--each=50', '--runs=20', '--steps=200', `--only=${stages.join()}`];
   const output = await soak(LESSON, 'models/transaction-commit', 'live/raft', ...options);
   for (const stage of stages) expect(output).toMatch(RESULTS[stage]);

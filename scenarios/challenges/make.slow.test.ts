@@ -10,6 +10,7 @@ import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';
 import { createEditChallenge, type EditChallenge } from '../../sim-core/teaching/edit-challenge.ts';
 import type { AttemptResult, ToolId } from '../../sim-core/teaching/challenge.ts';
+import { chooseShare } from '../../sim-core/testing/depth.ts';
 import { SCENARIOS } from '../all.ts';
 import { withCachedBuilds } from '../testing/cached-builds.ts';
 import { listSingleEdits, type SingleEdit } from '../testing/single-edits.ts';
@@ -119,7 +120,7 @@ const ATTEMPTS: Readonly<Record<string, Attempts>> = {
 const challenges = await loadAllChallenges();
 
 describe.each(MAKE.map((one) => [one.card.id, one] as const))('%s', (id, challenge) => {
-  const { solution, known, single } = ATTEMPTS[id]!;
+  const { solution, known } = ATTEMPTS[id]!;
 
   it('is not solved by the unedited run', () => {
     expect(gradeEdits(challenge, [])).toMatchObject({ solved: false, hint: challenge.hint });
@@ -141,16 +142,20 @@ describe.each(MAKE.map((one) => [one.card.id, one] as const))('%s', (id, challen
     expect(hints).toEqual(challenge.known.map(({ hint }) => hint));
     expect(new Set([...hints, challenge.hint]).size).toBe(hints.length + 1);
   });
+});
 
-  // If none of the single edits solves the challenge, par is two.
-  it('is solved by few of the possible single edits', () => {
+// If none of the single edits solves the challenge, par is two.
+it.each(chooseShare('edit challenges', MAKE))(
+  '$card.id is solved by few of the possible single edits',
+  (challenge) => {
+    const { single } = ATTEMPTS[challenge.card.id]!;
     const solutionCounts = Object.keys(single).map((tool) => [
       tool,
       countSolutions(challenge, tool as ToolId),
     ]);
     expect(Object.fromEntries(solutionCounts)).toEqual(single);
-  });
-});
+  },
+);
 
 it('reports an edit that had no effect', () => {
   const [challenge] = MAKE;

@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkInterleavings } from '../../sim-core/explore/check-interleavings.ts';
 import { createSeedRunner } from '../../sim-core/run/run.ts';
+import { chooseShare } from '../../sim-core/testing/depth.ts';
 import { cacheResults } from '../testing/cached-builds.ts';
 import { loadAllChallenges } from './load.ts';
 import * as keyAndEffect from './order/key-and-effect.ts';
@@ -158,7 +159,9 @@ it('lists every ordering challenge in MODULES', () => {
   expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(orderChallenges));
 });
 
-it.each(MODULES.map(({ challenge, trial }) => [challenge.card, trial]))(
+it.each(
+  chooseShare('tile challenges', MODULES).map(({ challenge, trial }) => [challenge.card, trial]),
+)(
   'has a failing run for each wrong answer to $title, and par is minimal',
   ({ id: challenge, play, par }, trial) => {
     const answers = arrangements(play.tiles.map(({ id }) => id)).filter((tiles) => {

@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
 import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import { searchInterleavings } from '../../sim-core/protocols/raft/testing/interleavings.ts';
+import { isDeep } from '../../sim-core/testing/depth.ts';
 import { DEFAULT_TIMES } from './cluster.ts';
 import { SCENARIOS } from './scenarios.ts';
 
@@ -291,7 +292,9 @@ describe.each(RACES)('raft/$lesson: $race', ({ lesson, breaks, cures, ...race })
     expect(search(variant).broken).toMatch(property);
   });
 
-  it.each(cures)('passes in every interleaving: %s', (variant) => {
+  // The fixes of membership changes have more interleavings than all the others together.
+  const isSearched = lesson !== 'membership' || isDeep('raft/membership');
+  it.each(isSearched ? cures : [])('passes in every interleaving: %s', (variant) => {
     const { broken, path, states } = search(variant);
     expect({ broken, path }).toEqual({ broken: null, path: [] });
     expect(states).toBeGreaterThan(50);

@@ -9,6 +9,7 @@ import { referenceStepper } from '../kernel/stepper.ts';
 import { extractSteps } from '../run/extract-steps.ts';
 import type { RunResult } from '../run/run.ts';
 import { withSteps } from '../run/steps.ts';
+import { byDepth } from '../testing/depth.ts';
 import { getRunTrace, getVerdict, listEvents, loadBody } from '../testing/user-protocol.ts';
 import { replayLink, toLink, unwrap } from '../testing/user-protocol.ts';
 import { lightCone, relation } from '../trace/causality.ts';
@@ -79,7 +80,7 @@ describe.each(CASES)('with “%s” and %s', (faults, names) => {
   it('the search finds every final state and violation that a seed finds', () => {
     const all = loadBody(toBody(faults, names, OUTCOMES));
     const seeded = all
-      .runSeeds(1000, { skipFingerprint: true })
+      .runSeeds(byDepth(200, 1000), { skipFingerprint: true })
       .flatMap(({ verdicts }) => verdicts);
     const violations = new Set(listOutcomes(seeded).filter((one) => one.endsWith('violated')));
     expect(violations.size).toBeGreaterThan(5);

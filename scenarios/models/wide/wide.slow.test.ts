@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { getFields } from '../../../sim-core/base/fields.ts';
 import { searchAll } from '../../../sim-core/explore/states/search.ts';
+import { chooseShare } from '../../../sim-core/testing/depth.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { runCluster } from '../../../sim-core/run/run.ts';
 import type { Model } from '../model.ts';
@@ -9,21 +10,27 @@ import { WIDE_MODELS } from './all.ts';
 import { ringEpochs } from './ring.ts';
 
 describe.each(WIDE_MODELS.filter(({ isSampled }) => !isSampled))('$id', (model) => {
-  it.each(model.variants)('$id holds in all states, and exercises each claim', ({ id }) => {
-    const { reach, findings } = searchAll(model.build(id));
-    expect(reach).toBe('all');
-    expect(findings.length).toBeGreaterThan(0);
-    expect(findings.filter((one) => one.outcome !== 'holds' || one.vacuity)).toEqual([]);
-  });
+  it.each(chooseShare(model.id, model.variants))(
+    '$id holds in all states, and exercises each claim',
+    ({ id }) => {
+      const { reach, findings } = searchAll(model.build(id));
+      expect(reach).toBe('all');
+      expect(findings.length).toBeGreaterThan(0);
+      expect(findings.filter((one) => one.outcome !== 'holds' || one.vacuity)).toEqual([]);
+    },
+  );
 });
 
 describe.each(WIDE_MODELS.filter(({ isSampled }) => isSampled))('$id', (model) => {
-  it.each(model.variants)('$id holds with five seeds, and exercises each claim', ({ id }) => {
-    const verdicts = [1, 2, 3, 4, 5].flatMap((seed) => runSeed(model, id, seed));
-    expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
-    const exercised = verdicts.filter(({ premises }) => premises > 0).map(({ claim }) => claim);
-    expect(new Set(exercised)).toEqual(new Set(model.build(id).claims.map(({ name }) => name)));
-  });
+  it.each(chooseShare(model.id, model.variants))(
+    '$id holds with five seeds, and exercises each claim',
+    ({ id }) => {
+      const verdicts = [1, 2, 3, 4, 5].flatMap((seed) => runSeed(model, id, seed));
+      expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
+      const exercised = verdicts.filter(({ premises }) => premises > 0).map(({ claim }) => claim);
+      expect(new Set(exercised)).toEqual(new Set(model.build(id).claims.map(({ name }) => name)));
+    },
+  );
 });
 
 it('delivers a message of the ring’s first epoch to a node that has seen the second', () => {

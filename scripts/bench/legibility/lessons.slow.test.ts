@@ -5,6 +5,7 @@ import { getFigure } from '../../../app/model/figure/figure.ts';
 import { getLabelsOfMessage } from '../../../app/model/figure/message-labels.ts';
 import { sampleRun } from '../../../app/testing/sample-run.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { isInWindow } from './causes.ts';
 import { recordPainting, type PaintedText } from './painting.ts';
 import { listWitness } from './required-events.ts';
@@ -45,7 +46,8 @@ describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
     expect(faulty.map(({ text }) => text)).toEqual([]);
   });
 
-  test.each(lesson.variants)('$id shows its steps, with no overlap or bare number', ({ id }) => {
+  const variants = isDeep(lesson.id) ? lesson.variants : lesson.variants.slice(0, 1);
+  test.each(variants)('$id shows its steps, with no overlap or bare number', ({ id }) => {
     for (const seed of [lesson.seed, lesson.seed + 1]) {
       const run = sampleRun({ scenario: lesson.id, variant: id, seed });
       for (const size of [DESKTOP, PHONE]) {

@@ -5,6 +5,7 @@ import { loadTrustedScenario } from '../../../../sim-core/authoring/source/load-
 import { assert } from '../../../../sim-core/base/assert.ts';
 import type { Scenario } from '../../../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
+import { byDepth } from '../../../../sim-core/testing/depth.ts';
 import { openTrace } from '../../../../sim-core/trace/trace.ts';
 import type { JobRequest } from '../../../panels/tables/search.ts';
 import type { WorkerResponse } from '../../messages.ts';
@@ -78,7 +79,7 @@ test.each(EXAMPLES)('every response about %s passes, and loses no field', async 
   for (const request of requests) await ask(scenario, request);
   await search({ job: 'shrink', spec, claim, from: 'run' });
   await search({ job: 'models', spec });
-  await search({ job: 'explore', spec, options: {} });
+  await search({ job: 'explore', spec, options: byDepth({ depth: 8 }, {}) });
   const options = { swarmSeed: 1, claims: [claim], steps: 400, mostBytes: 10_000_000 };
   await search({ job: 'swarm', spec, options, searches: 4 });
   await search({ job: 'coverage', spec, seeds: 3 });
