@@ -21,10 +21,10 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'programs/test-nodes.ts!',
     'package/{index,playwright/fixture}.ts!',
     'scripts/*.{js,ts}!',
-    'vite.config.ts!',
+    'scripts/build/*.ts!',
+    'scripts/manual/plugin.ts!',
     // Scripts refer to these files by path, to bundle them or open them in a browser.
     'scripts/*/{page,*program}.{ts,css}!',
-    'scripts/build/catalogue-data.ts!',
     'scripts/test/cpu-reporter.ts',
     'scripts/update/search-worker.ts!',
     'sim-core/authoring/isolated/guest.ts!',

@@ -93,6 +93,7 @@ export function isSafe({ claims, variants }: Lesson, variant: string): boolean {
  * Compares a variant's expectations with all its interleavings. A claim that is expected to hold
  * must hold in all of them, and an expected occasional violation must occur in some. Returns one
  * message per mismatch.
+ * @internal
  */
 export function findMismatches(
   lesson: Lesson,

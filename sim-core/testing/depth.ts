@@ -57,7 +57,7 @@ export function listDeepLessons(depth: string): string[] {
   );
 }
 
-export function isFullDepth(depth: string): boolean {
+function isFullDepth(depth: string): boolean {
   return depth === 'all' || FAMILIES.includes(depth);
 }
 

@@ -36,7 +36,6 @@ export function readFault(event: TraceEvent): Fault | null {
   return isFaultEvent(event.kind) ? FAULT_EVENTS[event.kind].toFault(event) : null;
 }
 
-/** @internal */
 export const FAULTS = { ...NETWORK_FAULTS, ...NODE_FAULTS };
 
 /** The descriptors of events, by kind. The cast restores the keys that `fromEntries` loses. */
