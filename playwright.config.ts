@@ -48,6 +48,8 @@ export default defineConfig({
   workers: 3,
   // The runner's summary lists each test that needed its retry as a defect.
   retries: process.env['CI'] ? 1 : 0,
+  // If the page is broken, every test would wait for its timeout.
+  maxFailures: 20,
   projects: [
     { name: 'smoke', testMatch: 'smoke.test.ts' },
     { name: 'other', testIgnore: 'smoke.test.ts' },

@@ -93,6 +93,11 @@ freshTest('npm run dev serves the sources', { tag: '@deep' }, async ({ page }) =
   try {
     const entry = await page.request.get(`${server.address}app/main.tsx`, LONG_WAIT);
     expect(await entry.text()).toContain('/app/App.tsx');
+    const cards = await page.request.get(
+      `${server.address}scenarios/models/model-cards.ts?data`,
+      LONG_WAIT,
+    );
+    expect(await cards.text()).toMatch(/JSON\.parse.*models\/paxos/);
     // To show the page, the server must transform every module.
     if (byDepth(true, false)) return;
     await page.goto(server.address);
@@ -102,6 +107,8 @@ freshTest('npm run dev serves the sources', { tag: '@deep' }, async ({ page }) =
     );
     await page.goto(`${server.address}#/docs/guide/lessons`);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Lessons', LONG_WAIT);
+    await page.goto(`${server.address}#/playground`);
+    await page.locator('body[data-fingerprint][data-idle]').waitFor(LONG_WAIT);
     // Leave the page, which would otherwise try to reconnect to the stopped dev server.
     await page.goto('about:blank');
   } finally {

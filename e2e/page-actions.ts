@@ -9,7 +9,7 @@ import { isWaitingForLink, resetPage } from './shared-page.ts';
 export const BRIEF = 'seeds.count=20&races.pairs=3000&races.curve=3000';
 
 /** The timeout for long work: a search, grading, saving offline, or loading the compiler. */
-export const LONG_WAIT = { timeout: 300_000 };
+export const LONG_WAIT = { timeout: 150_000 };
 
 /** Opens a route such as `#/store/counter?seed=7`, relative to the site root. */
 export async function open(page: Page, hash = ''): Promise<void> {

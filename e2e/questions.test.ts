@@ -42,7 +42,7 @@ for (let part = 0; part < PARTS; part++) {
         });
       }
       // Every family has such a guess, but a share of its lessons may not.
-      expect(counted.map(getFamily)).toEqual(expect.arrayContaining(byDepth([], families)));
+      for (const family of byDepth([], families)) expect(counted.map(getFamily)).toContain(family);
     },
   );
 }

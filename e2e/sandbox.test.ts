@@ -71,7 +71,7 @@ function launch(name: 'Chromium' | 'Firefox'): Promise<Browser> {
 }
 
 async function settle(tab: Page): Promise<PageState> {
-  await tab.waitForSelector('body[data-idle]', { timeout: 0 });
+  await tab.waitForSelector('body[data-idle]', LONG_WAIT);
   return (await tab.evaluate('lightcone.state()')) as PageState;
 }
 
@@ -230,7 +230,12 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     await expectUnconfirmed(tab);
   });
 
-  // The rest tests the page's own logic, so Firefox repeats it only at full depth.
+  test('code from the offline copy is confined in the same way', async ({ tab }) => {
+    const host = await saveSandbox(tab);
+    await expectConfined(tab, name).finally(() => host.stop());
+  });
+
+  // Firefox takes long over the consent and the watchdog, so it repeats them only at full depth.
   if (name === 'Firefox' && byDepth(true, false)) return;
 
   test(
@@ -261,15 +266,6 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
       expect(await settle(tab)).toMatchObject({ place: 'lab', fingerprint });
       await open(tab, '#/store/counter?seed=1');
       expect(await countFrames(tab)).toBe(0);
-    },
-  );
-
-  test(
-    'code from the offline copy is confined in the same way',
-    { tag: '@deep' },
-    async ({ tab }) => {
-      const host = await saveSandbox(tab);
-      await expectConfined(tab, name).finally(() => host.stop());
     },
   );
 

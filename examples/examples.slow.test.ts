@@ -20,26 +20,24 @@ describe.each(files)('%s', (file) => {
     expect(lesson.variants.map(({ ends }) => ends).slice(0, 2)).toEqual(expected);
   });
 
-  it.each(searched.includes(file) ? lesson.variants : [])(
-    '$id meets its expectations over seeds and in the search',
-    (variant) => {
-      const protocol = loadSource(source, variant.id);
-      const tally = tallyRuns(protocol.scenario, protocol.spec, { first: 1, last: 200 });
-      expect(checkRows(lesson, variant.id, tally).filter(({ ok }) => !ok)).toEqual([]);
-      const { reach, findings } = protocol.search({ mostBytes: 400_000_000 });
-      expect(reach).toBe('all');
-      for (const finding of findings) {
-        const { claim, outcome } = finding;
-        const expectation = variant.expect[claim];
-        if (expectation.is !== 'holds' && !expectation.isOptional) {
-          const replayed = protocol.replayCounterexample(claim, finding);
-          expect(getVerdict(replayed, claim).outcome).toBe('violated');
-        } else if (variant.ends === 'holds') {
-          const isAboutTheEnd =
-            lesson.claims.find(({ name }) => name === claim).kind === 'eventually';
-          expect(outcome, claim).toMatch(isAboutTheEnd ? /holds|not judged/ : /holds/);
-        }
+  it.each(lesson.variants)('$id meets its expectations over seeds and in the search', (variant) => {
+    const protocol = loadSource(source, variant.id);
+    const tally = tallyRuns(protocol.scenario, protocol.spec, { first: 1, last: 200 });
+    expect(checkRows(lesson, variant.id, tally).filter(({ ok }) => !ok)).toEqual([]);
+    if (!searched.includes(file)) return;
+    const { reach, findings } = protocol.search({ mostBytes: 400_000_000 });
+    expect(reach).toBe('all');
+    for (const finding of findings) {
+      const { claim, outcome } = finding;
+      const expectation = variant.expect[claim];
+      if (expectation.is !== 'holds' && !expectation.isOptional) {
+        const replayed = protocol.replayCounterexample(claim, finding);
+        expect(getVerdict(replayed, claim).outcome).toBe('violated');
+      } else if (variant.ends === 'holds') {
+        const isAboutTheEnd =
+          lesson.claims.find(({ name }) => name === claim).kind === 'eventually';
+        expect(outcome, claim).toMatch(isAboutTheEnd ? /holds|not judged/ : /holds/);
       }
-    },
-  );
+    }
+  });
 });

@@ -1,4 +1,4 @@
-/** Every section of `npm run bench` works, with tiny workloads. No test depends on a time. */
+/** A share of the benchmark's sections, with tiny workloads. No test depends on a time. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { chooseShare } from '../sim-core/testing/depth.ts';

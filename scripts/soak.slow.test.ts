@@ -1,4 +1,4 @@
-/** Every stage and mode of `npm run soak` works, on one lesson and one model. */
+/** Every mode of `npm run soak`, and a share of its stages, on one lesson and one model. */
 import { expect, test } from 'vitest';
 import { chooseShare } from '../sim-core/testing/depth.ts';
 import { STAGES, type StageName } from './soak/options.ts';

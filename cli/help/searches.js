@@ -58,11 +58,13 @@ export const CHECK = {
     'JSON has one row per claim, with these fields where they apply:',
     `- \`failingSeed\`: the first seed that violates a claim that should hold.
     - \`rateWarning\`: \`low\` or \`high\`.
-    - \`search\`: \`outcome\`, \`isComplete\`, \`states\`, \`depth\`, \`budgets\`, \`guided\` (that
+    - \`search\`: \`outcome\`, \`isComplete\`, \`states\`, \`depth\`, \`budgets\`,
+      \`isConstrained\` (a constraint limits the proof), \`guided\` (that
       search's extent) and \`isGuided\` (it found the violation).
     - \`unchecked\`: \`skipped\`, \`incomplete\`, \`not judged\` or \`not exercised\`.
     - \`example\`: a violation's sentence, link and \`timing\`.
     - \`disagreement\`: why only the seeds or only a search found it.
+    - \`differs\`: plain TypeScript gives this claim another verdict, as a warning explains.
     - \`answers\`: each \`outcome\` of a lesson's question, with \`isPossible\`, and \`seed\` and
       \`link\` or \`coverage\`.
     - \`observation\`, \`warnings\`, \`failsStrict\` (the reasons) and \`file\` (among several).`,

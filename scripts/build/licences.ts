@@ -1,14 +1,20 @@
 /** Vite plugins that write a build's `licenses.md`, from the files in all its module graphs. */
+import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import { printNotices } from './notices.ts';
+
+const require = createRequire(import.meta.url);
 
 /** Vite bundles each configuration with its imports, so each build has its own set. */
 const shipped = new Set<string>();
 
 /** Adds a file that a plugin copies or inlines, and that is therefore in no graph. */
 export function addShippedFile(file: string): void {
-  shipped.add(resolve(file.replace(/^\0|\?.*/g, '')));
+  // The bundlers add helpers of their own, as virtual modules.
+  const bundler = ['vite', 'rolldown'].find((name) => file.startsWith(`\0${name}/`));
+  const path = bundler ? require.resolve(`${bundler}/package.json`) : file;
+  shipped.add(resolve(path.replace('\0', '').replace(/\?.*/, '')));
 }
 
 /** Every nested graph needs this plugin. */

@@ -82,6 +82,8 @@ function printPackage(folder: string, comments: readonly string[]): string[] {
     `## ${name} ${version} (${license ?? 'see below'})`,
     repository && `Source: ${typeof repository === 'string' ? repository : repository.url}`,
     texts.length === 0 && author && `Author: ${typeof author === 'string' ? author : author.name}`,
+    texts.length === 0 &&
+      `The package has no licence file. See https://spdx.org/licenses/${license}.`,
     compiledIn && `It contains ${compiledIn}.`,
     ...[...texts, ...comments].map(quote),
   ];

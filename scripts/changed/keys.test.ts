@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readRepository } from '../tidy/repository.ts';
-import { isSweep } from '../test/sequencer.ts';
+import { isSweep } from '../test/deep-files.ts';
 import { computeKeys, isUnitTest, type Files } from './keys.ts';
 
 function listAffected(tests: string[], files: Files, ...changed: string[]): string[] {

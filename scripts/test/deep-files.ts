@@ -6,12 +6,18 @@ export function isSweep(path: string): boolean {
   return path.endsWith('/sweep.slow.test.ts');
 }
 
-/** A family has the files in folders of its name, and the loops over all lessons. */
+/**
+ * A family has the files in folders of its name, the loops over all lessons, models and live
+ * clusters, and the other unit tests that mention it.
+ */
 export function findDeepFiles(family?: string): string[] {
   const families = findFamilies();
   const isOfFamily = ({ path, source }: File): boolean => {
-    const owner = families.find((name) => path.includes(`/${name}/`));
-    return owner === undefined ? /\b(?:chooseLessons|isDeep)\(/.test(source) : owner === family;
+    const owner = families.find((name) => path.split(/[/.]/).includes(name));
+    if (owner !== undefined) return owner === family;
+    if (/\b(?:chooseLessons|isDeep)\(/.test(source) || /^scenarios\/(?:models|live)\//.test(path))
+      return true;
+    return !path.startsWith('e2e/') && new RegExp(`\\b${family}[/:-]`).test(source);
   };
   return readRepository()
     .filter(({ path }) => /\.test\.tsx?$/.test(path))

@@ -21,11 +21,16 @@ interface SelectedTier extends Tier {
   readonly command: string;
 }
 
+const ADVICE = 'See docs/internals/tests.md.';
 const KEYWORDS = ['slow', 'long', 'deep', 'cpu'];
 
 export function selectTests(args: readonly string[]): Result<Selection> {
   const isDeep = args.includes('deep');
-  const read = readArguments(args, { switches: [], values: [isDeep ? 'shard' : 'commit'] });
+  const read = readArguments(args, {
+    switches: [],
+    values: [isDeep ? 'shard' : 'commit'],
+    advice: ADVICE,
+  });
   if (!read.ok) return read;
   const { names, values } = read.value;
   const commit = values.get('commit');

@@ -93,7 +93,7 @@ export const TIERS: Readonly<Record<Tier['name'], Tier>> = {
       {
         name: 'deep browser tests',
         pattern: OTHER_BROWSER_FILES,
-        run: (options) => runBrowserTests(['--project=other', '--grep=@deep'], options),
+        run: (options) => runOtherBrowserTests(options, '--grep=@deep'),
       },
     ],
   },
@@ -160,9 +160,9 @@ function extractMeasurements(output: string): string {
 }
 
 /** Without Firefox, the tests that need it fail, and the others still run. */
-async function runOtherBrowserTests(options: StageOptions): Promise<Outcome> {
+async function runOtherBrowserTests(options: StageOptions, ...flags: string[]): Promise<Outcome> {
   const firefox = await findOrInstallFirefox();
-  const outcome = await runBrowserTests(['--project=other'], options);
+  const outcome = await runBrowserTests(['--project=other', ...flags], options);
   return { ...outcome, sentence: `${outcome.sentence}\n${firefox.sentence}` };
 }
 

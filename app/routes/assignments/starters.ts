@@ -1,6 +1,6 @@
 /** The starter files of the built-in assignments. */
 
-/** The build removes their solutions (`scripts/remove-solutions.ts`). */
+/** The build removes their solutions (`scripts/build/remove-solutions.ts`). */
 const SOURCES = import.meta.glob<string>('/scenarios/assignments/protocols/*.ts', {
   query: '?raw',
   import: 'default',

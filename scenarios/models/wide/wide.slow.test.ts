@@ -22,15 +22,12 @@ describe.each(WIDE_MODELS.filter(({ isSampled }) => !isSampled))('$id', (model) 
 });
 
 describe.each(WIDE_MODELS.filter(({ isSampled }) => isSampled))('$id', (model) => {
-  it.each(chooseShare(model.id, model.variants))(
-    '$id holds with five seeds, and exercises each claim',
-    ({ id }) => {
-      const verdicts = [1, 2, 3, 4, 5].flatMap((seed) => runSeed(model, id, seed));
-      expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
-      const exercised = verdicts.filter(({ premises }) => premises > 0).map(({ claim }) => claim);
-      expect(new Set(exercised)).toEqual(new Set(model.build(id).claims.map(({ name }) => name)));
-    },
-  );
+  it.each(model.variants)('$id holds with five seeds, and exercises each claim', ({ id }) => {
+    const verdicts = [1, 2, 3, 4, 5].flatMap((seed) => runSeed(model, id, seed));
+    expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
+    const exercised = verdicts.filter(({ premises }) => premises > 0).map(({ claim }) => claim);
+    expect(new Set(exercised)).toEqual(new Set(model.build(id).claims.map(({ name }) => name)));
+  });
 });
 
 it('delivers a message of the ring’s first epoch to a node that has seen the second', () => {
