@@ -38,8 +38,9 @@ it('gives every test file to exactly one stage of CI', () => {
 
 it('runs every file with two depths in the deep tier', () => {
   const users = readRepository().filter(({ path, source }) => {
-    const isMechanism = /^(?:sim-core\/testing\/depth|scripts\/test\/|scenarios\/testing\/sweep\/)/;
-    const usesDepth = /\b(?:isDeep|byDepth|chooseLessons|chooseShare)\(/;
+    const isMechanism =
+      /^(?:sim-core\/testing\/depth|scripts\/(?!.*\.test\.)|scenarios\/testing\/sweep\/)/;
+    const usesDepth = /from '[\w./-]*\/depth\.ts'/;
     return /\.tsx?$/.test(path) && !isMechanism.test(path) && usesDepth.test(source);
   });
   const [{ stages }] = selectTests(['deep']).value.tiers;
