@@ -12,7 +12,6 @@ import {
   inspector,
   open,
   verdict,
-  openAsNewUser,
   expectFingerprint,
 } from './page-actions.ts';
 
@@ -46,7 +45,7 @@ test('a user types a condition that counts no worker twice', async ({ page }) =>
 
   const fingerprint = await getFingerprint(page);
   await expect(page).toHaveURL(/condition=/);
-  await openAsNewUser(page);
+  await page.reload();
   await expectFingerprint(page, fingerprint);
   await expect(condition).toHaveValue(ONE_PER_WORKER);
   await table(page).getByRole('button', { name: 'Reset', exact: true }).click();
