@@ -13,6 +13,8 @@ test('budgets and results survive Back, and their link repeats them', async ({ p
   await open(page, BUGGY);
   const entries = await page.evaluate(() => history.length);
   await limit(page, 'Duplicates').fill('1');
+  await expect(page).toHaveURL(/check\.duplicates=1/);
+  await waitForIdle(page);
   await limit(page, 'Partitions').fill('1');
   await limit(page, 'Memory in MB').pressSequentially('0');
   await limit(page, 'Memory in MB').fill('64');
@@ -106,6 +108,8 @@ test('a bad value gets a message, and starts no search', async ({ page }) => {
 
   // The result does not apply to other budgets.
   await limit(page, 'Duplicates').fill('1');
+  await expect(page).toHaveURL(/check\.duplicates=1/);
+  await waitForIdle(page);
   await expect(checker(page).getByRole('heading', { level: 3 })).toHaveCount(0);
 });
 
