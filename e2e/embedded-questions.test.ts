@@ -5,6 +5,9 @@ import { getCatalogue, openLink } from './automation.ts';
 import { test } from './fixtures.ts';
 import { open, waitForIdle } from './page-actions.ts';
 
+/** These questions overflow the smallest frame first, so every commit tests them. */
+const TALLEST = ['store/ring-lookup', 'kvs/lost-setroot', 'store/replica-read'];
+
 test(
   'every question and its diagram fit the suggested frames',
   { tag: '@deep' },
@@ -12,9 +15,8 @@ test(
     test.slow();
     const sizes = await getSuggestedSizes(page);
     const lessons = await getCatalogue(page);
-    // A long text overflows first.
-    const longest = lessons.toSorted((a, b) => b.setting.length - a.setting.length).slice(0, 5);
-    for (const { id } of new Set([...longest, ...chooseLessons(lessons, (lesson) => lesson.id)])) {
+    const deep = chooseLessons(lessons, ({ id }) => id).map(({ id }) => id);
+    for (const id of new Set([...TALLEST, ...deep])) {
       await openLink(page, `#/${id}?ask&embed`);
       await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
       for (const size of sizes) {
