@@ -17,10 +17,11 @@ import {
 } from '../network/faults.ts';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import {
-  capitalise,
   describeFault,
   describeIntervention,
   describeTimer,
+  stateFault,
+  stateIntervention,
 } from './describe-fault.ts';
 
 const message = { from: 'A', to: 'server', type: 'put', n: 0, copy: 0 };
@@ -158,10 +159,25 @@ test('names a timer, with a number if it was set before', () => {
   expect(describeTimer({ ...timer, n: 2 })).toBe('S2’s electionTimeout 3');
 });
 
-test('capitalises a description but not a node name', () => {
-  expect(capitalise('drop put 1')).toBe('Drop put 1');
-  expect(capitalise('a partition around S1')).toBe('A partition around S1');
-  expect(capitalise('server crashes')).toBe('server crashes');
+test.each(['server', 'a', 'messages'])('capitalises a description, but not the node %s', (node) => {
+  expect(stateFault({ type: 'crash', node })).toBe(`${node} crashes`);
+  expect(stateFault(makePartition({ type: 'isolate', node }))).toBe(`A partition around ${node}`);
+  expect(stateFault({ type: 'clog', from: node })).toBe(`Messages from ${node} are held`);
+  const timer = { node, part: 'main', timer: 'retry', n: 0 };
+  const edits = [
+    { do: 'hurry', at: 1000, ...timer },
+    { do: 'collide', timers: [timer, { ...timer, node: 'B' }] },
+    { do: 'command', at: 1000, node, name: 'get', args: [] },
+    { do: 'fault', at: 1000, fault: { type: 'swizzle', nodes: [node], over: 1000 } },
+    { do: 'crashAfter', crashAfter: { node, part: 'main', effect: 'send', n: 0 } },
+  ];
+  for (const edit of edits) expect(stateIntervention(edit)).toMatch(new RegExp(`^${node}\\b`));
+  const drop = { do: 'drop', from: node, to: 'B', type: 'put', n: 0, copy: 0 };
+  expect(stateIntervention(drop)).toBe(`Drop put 1 from ${node} to B`);
+});
+
+test('capitalises a placeholder', () => {
+  expect(stateFault({ type: 'crash', node: THAT_NODE })).toBe('That node crashes');
 });
 
 function makePartition(partition: Extract<Fault, { type: 'partition' }>['wall']): Fault {

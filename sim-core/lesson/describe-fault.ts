@@ -1,13 +1,14 @@
 /**
  * Short descriptions of faults, interventions and timers, for lists, tables and error messages.
- * They have no initial capital or full stop. The caller adds both if a description stands alone.
+ * They have no full stop, and only those of the `state` functions have an initial capital.
  */
 import { unreachable } from '../base/assert.ts';
-import { count } from '../base/format.ts';
+import { capitalise, count } from '../base/format.ts';
+import type { NodeId } from '../base/names.ts';
 import { formatTime, type Micros } from '../base/time.ts';
 import type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
-import { toCommandFault, type Fault } from '../network/faults.ts';
+import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../network/faults.ts';
 import { describeMessage } from '../network/interventions.ts';
 import { getDescriptor } from '../trace/faults/descriptors.ts';
 import { describeNode, describeUnsynced, joinNodes } from '../trace/faults/phrases.ts';
@@ -86,13 +87,34 @@ export function describeTimer({ node, timer, n }: TimerName, words?: DisplayName
   return `${describeNode(node)}’s ${displayTimer(timer, words)}${n === 0 ? '' : ` ${n + 1}`}`;
 }
 
-/** Capitalises a description, unless it begins with a node name. */
-export function capitalise(words: string): string {
-  return FIRST_WORDS.test(words) ? words.charAt(0).toUpperCase() + words.slice(1) : words;
+/** Describes a fault at the start of a sentence: "All partitions heal", but "server crashes". */
+export function stateFault(fault: Fault): string {
+  return startSentence(describeFault(fault), findFaultSubject(fault));
 }
 
-const FIRST_WORDS =
-  /^(?:a|all|delay|deliver|drop|duplicate|follow|hold|messages|random|release|that|the) /;
+/** Describes an intervention at the start of a sentence. */
+export function stateIntervention(one: Intervention, words?: DisplayNames): string {
+  return startSentence(describeIntervention(one, words), findSubject(one));
+}
+
+/** A node's name keeps its case. A placeholder reads as ordinary words. */
+function startSentence(description: string, subject: NodeId | undefined): string {
+  const isName = subject !== undefined && subject !== THAT_NODE && subject !== THAT_PEER;
+  return isName ? description : capitalise(description);
+}
+
+/** Returns the node with which the description starts, if it starts with one. */
+function findSubject(one: Intervention): NodeId | undefined {
+  if ('fault' in one) return findFaultSubject(one.fault);
+  if (one.do === 'crashAfter') return one.crashAfter.node;
+  if (one.do === 'collide') return one.timers[0]?.node;
+  return 'node' in one ? one.node : undefined;
+}
+
+function findFaultSubject(fault: Fault): NodeId | undefined {
+  const descriptor = getDescriptor(fault);
+  return descriptor.startsWithWord ? undefined : descriptor.listNodes(fault)[0];
+}
 
 /** Describes an intervention that matched nothing in a run. */
 export function describeNotApplied(one: Intervention): string {

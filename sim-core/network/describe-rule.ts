@@ -43,7 +43,9 @@ function describeEffect(rule: Rule): string {
     case 'offset':
       return `each link slower by ${formatRange(rule.range)}`;
     case 'loss':
-      return `loss ${formatRatio(rule.chance)}`;
+      return rule.chance.of === 100
+        ? `${rule.chance.num}% loss`
+        : `loss ${formatRatio(rule.chance)}`;
     case 'duplication':
       return `duplication ${formatRatio(rule.chance)}`;
     case 'reordering':

@@ -9,7 +9,7 @@
 import { assert } from '../base/assert.ts';
 import { getFields, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
-import { formatList } from '../base/format.ts';
+import { capitalise, formatList } from '../base/format.ts';
 import { isLeftOpen } from '../trace/event.ts';
 import type { Names } from '../trace/guide.ts';
 import { displayTimer } from '../trace/display-message.ts';
@@ -20,7 +20,7 @@ import type { Scenario } from '../lesson/scenario.ts';
 import { extractSteps, type TraceStep } from './extract-steps.ts';
 import { describeUserActions, describeUserMessage } from './describe-user-step.ts';
 import { describeUserTimeout } from '../trace/user-events.ts';
-import { capitalise, describeFault } from '../lesson/describe-fault.ts';
+import { stateFault } from '../lesson/describe-fault.ts';
 import { describePartition } from '../trace/faults/phrases.ts';
 
 export interface StepDescription {
@@ -80,8 +80,7 @@ function describeStep(
     const { fault } = step;
     if (fault.type === 'partition') return capitalise(describePartition(fault.wall, 'starts'));
     const isDefaultCrash = fault.type === 'crash' && fault.unsynced === 'lost';
-    const words = describeFault(isDefaultCrash ? { type: 'crash', node: fault.node } : fault);
-    return capitalise(words);
+    return stateFault(isDefaultCrash ? { type: 'crash', node: fault.node } : fault);
   }
   const first = trace.event(event);
   const node = getActor(first);

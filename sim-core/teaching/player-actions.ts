@@ -5,7 +5,7 @@
 import { ok, err, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
 import type { Fault, Intervention } from '../spec/spec.ts';
-import { capitalise, describeIntervention } from '../lesson/describe-fault.ts';
+import { stateIntervention } from '../lesson/describe-fault.ts';
 import type { ToolId } from './challenge.ts';
 
 export interface PlayerAction {
@@ -36,7 +36,7 @@ export function toPlayerActions(
     if (isEnd.has(one)) continue;
     const action = toAction(one, ends.get(one) ?? null);
     if (!action || !tools.includes(action.tool)) {
-      const description = capitalise(describeIntervention(one));
+      const description = stateIntervention(one);
       return err(`“${description}” is not allowed here. You can ${describeTools(tools)}.`);
     }
     actions.push(action);

@@ -1,7 +1,7 @@
 /** The console's output: the latest commands with their results, the faults, and nodes' notes. */
 import { getFields } from '../../../sim-core/base/fields.ts';
-import { formatTime, type Micros } from '../../../sim-core/base/time.ts';
-import { describeIntervention, capitalise } from '../../../sim-core/lesson/describe-fault.ts';
+import type { Micros } from '../../../sim-core/base/time.ts';
+import { describeTimer, stateFault } from '../../../sim-core/lesson/describe-fault.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
 import type { Command, RunSpec, TimedAction } from '../../../sim-core/spec/spec.ts';
 import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
@@ -187,18 +187,22 @@ function listFaults({ interventions }: RunSpec, { ends, data }: Trace): OutputLi
   });
 }
 
-const MESSAGE_VERBS = { dropAt: 'Drop', hold: 'Hold', release: 'Release' } as const;
+const MESSAGE_VERBS = {
+  deliver: 'Deliver',
+  dropAt: 'Drop',
+  hold: 'Hold',
+  release: 'Release',
+} as const;
 
-function describeAction(one: TimedAction, words: DisplayNames | undefined): string {
-  const wall = one.do === 'fault' && one.fault.type === 'partition' ? one.fault.wall : null;
-  if (wall?.type === 'groups') return `Partition ${formatSides(wall.groups)}`;
-  // The numbers that identify a message or a timer in the lab mean nothing here.
-  if (one.do === 'dropAt' || one.do === 'hold' || one.do === 'release')
-    return `${MESSAGE_VERBS[one.do]} ${one.from}’s ${one.type} to ${one.to}`;
-  const text = describeIntervention(one.do === 'hurry' ? { ...one, n: 0 } : one, words);
-  return capitalise(text)
-    .replace(` at ${formatTime(one.at)}`, '')
-    .replace(/loss (\d+) in 100\b/, '$1% loss');
+/** The numbers that identify a message or a timer in the lab mean nothing here. */
+function describeAction(
+  one: Exclude<TimedAction, { do: 'command' }>,
+  words: DisplayNames | undefined,
+): string {
+  if (one.do === 'hurry') return `${describeTimer({ ...one, n: 0 }, words)} fires`;
+  if (one.do !== 'fault') return `${MESSAGE_VERBS[one.do]} ${one.from}’s ${one.type} to ${one.to}`;
+  const wall = one.fault.type === 'partition' ? one.fault.wall : null;
+  return wall?.type === 'groups' ? `Partition ${formatSides(wall.groups)}` : stateFault(one.fault);
 }
 
 /** Says that commands given during one pause start together. Each action takes a microsecond. */

@@ -1,7 +1,7 @@
 /** Sentences for faults: "You crash S1" for the user's, and "S1 crashes" for the scenario's. */
 import { getFields } from '../../base/fields.ts';
 import { capitalise } from '../../base/format.ts';
-import { capitalise as capitaliseFault, describeFault } from '../../lesson/describe-fault.ts';
+import { describeFault, stateFault } from '../../lesson/describe-fault.ts';
 import type { Fault } from '../../network/faults.ts';
 import { readCrash, type TraceEvent } from '../../trace/event.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
@@ -30,7 +30,7 @@ export function describeFaultEvent(trace: Trace, event: TraceEvent): Wording | n
     return { sentence: capitalise(sentence), label: 'Partition' };
   }
   const told = getDescriptor(fault).tell?.(fault);
-  const sentence = told?.sentence ?? capitaliseFault(describeFault(fault));
+  const sentence = told?.sentence ?? stateFault(fault);
   return { sentence, label: told?.label ?? sentence };
 }
 

@@ -14,6 +14,8 @@ export type FaultDescriptors = {
 export interface FaultDescriptor<Own extends Fault = Fault> {
   /** "S1 crashes", without an initial capital or a full stop. */
   describe(fault: Own): string;
+  /** True if the description starts with a word, which can take a capital, and not with a node. */
+  readonly startsWithWord?: true;
   /** The words that follow "You" in a story, if the user injects the fault. */
   describeAction(fault: Own): FaultAction;
   /** "S1 is down", for a live story that starts while the fault lasts. */

@@ -22,6 +22,7 @@ const CLOG_EVENT = {
 export const NETWORK_FAULTS = {
   partition: {
     describe: ({ wall }) => describePartition(wall),
+    startsWithWord: true,
     describeAction({ wall }) {
       const sides = describeSeparation(wall);
       const action = sides ? `separate ${sides}` : `start ${describePartition(wall)}`;
@@ -50,6 +51,7 @@ export const NETWORK_FAULTS = {
 
   heal: {
     describe: () => 'all partitions heal',
+    startsWithWord: true,
     describeAction: () => ({ action: 'heal all partitions' }),
     listHarms: () => [],
     listNodes: () => [],
@@ -66,6 +68,7 @@ export const NETWORK_FAULTS = {
 
   clog: {
     describe: (links) => `${describeLinks(links)} are held`,
+    startsWithWord: true,
     describeAction: (links) => ({ action: `hold ${describeLinks(links)}`, label: 'hold messages' }),
     listHarms: (links) => [
       {
@@ -84,6 +87,7 @@ export const NETWORK_FAULTS = {
 
   unclog: {
     describe: (links) => `${describeLinks(links)} are released`,
+    startsWithWord: true,
     describeAction: (links) => ({
       action: `release ${describeLinks(links)}`,
       label: 'release messages',
@@ -123,6 +127,7 @@ export const NETWORK_FAULTS = {
   reset: {
     describe: ({ between }) =>
       `the connection between ${between.map(describeNode).join(' and ')} breaks`,
+    startsWithWord: true,
     describeAction: ({ between }) => ({
       action: 'break the connection',
       details: ` between ${formatList(between)}`,
@@ -151,6 +156,7 @@ export const NETWORK_FAULTS = {
       rules.length === 0
         ? 'the network returns to its initial conditions'
         : `the network changes: ${rules.map(describeRule).join(', ')}`,
+    startsWithWord: true,
     describeAction: ({ rules }) =>
       rules.length === 0
         ? { action: 'restore the network', details: '’s initial conditions' }

@@ -1,6 +1,6 @@
 /** Intervention titles. This file keeps the descriptions of faults out of the first load. */
 import type { LinkKind } from '../../../../sim-core/spec/spec.ts';
-import { capitalise, describeIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
+import { stateIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
 import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
 import type { Intervention } from '../../../session/undo/history.ts';
 
@@ -10,6 +10,6 @@ export function formatIntervention(
   links: LinkKind,
   words?: DisplayNames,
 ): string {
-  const text = capitalise(describeIntervention(intervention, words));
+  const text = stateIntervention(intervention, words);
   return links === 'ordered' && intervention.do === 'drop' ? `${text} (connection reset)` : text;
 }
