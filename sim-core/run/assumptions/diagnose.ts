@@ -129,7 +129,10 @@ function keepDisk(edit: Intervention): Intervention {
   return isRestart && 'node' in edit.fault ? { ...edit, fault: restart(edit.fault.node) } : edit;
 }
 
-/** Times and counts differ between two runs that fail in the same way. */
+/**
+ * Times and counts differ between two runs that fail in the same way. Witnesses cannot replace this
+ * comparison: if something never happens, only the sentence says to which node.
+ */
 function omitNumbers({ sentence }: Verdict): string {
   return sentence.replaceAll(/\b\d[\d.,]*(?: m?s\b)?/g, '');
 }

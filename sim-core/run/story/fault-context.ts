@@ -46,7 +46,6 @@ function tellEnd(trace: Trace, draft: StoryDraft, beat: LocatedBeat): void {
   const span = SPANS.find(({ start }) => start === trace.kind(beat.event));
   const end = span ? findOnLane(trace, beat.event, span.end, 1) : -1;
   if (end < 0 || draft.hasEvent(end)) return;
-  if (beat.authored !== undefined && beat.text.includes(trace.kind(end))) return;
   const lane = trace.lane(end);
   const isNeeded = draft.list().some(({ event }) => {
     return (
