@@ -1,5 +1,6 @@
 /** Accessibility. axe reports no violations on any route, in either theme, wide or narrow. */
 import { expect, type Page } from '@playwright/test';
+import { chooseShare } from '../sim-core/testing/depth.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { answerQuestion, waitForIdle, open } from './page-actions.ts';
@@ -52,6 +53,7 @@ const STORES = [
 
 /** Dialogs that open over the lab. */
 const OVERLAYS = ['Share', 'Help', /^Settings/, 'Compare', 'Legend'];
+const DIALOG = '[role="dialog"], [aria-expanded="true"]';
 
 /**
  * Two of the four combinations of theme and width are enough, because colours do not depend on the
@@ -113,13 +115,15 @@ for (const display of DISPLAYS) {
       }
     });
 
-    test('the lab’s dialogs pass axe', async ({ page }) => {
+    test('the lab’s dialogs pass axe', { tag: '@deep' }, async ({ page }) => {
       await open(page, LAB);
       const folded = width < 1080 ? ['Story', 'Inspector', 'View'] : ['View'];
-      for (const name of [...OVERLAYS, ...folded]) {
+      const names = [...OVERLAYS, ...folded];
+      const withBackground = chooseShare('dialogs', names);
+      for (const name of names) {
         await page.getByRole('button', { name, exact: true }).click();
         await expect(page.getByRole('dialog')).toBeVisible();
-        await expectNoAxeViolations(page, '[role="dialog"], [aria-expanded="true"]');
+        await expectNoAxeViolations(page, withBackground.includes(name) ? 'html' : DIALOG);
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toBeHidden();
       }

@@ -19,7 +19,6 @@ export interface PageState {
 
 export interface CatalogueEntry {
   readonly id: string;
-  readonly setting: string;
   readonly variants: readonly { readonly id: string }[];
 }
 

@@ -122,6 +122,12 @@ plainTest('a sandbox that is too strict shows the missing flag', async ({ page }
   await expect(page.frameLocator('iframe').locator('body')).toContainText('allow-same-origin');
 });
 
+plainTest('a sandbox with only the two documented flags shows the run', async ({ page }) => {
+  await embed(page, RUN, 'allow-scripts allow-same-origin');
+  const frame = await waitForFrame(page);
+  await expect(frame.getByRole('img', { name: /^Space-time/ })).toBeVisible();
+});
+
 // Without `allow-popups-to-escape-sandbox`, the opened tab could not download files (see
 // docs/guide/embedding.md).
 plainTest('a file can be saved in the tab that a sandboxed frame opens', async ({ page }) => {

@@ -1,5 +1,5 @@
 /**
- * Inspector sweep. Opens the inspector on real events of every lesson, and then goes to the end of
+ * Inspector sweep. Opens the inspector on real events of each deep lesson, and goes to the end of
  * the run. Each distinct statechart of the lessons' first variants is drawn. The soak test lists
  * lessons in `LIGHTCONE_CHARTS`, to draw every statechart of all their variants instead.
  */
@@ -23,19 +23,19 @@ interface SampledStep {
   readonly part: string;
 }
 
-const args = process.env['LIGHTCONE_CHARTS']?.split(',') ?? [];
+const NAMED = process.env['LIGHTCONE_CHARTS']?.split(',');
 
 test(
   'every lesson shows its inspector and statecharts, and goes to its end',
   { tag: '@deep' },
   async ({ page }) => {
     test.slow();
-    const runs = await runScript<SampledRun[]>('scripts/machine-steps.ts', ...args);
     await open(page);
-    const lessons = args.length > 0 ? args : (await getCatalogue(page)).map(({ id }) => id);
-    expect(new Set(runs.map(({ scenario }) => scenario))).toEqual(new Set(lessons));
-    const chosen = args.length > 0 ? runs : chooseLessons(runs, ({ scenario }) => scenario);
-    for (const run of chosen) await test.step(run.scenario, () => inspectRun(page, run));
+    const deep = chooseLessons(await getCatalogue(page), ({ id }) => id).map(({ id }) => id);
+    const args = NAMED ? ['--all', ...NAMED] : deep;
+    const runs = await runScript<SampledRun[]>('scripts/machine-steps.ts', ...args);
+    expect(new Set(runs.map(({ scenario }) => scenario))).toEqual(new Set(NAMED ?? deep));
+    for (const run of runs) await test.step(run.scenario, () => inspectRun(page, run));
   },
 );
 

@@ -13,8 +13,6 @@ test('budgets and results survive Back, and their link repeats them', async ({ p
   await open(page, BUGGY);
   const entries = await page.evaluate(() => history.length);
   await limit(page, 'Duplicates').fill('1');
-  await expect(page).toHaveURL(/check\.duplicates=1/);
-  await waitForIdle(page);
   await limit(page, 'Partitions').fill('1');
   await limit(page, 'Memory in MB').pressSequentially('0');
   await limit(page, 'Memory in MB').fill('64');

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import * as library from '../lib/index.js';
-import { byDepth } from '../sim-core/testing/depth.ts';
+import { chooseShare, isDue } from '../sim-core/testing/depth.ts';
 import { test } from './fixtures.ts';
 import { BRIEF, open } from './page-actions.ts';
 
@@ -18,8 +18,7 @@ const SUBJECTS = [
   { name: 'a protocol', subject: { source }, variant: 'main', fails: ['applied-at-most-once'] },
 ];
 
-// Other tests compare the page's checks and searches of a lesson with the terminal's.
-for (const { name, subject, variant, fails } of byDepth(SUBJECTS.slice(1), SUBJECTS)) {
+for (const { name, subject, variant, fails } of chooseShare('front ends', SUBJECTS)) {
   test(`all front ends agree about ${name}`, { tag: '@deep' }, async ({ page }, info) => {
     const isLesson = typeof subject === 'string';
     const { link, scenario } = await library.run(
@@ -92,7 +91,7 @@ test(
     await expect(checker.getByRole('link', { name: `Open seed ${first}` }).first()).toBeVisible();
 
     // The tests of liveness check the page's lasso in every commit.
-    if (byDepth(true, false)) return;
+    if (!isDue('lasso')) return;
     const duel = 'retries-at-once';
     const lassos = runCommand('explore', 'classics/paxos', '--variant', duel, '--liveness').claims;
     await open(page, `#/explore/classics/paxos?${BRIEF}&variant=${duel}&liveness.run=search`);

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { byDepth } from '../sim-core/testing/depth.ts';
+import { isDue } from '../sim-core/testing/depth.ts';
 import { freshTest, plainTest } from './fixtures.ts';
 import { getFingerprint, LONG_WAIT } from './page-actions.ts';
 import { serve } from './static-host.ts';
@@ -99,7 +99,7 @@ freshTest('npm run dev serves the sources', { tag: '@deep' }, async ({ page }) =
     );
     expect(await cards.text()).toMatch(/JSON\.parse.*models\/paxos/);
     // To show the page, the server must transform every module.
-    if (byDepth(true, false)) return;
+    if (!isDue('dev server')) return;
     await page.goto(server.address);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(
       /distributed systems simulator/,

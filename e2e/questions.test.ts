@@ -3,13 +3,13 @@
  * page reveals the answer early.
  */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { byDepth, chooseLessons } from '../sim-core/testing/depth.ts';
+import { byDepth, chooseLessons, DEPTH } from '../sim-core/testing/depth.ts';
 import { getCatalogue, openLink } from './automation.ts';
 import { freshTest, test } from './fixtures.ts';
 import { waitForIdle, open, verdict, openChoices, stepper } from './page-actions.ts';
 
 /** At full depth, the families are divided among tests, so that no test runs long on its own. */
-const PARTS = byDepth(1, 3);
+const PARTS = DEPTH === 'all' ? 3 : 1;
 
 for (let part = 0; part < PARTS; part++) {
   freshTest(
@@ -27,6 +27,7 @@ for (let part = 0; part < PARTS; part++) {
         (_, index) => index % PARTS === part,
       );
       const lessons = all.filter((id) => families.includes(getFamily(id)));
+      expect(lessons).not.toEqual([]);
       const counted: string[] = [];
       for (const id of lessons) {
         await test.step(id, async () => {

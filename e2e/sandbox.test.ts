@@ -11,7 +11,7 @@ import { deflateRawSync } from 'node:zlib';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { readBuild, sealBuild } from '../cli/site/seal-build.ts';
 import { BROWSER_ARGS, findSystemFirefox } from '../scripts/browser.ts';
-import { byDepth } from '../sim-core/testing/depth.ts';
+import { isDue } from '../sim-core/testing/depth.ts';
 import type { PageState } from './automation.ts';
 import { runCli } from './node.ts';
 import { plainTest } from './fixtures.ts';
@@ -230,13 +230,17 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     await expectUnconfirmed(tab);
   });
 
-  test('code from the offline copy is confined in the same way', async ({ tab }) => {
-    const host = await saveSandbox(tab);
-    await expectConfined(tab, name).finally(() => host.stop());
-  });
+  // Firefox takes long over the remaining tests, so only some commits repeat them there.
+  if (name === 'Firefox' && !isDue('Firefox')) return;
 
-  // Firefox takes long over the consent and the watchdog, so it repeats them only at full depth.
-  if (name === 'Firefox' && byDepth(true, false)) return;
+  test(
+    'code from the offline copy is confined in the same way',
+    { tag: '@deep' },
+    async ({ tab }) => {
+      const host = await saveSandbox(tab);
+      await expectConfined(tab, name).finally(() => host.stop());
+    },
+  );
 
   test(
     'code runs only after a click, and gives Node’s fingerprint',

@@ -20,11 +20,16 @@ describe.each(files)('%s', (file) => {
     expect(lesson.variants.map(({ ends }) => ends).slice(0, 2)).toEqual(expected);
   });
 
-  it.each(lesson.variants)('$id meets its expectations over seeds and in the search', (variant) => {
+  it.each(lesson.variants)('$id meets its expectations over seeds', (variant) => {
     const protocol = loadSource(source, variant.id);
     const tally = tallyRuns(protocol.scenario, protocol.spec, { first: 1, last: 200 });
     expect(checkRows(lesson, variant.id, tally).filter(({ ok }) => !ok)).toEqual([]);
-    if (!searched.includes(file)) return;
+  });
+
+  if (!searched.includes(file)) return;
+
+  it.each(lesson.variants)('$id meets its expectations in the search', (variant) => {
+    const protocol = loadSource(source, variant.id);
     const { reach, findings } = protocol.search({ mostBytes: 400_000_000 });
     expect(reach).toBe('all');
     for (const finding of findings) {

@@ -1,7 +1,7 @@
 /** `check` finds the published bugs at its default effort, and passes their fixes. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { byDepth, chooseShare } from '../sim-core/testing/depth.ts';
+import { chooseShare, isDue } from '../sim-core/testing/depth.ts';
 import { getVerdict, loadSource, replayLink } from '../sim-core/testing/user-protocol.ts';
 
 function load(file, variant?) {
@@ -33,7 +33,7 @@ it.each(chooseShare('guided bugs', GUIDED_BUGS))(
 );
 
 // `check` would spend its whole budget on the claim that this variant keeps.
-it.each(byDepth([], ['before-kip-279']))(
+it.each(isDue('Kafka') ? ['before-kip-279'] : [])(
   'the guided search finds the bug of kafka.ts, %s',
   (variant) => {
     const claims = ['committed-logs-agree'];
@@ -52,7 +52,7 @@ const FILES = [
   ...readdirSync(new URL('unseen-bugs', import.meta.url)).map((file) => `../unseen-bugs/${file}`),
 ];
 
-it.each(FILES)('the fix of %s passes', (file) => {
+it.each(chooseShare('fixes', FILES))('the fix of %s passes', (file) => {
   const { rows } = load(file).runJob('check', { ...FEW, seeds: 20, effort: 0.01 });
   expect(rows.filter(({ ok, warnings }) => !ok || warnings)).toEqual([]);
 });

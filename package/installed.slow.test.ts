@@ -18,7 +18,7 @@ import { tool } from '../scripts/command.ts';
 import { CONTENTS_FILE, listPages } from '../scripts/manual/contents.ts';
 import { findBrokenLinks } from '../scripts/manual/links.ts';
 import { writeSavedTest } from '../sim-core/run/live/saved-test.ts';
-import { byDepth } from '../sim-core/testing/depth.ts';
+import { isDue } from '../sim-core/testing/depth.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-installed-'));
@@ -34,7 +34,7 @@ const fingerprint = extract(
 
 const PACKED = ['a packed file', 'file', pack];
 /** An installation from git installs the build tools, and builds everything again. */
-const SOURCES = byDepth([PACKED], [PACKED, ['a git URL', 'git', commitTree]]);
+const SOURCES = isDue('git install') ? [PACKED, ['a git URL', 'git', commitTree]] : [PACKED];
 
 beforeAll(async () => {
   await Promise.all(SOURCES.map(async ([, source, create]) => install(source, await create())));

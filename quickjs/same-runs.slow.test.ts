@@ -6,7 +6,7 @@ import { finish } from '../sim-core/base/computation.ts';
 import { searchProtocol } from '../sim-core/explore/search-protocol.ts';
 import { toSeedSpec } from '../sim-core/run/example.ts';
 import { run } from '../sim-core/run/run.ts';
-import { byDepth } from '../sim-core/testing/depth.ts';
+import { byDepth, chooseShare } from '../sim-core/testing/depth.ts';
 import { ORDINARY_DATA } from '../sim-core/testing/ordinary-data.ts';
 import { toSource } from '../sim-core/testing/user-protocol.ts';
 import { loadAssets } from './assets.ts';
@@ -19,14 +19,15 @@ test.each(FILES)('%s has the same runs, lines and states in every variant', asyn
   const inside = (await loadIsolatedScenario(await loadAssets(), source)).value;
   const outside = loadTrustedScenario(source).value;
   expect(inside.lesson).toEqual(outside.lesson);
+  const isSearched = chooseShare('QuickJS', FILES).includes(file);
   for (const { id } of outside.lesson.variants) {
     const observe = (scenario) => ({
-      runs: [1, 2, 3].map((seed) => {
+      runs: (isSearched ? [1, 2, 3] : [1]).map((seed) => {
         const { fingerprint, verdicts } = run(scenario, toSeedSpec(scenario, id, seed));
         return { fingerprint, verdicts };
       }),
       lines: scenario.findSourceLines(toSeedSpec(scenario, id, 1)),
-      search: finish(searchProtocol(scenario, id, { states: byDepth(50, 500) })),
+      search: finish(searchProtocol(scenario, id, { states: isSearched ? byDepth(50, 500) : 1 })),
     });
     const [actual, expected] = [observe(inside), observe(outside)];
     expect(actual.runs).toEqual(expected.runs);

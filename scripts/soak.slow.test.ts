@@ -15,6 +15,7 @@ const RESULTS: Record<StageName, RegExp> = {
   orders: /All [1-9][\d,]* interleavings/,
   walks: /The steppers agree on [1-9][\d,]* steps of [1-9]/,
   runs: /No failures in 20 random runs, with [1-9]/,
+  protocols: /In 20 random protocols, [1-9]\d* verdicts equal those of the enumeration/,
   live: /No failures in 20 sequences of live\/raft within its fault model\. All [1-9]/,
 };
 

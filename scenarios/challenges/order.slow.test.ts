@@ -143,7 +143,7 @@ const INTERLEAVING_COUNTS = [
   [readBackwards, 'car done motorbike begun', 34, 2002],
 ].map(([{ trial }, tiles, wrong, orders]) => ({ trial, tiles, wrong, orders }));
 
-it.each(INTERLEAVING_COUNTS)(
+it.each(chooseShare('interleavings', INTERLEAVING_COUNTS))(
   '$tiles fails in $wrong of $orders interleavings',
   ({ trial, tiles, wrong, orders }) => {
     const { scenario, variant } = trial(tiles.split(' '));

@@ -11,6 +11,7 @@ import { OTHERS_ARE_CUT_OFF } from '../../sim-core/protocols/kvs/outage-claim-wo
 import { getExceededBound, buildCluster, run } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { isDeep } from '../../sim-core/testing/depth.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from './scenarios.ts';
 
@@ -77,7 +78,8 @@ function runWithFaults(scenario: Scenario, variant: string, name: string) {
   const spec = { scenario: scenario.lesson.id, variant, parameters: {} };
   const nodes = buildCluster(scenario, spec).nodes.map(({ name }) => name);
   const ranks = nodes.filter((name) => name.startsWith('rank'));
-  return FAULT_TIMES.map((moment, index) => {
+  const times = isDeep(scenario.lesson.id) ? FAULT_TIMES : FAULT_TIMES.slice(0, 1);
+  return times.map((moment, index) => {
     const seed = index + 1;
     const at =
       name === RESET

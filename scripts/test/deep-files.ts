@@ -7,15 +7,18 @@ export function isSweep(path: string): boolean {
 }
 
 /**
- * A family has the files in folders of its name, the loops over all lessons, models and live
- * clusters, and the other unit tests that mention it.
+ * A family has the files in folders of its name, the loops over all lessons, models, challenges
+ * and live clusters, and the other unit tests that mention it.
  */
 export function findDeepFiles(family?: string): string[] {
   const families = findFamilies();
   const isOfFamily = ({ path, source }: File): boolean => {
     const owner = families.find((name) => path.split(/[/.]/).includes(name));
     if (owner !== undefined) return owner === family;
-    if (/\b(?:chooseLessons|isDeep)\(/.test(source) || /^scenarios\/(?:models|live)\//.test(path))
+    if (
+      /\b(?:chooseLessons|isDeep)\(/.test(source) ||
+      /^scenarios\/(?:models|live|challenges|rates)\b/.test(path)
+    )
       return true;
     return !path.startsWith('e2e/') && new RegExp(`\\b${family}[/:-]`).test(source);
   };

@@ -44,9 +44,13 @@ export function selectTests(args: readonly string[]): Result<Selection> {
   if (another !== undefined) return err('Give one family, or none for all of them.');
   const depth = isDeep ? (family ?? 'all') : (commit ?? DEPTH);
   const words = names.filter((name) => !KEYWORDS.includes(name) && name !== family);
+  const unknown = words.find((word) => !isTestPath(word) && !hasStage(TIERS.deep.stages, word));
+  if (isDeep && unknown !== undefined) {
+    return err(`There is no family “${unknown}”. The families are: ${findFamilies().join(', ')}.`);
+  }
   const tiers = selectStages(selectTiers(names, depth), words);
-  if (tiers.ok) return ok({ tiers: tiers.value, depth, shard, showsCpu: names.includes('cpu') });
-  return isDeep ? err(`${tiers.error}\nThe families are: ${findFamilies().join(', ')}.`) : tiers;
+  if (!tiers.ok) return tiers;
+  return ok({ tiers: tiers.value, depth, shard, showsCpu: names.includes('cpu') });
 }
 
 export function describeDepth(depth: string): string {
@@ -83,7 +87,7 @@ function selectStages(
   }
   const parts = words.filter((word) => !isTestPath(word));
   const names = all.map(({ name }) => name);
-  const unknown = parts.find((part) => !names.some((name) => name.includes(part)));
+  const unknown = parts.find((part) => !hasStage(all, part));
   if (unknown !== undefined) {
     return err(`No stage matches “${unknown}”. The stages are: ${names.join(', ')}.`);
   }
@@ -100,6 +104,10 @@ function limitToFiles(stage: Stage, wanted: readonly string[]): Stage[] {
   if (!stage.pattern) return [stage];
   const files = wanted.filter((file) => hasFile(stage, file));
   return files.length === 0 ? [] : [{ ...stage, files }];
+}
+
+function hasStage(stages: readonly Stage[], word: string): boolean {
+  return stages.some(({ name }) => name.includes(word));
 }
 
 function hasFile({ files, pattern }: Stage, file: string): boolean {

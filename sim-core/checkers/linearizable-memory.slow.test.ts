@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
 import { anyHistory, SMALL } from '../testing/any-history.ts';
+import { byDepth } from '../testing/depth.ts';
 import { MemoryChecker } from '../testing/memory-checker.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { HistoryOperation } from './history.ts';
@@ -32,7 +33,7 @@ describe.each(MODELS)('the online monitor for a $name', (model) => {
       expect(new MemoryChecker(claim, memory).findProblem(events, false)).toBeNull();
       outcomes.add(outcome);
     });
-    fc.assert(property, { numRuns: 200 });
+    fc.assert(property, { numRuns: byDepth(60, 200) });
     expect(outcomes).toEqual(new Set(['holds', 'violated']));
   });
 });

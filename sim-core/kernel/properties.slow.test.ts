@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyedRng } from '../base/rng.ts';
 import { canonical } from '../base/json.ts';
+import { byDepth } from '../testing/depth.ts';
 import { INSTANT, runTiny, type TinyWorld, type ObservedRun } from '../testing/tiny.ts';
 import { runTinyTwice } from '../testing/twice.ts';
 import { withDrift, monotonic, newClock, type Clock } from './clock.ts';
@@ -16,7 +17,7 @@ import { anyEditedWorld, nodeFault, anyFaultyWorld } from './testing/random-worl
 import { runWorld } from './run-world.ts';
 import { BOUNDS } from './world.ts';
 
-const options = { numRuns: 25 };
+const options = { numRuns: byDepth(10, 25) };
 
 describe('a run', () => {
   it('with interventions is deterministic, and the same under both steppers', () => {

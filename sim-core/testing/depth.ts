@@ -46,6 +46,11 @@ export function chooseShare<T>(name: string, items: readonly T[], depth = DEPTH)
   return items.filter((_, index) => chosen.has(ranks[index] ?? ''));
 }
 
+/** True if a single expensive case runs: in one commit of eight, and at full depth. */
+export function isDue(name: string, depth = DEPTH): boolean {
+  return chooseShare(name, [...Array(SHARES).keys()], depth).includes(0);
+}
+
 /** Chooses the size of a case that belongs to no lesson. */
 export function byDepth<T>(small: T, full: T): T {
   return isFullDepth(DEPTH) ? full : small;

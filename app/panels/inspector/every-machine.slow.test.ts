@@ -7,6 +7,7 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { cacheResults } from '../../../scenarios/testing/cached-builds.ts';
 import { listMachines, type StateDiagram } from '../../../sim-core/run/inspect-machines.ts';
 import { buildCluster } from '../../../sim-core/run/run.ts';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { loadClassicSource } from '../code/classic-source.ts';
 import { isClassic } from '../code/is-classic.ts';
 import { formatMachine, formatTransition } from './machine/machine-text.ts';
@@ -47,6 +48,9 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
       located.add(key);
     }
   });
+
+  // Layout takes nearly all of the time.
+  if (!isDeep(scenario.lesson.id)) return;
 
   it('shows every transition in the text, the overview and the detailed view', async () => {
     for (const [key, diagram] of machines) {

@@ -166,10 +166,14 @@ describe('the opening view', () => {
 it.each(SCENARIOS.map(({ lesson }) => lesson.id))('%s hides its answer until asked', async (id) => {
   const run = await open(`#/${id}?ask`);
   const { asking } = current.getState();
-  const text = readText(<PredictionView run={run} asking={asking} mode="whole" />);
+  const html = renderToStaticMarkup(<PredictionView run={run} asking={asking} mode="whole" />);
+  // A label or a tooltip could also reveal the answer.
+  const text = toText(html) + html;
   expect(text).toContain('Show me');
   const secrets = [
     'Can happen.',
+    'Cannot happen.',
+    'In this run: ',
     'This happened.',
     ...asking.whole.verdicts.map(({ sentence }) => sentence),
   ];

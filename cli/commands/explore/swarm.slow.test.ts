@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { getMaxTimeouts } from '../../../sim-core/lesson/budgets.ts';
+import { byDepth } from '../../../sim-core/testing/depth.ts';
 import { loadKnownLessons, loadMatchingScenarios } from '../../library.ts';
 import { merge } from '../merge.ts';
 import { loadProtocolArguments } from '../../protocol/arguments.ts';
@@ -34,10 +35,14 @@ async function mergeFiles(...args: string[]) {
 }
 
 test('a violation is the same on any cores and shards, and its link replays', async () => {
-  const line = 'raft/forgotten-vote --searches 12 --json';
+  const [id, ...options] = byDepth(
+    ['models/two-phase', '--variant forgets-a-vote --steps 60'],
+    ['raft/forgotten-vote'],
+  );
+  const line = [id, ...options, '--searches 12 --json'].join(' ');
   const alone = await swarm(`${line} --cores 1`);
   expect(await swarm(`${line} --cores 2`)).toEqual(alone);
-  const files = [1, 2].map((part) => join(folder, `raft-${part}.json`));
+  const files = [1, 2].map((part) => join(folder, `violation-${part}.json`));
   for (const [index, file] of files.entries()) {
     const shard = await swarm(`${line} --cores 1 --shard ${index + 1}/2`, '--out', file);
     expect(shard.exit).toBe(0);
@@ -49,7 +54,7 @@ test('a violation is the same on any cores and shards, and its link replays', as
   const { swarm: extent, claims } = JSON.parse(alone.out);
   expect([alone.exit, claims[0].outcome]).toEqual([1, 'violated']);
   expect(extent.searches).toBeGreaterThan(2);
-  const scenarios = await loadMatchingScenarios('raft/forgotten-vote');
+  const scenarios = await loadMatchingScenarios(id);
   const replayed = replayLink([claims[0].run.link], scenarios, terminal);
   expect(replayed.exit).toBe(0);
   expect(replayed.out).toContain(claims[0].run.sentence);

@@ -8,12 +8,14 @@ import type { Measure } from '../../../sim-core/checkers/measure.ts';
 import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { buildCluster, runCluster, type RunResult } from '../../../sim-core/run/run.ts';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { createSpec } from './lesson-runs.ts';
 
 const SEEDS = [1, 2, 3];
 const FILTERED = { skipFingerprint: true, skipsUnreadEvents: true };
 
 export function checkEventKinds(scenario: Scenario): void {
+  const seeds = isDeep(scenario.lesson.id) ? SEEDS : [];
   it.each(scenario.lesson.variants)(
     'event kinds: skipping changes no result: $id',
     ({ id: variant }) => {
@@ -31,7 +33,7 @@ export function checkEventKinds(scenario: Scenario): void {
           gauge: () => gaugeAllEvents(measure.gauge()),
         })),
       };
-      for (const seed of new Set([...SEEDS, scenario.lesson.seed])) {
+      for (const seed of new Set([...seeds, scenario.lesson.seed])) {
         const [actual, expected] = [cluster, unfiltered].map((one) =>
           runCluster(one, { ...spec, seed }, { ...FILTERED, stepper }),
         );

@@ -3,6 +3,7 @@
  * is the state that the model checker keeps for a claim.
  */
 import { expect, it } from 'vitest';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { createPicker, type Picker } from '../random/pick.ts';
 import { randomFaults } from '../random/random-faults.ts';
 import { scanRun } from '../random/random-spec.ts';
@@ -77,7 +78,8 @@ export function checkMemories(scenario: Scenario, runs: LessonRuns): void {
     }
   });
 
-  it.each(listModelVariants(scenario))(
+  const searched = listModelVariants(scenario);
+  it.each(isDeep(scenario.lesson.id) ? searched : searched.slice(0, 1))(
     'memories: a search finds the same with all events: %s',
     (variant) => {
       const config = scenario.smallest!(variant)!;

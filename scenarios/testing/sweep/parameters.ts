@@ -5,6 +5,7 @@ import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
+import { chooseShare, isDeep } from '../../../sim-core/testing/depth.ts';
 
 export function checkParameters(scenario: Scenario): void {
   const { id, variants, parameters } = scenario.lesson;
@@ -23,9 +24,10 @@ export function checkParameters(scenario: Scenario): void {
   });
 
   it('parameters: every value runs, and every violation has a witness', () => {
+    const tried = isDeep(id) ? variants : chooseShare(id, variants);
     for (const parameter of parameters) {
       for (const value of sampleValues(parameter)) {
-        for (const variant of variants) {
+        for (const variant of tried) {
           const parameters = { [parameter.name]: value };
           const spec = { scenario: id, variant: variant.id, parameters };
           const { events, verdicts } = run(scenario, { ...spec, seed: 5, interventions: [] });

@@ -9,6 +9,7 @@ import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { matchesLink, type LinkFilter } from '../../../sim-core/network/rules.ts';
 import { buildCluster, run, runCluster } from '../../../sim-core/run/run.ts';
 import type { Intervention, RunSpec } from '../../../sim-core/spec/spec.ts';
+import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { permuteNodes, withPermutedKeys } from '../../../sim-core/testing/permuted.ts';
 import { runTwice } from '../../../sim-core/testing/twice.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -25,9 +26,6 @@ import {
 } from '../deliveries.ts';
 import { createSpec } from './lesson-runs.ts';
 import { expectChangesOnlyInCone } from './light-cone.ts';
-
-/** Number of random specs per lesson and property. */
-const options = { numRuns: 2 };
 
 /**
  * Long scenarios without event-triggered faults. The effects of such a fault are not bounded by a
@@ -57,6 +55,11 @@ export function checkProperties(scenario: Scenario): void {
   if (clusters.every(ignoresLinkDown)) checkDrop(scenario, specs);
 }
 
+/** Sets the number of random specs per property. */
+function getOptions({ lesson }: Scenario): { readonly numRuns: number } {
+  return { numRuns: isDeep(lesson.id) ? 2 : 1 };
+}
+
 /** True if the latency rule alone determines a message's time in flight. */
 function hasOnlyLatency({ network }: Cluster): boolean {
   return network.rules.every(({ type }) => type === 'latency');
@@ -80,7 +83,7 @@ function checkDeterminism(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): voi
       fc.property(specs, (spec) => {
         runTwice(scenario, spec);
       }),
-      options,
+      getOptions(scenario),
     );
   });
 
@@ -94,7 +97,7 @@ function checkDeterminism(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): voi
         expect(two.fingerprint).toBe(one.fingerprint);
         expect(two.verdicts).toEqual(one.verdicts);
       }),
-      options,
+      getOptions(scenario),
     );
   });
 }
@@ -121,7 +124,7 @@ function checkOverriddenDraw(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): 
         const early = (one: TraceEvent) => one.at < at;
         expect(listEvents(after).filter(early)).toEqual(listEvents(before).filter(early));
       }),
-      options,
+      getOptions(scenario),
     );
   });
 }
@@ -146,7 +149,7 @@ function checkDrop(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): void {
         const after = recordRun(scenario, { ...spec, interventions });
         expectChangesOnlyInCone(before, after, delivery);
       }),
-      options,
+      getOptions(scenario),
     );
   });
 }
@@ -161,7 +164,7 @@ function checkAddedMessage(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): vo
         const others = chatty.filter(({ type }) => type !== 'gossip');
         expect(others.map(formatDelivery)).toEqual(plain.map(formatDelivery));
       }),
-      options,
+      getOptions(scenario),
     );
   });
 }

@@ -49,6 +49,7 @@ export function checkQuestion(scenario: Scenario, runs: LessonRuns): void {
 
   it('question: has one correct choice per run, which is hidden and varies by seed', () => {
     const found = collectOutcomes(runs, spec, isDeep(lesson.id) ? SEEDS : FEW_SEEDS);
+    expect(found).not.toEqual([]);
     expect(found.filter((run) => run.isGivenAway).map(({ seed }) => seed)).toEqual([]);
     // The rest compares rates, which need the full sample.
     if (!isDeep(lesson.id)) return;

@@ -29,17 +29,19 @@ export function checkSearch(scenario: Scenario): void {
       });
     });
   } else {
-    // A stored doubt depends on the other variants' searches, so only the states are compared.
-    it.each(small)('search: has the stored number of states: %s', (variant) => {
+    // A stored doubt depends on the other variants' searches, so doubts are not compared.
+    it.each(small)('search: equals the stored result: %s', (variant) => {
+      const { doubts: _, ...stored } = searched![variant]!;
       const smallest = (id: string) => (id === variant ? scenario.smallest!(id) : null);
       expect(searchLesson({ ...scenario, smallest })).toMatchObject({
-        searched: { [variant]: { states: searched?.[variant]?.states } },
+        searched: { [variant]: stored },
         differences: [],
       });
     });
   }
 
-  it.each(variants)('counterexamples: replay as real runs: %s', (variant) => {
+  const replayed = isDeep(lesson.id) ? variants : variants.slice(0, 1);
+  it.each(replayed)('counterexamples: replay as real runs: %s', (variant) => {
     const config = scenario.smallest!(variant)!;
     const options = { seed: 1, endsAtViolation: true, depth: 12 };
     const report = searchAll(config, { ...options, symmetry: true });
@@ -64,7 +66,7 @@ export function checkSearch(scenario: Scenario): void {
     const cluster = buildCluster(scenario, createSpec(scenario, lesson.variants[0]!.id));
     const budgets = { crashes: 2, losses: 1, duplicates: 1, partitions: 1 };
     const config = { ...cluster, disabled: [], budgets };
-    for (const states of compareWalksWithRuns(config, 8, 80)) {
+    for (const states of compareWalksWithRuns(config, isDeep(lesson.id) ? 8 : 2, 80)) {
       expect(states.searched).toEqual(states.real);
     }
   });

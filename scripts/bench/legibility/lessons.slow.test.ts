@@ -48,7 +48,7 @@ describe.each(SCENARIOS.map(({ lesson }) => lesson))('$id', (lesson) => {
 
   const variants = isDeep(lesson.id) ? lesson.variants : lesson.variants.slice(0, 1);
   test.each(variants)('$id shows its steps, with no overlap or bare number', ({ id }) => {
-    for (const seed of [lesson.seed, lesson.seed + 1]) {
+    for (const seed of isDeep(lesson.id) ? [lesson.seed, lesson.seed + 1] : [lesson.seed]) {
       const run = sampleRun({ scenario: lesson.id, variant: id, seed });
       for (const size of [DESKTOP, PHONE]) {
         const painting = recordPainting(layOutDiagram(run, size));

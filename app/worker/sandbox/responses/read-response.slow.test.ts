@@ -5,7 +5,7 @@ import { loadTrustedScenario } from '../../../../sim-core/authoring/source/load-
 import { assert } from '../../../../sim-core/base/assert.ts';
 import type { Scenario } from '../../../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
-import { byDepth } from '../../../../sim-core/testing/depth.ts';
+import { byDepth, chooseShare } from '../../../../sim-core/testing/depth.ts';
 import { openTrace } from '../../../../sim-core/trace/trace.ts';
 import type { JobRequest } from '../../../panels/tables/search.ts';
 import type { WorkerResponse } from '../../messages.ts';
@@ -45,8 +45,9 @@ async function ask(scenario: Scenario, request: ScenarioRequest): Promise<Worker
 
 const CHECK_LIMITS = { seeds: 2, states: 100, effort: 0.002, strict: true };
 const EXAMPLES = readdirSync('examples').filter((file) => /^[\w-]+\.ts$/.test(file));
+const CHOSEN = new Set(['two-phase-commit.ts', ...chooseShare('responses', EXAMPLES)]);
 
-test.each(EXAMPLES)('every response about %s passes, and loses no field', async (file) => {
+test.each([...CHOSEN])('every response about %s passes, and loses no field', async (file) => {
   const { scenario, spec: first } = loadExample(file);
   const { id: name, code = '', variants } = scenario.lesson;
   const expectations = Object.entries(variants.findLast(isBuggy)?.expect ?? {});
