@@ -1,7 +1,8 @@
 /**
  * Inspector sweep. Opens the inspector on real events of each deep lesson, and goes to the end of
- * the run. Each distinct statechart of the lessons' first variants is drawn. The soak test lists
- * lessons in `LIGHTCONE_CHARTS`, to draw every statechart of all their variants instead.
+ * the run. A statechart is drawn for the first lesson of the catalogue that has it, so a commit
+ * clicks only events that `test:deep` clicks too. The soak test lists lessons in
+ * `LIGHTCONE_CHARTS`, to draw every statechart of all their variants instead.
  */
 import { expect, type Page } from '@playwright/test';
 import { chooseLessons } from '../sim-core/testing/depth.ts';
@@ -23,19 +24,19 @@ interface SampledStep {
   readonly part: string;
 }
 
-const NAMED = process.env['LIGHTCONE_CHARTS']?.split(',');
+const args = process.env['LIGHTCONE_CHARTS']?.split(',') ?? [];
 
 test(
   'every lesson shows its inspector and statecharts, and goes to its end',
   { tag: '@deep' },
   async ({ page }) => {
     test.slow();
-    await open(page);
-    const deep = chooseLessons(await getCatalogue(page), ({ id }) => id).map(({ id }) => id);
-    const args = NAMED ? ['--all', ...NAMED] : deep;
     const runs = await runScript<SampledRun[]>('scripts/machine-steps.ts', ...args);
-    expect(new Set(runs.map(({ scenario }) => scenario))).toEqual(new Set(NAMED ?? deep));
-    for (const run of runs) await test.step(run.scenario, () => inspectRun(page, run));
+    await open(page);
+    const lessons = args.length > 0 ? args : (await getCatalogue(page)).map(({ id }) => id);
+    expect(new Set(runs.map(({ scenario }) => scenario))).toEqual(new Set(lessons));
+    const chosen = args.length > 0 ? runs : chooseLessons(runs, ({ scenario }) => scenario);
+    for (const run of chosen) await test.step(run.scenario, () => inspectRun(page, run));
   },
 );
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import * as library from '../lib/index.js';
-import { chooseShare, isDue } from '../sim-core/testing/depth.ts';
+import { isDue } from '../sim-core/testing/depth.ts';
 import { test } from './fixtures.ts';
 import { BRIEF, open } from './page-actions.ts';
 
@@ -18,7 +18,10 @@ const SUBJECTS = [
   { name: 'a protocol', subject: { source }, variant: 'main', fails: ['applied-at-most-once'] },
 ];
 
-for (const { name, subject, variant, fails } of chooseShare('front ends', SUBJECTS)) {
+// Other tests compare the page's checks and searches of a lesson with the terminal's.
+const DUE = SUBJECTS.filter(({ name, subject }) => typeof subject !== 'string' || isDue(name));
+
+for (const { name, subject, variant, fails } of DUE) {
   test(`all front ends agree about ${name}`, { tag: '@deep' }, async ({ page }, info) => {
     const isLesson = typeof subject === 'string';
     const { link, scenario } = await library.run(

@@ -47,9 +47,6 @@ async function listDrafts(page: Page): Promise<Locator> {
   return page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
 }
 
-// One process runs these tests, so that its page keeps the language service.
-test.describe.configure({ mode: 'default' });
-
 test('a syntax error keeps the last run, and its text survives a reload', async ({ page }) => {
   await open(page, '#/playground');
   const starter = await getFingerprint(page);

@@ -230,17 +230,13 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     await expectUnconfirmed(tab);
   });
 
-  // Firefox takes long over the remaining tests, so only some commits repeat them there.
-  if (name === 'Firefox' && !isDue('Firefox')) return;
+  test('code from the offline copy is confined in the same way', async ({ tab }) => {
+    const host = await saveSandbox(tab);
+    await expectConfined(tab, name).finally(() => host.stop());
+  });
 
-  test(
-    'code from the offline copy is confined in the same way',
-    { tag: '@deep' },
-    async ({ tab }) => {
-      const host = await saveSandbox(tab);
-      await expectConfined(tab, name).finally(() => host.stop());
-    },
-  );
+  // Firefox takes long over the consent and the watchdog, so only some commits repeat them there.
+  if (name === 'Firefox' && !isDue('Firefox')) return;
 
   test(
     'code runs only after a click, and gives Node’s fingerprint',

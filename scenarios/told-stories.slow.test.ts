@@ -20,7 +20,9 @@ import { SCENARIOS as MODELS } from './models/scenarios.ts';
 import { FAMILY as queries } from './queries/family.ts';
 import { scenario as lostRequest } from './queries/lost-request/scenario.ts';
 import { scenario as election } from './raft/election/scenario.ts';
+import { FAMILY as raft } from './raft/family.ts';
 import { scenario as figure8 } from './raft/figure-8/scenario.ts';
+import { scenario as handOver } from './raft/handing-over/scenario.ts';
 import { scenario as staleRead } from './raft/stale-read/scenario.ts';
 import { FAMILY as ring } from './ring/family.ts';
 import { scenario as suspicion } from './ring/false-suspicion/scenario.ts';
@@ -142,6 +144,13 @@ describe('the consequences', () => {
     const text = show(run, ...edits).texts.join(' ');
     expect(text).toMatch(/rank\d exits \(rank\d will go down too\)/);
     expect(text).toMatch(/first publish .* unknown outcome.*second publish of tonight returns/);
+  });
+
+  it('include a restart that the author only announces', () => {
+    const { variants, seed } = handOver.lesson;
+    const run = { scenario: { ...handOver, family: raft }, variant: variants[0].id, seed };
+    const { texts } = show(run, faultAt(1500, pause('S1')));
+    expect(texts).toEqual(expect.arrayContaining([variants[0].story[0].text, 'S1 restarts.']));
   });
 
   it('include the final crash of a node that you restart', () => {

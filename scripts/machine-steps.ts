@@ -2,9 +2,9 @@
  * State machine steps for the browser tests to click on. Prints JSON: a list of runs, each with the
  * events at which a part handled an input.
  *
- *     <lesson>...          each lesson's first variant, with the state machines that no earlier one
- *                          has (if there are none, with the first that handles an input)
- *     --all <lesson>...    every state machine of every variant
+ *     (no argument)    each lesson's first variant, with the state machines that no earlier lesson
+ *                      has (if there are none, with the first that handles an input)
+ *     <lesson>...      every state machine of every variant of these lessons
  */
 import { listMachines } from '../sim-core/run/inspect-machines.ts';
 import { buildCluster, runCluster } from '../sim-core/run/run.ts';
@@ -28,8 +28,8 @@ export interface PartStep {
 
 const seen = new Set<string>();
 const named = process.argv.slice(2);
-const includesAll = named.includes('--all');
-const scenarios = SCENARIOS.filter(({ lesson }) => named.includes(lesson.id));
+const includesAll = named.length > 0;
+const scenarios = SCENARIOS.filter(({ lesson }) => !includesAll || named.includes(lesson.id));
 const runs = scenarios.flatMap((scenario) =>
   scenario.lesson.variants
     .filter((_, index) => includesAll || index === 0)

@@ -66,6 +66,13 @@ test('a command without an example is completed in the console', () => {
   });
 });
 
+test('the console names a network change and a timer, without their times', () => {
+  expect(readOutput(play('loss 5', 'timeout follower'))).toEqual([
+    'The network changes: 5% loss',
+    expect.stringMatching(/^S\d’s election ?timeout fires$/i),
+  ]);
+});
+
 test('the console shows each command with its own result, or that it waits', () => {
   const player = play('A write 7', 'A read', 'pause B', 'B read');
   expect(readOutput(player)).toEqual([

@@ -2,12 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createSeedRunner } from '../../../sim-core/run/run.ts';
-import { isDeep } from '../../../sim-core/testing/depth.ts';
 import { getVerdict, loadSource } from '../../../sim-core/testing/user-protocol.ts';
 
 const SOURCE = readFileSync(new URL('protocol.ts', import.meta.url), 'utf8');
-const [BLOCKS, SHARE] = [40, 0.3];
-const SEEDS = isDeep('classics/nakamoto') ? 500 : 120;
+const [BLOCKS, SHARE, SEEDS] = [40, 0.3, 500];
 
 /** The probability that the fork is strictly longer at some time after z honest blocks. */
 function computeOdds(z) {
