@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { getMaxTimeouts } from '../../../sim-core/lesson/budgets.ts';
-import { byDepth } from '../../../sim-core/testing/depth.ts';
+import { isDue } from '../../../sim-core/testing/depth.ts';
 import { loadKnownLessons, loadMatchingScenarios } from '../../library.ts';
 import { merge } from '../merge.ts';
 import { loadProtocolArguments } from '../../protocol/arguments.ts';
@@ -35,10 +35,9 @@ async function mergeFiles(...args: string[]) {
 }
 
 test('a violation is the same on any cores and shards, and its link replays', async () => {
-  const [id, ...options] = byDepth(
-    ['models/two-phase', '--variant forgets-a-vote --steps 60'],
-    ['raft/forgotten-vote'],
-  );
+  const [id, ...options] = isDue('swarm of Raft')
+    ? ['raft/forgotten-vote']
+    : ['models/two-phase', '--variant forgets-a-vote --steps 60'];
   const line = [id, ...options, '--searches 12 --json'].join(' ');
   const alone = await swarm(`${line} --cores 1`);
   expect(await swarm(`${line} --cores 2`)).toEqual(alone);
