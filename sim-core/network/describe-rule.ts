@@ -43,13 +43,11 @@ function describeEffect(rule: Rule): string {
     case 'offset':
       return `each link slower by ${formatRange(rule.range)}`;
     case 'loss':
-      return rule.chance.of === 100
-        ? `${rule.chance.num}% loss`
-        : `loss ${formatRatio(rule.chance)}`;
     case 'duplication':
-      return `duplication ${formatRatio(rule.chance)}`;
     case 'reordering':
-      return `reordering ${formatRatio(rule.chance)}`;
+      return rule.chance.of === 100
+        ? `${rule.chance.num}% ${rule.type}`
+        : `${rule.type} ${formatRatio(rule.chance)}`;
     case 'bandwidth':
       return `${rule.bytesPerSecond} bytes per second`;
     case 'capacity':
