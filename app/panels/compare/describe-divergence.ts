@@ -3,7 +3,7 @@
  * verdict, or else a result, a change of role, a message, or any other event.
  */
 import { formatTime } from '../../../sim-core/base/time.ts';
-import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { DisplayEvent, Trace } from '../../../sim-core/trace/trace.ts';
 import { isShown } from '../../model/axis/steps.ts';
 import { SAME } from '../../model/run/comparison.ts';
 import { formatMarkLabel } from '../../model/text/claim-text.ts';
@@ -12,6 +12,7 @@ import { sortBySeverity, type Tone } from '../../model/text/tone.ts';
 import { HALVES, listDifferences, verdictRows } from '../../session/pair.ts';
 import type { HalfName, RunPair } from '../../session/pair.ts';
 import { nameRun } from './compare-text.ts';
+import { keepDifferingFields } from './differing-fields.ts';
 
 export function describeDivergence(pair: RunPair): string {
   const verdicts = describeVerdicts(pair);
@@ -89,6 +90,7 @@ const TOPICS: readonly Topic[] = [
 
 interface ToldEvent {
   readonly half: HalfName;
+  readonly event: DisplayEvent;
   readonly words: string;
   /** Equal for events that a reader takes as the same. */
   readonly key: string;
@@ -104,9 +106,9 @@ function describeTopic(pair: RunPair, topic: Topic): string | null {
   if (!first) return null;
   const other = own.find((one) => one.half !== first.half && topic.replaces(first, one));
   const told = HALVES.flatMap((half) => [first, other].find((one) => one?.half === half) ?? []);
-  const sentences = omitDetails(told.map(({ words }) => words));
-  const parts = told.map(({ half, at }, index) => {
-    const words = sentences[index]!.replace(JSON_VALUE, '…');
+  const parts = told.map(({ half, at, event }, index) => {
+    const brief = keepDifferingFields(event, told[1 - index]?.event);
+    const words = describeEvent(brief).replace(JSON_VALUE, '…');
     return `in “${nameRun(pair, half)}”, ${words} at ${formatTime(at)}`;
   });
   return parts.join('; ');
@@ -134,6 +136,7 @@ function listEvents(pair: RunPair, half: HalfName, { includes, isTimed }: Topic)
     const what = trace.kind(event) === 'end' ? `${getSubject(shown)} ${describeEnd(shown)}` : words;
     events.push({
       half,
+      event: shown,
       words,
       key: isTimed ? `${what} ${at}` : what,
       at,
@@ -151,25 +154,5 @@ function omitShared(own: readonly ToldEvent[], other: readonly ToldEvent[]): Tol
     const left = counts.get(key) ?? 0;
     counts.set(key, left - 1);
     return left <= 0;
-  });
-}
-
-/** The fields of a message or the arguments of a call. */
-const DETAILS = / \((.*)\)/;
-
-/** Keeps only the details in which two sentences differ, and none if they differ elsewhere. */
-function omitDetails(sentences: readonly string[]): string[] {
-  const bare = sentences.map((sentence) => sentence.replace(DETAILS, ''));
-  if (bare[0] !== bare[1] || sentences[0] === sentences[1]) return bare;
-  const details = sentences.map((sentence) => DETAILS.exec(sentence)?.[1]?.split(', ') ?? []);
-  const own = details.map((list, index) =>
-    list.filter((one) => !details[1 - index]!.includes(one)),
-  );
-  // The same details may be in another order.
-  if (own.flat().length === 0) return [...sentences];
-  return sentences.map((sentence, index) => {
-    return sentence.replace(DETAILS, () =>
-      own[index]!.length > 0 ? ` (${own[index]!.join(', ')})` : '',
-    );
   });
 }
