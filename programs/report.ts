@@ -3,6 +3,7 @@ import { countLarge, formatNumber } from '../sim-core/base/format.ts';
 import { sum } from '../sim-core/base/lists.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { groupBy } from '../sim-core/checkers/linearizability-parts.ts';
+import type { Warning } from '../sim-core/checkers/workloads/workload.ts';
 import type { Latencies, TestReport } from './options.ts';
 import { measureLatencies, REQUESTS_SUCCEED } from './run/judge.ts';
 import type { OperationCounts, RunSummary } from './run/judge.ts';
@@ -138,20 +139,21 @@ function countAll(runs: readonly RunSummary[]): OperationCounts[] {
   }));
 }
 
-/** Warnings that differ only in their numbers count as one. */
+/** Keeps the first warning of each kind. */
 function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion): string[] {
   const failing = countAll(runs).flatMap(({ name, calls, succeeded, ordinary, example }) => {
     const failed = calls - succeeded - ordinary;
     if (outcome !== 'holds' || (failed === 0 && succeeded > 0)) return [];
     const share = `${formatNumber(failed || calls)} of ${countLarge(calls, `${name} request`)}`;
-    return `${share} failed or timed out. ${example}`;
+    return { kind: `failed ${name}`, sentence: `${share} failed or timed out. ${example}` };
   });
-  const all = [
-    ...(outcome === 'holds' ? runs : [run]).flatMap(({ warnings }) => warnings),
-    ...failing,
-  ];
-  const kinds = groupBy(all, (warning) => warning.replace(/\d[\d,]*/g, ''));
-  return [...kinds.values()].flatMap((one) => one[0] ?? []).slice(0, MAX_WARNINGS);
+  const all = [...(outcome === 'holds' ? runs : [run]).flatMap(getWarnings), ...failing];
+  const kinds = groupBy(all, ({ kind }) => kind);
+  return [...kinds.values()].flatMap(([first]) => first?.sentence ?? []).slice(0, MAX_WARNINGS);
+}
+
+function getWarnings({ warnings, warningKinds = [] }: RunSummary): Warning[] {
+  return warnings.map((sentence, index) => ({ kind: warningKinds[index] ?? sentence, sentence }));
 }
 
 function mergeLatencies(all: readonly Latencies[]): Latencies | null {

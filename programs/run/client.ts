@@ -217,7 +217,9 @@ export class Client {
     const reason = problem.replace(/\.$/, '');
     const sentence = `${from} answered ${request} with ${quote(reply)}, but ${reason}.`;
     const node = from.startsWith('n') ? from : this.server;
-    this.context.state.fail('invalid-reply', node, sentence, `${this.open?.call.name} ${problem}`);
+    const { name, replyFields = [] } = this.open?.call ?? {};
+    const shape = [name, reply['type'], ...replyFields.filter((field) => field in reply)];
+    this.context.state.fail('invalid-reply', node, sentence, JSON.stringify(shape));
     return this.end({ outcome: 'info', error: 'invalid reply' });
   }
 }

@@ -42,6 +42,8 @@ export interface RunSummary {
   readonly outcomes: readonly OperationCounts[];
   readonly lastOutput: NodeOutput | null;
   readonly warnings: readonly string[];
+  /** The kind of each warning. A shard of release 0.3.0 has none. */
+  readonly warningKinds?: readonly string[];
 }
 
 export interface OperationCounts {
@@ -176,6 +178,7 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
   const suspect =
     state.error?.node ?? calls.find((one) => one.outcome !== 'ok' && !one.isOrdinary)?.server;
   const server = run.servers.find(({ name }) => name === suspect);
+  const warnings = [...state.warnings.values(), ...(check?.warnings ?? [])];
   return {
     seed: plan.seed,
     verdict,
@@ -198,7 +201,8 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
       countOutcomes(name, all),
     ),
     lastOutput: server ? { node: server.name, ...server.output.readLast() } : null,
-    warnings: [...state.warnings.values(), ...(check?.warnings ?? [])],
+    warnings: warnings.map(({ sentence }) => sentence),
+    warningKinds: warnings.map(({ kind }) => kind),
   };
 }
 

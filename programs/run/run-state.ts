@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { formatNumber } from '../../sim-core/base/format.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
+import type { Warning } from '../../sim-core/checkers/workloads/workload.ts';
 import type { Effect } from '../../sim-core/kernel/effects.ts';
 import { toAddress } from './cluster.ts';
 import { SECOND } from './plan.ts';
@@ -57,7 +58,7 @@ export class RunState {
   steps = 0;
   /** By service. */
   readonly staleReplies = new Map<string, number>();
-  readonly warnings = new Map<string, string>();
+  readonly warnings = new Map<string, Warning>();
   readonly activities = new Map<string, Activity>();
   private readonly hash = createHash('sha256');
   /** Hashing many messages at once is faster. */
@@ -85,14 +86,15 @@ export class RunState {
     return { type: 'send', params: [{ to: toAddress(dest), type: 'message', payload }] };
   }
 
+  /** @param cause tells errors of one type apart, and is the same in a shrunk run */
   fail(type: NodeErrorType, node: string, sentence: string, cause = ''): void {
-    this.error ??= { type, node, sentence, signature: `${type} ${cause.replace(/\d+/g, '')}` };
+    this.error ??= { type, node, sentence, signature: `${type} ${cause}` };
   }
 
   /** Keeps the first warning of each kind. */
   warn(kind: string, describe: () => string): void {
     if (this.warnings.size < MAX_WARNINGS && !this.warnings.has(kind))
-      this.warnings.set(kind, describe());
+      this.warnings.set(kind, { kind, sentence: describe() });
   }
 
   /**

@@ -147,12 +147,9 @@ export class Server {
     if (output.isFlooded)
       state.fail('flood', name, `${name} floods its output without end${this.describeInput()}.`);
     else if (end && !state.error) {
-      state.fail(
-        'crash',
-        name,
-        describeEnd(name, end),
-        end.location?.replace(/\d/g, toLetter) ?? end.text,
-      );
+      // The numbers in the program's own message may change when the run shrinks.
+      const cause = end.location ?? end.text.replace(/\d+/g, '');
+      state.fail('crash', name, describeEnd(name, end), cause);
       this.effects.push({ type: 'exit', params: 1 });
     }
   }
@@ -218,11 +215,6 @@ function describeEnd(node: string, { kind, text, location }: ProcessEnd): string
   const place = location ? ` (${location})` : '';
   if (kind === 'crash') return `${node} ${text.replace(/\.$/, '')}${place}.`;
   return `The program uses ${text}${place}, which virtual time does not have.`;
-}
-
-/** A signature ignores digits, but those of a line number matter. */
-function toLetter(digit: string): string {
-  return 'abcdefghij'.charAt(Number(digit));
 }
 
 const MAX_LOG_LINES = 20;

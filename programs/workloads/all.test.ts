@@ -43,6 +43,15 @@ it('gives a verdict on an empty history', () => {
     expect(createWorkload(name).check([]).verdicts[0]?.outcome).toMatch(/holds|unknown/);
 });
 
+it('names the nodes of a stale read and of the write that it missed', () => {
+  const requests = [
+    { type: 'write', key: 0, value: 1 },
+    { type: 'read', key: 0 },
+  ];
+  const { sentence } = check('lin-kv', separate(CLUSTERS['lin-kv']), requests);
+  expect(sentence).toMatch(/ c1 called n0, and c2 called n1\.$/);
+});
+
 it('rejects an echo of the whole body', () => {
   expect(check('echo', (request) => request).outcome).toBe('holds');
   expect(check('echo', (request) => ({ echo: request })).outcome).toBe('violated');

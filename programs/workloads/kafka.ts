@@ -3,6 +3,7 @@ import type { Fields } from '../../sim-core/base/fields.ts';
 import { kafka } from '../../sim-core/checkers/workloads/kafka/check.ts';
 import { getKind } from '../../sim-core/checkers/workloads/kafka/steps.ts';
 import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
+import type { Warning } from '../../sim-core/checkers/workloads/workload.ts';
 import type { Draw } from '../draw.ts';
 import { DEFAULT_TIMEOUT } from './calls.ts';
 import { createKafkaClient } from './kafka-client.ts';
@@ -75,8 +76,10 @@ function isAboutCommits(operation: Operation): boolean {
 }
 
 /** A wrong committed offset is a violation only if it makes a client skip a message. */
-function warnOfCommits(history: readonly Operation[]): string[] {
-  return kafka.check(history.filter(isAboutCommits), {}).findings.map(({ sentence, witness }) => {
-    return `${addServers(sentence, history, witness)} Maelstrom accepts that.`;
-  });
+function warnOfCommits(history: readonly Operation[]): Warning[] {
+  const { findings } = kafka.check(history.filter(isAboutCommits), {});
+  return findings.map(({ type, sentence, witness }) => ({
+    kind: type,
+    sentence: `${addServers(sentence, history, witness)} Maelstrom accepts that.`,
+  }));
 }

@@ -68,8 +68,7 @@ function check(history: readonly Operation[]): WorkloadCheck {
     if (judged.at(-1)?.outcome === 'violated') break;
   }
   const [worst = NOTHING_CHECKED] = toVerdicts(casRegister, judged);
-  const sentence =
-    worst.outcome === 'violated' ? addServers(worst.sentence, history) : worst.sentence;
+  const sentence = addServers(worst.sentence, history, listConflicting(judged.at(-1), history));
   return {
     verdicts: [{ ...worst, claim: CLAIM, sentence }],
     findings: [],
@@ -80,6 +79,18 @@ function check(history: readonly Operation[]): WorkloadCheck {
 }
 
 /** As in Maelstrom, a failed operation has no effect, and says nothing about the value. */
+/** Returns the operation that no order explains, and the earlier one that it contradicts. */
+function listConflicting(
+  verdict: KeyVerdict | undefined,
+  history: readonly Operation[],
+): Operation[] {
+  if (!verdict?.culprit) return [];
+  const { culprit, witness } = verdict;
+  return history.filter(({ begun, ended }) => {
+    return begun === culprit.begun || (ended < culprit.begun && witness.includes(ended));
+  });
+}
+
 function toCalls(history: readonly Operation[]): HistoryOperation[] {
   const processes = new Map<string, number>();
   return history.flatMap(({ lane, process, name, key, input, outcome, value, begun, ended }) => {

@@ -15,6 +15,7 @@ export function report(claim: string, checker: Workload, result: WorkloadResult)
     {
       ...result,
       extent,
+      warnings: [],
       sentence: extent || result.sentence,
       findings: findings.map((finding) => ({ ...finding, key: '' })),
     },
@@ -70,15 +71,14 @@ export function nameServers(result: WorkloadResult, history: readonly Operation[
   return { ...result, findings: result.findings.map(name) };
 }
 
-/** Adds "c1 called n0, and c2 called n1." for the clients that the sentence names. */
+/** Adds "c1 called n0, and c2 called n1." for the clients of the witness. */
 export function addServers(
   sentence: string,
   history: readonly Operation[],
-  witness: readonly WorkloadOperation[] = history,
+  witness: readonly WorkloadOperation[],
 ): string {
   if (history.every(({ server }) => server === history[0]?.server)) return sentence;
-  const words = new Set(sentence.split(/\W+/));
-  const lanes = new Set(witness.map(({ lane }) => lane).filter((lane) => words.has(lane)));
+  const lanes = new Set(witness.map(({ lane }) => lane));
   const getServer = (lane: string) => history.find((one) => one.lane === lane)?.server ?? '';
   const calls = [...groupBy([...lanes], getServer)].map(
     ([server, clients]) => `${formatList(clients)} called ${server}`,

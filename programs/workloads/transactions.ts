@@ -93,11 +93,14 @@ function check(history: readonly Operation[], choice: LevelChoice): WorkloadChec
   const result = omitFindings(checked, allowed, `The history satisfies ${level}.`);
   const excused = checked.findings.find(({ type }) => allowed.includes(type));
   const warnings = [
-    ...choice.warnings,
+    ...choice.warnings.map((sentence, index) => ({ kind: `unchecked-model-${index}`, sentence })),
     // The replies are validated, so the checker's only warning is its guess of the initial value.
-    ...checked.warnings.map(() => ZERO),
-    ...(excused ? [`${omitLevels(excused)} Maelstrom accepts that at ${level}.`] : []),
+    ...checked.warnings.map(({ kind }) => ({ kind, sentence: ZERO })),
   ];
+  if (excused) {
+    const sentence = `${omitLevels(excused)} Maelstrom accepts that at ${level}.`;
+    warnings.push({ kind: excused.type, sentence });
+  }
   const findings = result.findings.map((finding) => ({
     ...finding,
     sentence: explain(finding, omitLevels(finding), history),

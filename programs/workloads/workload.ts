@@ -3,7 +3,11 @@ import type { Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Finding, WorkloadOperation } from '../../sim-core/checkers/workloads/workload.ts';
+import type {
+  Finding,
+  Warning,
+  WorkloadOperation,
+} from '../../sim-core/checkers/workloads/workload.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
 import type { Draw } from '../draw.ts';
 
@@ -101,7 +105,7 @@ export interface WorkloadCheck {
   readonly findings: readonly Finding[];
   /** The first verdict's sentence, without counts about the whole run. */
   readonly sentence: string;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Warning[];
   /** The checker's counts. A broadcast has `stableLatenciesMs`. */
   readonly figures: Fields;
 }

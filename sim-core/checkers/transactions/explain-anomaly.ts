@@ -1,5 +1,6 @@
 /** Sentences about anomalies: their names, their meaning, and the reason for each edge. */
 import { unreachable } from '../../base/assert.ts';
+import { capitalise } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatValue } from '../models/format-value.ts';
 import { isList } from '../models/model.ts';
@@ -26,17 +27,27 @@ const CYCLES = new Map<string, readonly [string, string]>(
 
 const REAL_TIME = 'Every order that explains their reads contradicts real time.';
 
-const READ_TITLES: Record<ReadAnomaly['type'], string> = {
-  'garbage-read': 'Garbage read',
-  'duplicate-element': 'Duplicate element',
-  'missed-own-write': 'Internal inconsistency (own write missed)',
-  'future-read': 'Internal inconsistency (read from the future)',
-  'non-repeatable-read': 'Internal inconsistency (non-repeatable read)',
-  G1a: 'G1a (aborted read)',
-  G1b: 'G1b (intermediate read)',
-  'incompatible-order': 'Incompatible order',
-  'reordered-appends': 'Incompatible order (within a transaction)',
-  'no-real-time-order': 'No order in real time',
+interface AnomalyName {
+  /** Omitted if the name is the anomaly's type, such as G1a. */
+  readonly noun?: string;
+  readonly article?: 'a' | 'an';
+  readonly gloss?: string;
+}
+
+const INTERNAL: AnomalyName = { article: 'an', noun: 'internal inconsistency' };
+const INCOMPATIBLE: AnomalyName = { article: 'an', noun: 'incompatible order' };
+
+const READ_NAMES: Record<ReadAnomaly['type'], AnomalyName> = {
+  'garbage-read': { article: 'a', noun: 'garbage read' },
+  'duplicate-element': { article: 'a', noun: 'duplicate element' },
+  'missed-own-write': { ...INTERNAL, gloss: 'own write missed' },
+  'future-read': { ...INTERNAL, gloss: 'read from the future' },
+  'non-repeatable-read': { ...INTERNAL, gloss: 'non-repeatable read' },
+  G1a: { gloss: 'aborted read' },
+  G1b: { gloss: 'intermediate read' },
+  'incompatible-order': INCOMPATIBLE,
+  'reordered-appends': { ...INCOMPATIBLE, gloss: 'within a transaction' },
+  'no-real-time-order': { noun: 'no order in real time' },
 };
 
 /** Elle's names for the kinds that are told apart only in sentences. */
@@ -54,17 +65,28 @@ export function getPublicType({ type }: Anomaly): string {
 
 /** "G-single (read skew)". */
 export function nameAnomaly(anomaly: Anomaly): string {
-  if (!('cycle' in anomaly)) return READ_TITLES[anomaly.type];
+  const { noun = anomaly.type, gloss } = findName(anomaly);
+  return capitalise(gloss ? `${noun} (${gloss})` : noun);
+}
+
+/** Names an anomaly within a sentence: "G-single", "a lost update". */
+export function mentionAnomaly(anomaly: Anomaly): string {
+  const { noun = anomaly.type, article } = findName(anomaly);
+  return article ? `${article} ${noun}` : noun;
+}
+
+function findName(anomaly: Anomaly): AnomalyName {
+  if (!('cycle' in anomaly)) return READ_NAMES[anomaly.type];
   const { type, cycle } = anomaly;
-  if (type === 'lost-update') return 'Lost update';
-  if (type === 'no-serial-order') return 'No serial order';
+  if (type === 'lost-update') return { article: 'a', noun: 'lost update' };
+  if (type === 'no-serial-order') return { noun: 'no serial order' };
   const [name] = CYCLES.get(type) ?? [];
   const isSkew = type === 'G2-item' && cycle.every(({ kind }) => kind === 'rw');
   const isStale = type === 'G-single-realtime' && cycle.length === 2;
   // With a ww edge, the missed write need not be part of a skewed read.
   const isOther = type.startsWith('G-') && cycle.some(({ kind }) => kind === 'ww');
   const gloss = isSkew ? 'write skew' : isStale ? 'stale read' : !isOther && name;
-  return gloss ? `${type} (${gloss})` : type;
+  return gloss ? { gloss } : {};
 }
 
 export function describeCycle({ type, cycle }: CycleAnomaly): string {

@@ -3,11 +3,11 @@ import { isObject, type Fields } from '../../base/fields.ts';
 import { formatList, formatNumber } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { isList } from '../models/model.ts';
-import type { Finding, Workload, WorkloadOperation } from '../workloads/workload.ts';
+import type { Finding, Warning, Workload, WorkloadOperation } from '../workloads/workload.ts';
 import type { WorkloadResult } from '../workloads/workload.ts';
 import { describeCycle, describeEdge, describeSteps } from './explain-anomaly.ts';
 import { describeWrongRead, getPublicType, labelEdge } from './explain-anomaly.ts';
-import { nameAnomaly, nameKey, nameTransaction } from './explain-anomaly.ts';
+import { mentionAnomaly, nameAnomaly, nameKey, nameTransaction } from './explain-anomaly.ts';
 import { checkIsolation, type IsolationResult } from './isolation.ts';
 import { isAtLeast, LEVELS, listFrom, type Level } from './levels.ts';
 import { getRow } from './model.ts';
@@ -39,8 +39,10 @@ export function createTransactionWorkload(level: Level, budget?: number): Worklo
       const rows = toRows(transactions, isGuessed ? 0 : initial);
       const result = checkIsolation(transactions, level, { initial: rows, budget });
       const warnings = [
-        ...(isGuessed ? [ZERO] : []),
-        ...(ignoresInitial(transactions, rows) ? [NOT_A_LIST] : []),
+        ...(isGuessed ? [{ kind: 'guessed-initial', sentence: ZERO }] : []),
+        ...(ignoresInitial(transactions, rows)
+          ? [{ kind: 'ignored-initial', sentence: NOT_A_LIST }]
+          : []),
         ...warnOfGaps(operations, level, result.outcome),
       ];
       return { ...report({ operations, transactions, level }, result), warnings };
@@ -83,16 +85,21 @@ function warnOfGaps(
   operations: readonly WorkloadOperation[],
   level: Level,
   outcome: WorkloadResult['outcome'],
-): string[] {
+): Warning[] {
   const altered = operations.findIndex(isAltered);
   const isUntimed = level === 'strict-serializable' && operations.some((one) => one.isBeginGuessed);
   return [
-    altered >= 0 &&
-      `The completion of T${altered + 1} does not repeat the steps of its invocation, with the ` +
+    altered >= 0 && {
+      kind: 'altered-steps',
+      sentence:
+        `The completion of T${altered + 1} does not repeat the steps of its invocation, with the ` +
         'values that it read. The check follows the completion.',
+    },
     isUntimed &&
-      outcome !== 'violated' &&
-      'Real time was not checked, because the history has no invocations.',
+      outcome !== 'violated' && {
+        kind: 'untimed',
+        sentence: 'Real time was not checked, because the history has no invocations.',
+      },
   ].filter((warning) => warning !== false);
 }
 
@@ -144,11 +151,7 @@ function compareAnomalies(a: Anomaly, b: Anomaly): number {
 }
 
 function listNames(anomalies: readonly Anomaly[]): string {
-  const names = anomalies.map((one) => nameAnomaly(one).replace(/ \(.*/, ''));
-  const lower = (name: string): string => (/^G[\d-]/.test(name) ? name : name.toLowerCase());
-  const article = (name: string): string =>
-    /^(?:G|no )/.test(name) ? name : `${name[0] === 'i' ? 'an' : 'a'} ${name}`;
-  return formatList([...new Set(names)].map(lower).map(article));
+  return formatList([...new Set(anomalies.map(mentionAnomaly))]);
 }
 
 function explainUnknown({ ambiguous }: IsolationResult, level: Level): string {

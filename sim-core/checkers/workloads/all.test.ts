@@ -82,7 +82,7 @@ it('reads the payload of an echo from the body of the reply', () => {
   expect(check(echo, [{ ...reply('5'), ...UNKNOWN }])).toMatchObject({
     outcome: 'holds',
     premises: 0,
-    warnings: [expect.stringContaining('1 request failed or got no reply')],
+    warnings: [{ sentence: expect.stringContaining('1 request failed or got no reply') }],
   });
 });
 

@@ -72,7 +72,7 @@ it.each<[Call[], RegExp]>([
   [[MOVE, START, START], /total of 10 is taken from the reads/],
   [[START, transfer('b', 'a', 2), read({ a: 11, b: -1 })], /negative in 1 read/],
 ])('warns about %j', (calls, warning) => {
-  const warnings = [expect.stringMatching(warning)];
+  const warnings = [{ sentence: expect.stringMatching(warning) }];
   expect(check(bank, calls)).toMatchObject({ outcome: 'holds', warnings });
 });
 

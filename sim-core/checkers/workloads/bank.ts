@@ -15,7 +15,7 @@ import { countLarge, formatNumber } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatValue } from '../models/format-value.ts';
 import { conclude, formatJson, isOk, Violations, warnOfInitial, type Example } from './results.ts';
-import type { Workload, WorkloadOperation, WorkloadResult } from './workload.ts';
+import type { Warning, Workload, WorkloadOperation, WorkloadResult } from './workload.ts';
 
 export const bank: Workload = {
   name: 'bank',
@@ -119,22 +119,26 @@ function checkBank(operations: readonly WorkloadOperation[], initial: Json): Wor
   checkBalances(plausible, effective, opening, violations);
 
   const findings = violations.list();
-  const warnings: string[] = [];
+  const warnings: Warning[] = [];
   if (initial !== null && stated === null)
     warnings.push(warnOfInitial(initial, 'a total or a map of balances'));
   const isGuessed =
     stated === null && total !== null && total !== USUAL_TOTAL && findings.length === 0;
   if (isGuessed && untouched.length === 0)
-    warnings.push(
-      `The total of ${formatJson(total)} is taken from the reads, and a transfer may have ` +
+    warnings.push({
+      kind: 'guessed-total',
+      sentence:
+        `The total of ${formatJson(total)} is taken from the reads, and a transfer may have ` +
         'changed it before the first read. Use --initial to state the total.',
-    );
+    });
   const overdrawn = reads.filter(({ balances }) => balances.some(([, one]) => Number(one) < 0));
   if (overdrawn.length > 0 && findings.length === 0)
-    warnings.push(
-      `A balance is negative in ${countLarge(overdrawn.length, 'read')}. Jepsen rejects that ` +
+    warnings.push({
+      kind: 'negative-balance',
+      sentence:
+        `A balance is negative in ${countLarge(overdrawn.length, 'read')}. Jepsen rejects that ` +
         'unless the test allows it, which the history does not say.',
-    );
+    });
   const [all, wrong] = [countLarge(reads.length, 'read'), violations.count('wrong-total')];
   // An inferred total cannot contradict the first read.
   const compared = total === null ? 0 : reads.length - (stated === null ? 1 : 0);

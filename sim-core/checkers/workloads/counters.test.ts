@@ -44,7 +44,7 @@ it.each<[Call[], string, RegExp]>([
   [[add(1), read(0), read(0, { ...FINAL, ...UNKNOWN })], 'holds', /No final read/],
   [[add(1), read(1), read(0)], 'violated', /No read is marked as final/],
 ])('warns about %j', (calls, outcome, warning) => {
-  const warnings = [expect.stringMatching(warning)];
+  const warnings = [{ sentence: expect.stringMatching(warning) }];
   expect(check(pnCounter, calls)).toMatchObject({ outcome, warnings });
 });
 
@@ -54,8 +54,8 @@ it('has nothing to reject without reads', () => {
 
 it('falls back to bounds if there are too many sums', () => {
   const adds = Array.from({ length: 15 }, (_, index) => add(1 << (2 * index), UNKNOWN));
-  expect(check(pnCounter, [...adds, read(2, FINAL)]).warnings).toEqual([
-    expect.stringContaining('too many sums'),
+  expect(check(pnCounter, [...adds, read(2, FINAL)]).warnings).toMatchObject([
+    { sentence: expect.stringContaining('too many sums') },
   ]);
   expect(check(pnCounter, [...adds, read(-1, FINAL)]).outcome).toBe('violated');
 });

@@ -22,7 +22,7 @@ import {
   warnOfInitial,
 } from './results.ts';
 import { SubsetSums } from './sums.ts';
-import type { Workload, WorkloadOperation, WorkloadResult } from './workload.ts';
+import type { Warning, Workload, WorkloadOperation, WorkloadResult } from './workload.ts';
 
 export const pnCounter: Workload = {
   name: 'pn-counter',
@@ -52,7 +52,7 @@ interface CounterHistory {
   readonly acknowledged: readonly WorkloadOperation[];
   /** Reads with any outcome, in order of invocation. */
   readonly reads: readonly WorkloadOperation[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Warning[];
 }
 
 type CounterViolations = Violations<'wrong-final-read' | 'impossible-read'>;
@@ -95,19 +95,30 @@ function checkConvergence(history: CounterHistory): WorkloadResult {
 
   const warnings = [...history.warnings];
   if (!isMarked && wrong > 0)
-    warnings.push("No read is marked as final, so each client's last read must not be stale.");
+    warnings.push({
+      kind: 'no-final-mark',
+      sentence: "No read is marked as final, so each client's last read must not be stale.",
+    });
   if (findings.length === 0 && reads.length > 0) {
     if (finalReads.length === 0)
-      warnings.push('No final read succeeded after the last add, so a lost add would be missed.');
+      warnings.push({
+        kind: 'no-final-read',
+        sentence: 'No final read succeeded after the last add, so a lost add would be missed.',
+      });
     warnings.push(...warnOfFinalReads(history.reads, finalReads));
     if (!areAllExact)
-      warnings.push('The adds have too many sums, so some reads were only compared with bounds.');
+      warnings.push({
+        kind: 'only-bounds',
+        sentence: 'The adds have too many sums, so some reads were only compared with bounds.',
+      });
     const stale = isMarked ? 0 : findOutliers(history).length;
     if (stale > 0)
-      warnings.push(
-        `Jepsen's counter checker would reject ${countLarge(stale, 'stale read')}. ` +
+      warnings.push({
+        kind: 'stale-reads',
+        sentence:
+          `Jepsen's counter checker would reject ${countLarge(stale, 'stale read')}. ` +
           'Use --model bounded-counter if reads must be up to date.',
-      );
+      });
   }
   const finals = countLarge(finalReads.length, 'final read');
   const total =

@@ -43,7 +43,7 @@ function checkEchoes(operations: readonly WorkloadOperation[]): WorkloadResult {
     extent: `${countLarge(wrong, 'reply')} of ${answered.length} had the wrong payload.`,
     premises: answered.length,
     witness: answered.slice(-1),
-    warnings: unanswered > 0 && wrong === 0 ? [warning] : [],
+    warnings: unanswered > 0 && wrong === 0 ? [{ kind: 'unanswered', sentence: warning }] : [],
     figures: { replies: answered.length, wrong, unanswered },
   });
 }

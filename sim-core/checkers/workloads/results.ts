@@ -2,7 +2,7 @@
 import { canonical, type Json } from '../../base/json.ts';
 import { shorten } from '../../base/packed.ts';
 import { escapeInvisible } from '../models/format-value.ts';
-import type { Finding, WorkloadOperation, WorkloadResult } from './workload.ts';
+import type { Finding, Warning, WorkloadOperation, WorkloadResult } from './workload.ts';
 
 /** A finding whose witness is the culprit and `others`. */
 export interface Example extends Omit<Finding, 'type' | 'witness'> {
@@ -88,7 +88,7 @@ export function inferFinalReads(
 export function warnOfFinalReads(
   operations: readonly WorkloadOperation[],
   checked: readonly WorkloadOperation[],
-): string[] {
+): Warning[] {
   const lanes = new Set(checked.map(({ lane }) => lane));
   const isChecked = new Set(checked);
   const missed = operations.find((one) => {
@@ -100,9 +100,9 @@ export function warnOfFinalReads(
   });
   if (missed === undefined || checked.length === 0) return [];
   const reason = isOk(missed) ? 'overlaps an update' : 'did not succeed';
-  return [
-    `${missed.lane}'s final read ${reason}, so it does not show whether that node converged.`,
-  ];
+  const cause = `${missed.lane}'s final read ${reason}`;
+  const sentence = `${cause}, so it does not show whether that node converged.`;
+  return [{ kind: isOk(missed) ? 'early-final-read' : 'failed-final-read', sentence }];
 }
 
 /** Returns the last invocation or completion of the operations, or -1. */
@@ -110,6 +110,10 @@ export function findLastEvent(operations: readonly WorkloadOperation[]): number 
   return operations.reduce((last, { begun, ended }) => Math.max(last, begun, ended), -1);
 }
 
-export function warnOfInitial(initial: Json, expected: string): string {
-  return `The initial state ${formatJson(initial)} is ignored, because it is not ${expected}.`;
+export function warnOfInitial(initial: Json, expected: string): Warning {
+  const state = `The initial state ${formatJson(initial)}`;
+  return {
+    kind: 'ignored-initial',
+    sentence: `${state} is ignored, because it is not ${expected}.`,
+  };
 }

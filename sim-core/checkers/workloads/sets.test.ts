@@ -55,7 +55,7 @@ it.each<[Call[], string, RegExp]>([
   [[add(1), read([]), read(null, { ...FINAL, ...UNKNOWN })], 'unknown', /No final read succeeded/],
   [[add(1), read([])], 'violated', /No read is marked as final/],
 ])('warns about %j', (calls, outcome, warning) => {
-  const warnings = [expect.stringMatching(warning)];
+  const warnings = [{ sentence: expect.stringMatching(warning) }];
   expect(check(growOnlySet, calls)).toMatchObject({ outcome, warnings });
 });
 

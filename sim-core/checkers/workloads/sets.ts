@@ -107,17 +107,28 @@ function checkSet(
   const latencies = measureLatencies(stable, reads);
   const warnings = isList(initial) ? [] : [warnOfInitial(initial, 'a list')];
   if (isCut)
-    warnings.push('No final read succeeded, so lost values cannot be told from late ones.');
+    warnings.push({
+      kind: 'no-final-read',
+      sentence: 'No final read succeeded, so lost values cannot be told from late ones.',
+    });
   else if (lost.length > 0 && finalReads.length === 0)
-    warnings.push('No read is marked as final, so the last read must not be stale.');
+    warnings.push({
+      kind: 'no-final-mark',
+      sentence: 'No read is marked as final, so the last read must not be stale.',
+    });
   if (lost.length === 0) warnings.push(...warnOfFinalReads(operations, finalReads));
   if (unread.length > 0)
-    warnings.push(`${describeSome(unread)} could not be checked, because no read began later.`);
+    warnings.push({
+      kind: 'unread-values',
+      sentence: `${describeSome(unread)} could not be checked, because no read began later.`,
+    });
   if (lost.length === 0 && missing.length > 0)
-    warnings.push(
-      `A final read lacks ${describeSome(missing)}, so the nodes have not converged. ` +
+    warnings.push({
+      kind: 'not-converged',
+      sentence:
+        `A final read lacks ${describeSome(missing)}, so the nodes have not converged. ` +
         'Like Maelstrom, this check accepts that, because the read that began last is complete.',
-    );
+    });
 
   const timing = verb === 'broadcast' && latencies !== null ? describeLatencies(latencies) : '';
   const result = conclude(violations.list(), {

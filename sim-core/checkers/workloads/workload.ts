@@ -70,9 +70,15 @@ export interface WorkloadResult {
   /** If nothing is violated: a few operations that show it, such as the final reads. */
   readonly witness: readonly WorkloadOperation[];
   /** Whatever was skipped or guessed, and could change the outcome. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Warning[];
   /** Counts and latencies for programs, such as `{ lost: 2 }`. */
   readonly figures: Fields;
+}
+
+export interface Warning {
+  /** A test of many runs reports each kind once. */
+  readonly kind: string;
+  readonly sentence: string;
 }
 
 export interface Finding {

@@ -153,7 +153,7 @@ it.each<[Call[], RegExp]>([
   [NUMBERED, /start at the latest offset/],
 ])('holds with a warning in case %#', (calls, warning) => {
   const { outcome, warnings } = check(kafka, calls);
-  expect([outcome, warnings[0]]).toEqual(['holds', expect.stringMatching(warning)]);
+  expect([outcome, warnings[0].sentence]).toEqual(['holds', expect.stringMatching(warning)]);
 });
 
 /** The value of offset `n` is `n`, apart from occasional errors. */

@@ -13,7 +13,7 @@ import { countLarge } from '../../../base/format.ts';
 import { canonical } from '../../../base/json.ts';
 import { formatValue } from '../../models/format-value.ts';
 import { conclude, formatJson, isOk, Violations } from '../results.ts';
-import type { Workload, WorkloadOperation, WorkloadResult } from '../workload.ts';
+import type { Warning, Workload, WorkloadOperation, WorkloadResult } from '../workload.ts';
 import { checkCommits } from './commits.ts';
 import { checkConsumers, type Consumption } from './consumers.ts';
 import { checkCycles } from './cycles.ts';
@@ -183,37 +183,53 @@ function findHiddenConsumption({ operations, logs, blindPolls }: LogHistory): Ma
   return consumed;
 }
 
-function listWarnings(history: LogHistory, { excused }: Consumption, unpolled: number): string[] {
+function listWarnings(history: LogHistory, { excused }: Consumption, unpolled: number): Warning[] {
   const unrecorded = history.blindPolls.filter(hasUnrecordedPoll).length;
-  const warnings: string[] = [];
+  const warnings: Warning[] = [];
   if (unrecorded > 0)
-    warnings.push(`The history lacks the result of ${countLarge(unrecorded, 'successful poll')}.`);
+    warnings.push({
+      kind: 'unrecorded-polls',
+      sentence: `The history lacks the result of ${countLarge(unrecorded, 'successful poll')}.`,
+    });
   if (unpolled > 0)
-    warnings.push(
-      `No recorded poll returned ${countLarge(unpolled, 'acknowledged message')}, and no ` +
+    warnings.push({
+      kind: 'unpolled-messages',
+      sentence:
+        `No recorded poll returned ${countLarge(unpolled, 'acknowledged message')}, and no ` +
         'final poll shows whether that is a loss or a delay.',
-    );
+    });
   if (excused.blindPoll > 0)
-    warnings.push(
-      `The check accepts ${countLarge(excused.blindPoll, 'skip')} after a poll without a ` +
+    warnings.push({
+      kind: 'blind-poll',
+      sentence:
+        `The check accepts ${countLarge(excused.blindPoll, 'skip')} after a poll without a ` +
         'result, which may have consumed the messages. Jepsen rejects such a skip.',
-    );
+    });
   if (excused.rebalance > 0)
-    warnings.push(
-      `The check accepts ${countLarge(excused.rebalance, 'jump')} between a subscriber's ` +
+    warnings.push({
+      kind: 'rebalance',
+      sentence:
+        `The check accepts ${countLarge(excused.rebalance, 'jump')} between a subscriber's ` +
         'polls, which a rebalance may explain.',
-    );
+    });
   if (excused.rewind > 0)
-    warnings.push(
-      `The check accepts ${countLarge(excused.rewind, 'repeated poll')} after an assign, ` +
+    warnings.push({
+      kind: 'rewind',
+      sentence:
+        `The check accepts ${countLarge(excused.rewind, 'repeated poll')} after an assign, ` +
         'because log lines do not show whether it rewinds. Use history.edn.',
-    );
+    });
   if (history.operations.some(hasAlteredSend))
-    warnings.push('A send completes with another key or value. The check follows its invocation.');
+    warnings.push({
+      kind: 'changed-send',
+      sentence: 'A send completes with another key or value. The check follows its invocation.',
+    });
   if (excused.latestOffset > 0)
-    warnings.push(
-      `In ${countLarge(excused.latestOffset, 'poll')}, a new consumer passed over a message ` +
+    warnings.push({
+      kind: 'latest-offset',
+      sentence:
+        `In ${countLarge(excused.latestOffset, 'poll')}, a new consumer passed over a message ` +
         'that nobody had polled. Kafka allows that if consumers start at the latest offset.',
-    );
+    });
   return warnings;
 }

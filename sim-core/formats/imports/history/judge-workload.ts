@@ -9,7 +9,8 @@ export interface KeyFinding extends Finding {
   readonly key: string;
 }
 
-export interface WorkloadJudgement extends WorkloadResult {
+export interface WorkloadJudgement extends Omit<WorkloadResult, 'warnings'> {
+  readonly warnings: readonly string[];
   readonly findings: readonly KeyFinding[];
 }
 
@@ -23,7 +24,10 @@ export function judgeWorkload({ workload, operations, initial }: WorkloadFile): 
     return {
       ...result,
       findings,
-      warnings: [...result.warnings, ...(isVacuous ? [NOTHING_CHECKED] : [])].map(name),
+      warnings: [
+        ...result.warnings.map(({ sentence }) => sentence),
+        ...(isVacuous ? [NOTHING_CHECKED] : []),
+      ].map(name),
       sentence: name(result.extent || result.sentence),
     };
   });

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { toReport } from './report.ts';
+
+function listWarnings(...warned) {
+  const passed = { verdict: { outcome: 'holds' }, isExercised: true, outcomes: [], size: {} };
+  const runs = warned.map((fields, seed) => ({ ...passed, seed, ...fields }));
+  return toReport({ runs, explanations: [] }, 'javascript').value.warnings;
+}
+
+it('reports the first warning of each kind, whatever its words', () => {
+  const first = { warnings: ['1 poll is late.'], warningKinds: ['late'] };
+  const second = {
+    warnings: ['2 polls are late.', 'A line is empty.'],
+    warningKinds: ['late', 'blank'],
+  };
+  expect(listWarnings(first, second)).toEqual(['1 poll is late.', 'A line is empty.']);
+});
+
+it('keeps the warnings of a shard that has no kinds', () => {
+  expect(listWarnings({ warnings: ['a', 'b'] }, { warnings: ['a'] })).toEqual(['a', 'b']);
+});
