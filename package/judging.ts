@@ -1,6 +1,6 @@
 /** Library API for checking histories against a model. */
 import type { Json } from '../sim-core/base/json.ts';
-import { err, type Result } from '../sim-core/base/result.ts';
+import type { Result } from '../sim-core/base/result.ts';
 import { findConsistency } from '../sim-core/checkers/consistency.ts';
 import { FORMAT, VERSION } from '../sim-core/formats/exchange/history-file.ts';
 import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
@@ -162,8 +162,7 @@ function readHistory(history: HistoryInput, options: ImportOptions): Result<Judg
     return isOwn ? readOwnHistory(history, options) : readForJudging(files, options);
   }
   const text = JSON.stringify({ format: FORMAT, version: VERSION, ...history }, quoteBigInt);
-  const read = readOwnHistory(text, options);
-  return read.ok ? read : err(read.error.replace(`, on line ${read.line}:`, ':'));
+  return readOwnHistory(text, options, { hasLines: false });
 }
 
 /** `process.hrtime.bigint()` gives times that `JSON.stringify` rejects. */

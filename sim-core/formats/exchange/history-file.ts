@@ -72,6 +72,8 @@ export interface HistoryOptions {
   readonly initial?: InitialStates;
   /** True if the caller draws the nemesis's events, so no notice says that they are skipped. */
   readonly showsFaults?: boolean;
+  /** False if the text was made from an object, so that its lines mean nothing to the user. */
+  readonly hasLines?: boolean;
 }
 
 export function readHistoryDocument(text: string): Result<HistoryDocument> {
@@ -86,7 +88,8 @@ export function readHistoryDocument(text: string): Result<HistoryDocument> {
 export function parseHistory(text: string, overrides: HistoryOptions = {}): Result<HistoryFile> {
   const document = readHistoryDocument(text);
   if (!document.ok) return document;
-  const { header, notices, lineOf } = document.value;
+  const { header, notices } = document.value;
+  const lineOf = overrides.hasLines === false ? () => 0 : document.value.lineOf;
   const model = overrides.model ? ok(overrides.model) : readModel(header);
   if (!model.ok) return model;
   const initial = readInitial(header['initial'] ?? {}, overrides.initial ?? {}, model.value);

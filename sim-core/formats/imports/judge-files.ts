@@ -50,19 +50,27 @@ export function isForeign(file: InputFile): boolean {
 }
 
 /** Parses a history in Lightcone's own format. */
-export function readOwnHistory(text: string, options: ImportOptions): Result<JudgeInput> {
-  const history = validate(parseOwnHistory(text, options), options);
+export function readOwnHistory(
+  text: string,
+  options: ImportOptions,
+  { hasLines = true } = {},
+): Result<JudgeInput> {
+  const history = validate(parseOwnHistory(text, options, hasLines), options);
   return history.ok ? ok({ history: history.value, published: null }) : history;
 }
 
-function parseOwnHistory(text: string, options: ImportOptions): Result<HistoryFile> {
+function parseOwnHistory(
+  text: string,
+  options: ImportOptions,
+  hasLines: boolean,
+): Result<HistoryFile> {
   if (WORKLOAD_NAMES.includes(options.model ?? '')) {
     return err(`The model ${options.model} is for histories in Jepsen’s format.`);
   }
   const model = options.model === undefined ? null : findModel(options.model);
   if (model && !model.ok) return model;
   const overrides = { ...(model && { model: model.value }), initial: options.initialByKey ?? {} };
-  const history = parseHistory(text, overrides);
+  const history = parseHistory(text, { ...overrides, hasLines });
   if (!history.ok || options.initial === undefined) return history;
   const { initial: common } = options;
   const byKey = Object.fromEntries(history.value.operations.map(({ key }) => [key, common]));
