@@ -75,6 +75,40 @@ describe('the named assumption', () => {
     expect(diagnosis.sentence).toContain('You duplicated get 1');
   });
 
+  it('is broken by the edit of the request that the verdict names', () => {
+    const edits = [0, 1].map((n) => ({ ...duplicate, type: 'update', n }));
+    const { verdicts, diagnoses } = replayEdited('store/client-order sequential', edits);
+    expect(verdicts.find(({ claim }) => claim === 'exactly-once').sentence).toContain('A#1');
+    const diagnosis = diagnoses.find(({ claims }) => claims.includes('exactly-once'));
+    expect(diagnosis.sentence).toMatch(/You duplicated update 1 from A to server\.$/);
+  });
+
+  it('is not broken by an edit that only renumbers the request', () => {
+    const edits = [...reboot('A', 0.1, 1), duplicate];
+    const { diagnoses } = replayEdited(STORE, edits);
+    const diagnosis = diagnoses.find(({ claims }) => claims.includes('exactly-once'));
+    expect(diagnosis.sentence).toContain('You duplicated get 1');
+    expect(diagnosis.others).toBeUndefined();
+  });
+
+  it('is not about a permanent crash if a trigger restarts the node', () => {
+    const node = 'server';
+    const edits = [
+      { do: 'when', when: { kind: 'deliver', node, type: 'get' }, fault: crash(node) },
+      { do: 'when', when: { kind: 'crash', node }, after: ms(10), fault: restart(node) },
+    ];
+    const { diagnoses } = replayEdited('store/thread-safe mutex', edits);
+    const diagnosis = diagnoses.find(({ claims }) => claims.includes('every-thread-adds-one'));
+    expect(diagnosis.sentence).toMatch(/You restarted server\./);
+  });
+
+  it('names the edits that leave each client waiting', () => {
+    const edits = ['A', 'B'].map((node) => faultAt(0.1, crash(node)));
+    const { diagnoses } = replayEdited(STORE, edits);
+    const diagnosis = diagnoses.find(({ claims }) => claims.includes('both-clients-read-back'));
+    expect(diagnosis.sentence).toMatch(/crashed A.* and crashed B/);
+  });
+
   it('is never broken by an edit that matched nothing', () => {
     const edits = [faultAt(10.166, crash('server')), duplicate];
     const { diagnoses } = replayEdited('store/client-order one-connection', edits);

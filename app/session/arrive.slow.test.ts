@@ -143,7 +143,7 @@ it('rejects an invalid spec with an error message', () => {
 it('reports an edit that had no effect', () => {
   const absent = { do: 'drop', from: 'A', to: 'server', type: 'put', n: 7, copy: 0 } as const;
   const { notApplied, fingerprint } = sampleRun({ interventions: [absent] });
-  expect(notApplied).toEqual([
+  expect(notApplied.map(({ sentence }) => sentence)).toEqual([
     'The intervention “drop put 8 from A to server” matched nothing in this run.',
   ]);
   expect(fingerprint).toBe(run.fingerprint);

@@ -177,7 +177,7 @@ export function collectNotices(run: OpenRun): readonly string[] {
   const listed = lesson.claims.map(({ name }) => name);
   const unlisted = verdicts.filter(({ claim }) => !listed.includes(claim));
   return [
-    ...notApplied,
+    ...notApplied.map(({ sentence }) => sentence),
     ...unlisted.map(({ sentence }) => sentence),
     ...(duplicate ? [duplicate] : []),
   ];

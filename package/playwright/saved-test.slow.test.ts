@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../../scenarios/live/scenarios.ts';
 import { createDraw, playAtRandom, startLive } from '../../scenarios/live/testing/play.ts';
-import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
+import { toNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import { writeSavedTest } from '../../sim-core/run/live/saved-test.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { runCluster } from '../../sim-core/run/run.ts';
@@ -35,7 +35,7 @@ function save(input, options = {}) {
   return withRequest(input, options, (request, scenarios) => {
     const { cluster, spec } = unwrap(prepareRun(scenarios, request.spec));
     const result = runCluster(cluster, spec);
-    return writeSavedTest({ ...result, notApplied: result.notApplied.map(describeNotApplied) });
+    return writeSavedTest({ ...result, notApplied: result.notApplied.map(toNotApplied) });
   });
 }
 

@@ -147,6 +147,8 @@ export interface Judgement extends VerdictDetails {
   readonly headline?: string;
   /** Indexes of the events that show the result, in ascending order. */
   readonly witness: readonly number[];
+  /** The nodes, jobs or values that a violation is about, if its witness does not identify them. */
+  readonly subjects?: readonly string[];
   /** Number of times that the premise was met. Zero means that the claim held vacuously. */
   readonly premises: number;
   /** Data for the diagram in addition to the witness. */

@@ -10,6 +10,7 @@ import type { Intervention, Step, Steps, TimerName } from '../kernel/interventio
 import type { ScriptedFault } from '../kernel/script.ts';
 import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../network/faults.ts';
 import { describeMessage } from '../network/interventions.ts';
+import { interventionKey, type NotApplied } from '../spec/intervention-key.ts';
 import { getDescriptor } from '../trace/faults/descriptors.ts';
 import { describeNode, describeUnsynced, joinNodes } from '../trace/faults/phrases.ts';
 import type { DisplayNames } from '../trace/guide.ts';
@@ -114,6 +115,10 @@ function findSubject(one: Intervention): NodeId | undefined {
 function findFaultSubject(fault: Fault): NodeId | undefined {
   const descriptor = getDescriptor(fault);
   return descriptor.startsWithWord ? undefined : descriptor.listNodes(fault)[0];
+}
+
+export function toNotApplied(one: Intervention): NotApplied {
+  return { key: interventionKey(one), sentence: describeNotApplied(one) };
 }
 
 /** Describes an intervention that matched nothing in a run. */

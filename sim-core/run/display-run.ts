@@ -9,6 +9,7 @@ import { freezeStepper, freezeRecorder } from '../kernel/frozen.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import type { LinkKind } from '../network/rules.ts';
+import type { NotApplied } from '../spec/intervention-key.ts';
 import { extendRun } from './extend-run.ts';
 import { isSolved, watchGoal } from './goal.ts';
 import type { Beat, Lesson } from '../lesson/lesson.ts';
@@ -28,7 +29,7 @@ import { findSteps } from './steps.ts';
 import type { LocatedBeat, WatchedRun } from './story/beat.ts';
 import { tellStory } from './story/tell-story.ts';
 import { watchStory } from '../lesson/story.ts';
-import { describeNotApplied } from '../lesson/describe-fault.ts';
+import { toNotApplied } from '../lesson/describe-fault.ts';
 import type { TraceData } from '../trace/columns.ts';
 import type { Guide } from '../trace/guide.ts';
 import { openTrace } from '../trace/trace.ts';
@@ -54,8 +55,7 @@ export interface RunPayload {
   readonly beats: readonly LocatedBeat[];
   /** True if the run solves the lesson's challenge. */
   readonly solved: boolean;
-  /** Messages about interventions that matched nothing. */
-  readonly notApplied: readonly string[];
+  readonly notApplied: readonly NotApplied[];
   /** The fault models of the lesson's variants. Omitted for a user's protocol. */
   readonly tolerates?: Tolerances;
   /** Why this variant's guarantees are violated. Omitted if none is. */
@@ -134,7 +134,7 @@ export function runForDisplay(
     protocols: scenario.family?.protocols ?? [],
     links: cluster.network.links,
     solved: goal !== null && isSolved(shown, goal, verdicts),
-    notApplied: result.notApplied.map(describeNotApplied),
+    notApplied: result.notApplied.map(toNotApplied),
     ...(spec.scenario !== PROTOCOL_ID && { tolerates: listTolerances(scenario) }),
     ...(diagnoses.length > 0 && { diagnoses }),
     ...(skipped.length > 0 && { skipped: skipped.map(({ sentence }) => sentence) }),

@@ -314,7 +314,7 @@ function confirmViolations(
     const holdsLater = later.some(
       ({ claim, outcome }) => claim === verdict.claim && outcome === 'holds',
     );
-    const { headline: _, ...rest } = verdict;
+    const { headline: _headline, subjects: _subjects, ...rest } = verdict;
     return holdsLater ? { ...rest, ...unknown(TOO_EARLY) } : verdict;
   });
 }

@@ -5,8 +5,11 @@ import type { Json } from '../base/json.ts';
 
 const MAX_NAMED_MESSAGES = 3;
 
-/** Returns "waiting for vote; mailbox: ack from B", or '' if the node has no waiting script. */
-export function describeScript(runtime: Json = null): string {
+/**
+ * Returns "waiting for vote; mailbox: ack from B", or '' if the node has no waiting script.
+ * @param place says where the script waits, such as " in line 5"
+ */
+export function describeScript(runtime: Json = null, place = ''): string {
   const { waiting } = getScript(runtime);
   if (waiting === undefined) return '';
   const { types, received, hasCondition } = getFields(waiting);
@@ -14,7 +17,9 @@ export function describeScript(runtime: Json = null): string {
   const senders = Object.keys(getFields(received ?? null));
   const soFar = senders.length === 0 ? '' : ` (so far from ${formatList(senders)})`;
   const activity =
-    awaited || hasCondition ? `waiting for ${awaited || 'its condition'}${soFar}` : 'sleeping';
+    awaited || hasCondition
+      ? `waiting${place} for ${awaited || 'its condition'}${soFar}`
+      : 'sleeping';
   const mailbox = listMailbox(runtime).map(({ type, from }) => `${type} from ${from}`);
   if (mailbox.length === 0) return activity;
   const named = mailbox.slice(0, MAX_NAMED_MESSAGES);

@@ -17,6 +17,7 @@ import type { Measurement } from '../../../sim-core/checkers/measure.ts';
 import type { Lesson, Variant } from '../../../sim-core/lesson/lesson.ts';
 import { isLiveSpec } from '../../../sim-core/lesson/live.ts';
 import type { LocatedBeat, RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { NotApplied } from '../../../sim-core/spec/intervention-key.ts';
 import type { LinkKind, RunSpec } from '../../../sim-core/spec/spec.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import { openMoments, type MomentAt } from '../../../sim-core/trace/moment.ts';
@@ -61,7 +62,7 @@ export interface OpenRun extends OpenRecording, Pick<RunPayload, 'tolerates' | '
   readonly fingerprint: string;
   /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
-  readonly notApplied: readonly string[];
+  readonly notApplied: readonly NotApplied[];
   /** True for a live run, whose figure shows only a part of it. */
   readonly isLive?: boolean;
   /** The model of the operations, if a claim declares one. */

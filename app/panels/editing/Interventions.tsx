@@ -1,7 +1,7 @@
 /** List of the run's interventions. The user can jump to, change, remove, undo and redo them. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { describeNotApplied } from '../../../sim-core/lesson/describe-fault.ts';
+import { isNotApplied } from '../../../sim-core/spec/intervention-key.ts';
 import { goTo, player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import type { Intervention } from '../../session/undo/history.ts';
@@ -115,7 +115,7 @@ interface LabelProps {
 /** Links to the event where the intervention took effect, or notes that it matched nothing. */
 function Label({ run: { trace, notApplied }, intervention, words }: LabelProps) {
   const event = findEffectEvent(trace, intervention);
-  if (notApplied.includes(describeNotApplied(intervention))) {
+  if (isNotApplied(intervention, notApplied)) {
     return (
       <span className={`${styles['words']} ${styles['vain']}`}>
         <SafeText text={words} /> <em>(matched nothing)</em>

@@ -1,11 +1,11 @@
 /** Screen reader announcements of an edit and its effect on the run. */
+import { interventionKey } from '../../../sim-core/spec/intervention-key.ts';
 import type { LinkKind } from '../../../sim-core/spec/spec.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import type { Intervention, Interventions } from '../../session/undo/history.ts';
 import { describeSolution, describeVerdict } from '../../model/text/claim-text.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { findChangedVerdicts } from './previous-run.ts';
-import { interventionKey } from './offers/interventions.ts';
 import { formatIntervention } from './offers/format-intervention.ts';
 
 /**

@@ -199,7 +199,7 @@ export function RecoveryLinks({ problem: { links, manual }, framed }: RecoveryLi
 function Notices({ notices }: { readonly notices: readonly string[] }) {
   const run = useStore(current, (state) => state.run);
   const notApplied = notices.filter(
-    (notice) => run && hasSpec(run) && run.notApplied.includes(notice),
+    (notice) => run && hasSpec(run) && run.notApplied.some(({ sentence }) => sentence === notice),
   );
   if (notApplied.length <= FEW) return <p>{renderText(notices)}</p>;
   const others = notices.filter((notice) => !notApplied.includes(notice));

@@ -148,6 +148,7 @@ function readReports(): Pick<PageState, 'problem' | 'verdicts' | 'notices' | 'no
   const { error } = protocolStore.getState();
   const { view } = live.getState();
   const shown = place === 'live' ? view : place === 'lab' || place === 'explore' ? run : null;
+  const notApplied = shown && 'notApplied' in shown ? (shown.notApplied ?? []) : [];
   return {
     problem: problem?.sentence ?? null,
     verdicts: (shown?.verdicts ?? []).map(({ claim, outcome, sentence, code }) => {
@@ -158,6 +159,6 @@ function readReports(): Pick<PageState, 'problem' | 'verdicts' | 'notices' | 'no
       ...(error ? [error.error] : []),
       ...notices,
     ],
-    notApplied: shown && 'notApplied' in shown ? (shown.notApplied ?? []) : [],
+    notApplied: notApplied.map(({ sentence }) => sentence),
   };
 }

@@ -216,8 +216,8 @@ async function replace(now: LiveSnapshot, request: LiveRequest): Promise<Result<
 /** Returns a notice if some of a run's actions had no effect. */
 export function describeNotApplied({ notApplied = [] }: LiveView): string[] {
   if (notApplied.length === 0) return [];
-  const named = notApplied.slice(0, MAX_NAMED).join(' ');
-  return [`${count(notApplied.length, 'action')} had no effect in this run. ${named}`];
+  const named = notApplied.slice(0, MAX_NAMED).map(({ sentence }) => sentence);
+  return [`${count(notApplied.length, 'action')} had no effect in this run. ${named.join(' ')}`];
 }
 
 const MAX_NAMED = 2;

@@ -9,7 +9,7 @@ import { getDetails, type Problem } from '../../base/result.ts';
 import { unknown, violated, type Judgement } from '../../checkers/claim.ts';
 import { toWitness } from '../../checkers/stated.ts';
 import type { NodeView } from '../../trace/event.ts';
-import { describeScript } from '../../trace/user-script.ts';
+import { describeScript, getScript } from '../../trace/user-script.ts';
 import { formatData } from '../program/data.ts';
 import { isTraitor, RUNTIME_FIELD, UNORDERED } from '../program/program.ts';
 import { HISTORY, type Answer, type Subject, type UserClaim } from './ask-claim.ts';
@@ -80,7 +80,12 @@ export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): 
   const own = evaluation.sentence?.replace(/[.?!]?$/, (end) => end || '.');
   const judgement = violated(own ?? `${headline}${because}.${scripts}`, toWitness(events));
   const listsValues = own === undefined && texts.length > 0 && claim.kind !== 'possible';
-  return listsValues ? { ...judgement, headline } : judgement;
+  // At the end of a run, the witness has the latest events, which need not be the cause.
+  const subjects = claim.kind === 'atEnd' && [
+    ...reads.map((read) => read.join('.')),
+    ...nodes.filter(hasWaitingScript).map(({ name }) => name),
+  ];
+  return { ...judgement, ...(listsValues && { headline }), ...(subjects && { subjects }) };
 }
 
 /**
@@ -99,15 +104,15 @@ function selectDetails(details: readonly Detail[]): Detail[] {
  */
 export function describeWaitingScripts(nodes: readonly NodeView[]): string {
   const waiting = nodes
-    .map(({ name, status, fields }) => [
-      name,
-      status === 'up' ? describeScript(fields[RUNTIME_FIELD]) : '',
-    ])
-    .filter(([, script]) => script !== '')
-    .map(([name, script]) => ` ${name} is still ${script}.`);
+    .filter(hasWaitingScript)
+    .map(({ name, fields }) => ` ${name} is still ${describeScript(fields[RUNTIME_FIELD])}.`);
   const rest = waiting.length - MAX_SCRIPTS;
   const others = rest > 1 ? [` ${count(rest, 'other script')} are still waiting.`] : [];
   return [...(rest > 1 ? waiting.slice(0, MAX_SCRIPTS) : waiting), ...others].join('');
+}
+
+function hasWaitingScript({ status, fields }: NodeView): boolean {
+  return status === 'up' && getScript(fields[RUNTIME_FIELD] ?? null)['waiting'] !== undefined;
 }
 
 function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {

@@ -107,7 +107,7 @@ export function eachEventually(
           if (others.length === 0) return holds(observer.fine(), clients.length, witness);
           return judgeMissingEvent(observer.otherwise(others.join(' and ')), run, {
             witness,
-            premises: 1,
+            subjects: others,
           });
         },
       };
@@ -122,10 +122,15 @@ export function eachEventually(
 export function judgeMissingEvent(
   sentence: string,
   { cut, events }: RunEnd,
-  { witness = [], premises = 1 }: Partial<Pick<Judgement, 'witness' | 'premises'>> = {},
+  {
+    witness = [],
+    premises = 1,
+    subjects,
+  }: Partial<Pick<Judgement, 'witness' | 'premises' | 'subjects'>> = {},
 ): Judgement {
   const seen = witness.length > 0 || events === 0 ? witness : [events - 1];
-  return cut ? unknown(sentence, seen) : violated(sentence, seen, Math.max(1, premises));
+  if (cut) return unknown(sentence, seen);
+  return { ...violated(sentence, seen, Math.max(1, premises)), ...(subjects && { subjects }) };
 }
 
 /** @deprecated Former name, kept for third-party code. @public */

@@ -77,7 +77,11 @@ export function everybodyKnows(recipients: readonly NodeId[]): Claim {
           if (uninformed.length === 0)
             return holds('All recipients know.', recipients.length, witness);
           const sentence = `${uninformed.join(' and ')} never learned of the announcement.`;
-          return judgeMissingEvent(sentence, run, { witness, premises: recipients.length });
+          return judgeMissingEvent(sentence, run, {
+            witness,
+            premises: recipients.length,
+            subjects: uninformed,
+          });
         },
       };
     },

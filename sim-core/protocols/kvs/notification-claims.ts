@@ -57,14 +57,14 @@ export function statesMissed(followed: FollowedJob): Claim {
       const [first] = missed;
       if (!first)
         return holds(`${follower} saw ${count(written.length, 'state')}.`, written.length);
-      const names = missed.map(({ value }) => String(value)).join(', ');
+      const subjects = missed.map(({ value }) => String(value));
       const next = seen.find(({ event }) => event > first.event);
       const witness = toWitness([
         ...missed.map(({ event }) => event),
         ...(next ? [next.event] : []),
       ]);
-      const sentence = `${follower} never saw that ${about} was ${names}.`;
-      return judgeMissingEvent(sentence, run, { witness, premises: written.length });
+      const sentence = `${follower} never saw that ${about} was ${subjects.join(', ')}.`;
+      return judgeMissingEvent(sentence, run, { witness, subjects, premises: written.length });
     }),
   );
 }

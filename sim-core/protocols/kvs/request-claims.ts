@@ -34,9 +34,10 @@ export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
       const written = statuses.filter(({ writtenAt }) => writtenAt >= 0);
       const unserved = written.filter(({ servedAt }) => servedAt.length === 0);
       if (unserved.length === 0) return holds('Every request was served.', written.length);
-      const who = unserved.map(({ client }) => client).join(' and ');
+      const subjects = unserved.map(({ client }) => client);
       const witness = toWitness(unserved.map(({ writtenAt }) => writtenAt));
-      return judgeMissingEvent(`No response was stored for ${who}.`, run, { witness, premises: 1 });
+      const sentence = `No response was stored for ${subjects.join(' and ')}.`;
+      return judgeMissingEvent(sentence, run, { witness, subjects });
     }),
   );
 }

@@ -96,6 +96,7 @@ export function everyThreadEnds(): Claim {
           const why = crash === undefined ? '' : ': its process crashed';
           const premises = done + open.size;
           return judgeMissingEvent(`${name} began a turn and never finished it${why}.`, run, {
+            subjects: [name],
             witness,
             premises,
           });

@@ -258,7 +258,7 @@ export function workIsDone(workers: readonly NodeId[]): Claim {
     const witness = toWitness(living.flatMap((name) => done(name)?.ended ?? []));
     if (idle.length > 0 || living.length === 0) {
       const names = living.length === 0 ? workers : idle;
-      const seen = { witness: [...witness, run.events - 1], premises: 1 };
+      const seen = { witness: [...witness, run.events - 1], subjects: names };
       return judgeMissingEvent(`${formatList(names)} finished no work.`, run, seen);
     }
     return holds(`${count(living.length, 'worker')} finished some work.`, living.length, witness);
@@ -274,7 +274,7 @@ export function allAsk(nodes: readonly NodeId[]): Claim {
     if (silent.length === 0)
       return holds(`${formatList(nodes)} sent a request.`, nodes.length, witness);
     const sentence = `${formatList(silent)} never began a blocking send or broadcast.`;
-    return judgeMissingEvent(sentence, run, { witness });
+    return judgeMissingEvent(sentence, run, { witness, subjects: silent });
   });
 }
 

@@ -165,7 +165,10 @@ export function taskLost(tasks: readonly string[]): Claim {
           const sentTasks = tasks.filter((task) => sent.has(task));
           const lost = sentTasks.filter((task) => findWork(calls, task).length === 0);
           if (lost.length > 0)
-            return judgeMissingEvent(describeUnstarted(lost), run, { premises: sentTasks.length });
+            return judgeMissingEvent(describeUnstarted(lost), run, {
+              premises: sentTasks.length,
+              subjects: lost,
+            });
           const sentence = `${formatEach(sentTasks.length, 'task', 'started')}.`;
           return holds(sentTasks.length === 0 ? 'No task was sent.' : sentence, sentTasks.length);
         },

@@ -65,19 +65,20 @@ export function memberStoppedForever(): Claim {
           if (isBelief(event, 'the ring', RING_STOPPED)) stops++;
         },
         state: () => ring.state(),
-        verdict({ cut }) {
+        verdict(run) {
           const stopped = ring.findBelievers(RING_STOPPED);
           const [first] = stopped;
           if (!first) {
             const sentence = 'Every member that stopped later resumed.';
             return holds(stops === 0 ? NONE_STOPPED : sentence, stops);
           }
-          const who = formatList(stopped.map(({ node }) => node));
+          const subjects = stopped.map(({ node }) => node);
+          const who = formatList(subjects);
           const state =
             stopped.length === 1 ? 'has been stopped' : `are still stopped, ${first.node}`;
           const sentence = `${who} ${state} since ${formatTime(first.at)}.`;
           const witness = faults.getWitness(stopped);
-          return cut ? unknown(sentence, witness) : violated(sentence, witness, stops);
+          return judgeMissingEvent(sentence, run, { witness, subjects, premises: stops });
         },
       };
     },
@@ -104,7 +105,7 @@ export function ringStoppedForever(): Claim {
           if (event.part !== 'master' || event.kind === 'crash') ring.see(event);
         },
         state: () => serializeState([ring, stops > 0]),
-        verdict({ cut }) {
+        verdict(run) {
           const stopped = ring.findBelievers(RING_STOPPED);
           const running = ring.findBelievers('is at work');
           if (stops === 0) return holds(NONE_STOPPED, 0);
@@ -112,10 +113,11 @@ export function ringStoppedForever(): Claim {
           const [first] = running;
           if (first) return holds(`${first.node} is working.`, stops, [first.index]);
           const witness = faults.getWitness(stopped);
-          const who = formatList(stopped.map(({ node }) => node));
+          const subjects = stopped.map(({ node }) => node);
+          const who = formatList(subjects);
           const verb = stopped.length === 1 ? 'is' : 'are';
           const sentence = `${who} ${verb} stopped at the end, and no other member is working.`;
-          return cut ? unknown(sentence, witness) : violated(sentence, witness, stops);
+          return judgeMissingEvent(sentence, run, { witness, subjects, premises: stops });
         },
       };
     },
@@ -139,7 +141,8 @@ export function theRingResumes(jobs: number): Claim {
         state: () => serializeState(missing),
         verdict(run) {
           if (missing.size === 0) return holds(`All ${jobs} jobs were run.`, jobs, [last]);
-          return judgeMissingEvent(`${formatJobs([...missing])} never run.`, run, { premises: 1 });
+          const subjects = [...missing].map((job) => `job ${job}`);
+          return judgeMissingEvent(`${formatJobs([...missing])} never run.`, run, { subjects });
         },
       };
     },
@@ -194,7 +197,11 @@ export function jobNeverRun(jobs: number): Claim {
           if (missing.length === 0) return holds(`All ${jobs} jobs were run.`, jobs);
           const sentence = `${formatJobs(missing)} never run.`;
           const witness = toWitness([last]);
-          return cut ? unknown(sentence, witness) : violated(sentence, witness, jobs);
+          if (cut) return unknown(sentence, witness);
+          return {
+            ...violated(sentence, witness, jobs),
+            subjects: missing.map((job) => `job ${job}`),
+          };
         },
       };
     },

@@ -2,9 +2,11 @@
  * Diagnosis of a fixed or correct variant that violates a claim. An edit is blamed only if the
  * violation needs it, so a harmless edit outside the fault model cannot excuse a bug.
  */
+import { getItem } from '../../base/checked.ts';
 import { formatList } from '../../base/format.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Verdict } from '../../checkers/claim.ts';
+import { identifyViolation, type ViolationKeys } from '../../checkers/same-violation.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { OURS, type Assumption } from '../../lesson/fault-model.ts';
 import { isLiveId, isLiveSpec } from '../../lesson/live.ts';
@@ -33,7 +35,8 @@ type Edits = readonly Intervention[];
 
 /** Repeats the run with other edits. */
 type Replayer = (edits: Edits) => {
-  readonly violations: readonly Verdict[];
+  /** By claim. */
+  readonly violations: ReadonlyMap<string, ViolationKeys>;
   readonly faults: readonly UserFault[];
   /** The time of each event. */
   readonly times: readonly Micros[];
@@ -85,14 +88,21 @@ function findCauses(
     ...suspects.map((suspect) => (edits: Edits) => edits.filter((edit) => edit !== suspect)),
     (edits: Edits) => edits.map(keepDisk),
   ];
-  const reduce = (isKept: (violation: Verdict) => boolean) =>
-    reductions.reduce((edits, shorten) => {
-      const { violations } = replay(shorten(edits));
-      return violations.some((one) => one.claim === claim && isKept(one)) ? shorten(edits) : edits;
-    }, all);
-  if (listBreaches(reduce(() => true)).length === 0) return [];
-  // Fewer edits may violate the claim in another way, which would not explain this run.
-  const breaches = listBreaches(reduce((one) => omitNumbers(one) === omitNumbers(verdict)));
+  const findViolation = (edits: Edits) => replay(edits).violations.get(claim);
+  const reduce = (from: Edits, isEnough: (edits: Edits) => boolean) =>
+    reductions.reduce(
+      (edits, shorten) => (isEnough(shorten(edits)) ? shorten(edits) : edits),
+      from,
+    );
+  const isViolated = (edits: Edits) => findViolation(edits) !== undefined;
+  if (listBreaches(reduce(all, isViolated)).length === 0) return [];
+  const keeps = (key: keyof ViolationKeys) => (edits: Edits) =>
+    isViolated(edits) &&
+    findViolation(edits)?.[key] === findViolation(all)?.[key] &&
+    !hasLostRepair(replay(edits).faults, replay(all).faults);
+  // Fewer edits may violate the claim in another way, which would not explain this run. The edits
+  // without any effect on the violation go first, so that none can stand in for the real cause.
+  const breaches = listBreaches(reduce(reduce(all, keeps('exact')), keeps('similar')));
   const guarantee = tolerance.claims.safety.includes(claim) ? 'safety' : 'progress';
   const rank = ({ assumption, faults }: Breach) =>
     // Every list of steps ignores time, so a fault of a node or a link says more.
@@ -123,18 +133,18 @@ function findLiveCauses(
   });
 }
 
+/** True if a trial lacks the edit that ends a fault. It would say that a node crashed for good. */
+function hasLostRepair(trial: readonly UserFault[], original: readonly UserFault[]): boolean {
+  const isEndless = ({ lasts }: UserFault): boolean => lasts === Infinity;
+  return trial.filter(isEndless).some(({ edit }) => {
+    return !original.some((one) => one.edit === edit && isEndless(one));
+  });
+}
+
 /** Replaces a restart with an empty disk by an ordinary restart. */
 function keepDisk(edit: Intervention): Intervention {
   const isRestart = 'fault' in edit && edit.fault.type === 'restart';
   return isRestart && 'node' in edit.fault ? { ...edit, fault: restart(edit.fault.node) } : edit;
-}
-
-/**
- * Times and counts differ between two runs that fail in the same way. Witnesses cannot replace this
- * comparison: if something never happens, only the sentence says to which node.
- */
-function omitNumbers({ sentence }: Verdict): string {
-  return sentence.replaceAll(/\b\d[\d.,]*(?: m?s\b)?/g, '');
 }
 
 function createReplayer({ cluster, spec }: PreparedRun, { ended }: RunResult): Replayer {
@@ -145,8 +155,13 @@ function createReplayer({ cluster, spec }: PreparedRun, { ended }: RunResult): R
     const recorder = recordFaults();
     const edited = { ...spec, interventions };
     const result = runCluster({ ...cluster, bounds }, edited, { ...options, recorder });
-    const { times } = recorder;
-    return { violations: listViolations(result), faults: listUserFaults(result, recorder), times };
+    const { events } = recorder;
+    const list = { length: events.length, event: (index: number) => getItem(events, index) };
+    const violations = new Map(
+      listViolations(result).map((one) => [one.claim, identifyViolation(one, list)]),
+    );
+    const times = events.map(({ at }) => at);
+    return { violations, faults: listUserFaults(result, recorder), times };
   };
   return (edits) => {
     const key = JSON.stringify(edits);

@@ -5,6 +5,7 @@
 import type { NodeId } from '../../base/names.ts';
 import { keyedRng } from '../../base/rng.ts';
 import { formatTime, type Micros } from '../../base/time.ts';
+import type { EventOutline } from '../../checkers/same-violation.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import type { TimedFault } from '../../kernel/script.ts';
@@ -42,17 +43,25 @@ export interface FaultLog {
   readonly faults: TimedFault[];
 }
 
-/** Also keeps the time of each event. */
-export function recordFaults(): FaultLog & Recorder & { readonly times: readonly Micros[] } {
-  const times: Micros[] = [];
+/** Also keeps an outline of each event. */
+export function recordFaults(): FaultLog & Recorder & { readonly events: readonly EventOutline[] } {
+  const events: EventOutline[] = [];
   const log: FaultLog = { nodes: [], traitors: [], links: new Map(), faults: [] };
   return {
     ...log,
-    times,
+    events,
     ignoresPayloadText: true,
     event(event) {
-      const { kind, at, node, peer } = event;
-      times.push(at);
+      const { kind, at, node, peer, type, why, request } = event;
+      events.push({
+        at,
+        node,
+        kind,
+        type,
+        why,
+        request,
+        data: kind === 'fact' ? event.data : null,
+      });
       if (kind === 'start' && !log.nodes.includes(node)) log.nodes.push(node);
       if (kind === 'send') log.links.set(`${node}>${peer}`, { from: node, to: peer });
       if (readDrawing(event)?.shape === 'traitor') log.traitors.push(node);

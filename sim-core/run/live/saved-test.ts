@@ -6,8 +6,8 @@
 import { formatTime, type Micros } from '../../base/time.ts';
 import { fieldsToSource, toSource, toTemplate } from '../../base/to-source.ts';
 import { isExercised, type Verdict } from '../../checkers/claim.ts';
-import { describeNotApplied } from '../../lesson/describe-fault.ts';
 import { isLiveId } from '../../lesson/live.ts';
+import { isNotApplied, type NotApplied } from '../../spec/intervention-key.ts';
 import { writeRunLink } from '../../spec/link.ts';
 import { unpackCode } from '../../spec/protocol-code.ts';
 import { pickEnd, type Intervention, type RunSpec } from '../../spec/spec.ts';
@@ -19,8 +19,7 @@ export interface SavedRun {
   readonly spec: RunSpec;
   readonly verdicts: readonly (Verdict & { readonly isObservation?: boolean })[];
   readonly fingerprint: string;
-  /** The sentences about interventions that matched nothing. */
-  readonly notApplied?: readonly string[] | undefined;
+  readonly notApplied?: readonly NotApplied[] | undefined;
 }
 
 /** The page computes the run again after each call. That would make a longer test slow. */
@@ -70,7 +69,7 @@ function writeCalls({ spec, fingerprint, notApplied = [] }: SavedRun): string[] 
   const unmatched = interventions.filter((one) => {
     const isTooLate = 'at' in one && one.at > (ends ?? Infinity);
     const hasMissedSteps = one.do === 'steps' && notApplied.length > 0;
-    return isTooLate || hasMissedSteps || notApplied.includes(describeNotApplied(one));
+    return isTooLate || hasMissedSteps || isNotApplied(one, notApplied);
   });
   const allowance = unmatched.length > 0 ? { allowUnmatched: true } : {};
   // Only a link with a fingerprint tells this run from a new live run.

@@ -8,7 +8,7 @@ import { canonical, type LooseJson } from '../../base/json.ts';
 import { bisect } from '../../base/lists.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
-import { describeNotApplied } from '../../lesson/describe-fault.ts';
+import { describeNotApplied, toNotApplied } from '../../lesson/describe-fault.ts';
 import { DEFAULT_SETTINGS, type LiveSettings } from '../../lesson/live.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import type { Cluster, Scenario } from '../../lesson/scenario.ts';
@@ -128,7 +128,7 @@ class Session {
       limit: run.findLimit(),
       ...(needsSetup && {
         setup: describeSetup(this.prepared),
-        notApplied: run.listNotApplied().map(describeNotApplied),
+        notApplied: run.listNotApplied().map(toNotApplied),
       }),
     });
   }

@@ -6,6 +6,7 @@ import type { Verdict } from '../../checkers/claim.ts';
 import type { NodeCommand } from '../../lesson/commands.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { LiveReading, LiveSettings } from '../../lesson/live.ts';
+import type { NotApplied } from '../../spec/intervention-key.ts';
 import type { LinkKind, MessageName, RunSpec, TimedAction, TimerName } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import type { LiveAction } from './actions.ts';
@@ -48,7 +49,7 @@ export interface LiveView {
   readonly limit: string | null;
   readonly setup?: LiveSetup;
   /** Comes with the setup. Describes each action so far that had no effect. */
-  readonly notApplied?: readonly string[];
+  readonly notApplied?: readonly NotApplied[];
 }
 
 interface LiveVerdict extends Verdict {

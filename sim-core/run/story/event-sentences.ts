@@ -32,9 +32,8 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
     case 'delay':
     case 'duplicate': {
       const name = nameMessage(cause >= 0 ? trace.event(cause) : event);
-      const fate = describeFate(event);
-      const sentence = `${event.peer}’s ${name} to ${event.node} is ${fate}`;
-      return { sentence, label: `${name} is ${fate.split(' ')[0]}` };
+      const sentence = `${event.peer}’s ${name} to ${event.node} is ${describeFate(event)}`;
+      return { sentence, label: `${name} is ${nameFate(event)}` };
     }
     case 'timerFired':
       return { sentence: describeCause(trace, event), label: `“${nameTimer(trace, event)}” fires` };
@@ -64,9 +63,10 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
 export function wordFact(trace: Trace, event: DisplayEvent, ending = ''): Wording | null {
   const phrase = describeFact(trace, event);
   if (!phrase) return null;
-  const wording = toWording(phrase.actor, `${phrase.action}${ending}`);
+  const action = `${phrase.action}${ending}`;
+  const wording = toWording(phrase.actor, action);
   // The lane does not name a job or a watcher.
-  const label = wording.sentence.replace(`At ${event.node}, `, '');
+  const label = `${phrase.party ?? phrase.actor} ${action}`;
   if (phrase.actor !== getActor(event) && fitsLabel(label)) return { ...wording, label };
   return { ...wording, label: phrase.label ?? wording.label };
 }
@@ -115,9 +115,15 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 /** "dropped by the partition" */
-export function describeFate({ kind, why }: DisplayEvent): string {
-  const verb = kind === 'delay' ? 'delayed' : why === 'partition' ? 'dropped' : 'lost';
-  return kind === 'duplicate' ? 'duplicated' : `${verb}${REASONS[why] ?? ''}`;
+export function describeFate(event: DisplayEvent): string {
+  const reason = event.kind === 'duplicate' ? '' : (REASONS[event.why] ?? '');
+  return `${nameFate(event)}${reason}`;
+}
+
+function nameFate({ kind, why }: DisplayEvent): string {
+  if (kind === 'duplicate') return 'duplicated';
+  if (kind === 'delay') return 'delayed';
+  return why === 'partition' ? 'dropped' : 'lost';
 }
 
 function nameTimer(trace: Trace, { type }: DisplayEvent): string {

@@ -11,6 +11,8 @@ import { findTrigger, formatWords } from './beat.ts';
 
 export interface FactPhrase {
   readonly actor: string;
+  /** The actor without its node, if `actor` names both. */
+  readonly party?: string;
   readonly action: string;
   /** A caption, if the action is too long for one. */
   readonly label?: string;
@@ -41,7 +43,8 @@ export function describeFact(trace: Trace, event: DisplayEvent): FactPhrase | nu
   if (action === undefined) return null;
   const { by: party, watcher } = fields;
   if (typeof watcher === 'string') return { actor: watcher, action };
-  return { actor: typeof party === 'string' ? nameSubject(event, party) : getActor(event), action };
+  if (typeof party === 'string') return { ...nameSubject(event, party), action };
+  return { actor: getActor(event), action };
 }
 
 /** Returns the guide's most specific phrase for a fact. */
@@ -76,8 +79,13 @@ export function nameClient(trace: Trace, event: DisplayEvent): string {
 }
 
 /** A fact may be about a thread, a session or a job, which the reader knows only by its node. */
-function nameSubject({ node, threads }: DisplayEvent, party: string): string {
-  return threads || party === node ? party : `At ${node}, ${nameParty(party, node)}`;
+function nameSubject(
+  { node, threads }: DisplayEvent,
+  id: string,
+): Pick<FactPhrase, 'actor' | 'party'> {
+  if (threads || id === node) return { actor: id };
+  const party = nameParty(id, node);
+  return { actor: `At ${node}, ${party}`, party };
 }
 
 const ACTIONS: Readonly<Record<string, (fact: Fields) => string>> = {

@@ -122,7 +122,7 @@ function tellVerdicts(edited: EditedTelling, worst?: TonedVerdict): void {
   for (const now of chosen) {
     if (isAuthored(matched, now) || (now !== worst && !hasRoom())) continue;
     const was = findFormer(now);
-    const shift = now === worst ? describeShiftedVerdict(now, was, runs.yours) : '';
+    const shift = now === worst ? describeShiftedVerdict(runs, now, was) : '';
     const contrast = hasTurned(now) ? describeTurn(trace, now, was, runs.yours) : shift;
     // A difference cannot be told before the edit that causes it.
     tellVerdict(telling, postpone(edited, now), contrast, contrast ? runs.edits[0]?.event : 0);

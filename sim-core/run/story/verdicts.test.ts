@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { describeShiftedVerdict, omitValues, stateVerdict } from './verdicts.ts';
+import { describeShiftedVerdict, describeTurn, omitValues, stateVerdict } from './verdicts.ts';
 
 const trace = { data: { guide: { happened: { stale: 'A client read a stale value' } } } };
+const runs = { trace, unedited: trace, yours: 'your edit' };
 
 function state(sentence, outcome = 'violated', contrast = '') {
   const verdict = { claim: 'stale', kind: 'never', tone: outcome, outcome, sentence };
@@ -37,6 +38,29 @@ it('leaves out a long list of values, but not an author’s sentence that looks 
 it('does not contrast two lists of values', () => {
   const now = { outcome: 'violated', sentence: 'Wrong: a.n = 1.' };
   const was = { outcome: 'violated', sentence: 'Wrong: a.n = 2.' };
-  expect(describeShiftedVerdict(now, was, 'your edit')).toContain('a.n = 2');
-  expect(describeShiftedVerdict(now, { ...was, headline: 'Wrong' }, 'your edit')).toBe('');
+  expect(describeShiftedVerdict(runs, now, was)).toContain('a.n = 2');
+  expect(describeShiftedVerdict(runs, now, { ...was, headline: 'Wrong' })).toBe('');
+});
+
+it('says that a long verdict differs only if it has other subjects', () => {
+  const now = {
+    outcome: 'violated',
+    sentence: 'So long. '.repeat(20),
+    witness: [],
+    subjects: ['A'],
+  };
+  const was = { ...now, sentence: 'Other words.' };
+  expect(describeShiftedVerdict(runs, now, was)).toBe('');
+  expect(describeShiftedVerdict(runs, now, { ...was, subjects: ['B'] })).toContain(
+    'details differ',
+  );
+});
+
+it('names a violated claim once, even if its name is a word of the sentence', () => {
+  const sentence = 'The order is wrong.';
+  const now = { claim: 'order', kind: 'always', outcome: 'violated', tone: 'violated', sentence };
+  const turn = describeTurn(trace, now, { outcome: 'holds', premises: 1 }, 'your edit');
+  expect(stateVerdict(trace, now, turn)).toBe(
+    'The claim “order” is violated: the order is wrong; without your edit, the claim holds.',
+  );
 });

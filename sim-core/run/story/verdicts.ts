@@ -2,10 +2,12 @@
 import { getOwn } from '../../base/fields.ts';
 import { capitalise, formatList } from '../../base/format.ts';
 import type { Verdict } from '../../checkers/claim.ts';
+import { identifyViolation } from '../../checkers/same-violation.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { getRank, getTone, type Tone } from '../../lesson/verdict-tone.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { fitsLabel, toClause, toLabel } from './beat.ts';
+import type { Comparison } from './side-effects.ts';
 
 export interface TonedVerdict extends Verdict {
   readonly tone: Tone;
@@ -47,9 +49,8 @@ export function stateVerdict(trace: Trace, verdict: TonedVerdict, contrast = '')
   const whole = toOneSentence(verdict);
   const isLong = headline !== null && `${headline}${whole}${contrast}`.length > MAX_SENTENCE;
   const details = (isLong && FIRST_CLAUSE.exec(whole)?.[0]) || whole;
-  const isStated = headline === null || details.includes(headline);
   const joint = details.includes(': ') ? ';' : ':';
-  const statement = isStated ? details : `${headline}${joint} ${toClause(details)}`;
+  const statement = headline === null ? details : `${headline}${joint} ${toClause(details)}`;
   return `${statement}${contrast && `; ${contrast}`}.`;
 }
 
@@ -75,7 +76,7 @@ export function omitValues(verdict: TonedVerdict): TonedVerdict {
 /** Says in a clause what the verdict is in the unedited run, where its outcome differs. */
 export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict, yours: string) {
   const name = nameProperty(trace, now.claim);
-  const isNamed = stateVerdict(trace, now).includes(`“${name}”`);
+  const isNamed = now.headline !== undefined || isLedByName(trace, now);
   const claim = isNamed ? 'the claim' : `the claim “${name}”`;
   if (now.outcome !== 'holds' && was.outcome === 'holds') {
     const isEvent = now.outcome === 'violated' && now.kind === 'never';
@@ -105,15 +106,22 @@ export function describeCures(trace: Trace, former: readonly TonedVerdict[], you
   return `With ${yours}, ${clauses.join(', and ')}.`;
 }
 
-/** Says in a clause that the unedited run has the same violation, with other nodes or values. */
-export function describeShiftedVerdict(now: Verdict, was: Verdict | undefined, yours: string) {
-  const omitTimes = ({ sentence }: Verdict): string => sentence.replace(/[\d.]+ m?s\b/g, '');
-  if (was?.outcome !== 'violated' || now.outcome !== 'violated') return '';
+/** Says in a clause that the unedited run violates the same claim, with other details. */
+export function describeShiftedVerdict(
+  { trace, unedited, yours }: Pick<Comparison, 'trace' | 'unedited' | 'yours'>,
+  now: Verdict,
+  was: Verdict,
+): string {
+  if (was.outcome !== 'violated' || now.outcome !== 'violated') return '';
   // A list of the values that a claim read may differ in details that do not matter.
-  if (was.headline !== undefined || omitTimes(was) === omitTimes(now)) return '';
+  if (was.headline !== undefined) return '';
+  // The story does not say the same thing twice.
+  if (now.sentence === was.sentence) return '';
   const isBrief = now.sentence.length + was.sentence.length <= MAX_BOTH;
   if (isBrief) return `without ${yours}, ${toClause(toOneSentence(was))}`;
-  return `without ${yours}, the verdict is the same but its details differ`;
+  const isSimilar =
+    identifyViolation(now, trace).similar === identifyViolation(was, unedited).similar;
+  return isSimilar ? '' : `without ${yours}, the verdict is the same but its details differ`;
 }
 
 /** A caption that says what happened, or else names the claim. */
@@ -141,14 +149,28 @@ function nameProperty(trace: Trace, claim: string): string {
   return getOwn(trace.data.guide?.didNotHappen ?? {}, claim) ?? nameClaim(trace, claim);
 }
 
+/** Returns the words that go before the checker's sentence. */
 function findHeadline(trace: Trace, verdict: TonedVerdict): string | null {
-  const { guide } = trace.data;
-  const { claim, kind, outcome, tone, sentence, lasso } = verdict;
-  if (outcome === 'holds' || lasso || guide?.words?.isLiteral) return null;
-  const name = nameClaim(trace, claim);
-  if (outcome === 'unknown') return `The claim “${nameProperty(trace, claim)}” is undecided`;
-  const happened = getOwn(guide?.happened ?? {}, claim);
-  if (happened !== undefined) return /^[a-z]/.test(happened) ? `This is ${happened}` : happened;
-  const isPlain = tone !== 'violated' || kind === 'never' || claim === 'run-is-bounded';
-  return isPlain || sentence.includes(name) ? null : `The claim “${name}” is violated`;
+  const { claim, outcome } = verdict;
+  if (isLedByName(trace, verdict)) {
+    return outcome === 'unknown'
+      ? `The claim “${nameProperty(trace, claim)}” is undecided`
+      : `The claim “${nameClaim(trace, claim)}” is violated`;
+  }
+  const happened = getOwn(trace.data.guide?.happened ?? {}, claim);
+  if (happened === undefined || isSelfContained(trace, verdict)) return null;
+  return /^[a-z]/.test(happened) ? `This is ${happened}` : happened;
+}
+
+/** True if the headline names the claim, because no other words say what is wrong. */
+function isLedByName(trace: Trace, verdict: TonedVerdict): boolean {
+  const { claim, kind, outcome, tone } = verdict;
+  if (isSelfContained(trace, verdict)) return false;
+  if (outcome === 'unknown') return true;
+  const isEvent = kind === 'never' || Object.hasOwn(trace.data.guide?.happened ?? {}, claim);
+  return tone === 'violated' && !isEvent && claim !== 'run-is-bounded';
+}
+
+function isSelfContained({ data }: Trace, { outcome, lasso }: Verdict): boolean {
+  return outcome === 'holds' || lasso !== undefined || data.guide?.words?.isLiteral === true;
 }

@@ -1,6 +1,6 @@
 /** Intervention list. Adds and removes the user's interventions. */
-import { canonical, type Json } from '../../../../sim-core/base/json.ts';
 import { ms } from '../../../../sim-core/base/time.ts';
+import { interventionKey } from '../../../../sim-core/spec/intervention-key.ts';
 import type { MessageIntervention, MessageName } from '../../../../sim-core/spec/spec.ts';
 import type { Intervention, Interventions } from '../../../session/undo/history.ts';
 
@@ -35,12 +35,6 @@ function supersedes(next: Intervention, existing: Intervention): boolean {
 
 function isSame(a: Intervention, b: Intervention): boolean {
   return interventionKey(a) === interventionKey(b);
-}
-
-/** Returns a canonical key. Equal interventions have equal keys. */
-export function interventionKey(next: Intervention): string {
-  // Every intervention is plain JSON.
-  return canonical(next as unknown as Json);
 }
 
 export function isForMessage(

@@ -11,7 +11,7 @@ import { parseInterventions } from '../../../../sim-core/spec/schema.ts';
 import { MAX_END, type TimedAction } from '../../../../sim-core/spec/spec.ts';
 import { createLessonSchema } from './lesson.ts';
 import { emptyList, parse } from './parse.ts';
-import { createVerdictSchema, fingerprint, links } from './run.ts';
+import { notAppliedSchema, createVerdictSchema, fingerprint, links } from './run.ts';
 import { check } from './size.ts';
 import { readTrace } from './trace.ts';
 
@@ -65,7 +65,7 @@ export function readLiveView(value: unknown, request: Live.LiveRequest): Live.Li
     fingerprint,
     events: whole,
     limit: z.nullable(text),
-    notApplied: z.optional(listOf(text)),
+    notApplied: z.optional(notAppliedSchema),
     setup: request.needsSetup ? createSetupSchema(request.spec.code) : z.optional(z.never()),
   });
   const view = { ...parse(schema, value), trace };

@@ -21,6 +21,7 @@ import {
 } from '../../../../sim-core/reports/fields.ts';
 import type { LocatedBeat, RunPayload } from '../../../../sim-core/run/display-run.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
+import type { NotApplied } from '../../../../sim-core/spec/intervention-key.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { createLessonSchema, historyModel } from './lesson.ts';
 import { absent, emptyList, parse } from './parse.ts';
@@ -30,6 +31,8 @@ import { readTrace } from './trace.ts';
 
 export const fingerprint = text.check(z.regex(/^[0-9a-f]{16}$/, 'expected a fingerprint'));
 export const links = z.enum(['ordered', 'fifo', 'unordered']);
+
+export const notAppliedSchema = listOf(objectOf<NotApplied>({ key: z.string(), sentence: text }));
 
 /** Accepts a spec of the requested protocol, with any variant, seed, parameters and edits. */
 export function checkCode(spec: RunSpec, { scenario, code }: Partial<RunSpec>): void {
@@ -63,7 +66,7 @@ export function readRun(value: unknown, requested: Partial<RunSpec>): RunPayload
       }),
     ),
     solved: z.literal(false),
-    notApplied: texts,
+    notApplied: notAppliedSchema,
     skipped: absent,
     tolerates: absent,
     diagnoses: absent,
@@ -112,6 +115,7 @@ export function createVerdictSchema(event: z.ZodMiniType<number>): z.ZodMiniType
     sentence: text,
     headline: z.exactOptional(text),
     witness: listOf(event),
+    subjects: z.exactOptional(texts),
     premises: whole,
     ...verdictDetails,
     lasso: z.optional(objectOf<Lasso>({ from: event, title: text, label: text })),
