@@ -1,11 +1,12 @@
 /** Family definition: the textbook algorithms, each written with the public API. */
 import type { Family } from '../../sim-core/lesson/family.ts';
+import { OWN_CLAIM_SOURCE } from '../../sim-core/lesson/protocol-names.ts';
 import { INTRODUCTIONS } from './introductions.ts';
 import { LESSONS } from './lessons.ts';
 
 /** A claim's id comes from its name, and its sentence is that name with a full stop. */
 const CLAIM_NAMES = LESSONS.flatMap(({ claims }) => claims)
-  .filter(({ source }) => source === 'The protocol')
+  .filter(({ source }) => source === OWN_CLAIM_SOURCE)
   .map(({ name, sentence }) => [name, sentence.slice(0, -1)]);
 
 export const FAMILY: Family = {

@@ -23,8 +23,17 @@ export function formatTimes(times: number): string {
 
 /** "A", "A and B", "A, B and C". */
 export function formatList(names: readonly string[]): string {
+  return joinNames(names, 'and');
+}
+
+/** "A, B or C" */
+export function formatAlternatives(names: readonly string[]): string {
+  return joinNames(names, 'or');
+}
+
+function joinNames(names: readonly string[], conjunction: string): string {
   const last = names.at(-1) ?? '';
-  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
+  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} ${conjunction} ${last}`;
 }
 
 /** Formats 3412 as "3,412". */

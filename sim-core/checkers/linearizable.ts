@@ -29,7 +29,7 @@ import { STORE_ORDER } from './linearizability-object.ts';
 import { linearizableMemory } from './linearizable-memory.ts';
 import type { AnyModel } from './models/all.ts';
 import { withQuotedStrings } from './models/format-value.ts';
-import { count, formatNumber } from '../base/format.ts';
+import { count, formatAlternatives, formatNumber } from '../base/format.ts';
 
 /** Maximum length of an order that the verdict lists in full. */
 const MAX_LISTED = 8;
@@ -203,10 +203,12 @@ function describeViolation(
 
 /** Where keys are named, "holds 0 or holds 4 or holds 2" becomes "holds 0, 4 or 2". */
 function joinStates({ keyNoun }: AnyModel, states: readonly string[]): string {
-  const isShortened = keyNoun !== undefined && states.every((state) => /^holds [^,]+$/.test(state));
-  if (!isShortened) return states.join(' or ');
-  const values = states.map((state) => state.slice('holds '.length));
-  return `holds ${values.join(', ').replace(/, (?=[^,]+$)/, ' or ')}`;
+  const [first = ''] = states;
+  const verb = first.slice(0, first.indexOf(' ') + 1);
+  const canJoin = states.every((state) => state.startsWith(verb) && !state.includes(','));
+  if (keyNoun === undefined || !canJoin) return states.join(' or ');
+  const values = states.map((state) => state.slice(verb.length));
+  return verb + formatAlternatives(values);
 }
 
 /** Factor by which a second attempt should increase the budget. */

@@ -4,6 +4,9 @@ import { PROTOCOL_ID } from '../spec/protocol-code.ts';
 import type { Lesson } from './lesson.ts';
 import type { Scenario } from './scenario.ts';
 
+/** The source of a claim that the protocol's author wrote. */
+export const OWN_CLAIM_SOURCE = 'The protocol';
+
 /** Returns a lesson's id, or a protocol's title, because all protocols have the same id. */
 export function getDisplayName({ id, title }: Lesson): string {
   return id === PROTOCOL_ID ? printable(title) : id;

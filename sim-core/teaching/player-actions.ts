@@ -2,6 +2,7 @@
  * Player actions: edits to a run, grouped as the player sees them. Stopping a node for a while is
  * one action but two interventions.
  */
+import { formatAlternatives } from '../base/format.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
 import type { Fault, Intervention } from '../spec/spec.ts';
@@ -47,8 +48,7 @@ export function toPlayerActions(
 /** "drop a message or crash a node permanently" */
 export function describeTools(tools: readonly ToolId[]): string {
   const words = tools.map((tool) => TOOL_DESCRIPTIONS[tool]);
-  const last = words.at(-1) ?? 'only watch';
-  return words.length < 2 ? last : `${words.slice(0, -1).join(', ')} or ${last}`;
+  return words.length === 0 ? 'only watch' : formatAlternatives(words);
 }
 
 const TOOL_DESCRIPTIONS: Readonly<Record<ToolId, string>> = {

@@ -6,9 +6,13 @@ import type { TraceEvent } from './event.ts';
 import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from './faults/descriptors.ts';
 
 export function describeTraceEvent(event: TraceEvent): string {
+  return `at ${formatTime(event.at)}, ${describeWithoutTime(event)}`;
+}
+
+export function describeWithoutTime(event: TraceEvent): string {
   const { kind } = event;
   const describe = isFaultEvent(kind) ? FAULT_EVENTS[kind].summarise : DESCRIBERS[kind];
-  return `at ${formatTime(event.at)}, ${describe(event)}${describeData(event)}`;
+  return `${describe(event)}${describeData(event)}`;
 }
 
 /**

@@ -45,8 +45,8 @@ export function formatMarkLabel(verdict: VerdictText): string {
   return happened ?? (kind === 'never' ? name : FIRST_CLAUSE.exec(sentence)?.[0] || name);
 }
 
-/** A quoted claim name at its start may contain any punctuation. */
-const FIRST_CLAUSE = /^(?:(?:The claim )?“.*?”)?.*?(?=[;:] |\.(?: |$)|$)/s;
+/** Shortens any author's sentence. A quotation may contain any punctuation. */
+const FIRST_CLAUSE = /^(?:“[^”]*”|.)*?(?=[;:] |\.(?: |$)|$)/s;
 
 /**
  * Returns the outcome and the claim's name, for display side by side. A `never` claim that holds is

@@ -76,8 +76,8 @@ interface ClientProps {
 }
 
 function Client({ name, items, onExplain }: ClientProps) {
-  const explain = ({ label, title }: Item): void =>
-    onExplain(title ? `${label.split(' ')[0]}: ${title}` : '');
+  const explain = ({ label, command = label, title }: Item): void =>
+    onExplain(title ? `${command}: ${title}` : '');
   return (
     <div className={styles['client']} role="group" aria-label={`Commands of ${name}`}>
       <b>{name}</b>

@@ -34,6 +34,8 @@ export interface Section {
 
 export interface Item {
   readonly label: string;
+  /** The name of the node's command that the item gives. */
+  readonly command?: string;
   readonly detail?: string;
   readonly title?: string;
   /** A text is the start of a line, which the user completes in the console. */
@@ -100,11 +102,13 @@ export function toCommandItem(command: NodeCommand, earlier: readonly Command[])
   if (args.length < examples.length)
     return {
       label: formatUsage(command),
+      command: name,
       title,
       action: `${formatWord(node)} ${formatWord(name)} `,
     };
   return {
     label: formatCommand({ name, args }),
+    command: name,
     title,
     action: { type: 'command', node, name, args },
   };

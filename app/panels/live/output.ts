@@ -151,6 +151,7 @@ function describeResult({ ended, outcome, value }: Operation, trace: Trace): Out
 function describeValue(value: Operation['value']): string | null {
   const { number, result } = getFields(value);
   if (number !== undefined && typeof result === 'number') return `returned ${result}`;
+  // This string is the operation's value. It is in the fingerprint, so it cannot become a list.
   const [, members] = (typeof value === 'string' && /^wanted list (.+)/.exec(value)) || [];
   return members ? `succeeded, so the ring will become ${members}` : null;
 }

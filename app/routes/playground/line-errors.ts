@@ -1,5 +1,5 @@
 /** Errors in the user's code, from the loader and from verdicts, as the editor shows them. */
-import type { Problem } from '../../../sim-core/base/result.ts';
+import { withLine, type Problem } from '../../../sim-core/base/result.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { LineError } from './editor/code-editor.ts';
 
@@ -9,7 +9,8 @@ import type { LineError } from './editor/code-editor.ts';
  */
 export function toLineError({ error, line = 0, file }: Problem): LineError {
   if (file !== undefined) return { line: 0, message: error };
-  return { line, message: error.replace(`Line ${line}: `, '') };
+  const { error: place } = withLine(line, '');
+  return { line, message: error.replace(place, '') };
 }
 
 export function listRunErrors(verdicts: readonly Verdict[]): readonly LineError[] {

@@ -151,12 +151,12 @@ function layOutCaptioned(drawing: Drawing, strips: readonly PartitionStrip[]): P
     const x = Math.max(plot.x(start), plot.area.left) + 2;
     const end = Math.min(plot.area.right, plot.x(starts[i + 1] ?? plot.visible.until));
     const length = Math.floor((end - x - 12) / textWidth(' ', 'words'));
-    const whole = [
-      ...new Set(together.map(({ partition }) => describePartition(partition.wall))),
-    ].join('; ');
-    // The nodes say more than the word "partition" does.
-    const brief = whole.replace(/(?:one-way )?partition |,/g, '');
-    const text = whole.length > length ? shorten(brief, length) : whole;
+    const describeAll = (form: LabelForm): string => {
+      const labels = together.map(({ partition }) => describePartition(partition.wall, form));
+      return [...new Set(labels)].join('; ');
+    };
+    const whole = describeAll('whole');
+    const text = whole.length > length ? shorten(describeAll('brief'), length) : whole;
     const spot = { x, y: plot.partitionCaption ?? 0, align: 'left' } as const;
     const label = length < MIN_CAPTION ? null : placer.place(text, 'words', spot);
     const marks = new Map<string, PartitionMark>();
@@ -237,19 +237,25 @@ function blockedBetween(
   return down ? 'down' : up ? 'up' : null;
 }
 
+/** A brief label omits the word "partition", because the nodes say more. */
+type LabelForm = 'whole' | 'brief';
+
 /** Returns a partition's label from its event's payload. */
-function describePartition(partition: Json): string {
+function describePartition(partition: Json, form: LabelForm = 'whole'): string {
+  const list = (nodes: readonly NodeId[]): string => nodes.join(form === 'brief' ? ' ' : ', ');
+  const name = (noun: string, sides: string): string =>
+    form === 'brief' ? sides : `${noun} ${sides}`;
   const spec = asPartition(partition);
   switch (spec.type) {
     case 'groups':
-      if (spec.groups.length === 1) return `${spec.groups.flat().join(', ')} cut off`;
-      return `partition ${spec.groups.map((group) => group.join(', ')).join(' | ')}`;
+      if (spec.groups.length === 1) return `${list(spec.groups.flat())} cut off`;
+      return name('partition', spec.groups.map(list).join(' | '));
     case 'oneWay':
-      return `one-way partition ${spec.from.join(', ')} → ${spec.to.join(', ')}`;
+      return name('one-way partition', `${list(spec.from)} → ${list(spec.to)}`);
     case 'isolate':
       return `${spec.node} is isolated`;
     case 'bridge':
-      return `partition ${spec.sides.map((side) => side.join(', ')).join(' | ')}`;
+      return name('partition', spec.sides.map(list).join(' | '));
     case 'majorityRing':
       return 'each node sees a different majority';
     default:

@@ -156,10 +156,11 @@ function groupVerdicts({ verdicts, traceIndex, plot }: Drawing): VerdictGroup[] 
 
 function createMark({ plot }: Drawing, { members }: VerdictGroup, x: number): VerdictMark {
   const { claim = '', tone = 'holds' } = members[0] ?? {};
-  const words = members.map(formatMarkLabel).join(' · ');
+  const titles = members.map(formatMarkLabel);
+  const words = titles.join(' · ');
   const sentence = members.map((verdict) => verdict.sentence).join(' ');
   const label = null;
-  return { claim, tone, words, sentence, x, label, y: (plot.axis ?? plot.height) - 8 };
+  return { claim, tone, words, titles, sentence, x, label, y: (plot.axis ?? plot.height) - 8 };
 }
 
 /** Returns the nearest free x on the axis. */
@@ -203,7 +204,7 @@ function placeLabel(
   mark: VerdictMark,
   others: readonly VerdictMark[],
 ): Label | null {
-  const [first = '', ...more] = mark.words.split(' · ');
+  const [first = '', ...more] = mark.titles;
   const texts = more.length > 0 ? [mark.words, `${first} +${more.length}`] : [mark.words];
   const distant = others.filter(({ x }) => Math.abs(x - mark.x) > NEIGHBOUR_DISTANCE);
   return findFirst([others, distant], (avoided) =>

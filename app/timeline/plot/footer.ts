@@ -35,6 +35,8 @@ export interface BreakMark {
 export interface VerdictMark extends Point {
   /** The first of their claims. */
   readonly claim: string;
+  /** One for each verdict. `words` joins them. */
+  readonly titles: readonly string[];
   readonly words: string;
   readonly tone: Tone;
   readonly sentence: string;

@@ -1,5 +1,5 @@
 /** Errors in a user's protocol, and the source lines that they point to. */
-import { formatList } from '../../base/format.ts';
+import { formatAlternatives } from '../../base/format.ts';
 import { nearest } from '../../base/nearest.ts';
 import { withLine, type ErrorCode, type Problem } from '../../base/result.ts';
 import { describeLine, getLineBase, isInPackage } from '../../base/source-line.ts';
@@ -74,7 +74,7 @@ export function suggestName(written: string, names: readonly string[]): string {
   const near = nearest(written, names);
   if (near !== null) return `Did you mean “${near}”?`;
   if (names.length === 0) return 'There are none.';
-  return `Use ${formatList(names.map((name) => `“${name}”`)).replace(/ and (?=“[^“]*$)/, ' or ')}.`;
+  return `Use ${formatAlternatives(names.map((name) => `“${name}”`))}.`;
 }
 
 const MAX_MESSAGE_LENGTH = 300;

@@ -7,6 +7,7 @@ import { linearizable } from '../../checkers/linearizable.ts';
 import { NEEDS_TIME, type ClaimMemory } from '../../checkers/memory.ts';
 import { MODELS } from '../../checkers/models/all.ts';
 import { readFact } from '../../checkers/stated.ts';
+import { OWN_CLAIM_SOURCE } from '../../lesson/protocol-names.ts';
 import { LINEARIZABLE } from '../program/declaration.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { LinearizableDeclaration } from '../program/declaration.ts';
@@ -61,7 +62,7 @@ function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
     name: id,
     kind: KINDS[kind],
     sentence: title.replace(/[.?!]?$/, (end) => end || '.'),
-    source: line === 0 ? 'The protocol' : `The protocol, ${describeLine(line)}`,
+    source: line === 0 ? OWN_CLAIM_SOURCE : `${OWN_CLAIM_SOURCE}, ${describeLine(line)}`,
     monitor: () => new ClaimMonitor(claim),
     isFinal: kind !== 'atEnd',
     ...(isTimed

@@ -150,8 +150,7 @@ function describeWaits(build: Build, waiting: readonly NodeView[]): string {
   const waits = waiting.map((view) => {
     const { name: node, fields: context } = view;
     const { lines = [] } = probe(build, view, true);
-    const place = `waiting${inLine(lines[0] ?? 0)}`;
-    return { node, text: describeScript(context[RUNTIME_FIELD]).replace('waiting', () => place) };
+    return { node, text: describeScript(context[RUNTIME_FIELD], inLine(lines[0] ?? 0)) };
   });
   const texts = [...new Set(waits.map(({ text }) => text))];
   const sentences = texts.slice(0, MAX_SENTENCES).map((text) => {

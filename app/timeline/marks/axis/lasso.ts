@@ -31,6 +31,7 @@ interface LassoLayer {
 const LEG = 15;
 /** Half the width of the arrowhead. */
 const HEAD = 5;
+const SHORT_LABEL = 'this loop repeats';
 
 export const lasso = {
   layOut({ verdicts, plot, placer, traceIndex, furniture }: Drawing): LassoMark | null {
@@ -43,7 +44,7 @@ export const lasso = {
     if (right < area.left || left > area.right) return null;
     const [start, end] = [Math.max(left, area.left), Math.min(right, area.right)];
     // A label that would hide the whole arrow goes before it.
-    const label = findFirst([text, text.replace(/( repeats?) .*/, '$1')], (words): Label | null => {
+    const label = findFirst([text, SHORT_LABEL], (words): Label | null => {
       const width = textWidth(words, 'words');
       if (width + 2 * LEG <= end - start)
         return { text: words, x: (start + end) / 2, y: top, align: 'center' };

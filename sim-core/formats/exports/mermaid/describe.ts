@@ -6,7 +6,7 @@ import { formatTime } from '../../../base/time.ts';
 import type { Partition } from '../../../network/partitions.ts';
 import { readAnnotation } from '../../../trace/annotation-columns.ts';
 import { getContent } from '../../../trace/annotations.ts';
-import { describeTraceEvent } from '../../../trace/describe-event.ts';
+import { describeWithoutTime } from '../../../trace/describe-event.ts';
 import { FAULT_EVENTS, isFaultEvent } from '../../../trace/faults/descriptors.ts';
 import type { Operation } from '../../../trace/spans.ts';
 import type { DisplayEvent, Trace } from '../../../trace/trace.ts';
@@ -126,7 +126,7 @@ function describeOther(event: DisplayEvent): string {
   if (kind === 'heal' && partition) return `partition heals: ${describePartition(partition)}`;
   const hasData = isFaultEvent(kind) && FAULT_EVENTS[kind].sequenceDiagram === 'with data';
   const text = hasData ? event.text : '';
-  return describeTraceEvent({ ...event, text }).replace(/^at [^,]*, /, '');
+  return describeWithoutTime({ ...event, text });
 }
 
 function describePartition(partition: Partition): string {
