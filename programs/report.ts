@@ -152,8 +152,12 @@ function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion)
   return [...kinds.values()].flatMap(([first]) => first?.sentence ?? []).slice(0, MAX_WARNINGS);
 }
 
+/** An older shard has only sentences. Those that differ only in their numbers are of one kind. */
 function getWarnings({ warnings, warningKinds = [] }: RunSummary): Warning[] {
-  return warnings.map((sentence, index) => ({ kind: warningKinds[index] ?? sentence, sentence }));
+  return warnings.map((sentence, index) => ({
+    kind: warningKinds[index] ?? sentence.replace(/\d[\d,]*/g, ''),
+    sentence,
+  }));
 }
 
 function mergeLatencies(all: readonly Latencies[]): Latencies | null {

@@ -42,7 +42,7 @@ export interface RunSummary {
   readonly outcomes: readonly OperationCounts[];
   readonly lastOutput: NodeOutput | null;
   readonly warnings: readonly string[];
-  /** The kind of each warning. A shard of release 0.3.0 has none. */
+  /** The kind of each warning. An older shard has none. */
   readonly warningKinds?: readonly string[];
 }
 

@@ -78,7 +78,6 @@ function check(history: readonly Operation[]): WorkloadCheck {
   };
 }
 
-/** As in Maelstrom, a failed operation has no effect, and says nothing about the value. */
 /** Returns the operation that no order explains, and the earlier one that it contradicts. */
 function listConflicting(
   verdict: KeyVerdict | undefined,
@@ -91,6 +90,7 @@ function listConflicting(
   });
 }
 
+/** As in Maelstrom, a failed operation has no effect, and says nothing about the value. */
 function toCalls(history: readonly Operation[]): HistoryOperation[] {
   const processes = new Map<string, number>();
   return history.flatMap(({ lane, process, name, key, input, outcome, value, begun, ended }) => {
