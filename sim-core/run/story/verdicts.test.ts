@@ -36,10 +36,19 @@ it('leaves out a long list of values, but not an author’s sentence that looks 
 });
 
 it('does not contrast two lists of values', () => {
-  const now = { outcome: 'violated', sentence: 'Wrong: a.n = 1.' };
-  const was = { outcome: 'violated', sentence: 'Wrong: a.n = 2.' };
+  const now = { outcome: 'violated', sentence: 'Wrong: a.n = 1.', witness: [] };
+  const was = { outcome: 'violated', sentence: 'Wrong: a.n = 2.', witness: [] };
   expect(describeShiftedVerdict(runs, now, was)).toContain('a.n = 2');
   expect(describeShiftedVerdict(runs, now, { ...was, headline: 'Wrong' })).toBe('');
+});
+
+it('does not contrast a violation that only happens later', () => {
+  const runAt = (at) => ({ length: 2, at: () => at, event: () => ({ node: 'A', kind: 'begin' }) });
+  const now = { outcome: 'violated', sentence: 'A has waited since 2 ms.', witness: [0] };
+  const was = { ...now, sentence: 'A has waited since 1 ms.' };
+  expect(describeShiftedVerdict({ ...runs, trace: runAt(2), unedited: runAt(1) }, now, was)).toBe(
+    '',
+  );
 });
 
 it('says that a long verdict differs only if it has other subjects', () => {

@@ -117,11 +117,16 @@ export function describeShiftedVerdict(
   if (was.headline !== undefined) return '';
   // The story does not say the same thing twice.
   if (now.sentence === was.sentence) return '';
+  const own = identifyViolation(now, trace);
+  const former = identifyViolation(was, unedited);
+  const listTimes = ({ witness }: Verdict, run: Trace) => witness.map((one) => run.at(one)).join();
+  const hasOnlyMoved =
+    own.exact === former.exact && listTimes(now, trace) !== listTimes(was, unedited);
+  if (hasOnlyMoved) return '';
   const isBrief = now.sentence.length + was.sentence.length <= MAX_BOTH;
   if (isBrief) return `without ${yours}, ${toClause(toOneSentence(was))}`;
-  const isSimilar =
-    identifyViolation(now, trace).similar === identifyViolation(was, unedited).similar;
-  return isSimilar ? '' : `without ${yours}, the verdict is the same but its details differ`;
+  if (own.similar === former.similar) return '';
+  return `without ${yours}, the verdict is the same but its details differ`;
 }
 
 /** A caption that says what happened, or else names the claim. */
