@@ -27,6 +27,18 @@ it('does not turn a refusal into a success', () => {
   expect(describeResult({ granted: false, holder: 'B' })).toBe('A’s put returned a result');
 });
 
+it('keeps a message’s summary only if it differs', () => {
+  const vote = (short) => ({
+    ...EVENT,
+    kind: 'send',
+    data: {},
+    said: { type: 'vote', short, data: {} },
+  });
+  const describeAgainst = (short) => describeEvent(keepDifferingFields(vote('yes'), vote(short)));
+  expect(describeAgainst('no')).toBe('A sent vote (yes) to S');
+  expect(describeAgainst('yes')).toBe('A sent vote to S');
+});
+
 it('keeps no field if the events differ elsewhere', () => {
   expect(describeBriefly('send', OWN, OTHER, { peer: 'T' })).toBe('A sent put to S');
 });

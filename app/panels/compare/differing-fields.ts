@@ -10,16 +10,18 @@ export function keepDifferingFields(event: DisplayEvent, other?: DisplayEvent): 
   // A user's result is shown as one value.
   if (!keep || (kind === 'end' && said?.isLiteral)) return event;
   const counterpart = other && isAlike(event, other) ? other : event;
-  return {
-    ...event,
-    data: keep(event.data, counterpart.data),
-    ...(said && { said: { ...said, data: keep(said.data, counterpart.said?.data ?? null) } }),
-  };
+  const brief = { ...event, data: keep(event.data, counterpart.data) };
+  if (!said) return brief;
+  const data = keep(said.data, counterpart.said?.data ?? null);
+  const hasSameSummary = said.short === counterpart.said?.short;
+  return { ...brief, said: { ...said, data, ...(hasSameSummary && { short: said.type }) } };
 }
 
 const FILTERS: Partial<Record<DisplayEvent['kind'], (own: Json, other: Json) => Json>> = {
   send: keepFields,
   deliver: keepFields,
+  lose: keepFields,
+  delay: keepFields,
   begin: keepArguments,
   end: keepResult,
 };
