@@ -194,7 +194,7 @@ test('the actions work in a frame of the stepper', async ({ page }) => {
   await expect(page.getByRole('menu', { name: /A → S1/ })).toBeVisible();
   await expect(page.getByRole('group', { name: 'Steps of the story' })).toContainText('2 /');
   await chooseAction(page, /^Drop/);
-  await expect(announcer(page)).toContainText(/^Dropped .* from A to S1/);
+  await expect(announcer(page)).toContainText(/^Added: Drop .* from A to S1/);
 });
 
 freshTest(
@@ -239,7 +239,7 @@ test.describe('on a phone', () => {
     await touchEnd(finger);
     await menu.getByRole('menuitem', { name: 'Pause', exact: true }).tap();
     await expect(menu).toBeHidden();
-    await expect(announcer(page)).toContainText(/^A is paused at/);
+    await expect(announcer(page)).toContainText(/^Added: A is paused at/);
   });
 });
 

@@ -99,7 +99,7 @@ it('keeps the previous run after an edit, until another run is requested', async
   await arrive(requests[0]!, computeRun([drop]));
   expect(current.getState().previousRun).toBe(run);
   const { before, run: now } = current.getState();
-  expect(describeEdit(before!, now as OpenRun)).toMatch(/^Dropped .* \(connection reset\)\. /);
+  expect(describeEdit(before!, now as OpenRun)).toMatch(/^Added: Drop .* \(connection reset\)\. /);
   // An undo returns to the original run, which has no overlay.
   void undo();
   await arrive(requests[1]!, computeRun([]));

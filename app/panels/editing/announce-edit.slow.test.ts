@@ -13,14 +13,14 @@ const crash: Intervention = { do: 'fault', at: 30_000, fault: { type: 'crash', n
 const drop: Intervention = { do: 'drop', from: 'A', to: 'B', type: 'put', n: 0, copy: 0 };
 
 describe('an edit announcement', () => {
-  it('uses the past tense and reports the effect', () => {
-    expect(describeListChange([], [drop], 'unordered')).toBe('Dropped put 1 from A to B.');
+  it('names the edit and reports the effect', () => {
+    expect(describeListChange([], [drop], 'unordered')).toBe('Added: Drop put 1 from A to B.');
     expect(describeListChange([], [drop], 'ordered')).toBe(
-      'Dropped put 1 from A to B (connection reset).',
+      'Added: Drop put 1 from A to B (connection reset).',
     );
     expect(describeListChange([drop], [], 'unordered')).toBe('Removed: Drop put 1 from A to B.');
     expect(describeEdit(run, sampleRun({ interventions: [crash] }))).toMatch(
-      /^server crashes at 30 ms\. Now(?: holds)?: .*\./,
+      /^Added: server crashes at 30 ms\. Now(?: holds)?: .*\./,
     );
   });
 

@@ -2,14 +2,14 @@
 import { interventionKey } from '../../../sim-core/spec/intervention-key.ts';
 import type { LinkKind } from '../../../sim-core/spec/spec.ts';
 import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
-import type { Intervention, Interventions } from '../../session/undo/history.ts';
+import type { Interventions } from '../../session/undo/history.ts';
 import { describeSolution, describeVerdict } from '../../model/text/claim-text.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { findChangedVerdicts } from './previous-run.ts';
 import { formatIntervention } from './offers/format-intervention.ts';
 
 /**
- * Describes an edit and its effect: "Dropped put 1 from A to server. Now: The store is not
+ * Describes an edit and its effect: "Added: Drop put 1 from A to server. Now: The store is not
  * linearizable."
  */
 export function describeEdit(before: OpenRun, now: OpenRun): string {
@@ -31,12 +31,12 @@ export function describeListChange(
   words?: DisplayNames,
 ): string {
   const added = missingFrom(before, now).map((intervention) =>
-    toPastTense(intervention, formatIntervention(intervention, links, words)),
+    formatIntervention(intervention, links, words),
   );
   const removed = missingFrom(now, before).map((intervention) =>
     formatIntervention(intervention, links, words),
   );
-  if (added.length > 0) return `${added.join('. ')}.`;
+  if (added.length > 0) return `Added: ${added.join('; ')}.`;
   return removed.length > 0 ? `Removed: ${removed.join('; ')}.` : '';
 }
 
@@ -47,22 +47,6 @@ function describeRunChange(before: OpenRun, now: OpenRun): string {
     return `${nowHolds ? 'Now holds' : 'Now'}: ${describeVerdict(verdict)}.`;
   });
   return changed.length > 0 ? changed.join(' ') : 'No verdict changed.';
-}
-
-const PAST_TENSES: { readonly [Kind in Intervention['do']]?: string } = {
-  drop: 'Dropped',
-  dropAt: 'Dropped',
-  loseReplies: 'Dropped',
-  delay: 'Delayed',
-  duplicate: 'Duplicated',
-  deliver: 'Delivered',
-  last: 'Delivered',
-};
-
-/** The title of each edit that has a past tense starts with its verb. */
-function toPastTense(intervention: Intervention, title: string): string {
-  const verb = PAST_TENSES[intervention.do];
-  return verb ? title.replace(/^\S+/, verb) : title;
 }
 
 function missingFrom(list: Interventions, others: Interventions): Interventions {
