@@ -18,7 +18,7 @@ export function listNotableChanges(trace: Trace, { step, changes }: ValueInterva
   const body = input < 0 ? null : (trace.event(input).said?.data ?? null);
   const fields = isObject(body) ? Object.entries(body) : [];
   const stated = fields.map(([name, value]) => `${name} = ${formatOwnValue(value)}`);
-  return changes.filter((text) => {
-    return isReadValue(trace, text.split(' = ')[0] ?? '') && !stated.includes(text);
-  });
+  return changes
+    .filter(({ name, text }) => isReadValue(trace, name) && !stated.includes(text))
+    .map(({ text }) => text);
 }

@@ -73,7 +73,7 @@ describe('a lane value', () => {
       end(9),
     ];
     const { stays } = getLaneValues(buildIndex(buildTrace(['S1'], events)), { holds: [CAR] });
-    expect(stays.slice(1).map(({ changes }) => changes)).toEqual([
+    expect(stays.slice(1).map(({ changes }) => changes.map(({ text }) => text))).toEqual([
       ['car.miles = 5'],
       ['car.colour = blue', 'car.miles = 9'],
     ]);

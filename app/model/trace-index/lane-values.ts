@@ -47,7 +47,7 @@ export interface ValueInterval {
   /** The values that `text` lists. */
   readonly fields: readonly LaneField[];
   /** What `step` changed, the rarest change first: `log = []`, `pod.version = 2`. */
-  readonly changes: readonly string[];
+  readonly changes: readonly Difference[];
 }
 
 export interface LaneField {
@@ -189,7 +189,7 @@ interface Difference {
 }
 
 /** Returns the differences that each step made, the rarest first, because those explain most. */
-function listDifferences(changes: readonly Change[]): Map<number, string[]> {
+function listDifferences(changes: readonly Change[]): Map<number, Difference[]> {
   const previous = new Map<number, Json>();
   const present = changes.filter(({ text }) => text !== '');
   const all = present.flatMap(({ step, order, name, text, data }): Difference[] => {
@@ -213,9 +213,9 @@ function listDifferences(changes: readonly Change[]): Map<number, string[]> {
   });
   const counts = new Map<string, number>();
   for (const { name } of all) counts.set(name, (counts.get(name) ?? 0) + 1);
-  const byStep = new Map<number, string[]>();
-  for (const { step, text } of all.sort((a, b) => counts.get(a.name)! - counts.get(b.name)!)) {
-    byStep.set(step, [...(byStep.get(step) ?? []), text]);
+  const byStep = new Map<number, Difference[]>();
+  for (const one of all.sort((a, b) => counts.get(a.name)! - counts.get(b.name)!)) {
+    byStep.set(one.step, [...(byStep.get(one.step) ?? []), one]);
   }
   return byStep;
 }

@@ -149,7 +149,8 @@ const MAX_SUMMARY_LENGTH = 24;
 
 /** Returns the texts for the band, the best first, and the text beside a narrow band. */
 function listTexts(drawing: Drawing, interval: ValueInterval): [inside: string[], beside: string] {
-  const { text, brief, changes, step } = interval;
+  const { text, brief, step } = interval;
+  const changes = interval.changes.map((change) => change.text);
   const { trace } = drawing.traceIndex;
   const [first = brief] = changes;
   if (!trace.data.isStepwise) return [[text, brief], first];
