@@ -5,10 +5,6 @@ import { findDifferingFields, type Difference } from './difference.ts';
 import type { TraceEvent } from './event.ts';
 import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from './faults/descriptors.ts';
 
-export function describeTraceEvent(event: TraceEvent): string {
-  return `at ${formatTime(event.at)}, ${describeWithoutTime(event)}`;
-}
-
 export function describeWithoutTime(event: TraceEvent): string {
   const { kind } = event;
   const describe = isFaultEvent(kind) ? FAULT_EVENTS[kind].summarise : DESCRIBERS[kind];
@@ -36,7 +32,8 @@ export function describeDifference(
 }
 
 function describeMoment(event: TraceEvent | null): string {
-  return event ? describeTraceEvent(event) : 'nothing more happens';
+  if (!event) return 'nothing more happens';
+  return `at ${formatTime(event.at)}, ${describeWithoutTime(event)}`;
 }
 
 const DESCRIBERS: ByOtherKind<(event: TraceEvent) => string> = {
