@@ -21,6 +21,11 @@ it.each([
   expect(describeBriefly(kind, own, other)).toBe(sentence);
 });
 
+it('shows how the results of two different calls differ', () => {
+  const [own, other] = [2, 3].map((sum) => ({ value: { n: 1, sum } }));
+  expect(describeBriefly('end', own, other, { type: 'update' })).toBe('A’s put returned sum 2');
+});
+
 it('does not turn a refusal into a success', () => {
   const describeResult = (value) => describeBriefly('end', { value }, {}, { why: 'info' });
   expect(describeResult({ granted: false, holder: null })).toBe('A’s put returned granted false');

@@ -26,10 +26,12 @@ const FILTERS: Partial<Record<DisplayEvent['kind'], (own: Json, other: Json) => 
   end: keepResult,
 };
 
-const IDENTITY = ['kind', 'type', 'node', 'peer', 'why'] as const;
+const IDENTITY = ['kind', 'node', 'peer', 'why'] as const;
 
 function isAlike(a: DisplayEvent, b: DisplayEvent): boolean {
-  return IDENTITY.every((field) => a[field] === b[field]);
+  // Two variants may reach their results through different calls.
+  const isComparable = a.kind === 'end' || a.type === b.type;
+  return isComparable && IDENTITY.every((field) => a[field] === b[field]);
 }
 
 function keepFields(own: Json, other: Json): Fields {
