@@ -36,6 +36,17 @@ function joinNames(names: readonly string[], conjunction: string): string {
   return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} ${conjunction} ${last}`;
 }
 
+/** Omits a repeated verb: "appends x at index 2", "y at index 3". */
+export function mergeVerbs([first = '', ...others]: readonly string[]): string[] {
+  const verb = first.slice(0, first.indexOf(' ') + 1);
+  // After another verb, a bare object would seem to belong to that verb.
+  const rest = others.map((action, index) => {
+    const isRepeated = [others[index - 1] ?? first, action].every((one) => one.startsWith(verb));
+    return isRepeated ? action.slice(verb.length) : action;
+  });
+  return first === '' ? [] : [first, ...rest];
+}
+
 /** Formats 3412 as "3,412". */
 export function formatNumber(number: number): string {
   return String(number).replace(/\B(?=(\d{3})+$)/g, ',');

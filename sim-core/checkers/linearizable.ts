@@ -29,7 +29,7 @@ import { STORE_ORDER } from './linearizability-object.ts';
 import { linearizableMemory } from './linearizable-memory.ts';
 import type { AnyModel } from './models/all.ts';
 import { withQuotedStrings } from './models/format-value.ts';
-import { count, formatAlternatives, formatNumber } from '../base/format.ts';
+import { count, formatAlternatives, formatNumber, mergeVerbs } from '../base/format.ts';
 
 /** Maximum length of an order that the verdict lists in full. */
 const MAX_LISTED = 8;
@@ -203,12 +203,8 @@ function describeViolation(
 
 /** Where keys are named, "holds 0 or holds 4 or holds 2" becomes "holds 0, 4 or 2". */
 function joinStates({ keyNoun }: AnyModel, states: readonly string[]): string {
-  const [first = ''] = states;
-  const verb = first.slice(0, first.indexOf(' ') + 1);
-  const canJoin = states.every((state) => state.startsWith(verb) && !state.includes(','));
-  if (keyNoun === undefined || !canJoin) return states.join(' or ');
-  const values = states.map((state) => state.slice(verb.length));
-  return verb + formatAlternatives(values);
+  const isList = keyNoun !== undefined && !states.some((state) => state.includes(','));
+  return isList ? formatAlternatives(mergeVerbs(states)) : states.join(' or ');
 }
 
 /** Factor by which a second attempt should increase the budget. */

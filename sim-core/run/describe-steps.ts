@@ -9,7 +9,7 @@
 import { assert } from '../base/assert.ts';
 import { getFields, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
-import { capitalise, formatList } from '../base/format.ts';
+import { capitalise, formatList, mergeVerbs } from '../base/format.ts';
 import { isLeftOpen } from '../trace/event.ts';
 import type { Names } from '../trace/guide.ts';
 import { displayTimer } from '../trace/display-message.ts';
@@ -188,15 +188,6 @@ function describeActions(events: readonly DisplayEvent[]): string[] {
   });
   const actions = distinct.slice(0, MAX_ACTIONS).sort((a, b) => a.event.index - b.event.index);
   return mergeVerbs(actions.length > 0 ? actions.map(({ words }) => words) : describeSends(events));
-}
-
-/** Omits a repeated verb: "appends x at index 2", "y at index 3". */
-function mergeVerbs([first = '', ...others]: readonly string[]): string[] {
-  const verb = first.slice(0, first.indexOf(' ') + 1);
-  const rest = others.map((action) =>
-    action.startsWith(verb) ? action.slice(verb.length) : action,
-  );
-  return first === '' ? [] : [first, ...rest];
 }
 
 function describeSends(events: readonly DisplayEvent[]): string[] {
