@@ -133,7 +133,7 @@ function findLiveCauses(
   });
 }
 
-/** True if a trial lacks the edit that ends a fault. It would say that a node crashed for good. */
+/** True if the trial makes a temporary fault permanent, such as by removing a restart. */
 function hasLostRepair(trial: readonly UserFault[], original: readonly UserFault[]): boolean {
   const isEndless = ({ lasts }: UserFault): boolean => lasts === Infinity;
   return trial.filter(isEndless).some(({ edit }) => {
