@@ -32,7 +32,7 @@ import { readTrace } from './trace.ts';
 export const fingerprint = text.check(z.regex(/^[0-9a-f]{16}$/, 'expected a fingerprint'));
 export const links = z.enum(['ordered', 'fifo', 'unordered']);
 
-export const notAppliedSchema = listOf(objectOf<NotApplied>({ key: z.string(), sentence: text }));
+export const notAppliedSchema = listOf(objectOf<NotApplied>({ key: text, sentence: text }));
 
 /** Accepts a spec of the requested protocol, with any variant, seed, parameters and edits. */
 export function checkCode(spec: RunSpec, { scenario, code }: Partial<RunSpec>): void {
