@@ -74,6 +74,9 @@ export function Next({ run }: { readonly run: OpenRun }) {
 function Fix({ run, fix: { text, variant } }: { readonly run: OpenRun; readonly fix: OfferedFix }) {
   return (
     <>
+      <h3 className={controls['heading']}>
+        {variant ? `The fix: ${variant.title}` : 'Is there a fix?'}
+      </h3>
       <p>
         <Prose text={text} />
       </p>
