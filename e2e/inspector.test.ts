@@ -50,11 +50,11 @@ test('the executed rule and the changed state are shown', async ({ page }) => {
   await expect(tree.getByRole('treeitem').last()).toBeFocused();
 });
 
-test('a node’s start is counted as a cause if it is listed as one', async ({ page }) => {
+test('a node’s start is listed as a cause, but is not an event of the cone', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=19&selected=10');
   const why = inspector(page).getByRole('region', { name: 'Why?' });
   await expect(why).toContainText('A starts');
-  await expect(why).toContainText('1 event could have caused it');
+  await expect(why).toContainText('0 events could have caused it');
 });
 
 test('a user follows causes step by step, goes back, and collapses them', async ({ page }) => {

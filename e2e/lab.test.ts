@@ -79,7 +79,7 @@ test('a user follows a verdict to its witness and its causes', async ({ page }) 
   await expect(
     inspector(page).getByRole('paragraph').filter({ hasText: 'B’s get returned roadster' }),
   ).toBeVisible();
-  await expect(inspector(page).getByText(/^25 events could have caused it$/)).toBeVisible();
+  await expect(inspector(page).getByText(/^7 events could have caused it$/)).toBeVisible();
   await expect(
     page.getByRole('listitem').filter({ hasText: 'past: possible causes' }),
   ).not.toHaveCount(0);

@@ -1,5 +1,4 @@
-/** Causes of an event, and counts of the events in its light cone. */
-import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
+/** Causes of an event. */
 import { isInTransit, type EventKind } from '../../../sim-core/trace/event.ts';
 import { isFaultEvent } from '../../../sim-core/trace/faults/descriptors.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -123,28 +122,4 @@ export function describeNoCause(kind: EventKind): string {
         ? 'No event caused this. It comes from the scenario’s script or from an edit.'
         : 'No earlier event caused this.';
   }
-}
-
-export interface ConeCounts {
-  readonly past: number;
-  readonly future: number;
-  readonly concurrent: number;
-}
-
-/**
- * Counts the events of `among` that are in the event's causal past, in its future, or concurrent.
- * @param cause the direct cause, which counts even if it is not in `among`
- */
-export function countCone(
-  trace: Trace,
-  event: number,
-  among: readonly number[],
-  cause: number | null = null,
-): ConeCounts {
-  const cone = lightCone(trace, event);
-  const counts = { past: cause === null ? 0 : 1, future: 0, concurrent: 0, self: 0 };
-  for (const other of among) {
-    if (other !== cause) counts[relation(trace, cone, event, other)]++;
-  }
-  return counts;
 }

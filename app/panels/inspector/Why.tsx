@@ -3,22 +3,17 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import { goTo, goToCause, player, toggleCone } from '../../session/player.ts';
-import { listVisibleEvents } from '../../model/axis/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { Timestamp } from '../../ui/controls/Timestamp.tsx';
 import { describeEvent } from '../../model/text/sentences.ts';
-import {
-  describeNoCause,
-  listReasons,
-  countCone,
-  type Reason,
-} from '../../model/trace-index/causes.ts';
+import { describeNoCause, listReasons, type Reason } from '../../model/trace-index/causes.ts';
 import { getContent, type Content } from '../../../sim-core/trace/annotations.ts';
 import { hasLightCone } from '../../../sim-core/trace/causality.ts';
-import { findOwningSpan } from '../../../sim-core/trace/relatives.ts';
 import { formatStep } from '../../model/text/trace-time.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './inspector.module.css';
+import { countCone } from './cone-counts.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 
 export interface WhyProps {
   readonly run: OpenRecording;
@@ -43,7 +38,7 @@ export function Why({ run, event }: WhyProps) {
         ))}
       </ul>
       <BackLink run={run} />
-      {hasLightCone(trace, event) && <ConeCounts run={run} event={event} cause={cause} />}
+      {hasLightCone(trace, event) && <ConeCounts run={run} event={event} />}
     </>
   );
 }
@@ -103,22 +98,14 @@ function BackLink({ run: { trace } }: Pick<WhyProps, 'run'>) {
   );
 }
 
-interface ConeCountsProps extends WhyProps {
-  /** The cause that is shown above the counts. */
-  readonly cause: number | null;
-}
-
-function ConeCounts({ run: { trace }, event, cause }: ConeCountsProps) {
+function ConeCounts({ run: { trace, spans }, event }: WhyProps) {
   const cone = useStore(player, (state) => state.cone);
   const hasSelection = useStore(player, (state) => state.selected !== null);
-  const all = useStore(player, (state) => state.all);
   const isSpan = getContent(trace.data) === 'spans';
-  const { past, future, concurrent } = useMemo(() => {
-    const visible = listVisibleEvents(trace, all);
-    if (!isSpan) return countCone(trace, event, visible, cause);
-    const spans = visible.filter((other) => trace.kind(other) === 'begin');
-    return countCone(trace, findOwningSpan(trace, event), spans);
-  }, [trace, event, all, cause, isSpan]);
+  const { past, future, concurrent } = useMemo(
+    () => countCone(getTraceIndex(trace, spans), event),
+    [trace, spans, event],
+  );
   return (
     <>
       <ul className={styles['standing']}>

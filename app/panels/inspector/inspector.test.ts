@@ -7,7 +7,7 @@ import { listVisibleEvents } from '../../model/axis/steps.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
 import { buildTrace } from '../../timeline/testing/build-trace.ts';
 import { formatState, findInputRange, partsAfter } from '../../model/trace-index/changes.ts';
-import { findCauses, countCone } from '../../model/trace-index/causes.ts';
+import { findCauses } from '../../model/trace-index/causes.ts';
 import { formatData, getFields, formatFields } from '../../model/text/format-data.ts';
 
 const { trace, spans } = sampleRun();
@@ -83,22 +83,6 @@ it('gives no cause for a scheduled fault', () => {
   const { trace: run } = sampleRun({ interventions: [crash] });
   const crashed = listVisibleEvents(run, false).find((event) => run.kind(event) === 'crash')!;
   expect(findCauses(run, crashed, false)).toEqual({ cause: null, before: null });
-});
-
-it('counts every other shown event once', () => {
-  for (const event of shown) {
-    const { past, future, concurrent } = countCone(trace, event, shown);
-    expect(past + future + concurrent).toBe(shown.length - 1);
-  }
-});
-
-it('counts the named cause once, whether or not it is a shown event', () => {
-  for (const event of shown) {
-    const { cause } = findCauses(trace, event, false);
-    if (cause === null) continue;
-    const [among, named] = [countCone(trace, event, shown), countCone(trace, event, shown, cause)];
-    expect(named.past - among.past).toBe(shown.includes(cause) ? 0 : 1);
-  }
 });
 
 it('shows the changes made by a delivery, and none for a lost message', () => {

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { SCENARIOS } from '../../../scenarios/classics/scenarios.ts';
+import { readRecording } from '../../../sim-core/formats/exchange/recording/read.ts';
+import { toRecording } from '../../../sim-core/formats/exchange/recording/from-run.ts';
+import { writeRecording } from '../../../sim-core/formats/exchange/recording/write.ts';
+import { runForDisplay } from '../../../sim-core/run/display-run.ts';
+import { computeSpans } from '../../../sim-core/trace/spans.ts';
+import { openTrace } from '../../../sim-core/trace/trace.ts';
+import { countCone } from './cone-counts.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
+
+function runClocks(seed: number) {
+  const spec = {
+    scenario: 'classics/vector-clocks',
+    variant: 'entrywise-max',
+    seed,
+    parameters: {},
+    interventions: [],
+  };
+  return runForDisplay(SCENARIOS, spec, { asks: false, isFrozen: false }).value;
+}
+
+function indexRun(run) {
+  const trace = openTrace(run.trace);
+  return getTraceIndex(trace, computeSpans(trace));
+}
+
+function isLess(u: number[], v: number[]): boolean {
+  return u.every((n, i) => n <= v[i]) && u.some((n, i) => n < v[i]);
+}
+
+it('counts two events before the vector [2, 1, 0]', () => {
+  expect(countCone(indexRun(runClocks(9075)), 30)).toEqual({ past: 2, future: 3, concurrent: 6 });
+});
+
+it.each([1, 2, 3, 9075])('agrees with every vector of seed %i, and of its recording', (seed) => {
+  const run = runClocks(seed);
+  const recording = readRecording(writeRecording(toRecording(run)).value).value;
+  for (const index of [run, recording].map(indexRun)) {
+    const events = Array.from({ length: index.trace.length }, (_, n) => index.trace.event(n));
+    const marks = events.filter(({ type }) => type === 'marked');
+    const vectors = marks.map(({ data }) => data.data);
+    expect(vectors).toHaveLength(12);
+    for (const event of events.filter(({ at }) => at > 0)) {
+      const own = marks.find(({ node, at }) => node === event.node && at === event.at).data.data;
+      const past = own[0] + own[1] + own[2] - 1;
+      const future = vectors.filter((other) => isLess(own, other)).length;
+      expect(countCone(index, event.index)).toEqual({
+        past,
+        future,
+        concurrent: 11 - past - future,
+      });
+    }
+  }
+});
