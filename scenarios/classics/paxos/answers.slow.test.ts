@@ -2,6 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadSource } from '../../../sim-core/testing/user-protocol.ts';
+import { finish } from '../../../sim-core/base/computation.ts';
+import { listTargets } from '../../../sim-core/explore/guided/targets.ts';
+import { searchGuided } from '../../../sim-core/explore/guided/search.ts';
+import { planSearches } from '../../../sim-core/explore/guided/plan.ts';
 
 const source = readFileSync(new URL('protocol.ts', import.meta.url), 'utf8');
 
@@ -19,4 +23,15 @@ it('lets acceptors accept different values, although only one is chosen', () => 
   const { findings } = loadSource(source.replace('sim.always(', claim), 'random-backoff').search();
   const outcomes = Object.fromEntries(findings.map((one) => [one.claim, one.outcome]));
   expect(outcomes).toMatchObject({ 'one-value': 'violated', agreement: 'holds' });
+});
+
+it('shows the bug of the lesson’s task with three ballots', () => {
+  const lowest = source.replace('b.ballot - a.ballot', 'a.ballot - b.ballot');
+  const { scenario, model } = loadSource(
+    lowest.replace('explore: 2', 'explore: 3'),
+    'random-backoff',
+  );
+  const options = { ...listTargets(scenario, 'random-backoff'), seed: 1, searchSeed: 1 };
+  const { violations } = finish(searchGuided(model, options, planSearches(1)[0]));
+  expect(violations.map(({ claim }) => claim)).toContain('agreement');
 });

@@ -39,7 +39,9 @@ export const lesson = defineLesson(declared, {
   ],
   advice: 'Keep safety independent of timing, and use timing or randomness only for progress.',
   challenge: prose`Edit the fixed protocol so that a proposer adopts the lowest reported ballot
-    instead of the highest. Why is that bug hard to hit?`,
+    instead of the highest. The bug needs three ballots, so change \`explore: 2\` to
+    \`explore: 3\` in the \`ballots\` parameter. Then run \`lightcone check\`, or choose *Search
+    harder* on the Explore page. Why do two ballots hide the bug?`,
   messages: ['prepare', 'accept', 'reject'],
   labels: {
     prepare: ['prepare {ballot}', 'prep {ballot}'],
