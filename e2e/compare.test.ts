@@ -23,7 +23,7 @@ test('a user compares two variants and finds where they diverge', async ({ page 
   await expect(half(page, 'Above').getByRole('heading', { name: 'both put' })).toBeVisible();
   await expect(half(page, 'Below').getByRole('img', { name: /^Space-time/ })).toBeVisible();
   await expect(sentence(page)).toContainText(
-    /^The results differ: .+ B’s put succeeded at 33.428 ms/,
+    /^The results differ: .+ B’s put succeeded at 33.4 ms/,
   );
   // The tables stay closed until the user opens them.
   await expect(page.getByRole('grid', { name: 'Events' })).toBeHidden();

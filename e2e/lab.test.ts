@@ -35,7 +35,9 @@ test('a user steps through a run, and scrubs back', async ({ page }) => {
   await openViewMenu(page);
   await page.getByRole('button', { name: 'Step back' }).click();
   await closeViewMenu(page);
-  await expect(currentRow(page)).toContainText('A received reply (content roadster) from server');
+  await expect(currentRow(page)).toContainText(
+    'A received reply “car=roadster” (content roadster) from server',
+  );
   const before = (await getState(page)).at;
   await dragLeft(page, page.getByRole('slider', { name: 'Time' }), 400);
   await expect.poll(async () => (await getState(page)).at).toBeLessThan(before - 20_000);
@@ -89,7 +91,9 @@ test('a user follows a verdict to its witness and its causes', async ({ page }) 
   await inspector(page)
     .getByRole('button', { name: /server sent reply/ })
     .click();
-  await expect(currentRow(page)).toContainText('server sent reply (content roadster) to B');
+  await expect(currentRow(page)).toContainText(
+    'server sent reply “car=roadster” (content roadster) to B',
+  );
 });
 
 test('a user selects an event in the table, and sees its light cone', async ({ page }) => {

@@ -75,7 +75,7 @@ test('a user sees two lists in use and jumps to a job that ran twice', async ({ 
   await expect(ring.getByRole('heading')).toHaveText(/^Two lists are in use/);
   await expect(ring.getByRole('row', { name: /^A / })).toContainText('A B C');
   await ring.getByRole('button', { name: 'Job 9: run by A and D' }).press('Enter');
-  await expect(inspector(page)).toContainText('D executed request job 9');
+  await expect(inspector(page)).toContainText('D executes job 9');
   await ring.getByRole('button', { name: 'Master no resize' }).click();
   await expect(ring.getByRole('heading')).not.toHaveText(/^Two lists/);
 });

@@ -47,7 +47,7 @@ test('a request executed twice is drawn as one thread before it is selected', as
   await page.getByRole('button', { name: 'Legend', exact: true }).click();
   await page.getByRole('button', { name: 'request path: go to next' }).click();
   await expect(inspector(page)).toContainText(
-    'A#1 was sent once, duplicated once in flight, executed twice, replied to twice',
+    'A#1 was sent once, duplicated once in flight, executed twice, and 2 replies arrived',
   );
 });
 

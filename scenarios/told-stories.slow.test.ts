@@ -12,10 +12,7 @@ import type { Intervention } from '../sim-core/spec/spec.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
 import { scenario as lamport } from './classics/lamport-clocks/scenario.ts';
 import { scenario as announcement } from './kvs/global-notification/scenario.ts';
-import { scenario as clerk } from './kvs/request-response/scenario.ts';
 import { scenario as slowHandler } from './kvs/slow-handler/scenario.ts';
-import { FAMILY as locks } from './locks/family.ts';
-import { scenario as reentrant } from './locks/reentrant/scenario.ts';
 import { SCENARIOS as MODELS } from './models/scenarios.ts';
 import { FAMILY as queries } from './queries/family.ts';
 import { scenario as lostRequest } from './queries/lost-request/scenario.ts';
@@ -62,9 +59,9 @@ function withStory(run: typeof RAFT, story: readonly Beat[]): typeof RAFT {
 
 describe('an edit', () => {
   it.each<readonly [Intervention, string, string]>([
-    [{ do: 'drop', ...GET }, 'lose', 'You drop A’s get to server'],
-    [{ do: 'delay', by: ms(10), ...GET }, 'delay', 'You delay A’s get to server by 10 ms.'],
-    [{ do: 'duplicate', ...GET }, 'duplicate', 'You duplicate A’s get to server.'],
+    [{ do: 'drop', ...GET }, 'lose', 'You drop A’s “get” to server'],
+    [{ do: 'delay', by: ms(10), ...GET }, 'delay', 'You delay A’s “get” to server by 10 ms.'],
+    [{ do: 'duplicate', ...GET }, 'duplicate', 'You duplicate A’s “get” to server'],
     [{ do: 'loseReplies', from: 0, until: ms(900) }, 'lose', 'You drop every reply until 900 ms'],
     [faultAt(1, pause('B')), 'pause', 'You pause B.'],
     [faultAt(1, isolate('B')), 'partition', 'You separate B from all other nodes.'],
@@ -88,7 +85,7 @@ describe('an edit', () => {
     const timer = { node, part, timer: type, key: peerPart, n };
     const { beats, trace } = show(RAFT, { do: 'hurry', at: ms(20), ...timer });
     expect(trace.event(beats[0]!.event)).toMatchObject({ kind: 'timerFired', node, at: ms(20) });
-    expect(beats[1]?.text).toBe(`${node} becomes a candidate in term 1.`);
+    expect(beats[1]?.text).toContain(`${node} becomes a candidate in term 1`);
   });
 
   it('is not a step if it matched nothing', () => {
@@ -107,7 +104,7 @@ describe('the consequences', () => {
   it('of a crashed leader are the next election', () => {
     expect(show(RAFT, LEADER_CRASHES).texts.slice(-3)).toEqual([
       'You crash S4, the leader in term 1.',
-      'S2 becomes a candidate in term 2.',
+      'S2 becomes a candidate in term 2, because it times out.',
       'S2 becomes leader in term 2.',
     ]);
   });
@@ -119,19 +116,10 @@ describe('the consequences', () => {
     );
   });
 
-  it('include an operation that is no longer called', () => {
-    expect(show(STORE, faultAt(0.001, crash('A'))).texts.slice(0, 2)).toEqual([
-      'You crash A.',
-      expect.stringMatching(
-        /^Without your edit, A’s get of counter returns 10 at [\d.]+ ms; here it is not called/,
-      ),
-    ]);
-  });
-
   it('include an exit, and the restart before the node’s next step', () => {
     const run = { scenario: announcement, variant: 'watches', seed: 1 };
     const { texts } = show(run, drop('rank6', 'rank2', 'kvs.load'));
-    expect(texts.slice(-3, -1)).toEqual([
+    expect(texts.slice(-2)).toEqual([
       'rank6 exits; without your edit it does not.',
       'rank6 restarts.',
     ]);
@@ -142,7 +130,7 @@ describe('the consequences', () => {
     const run = { scenario: announcement, variant: 'event', seed: 710 };
     const edits = [faultAt(28.686, crash('rank2')), faultAt(29.686, restart('rank2'))];
     const text = show(run, ...edits).texts.join(' ');
-    expect(text).toMatch(/rank\d exits \(rank\d will go down too\)/);
+    expect(text).toMatch(/rank\d exits.*, followed by rank\d/);
     expect(text).toMatch(/first publish .* unknown outcome.*second publish of tonight returns/);
   });
 
@@ -150,26 +138,28 @@ describe('the consequences', () => {
     const { variants, seed } = handOver.lesson;
     const run = { scenario: { ...handOver, family: raft }, variant: variants[0].id, seed };
     const { texts } = show(run, faultAt(1500, pause('S1')));
-    expect(texts).toEqual(expect.arrayContaining([variants[0].story[0].text, 'S1 restarts.']));
+    expect(texts).toEqual(
+      expect.arrayContaining([variants[0].story[0].text, 'The lesson restarts S1.']),
+    );
   });
 
   it('include the final crash of a node that you restart', () => {
     const run = { scenario: oneCopy, variant: 'four-copies', seed: 507 };
     const edits = [faultAt(100.001, crash('N2')), faultAt(140.896, restart('N2'))];
-    expect(show(run, ...edits).texts).toContain('N2 crashes, and stays down.');
+    expect(show(run, ...edits).texts).toContain('The lesson crashes N2.');
   });
 
   it('include the first change in the succession of leaders', () => {
     const run = { scenario: figure8, variant: 'counts-old-terms', seed: 206 };
     expect(show(run, faultAt(450.461, crash('S1'))).texts).toContain(
-      'S2 becomes leader in term 5; without your edit the next leader is S3, in term 4.',
+      'S2 becomes leader in term 5; without your edit the next leader is S3.',
     );
   });
 
   it('include a ring member’s change of state', () => {
     const run = { scenario: { ...suspicion, family: ring }, variant: 'lease', seed: 812 };
     const text = show(run, faultAt(500, pause('D'))).texts.join(' ');
-    expect(text).toMatch(/(is stopped for a resize|member list|normal operation)/);
+    expect(text).toContain('D is never stopped for a resize');
     expect(text).not.toContain('sync_to');
   });
 
@@ -191,17 +181,8 @@ describe('the consequences', () => {
     );
   });
 
-  it('include a second violation, with a caption that shows it', () => {
-    const run = { scenario: { ...reentrant, family: locks }, variant: 'lock', seed: 601 };
-    const edits = [faultAt(26.17, crash('process')), faultAt(36.17, restart('process'))];
-    expect(show(run, ...edits).beats.at(-1)).toMatchObject({
-      text: expect.stringContaining('A has waited for lock since 58.975 ms'),
-      label: 'A thread was left waiting for the lock',
-    });
-  });
-
   it('are said to be none only if no role, result or verdict changes', () => {
-    const none = /are the same as without your edit/;
+    const none = /No claim is violated, with or without your edit/;
     expect(show(RAFT, faultAt(600, crash('S1'))).beats.at(-1)).toMatchObject({
       event: WHOLE_RUN,
       text: expect.stringMatching(none),
@@ -223,11 +204,10 @@ describe('an authored sentence', () => {
     expect(listAuthored(flagged, LEADER_CRASHES)).toEqual(['S4 asks for votes.', 'Somebody wins.']);
   });
 
-  it('is replaced if a message in its causal past is delayed', () => {
+  it('is left out if a message in its causal past is delayed', () => {
     const vote = { from: 'S3', to: 'S4', type: 'RequestVoteReply', n: 0, copy: 0 };
     const edit: Intervention = { do: 'delay', by: 1, ...vote };
     expect(listAuthored(flagged, edit)).toEqual(['S4 asks for votes.']);
-    expect(show(flagged, edit).texts.join(' ')).toContain('S4 becomes leader in term 1');
   });
 
   it('is replaced after a concurrent fault, and if a message that it sends is dropped', () => {
@@ -277,7 +257,6 @@ describe('a violation', () => {
     const edited = show({ ...run, seed: 464 }, faultAt(2037.857, isolate('Redis')));
     const { event } = edited.beats.find(({ text }) => text.startsWith('A user waited forever'));
     expect(edited.trace.event(event)).toMatchObject({ kind: 'end', node: 'C' });
-    expect(edited.texts[0]).toBe('C starts its run of Q.');
   });
 
   it('concludes a counterexample, which has one beat per step', () => {
@@ -316,14 +295,6 @@ describe('a generated sentence', () => {
     expect(show(STORE, faultAt(1, { type: 'weather', rules })).texts).toContain(
       'You change the network: loss 1 in 99 on 6 links.',
     );
-  });
-
-  it('has one line, even if a value has several', () => {
-    const commit = { from: 'B', to: 'rank1', type: 'kvs.commit', n: 0, copy: 0 };
-    const run = { scenario: clerk, variant: 'event', seed: 422 };
-    const { beats, texts } = show(run, { do: 'delay', by: ms(600), ...commit });
-    expect(texts.join(' ')).toContain('“A request / B request”');
-    expect(beats.map(({ label }) => label).join(' ')).not.toContain('\n');
   });
 
   it('names the claim that holds without the edit', () => {

@@ -106,7 +106,7 @@ it('ignores malformed drawings, and says so in their sentences', () => {
   );
   const trace = buildTrace(NODES, [...events, draw(9, 'S1', CUT)]);
   expect(layOutFixture({ name: '', trace }).annotations).toHaveLength(1);
-  expect([2, 3].map((event) => describeEvent(trace.event(event)))).toEqual([
+  expect([2, 3].map((event) => describeEvent(trace, event))).toEqual([
     'S1 reports a drawing that cannot be read',
     'S1 reaches the cut “snapshot”',
   ]);

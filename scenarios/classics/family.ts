@@ -9,6 +9,23 @@ const CLAIM_NAMES = LESSONS.flatMap(({ claims }) => claims)
   .filter(({ source }) => source === OWN_CLAIM_SOURCE)
   .map(({ name, sentence }) => [name, sentence.slice(0, -1)]);
 
+/** Flags whose text continues a sentence about their node. */
+const ACTIONS = [
+  'attacks',
+  'retreats',
+  'waits',
+  'stops',
+  'ships',
+  'goes home',
+  'is aborted',
+  'commits',
+  'aborts',
+  'logs commit',
+  'logs abort',
+  'chooses commit',
+  'chooses abort',
+];
+
 export const FAMILY: Family = {
   id: 'classics',
   title: 'Classic algorithms',
@@ -41,9 +58,38 @@ export const FAMILY: Family = {
     words: { isLiteral: true },
     steps: {
       facts: {
-        marked: 'records “{name}”',
+        marked: '{name}',
         'marked promises': 'makes its first promise',
         'marked attack': 'decides to attack',
+        'marked retreat': 'decides to retreat',
+        'marked wait': 'decides to wait',
+        'marked send': 'gives a send the timestamp {value}',
+        'marked receive': 'gives a receive the timestamp {value}',
+        'marked posted': 'posts {value}',
+        'marked screen': 'shows the posts {value}',
+        'marked choose': 'chooses the timestamp {value}',
+        'marked reply': 'reports the commit with timestamp {value}',
+        'marked finished': 'finishes its calls',
+        'marked add': 'adds {value}',
+        'marked remove': 'removes {value}',
+        'marked store': 'stores x',
+        'marked delete': 'deletes x',
+        'marked keeps': 'keeps edit {value}',
+        'marked discards': 'discards edit {value}',
+        'marked balance': 'has a balance of {value}',
+        'marked report': 'reports {value} for the snapshot',
+        'marked yes': 'votes yes',
+        'marked no': 'votes no',
+        'marked commit': 'commits',
+        'marked abort': 'aborts',
+        ...Object.fromEntries(ACTIONS.map((name) => [`drawn ${name}`, name])),
+        'marked HLC minus local clock': '',
+        'marked ships': '',
+        'drawn stays': 'stays on call',
+        'drawn x is back': 'stores x again',
+        'drawn x is chosen': 'learns that x is chosen',
+        'drawn y is chosen': 'learns that y is chosen',
+        'drawn payment reversed': 'switches to a chain without the payment',
         'drawn dawn': 'sees the dawn',
         'drawn snapshot': 'records its balance for the snapshot',
       },

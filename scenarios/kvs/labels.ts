@@ -71,12 +71,7 @@ export function showBelieved(name: string, about: string, nodes: readonly string
 }
 
 function labelValue(): string[] {
-  return [
-    '{error=ENOENT}ENOENT: no such key',
-    '{error}',
-    '{error=}{request.key}: {value}',
-    '{error=}value {value}',
-  ];
+  return ['{error}', '{error=}{request.key}: {value}', '{error=}value {value}'];
 }
 
 function labelVersion(): string[] {

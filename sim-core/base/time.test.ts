@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { START, at, formatTime, later, ms, seconds } from './time.ts';
+import { formatRoundedTime, START, at, formatTime, later, ms, seconds } from './time.ts';
 
 describe('an instant', () => {
   it.each([-1, 0.5, NaN, Infinity, 2 ** 53])('cannot be %d microseconds', (micros) => {
@@ -39,4 +39,10 @@ describe('a duration', () => {
       }),
     );
   });
+});
+
+it('rounds a time to three digits, or to as many as tell it from another', () => {
+  const times = [0, 349, 139_109, 999_700, 13_727_027].map((time) => formatRoundedTime(time));
+  expect(times).toEqual(['0 ms', '0.349 ms', '139 ms', '1 s', '13.7 s']);
+  expect(formatRoundedTime(100_040, 100_000, 100_040)).toBe('100.04 ms');
 });

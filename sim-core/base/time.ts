@@ -51,6 +51,18 @@ export function formatTime(micros: Micros): string {
   return micros < seconds(10) ? `${formatDecimal(micros, 3)} ms` : `${formatDecimal(micros, 6)} s`;
 }
 
+/**
+ * Formats a time or a duration to three significant digits: "139 ms", "13.7 s".
+ * @param others times in the same sentence; more digits are shown if they would look equal
+ */
+export function formatRoundedTime(micros: Micros, ...others: readonly Micros[]): string {
+  let digits = 3;
+  const round = (time: Micros): number => Number(time.toPrecision(digits));
+  while (others.some((other) => other !== micros && round(other) === round(micros))) digits++;
+  const isLong = Math.abs(round(micros)) >= seconds(1);
+  return isLong ? `${round(round(micros) / seconds(1))} s` : `${round(round(micros) / ms(1))} ms`;
+}
+
 /** Formats an integer with its last `digits` digits after the decimal point. */
 function formatDecimal(integer: number, digits: number): string {
   const padded = String(integer).padStart(digits + 1, '0');

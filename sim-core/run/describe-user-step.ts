@@ -10,8 +10,10 @@ import { canonical, type Json } from '../base/json.ts';
 import { formatData, formatShortData, formatWithFields } from '../base/packed.ts';
 import { CLASS, formatKey, isAtomic, listOwnFields, MAP, SET, shorten } from '../base/packed.ts';
 import type { DisplayEvent, PartSnapshot, Trace } from '../trace/trace.ts';
-import { describeSkipped, describeUserFact, formatUserCall } from '../trace/user-events.ts';
+import { describeSkipped, formatUserCall } from '../trace/user-events.ts';
 import { listMailbox } from '../trace/user-script.ts';
+import { phraseFact } from '../trace/words/facts.ts';
+import { nameMessageType } from '../trace/words/messages.ts';
 
 const MAX_CHANGES = 5;
 const MAX_ACTIONS = 8;
@@ -19,8 +21,8 @@ const MAX_ACTIONS = 8;
 const MAX_WHOLE_VALUE_LENGTH = 40;
 
 /** `decision (outcome: commit)` */
-export function describeUserMessage({ type, said }: DisplayEvent): string {
-  return formatWithFields(type, getFields(said?.data ?? null));
+export function describeUserMessage(trace: Trace, event: DisplayEvent): string {
+  return formatWithFields(nameMessageType(trace, event), getFields(event.said?.data ?? null));
 }
 
 /**
@@ -57,14 +59,16 @@ function describeAction(
       const input = cause > first.index || cause < 0 ? null : trace.event(cause);
       const wasQueued = input?.kind === 'deliver' && cause !== first.index;
       return [
-        ...(wasQueued ? [`handles ${describeUserMessage(input)} from ${input.peer}`] : []),
+        ...(wasQueued ? [`handles ${describeUserMessage(trace, input)} from ${input.peer}`] : []),
         ...events.filter((one) => one.cause === event.index && isChoice(one)).map(getNote),
         ...describeChanges(trace, event),
       ];
     }
     case 'send': {
-      const text = describeUserMessage(event);
-      const same = siblings.filter((one) => one.kind === kind && describeUserMessage(one) === text);
+      const text = describeUserMessage(trace, event);
+      const same = siblings.filter(
+        (one) => one.kind === kind && describeUserMessage(trace, one) === text,
+      );
       if (same[0] !== event) return [];
       return [`sends ${text} to ${formatList(same.map(({ peer }) => peer))}`];
     }
@@ -75,7 +79,7 @@ function describeAction(
     case 'end':
       return [describeEnd(event)];
     case 'fact':
-      return isDecoration(event) ? [] : [describeUserFact(type, data)];
+      return isDecoration(event) ? [] : [phraseFact(event, trace.data.guide).action];
     case 'note':
       if (isChoice(event)) return [];
       return [event.why === 'discard' ? 'discards it' : `notes “${getNote(event)}”`];

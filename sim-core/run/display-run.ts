@@ -31,8 +31,8 @@ import { tellStory } from './story/tell-story.ts';
 import { watchStory } from '../lesson/story.ts';
 import { toNotApplied } from '../lesson/describe-fault.ts';
 import type { TraceData } from '../trace/columns.ts';
-import type { Guide } from '../trace/guide.ts';
 import { openTrace } from '../trace/trace.ts';
+import { buildGuide } from '../lesson/build-guide.ts';
 
 /** A run with everything that the page needs to display it. */
 export interface RunPayload {
@@ -140,15 +140,6 @@ export function runForDisplay(
     ...(skipped.length > 0 && { skipped: skipped.map(({ sentence }) => sentence) }),
     question: played ? poseLessonQuestion(scenario, spec, played) : null,
   });
-}
-
-/** Returns the family's guide, with the lesson's own labels. */
-export function buildGuide({ family, lesson }: Scenario): Guide {
-  const [guide = {}, own] = [family?.guide, lesson.picture?.labels];
-  if (!own) return guide;
-  const messages = { ...guide.labels?.messages, ...own.messages };
-  const operations = { ...guide.labels?.operations, ...own.operations };
-  return { ...guide, labels: { messages, operations } };
 }
 
 /** Returns the lesson's question, unless the run has edits or a text parameter. */

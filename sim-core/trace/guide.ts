@@ -50,10 +50,10 @@ interface StepPhrases {
   readonly sends?: Names;
   readonly gets?: Names;
   /**
-   * Phrases for beliefs, marks and cuts. A key is the fact's type, optionally followed by its name
+   * Phrases for beliefs, marks, flags and cuts. A key is the fact's type, optionally with its name
    * and then its value: `{ 'drawn dawn': 'wakes', marked: 'records “{name}”' }`. An empty
-   * phrase leaves the fact out. A belief that has a phrase counts as a role change. The name
-   * `itself` stands for the node that reports the fact.
+   * phrase leaves the fact out of stories. A belief that has a phrase counts as a role change. The
+   * name `itself` stands for the node that reports the fact.
    */
   readonly facts?: Names;
   /** Parts that are threads of a client. An operation is named after the one that calls it. */

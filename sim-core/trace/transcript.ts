@@ -11,10 +11,12 @@ import { printable } from '../base/quoted.ts';
 import { toStep } from './annotations.ts';
 import type { EventKind, TraceEvent } from './event.ts';
 import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from './faults/descriptors.ts';
+import type { Guide } from './guide.ts';
 import { isLogEdge, listSenders } from './relatives.ts';
 import type { DisplayEvent, NodeSnapshot, Trace } from './trace.ts';
-import { describeUserFact, formatUserCall, SLEEP_TIMER } from './user-events.ts';
+import { formatUserCall, SLEEP_TIMER } from './user-events.ts';
 import { describeScript } from './user-script.ts';
+import { phraseFact } from './words/facts.ts';
 
 /** Event kinds that are omitted by default, because they add little to the previous line. */
 const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -36,7 +38,7 @@ export function transcript(trace: Trace, { all = false }: TranscriptOptions = {}
     const changed =
       event.kind === 'step' ? formatChanges(trace, index) : formatSenders(trace, event);
     if (!all && BOOKKEEPING.has(event.kind) && changed === '') continue;
-    lines.push(formatLine(event, width, changed).trimEnd());
+    lines.push(formatLine(trace, event, width, changed).trimEnd());
   }
   return lines.join('\n');
 }
@@ -45,19 +47,19 @@ export function transcript(trace: Trace, { all = false }: TranscriptOptions = {}
 export function printEvent(trace: Trace, index: number): string {
   const event = trace.event(index);
   const changed = event.kind === 'step' ? formatChanges(trace, index) : '';
-  return formatLine(event, nameWidth(trace), changed).trimEnd();
+  return formatLine(trace, event, nameWidth(trace), changed).trimEnd();
 }
 
 function nameWidth({ nodes }: Trace): number {
   return Math.max(...nodes.map(({ name }) => name.length), 1);
 }
 
-function formatLine(event: DisplayEvent, width: number, changed: string): string {
+function formatLine(trace: Trace, event: DisplayEvent, width: number, changed: string): string {
   const { at, recorded } = event;
   const time = (recorded?.isLogical ? `step ${toStep(at)}` : formatMillis(at)).padStart(10);
   const hasPeers = recorded?.content !== 'history' && recorded?.content !== 'log';
   const nodes = formatNodes(event).padEnd(hasPeers ? 2 * width + 4 : width);
-  const text = (recorded ? formatRecorded(event) : null) ?? what(event);
+  const text = (recorded ? formatRecorded(event) : null) ?? what(trace, event);
   // A text from a file or from a user's code must not break the line or control a terminal.
   const line = `${time}  ${nodes}  ${text}${changed}`;
   return printable(line.replace(/[\t\n\r]+/g, ' '));
@@ -97,10 +99,10 @@ function formatNodes({ kind, node, peer }: TraceEvent): string {
   return peer === '' || peer === node ? node : `${node} <- ${peer}`;
 }
 
-function what(event: DisplayEvent): string {
+function what(trace: Trace, event: DisplayEvent): string {
   const { kind, type, part, copy, said } = event;
   const copyLabel = copy === 0 ? '' : ` (copy ${copy})`;
-  const labelled = { ...event, what: `${type}${copyLabel}`, where: part };
+  const labelled = { ...event, what: `${type}${copyLabel}`, where: part, guide: trace.data.guide };
   const format = isFaultEvent(kind) ? FAULT_EVENTS[kind].transcribe : FORMATTERS[kind];
   if (!said?.isLiteral) return format(labelled).trimEnd();
   const text = Object.keys(getFields(said.data)).length === 0 ? '' : formatData(said.data);
@@ -108,9 +110,10 @@ function what(event: DisplayEvent): string {
 }
 
 /** An event with its full message name and its part. */
-interface LabelledEvent extends TraceEvent {
+interface LabelledEvent extends DisplayEvent {
   readonly what: string;
   readonly where: string;
+  readonly guide: Guide | undefined;
 }
 
 type Formatter = (event: LabelledEvent) => string;
@@ -135,7 +138,10 @@ const FORMATTERS: ByOtherKind<Formatter> = {
   close: ({ peerPart }) => `${peerPart}: closed`,
   begin: ({ type, data }) => `[ ${type} ${formatArgs(data)}`,
   end: ({ type, why, text }) => `] ${type} ${why} ${text === '{}' ? '' : text}`,
-  fact: ({ type, text }) => `: ${type} ${text}`,
+  fact: (event) => {
+    const { actor, action, detail } = phraseFact(event, event.guide, Infinity);
+    return `: ${actor === event.node ? '' : `${actor} `}${action}${detail}`;
+  },
   note: ({ data }) => `# ${String(data)}`,
   linkUp: () => 'reconnected',
   blocked: ({ where, text }) => `${where}: blocked ${text}`,
@@ -152,7 +158,6 @@ const USER_FORMATTERS: Partial<Record<EventKind, Formatter>> = {
   timerCancelled: ({ type }) => `${type} cancelled`,
   synced: () => 'synced',
   begin: ({ type, data }) => `[ ${formatUserCall(type, data)}`,
-  fact: ({ type, data }) => `: ${describeUserFact(type, data)}`,
 };
 
 function formatArgs(data: Json): string {

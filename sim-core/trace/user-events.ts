@@ -2,8 +2,7 @@
 import { getFields, type Fields } from '../base/fields.ts';
 import { formatList } from '../base/format.ts';
 import type { Json } from '../base/json.ts';
-import { formatShortData, formatWithFields } from '../base/packed.ts';
-import { describeDrawing } from './drawings.ts';
+import { formatWithFields } from '../base/packed.ts';
 import type { TraceEvent } from './event.ts';
 
 /** The timers of a script. */
@@ -21,14 +20,6 @@ export function describeUserTimeout({ node, type, peerPart: key }: TraceEvent): 
   if (type === SLEEP_TIMER) return `${node} wakes up`;
   if (type === WAIT_TIMER) return `${node}’s wait times out`;
   return `${node}’s “${type}” timer${key === '' ? '' : ` for ${key}`} fires`;
-}
-
-/** Describes the facts `marked`, `drawn` and `failed`. */
-export function describeUserFact(fact: string, given: Json): string {
-  const { label, data = null, error } = getFields(given);
-  if (fact === 'drawn') return describeDrawing(given);
-  if (fact === 'failed') return `fails (${String(error).replace(/\.$/, '')})`;
-  return `marks “${String(label)}”${data === null ? '' : ` with ${formatShortData(data)}`}`;
 }
 
 /** Returns what a crash cut off, such as " before it sends decision to P2 and P3", or ''. */

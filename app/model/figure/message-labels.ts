@@ -1,13 +1,14 @@
 /** The alternative labels of each message and call. They are the same in every frame, so cached. */
-import type { Json } from '../../../sim-core/base/json.ts';
 import { readText } from '../../../sim-core/trace/annotations.ts';
-import { displayValues } from '../../../sim-core/trace/display-message.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getWindow } from '../axis/window.ts';
-import { fillTemplates } from '../text/label-templates.ts';
 import { getLiteralLabels, getMessageLabels, isErrorReply } from '../text/labels.ts';
+import { listGuideLabels } from '../../../sim-core/trace/words/messages.ts';
+import { explainErrorLabel } from '../../../sim-core/trace/words/errors.ts';
+import { formatWords } from '../../../sim-core/trace/words/values.ts';
+import { getFields } from '../../../sim-core/base/fields.ts';
 
 export interface MessageLabels {
   /** From longest to shortest. */
@@ -49,13 +50,16 @@ function getLiveLabels(trace: Trace, sent: number): MessageLabels {
 /** Returns the labels of a message's content, without a cache. */
 export function computeLabels(trace: Trace, sent: number): MessageLabels {
   const event = trace.event(sent);
-  const custom = fillMessageTemplates(trace, sent);
+  const custom = listGuideLabels(trace, sent);
   if (event.said?.isLiteral) {
     const texts = custom.length > 0 ? custom : getLiteralLabels(event.type, event.said.data);
     return { texts, isError: false };
   }
   const { type, data, short } = event.said ?? { ...event, short: undefined };
-  const texts = custom.length > 0 ? custom : getMessageLabels(type, data, short);
+  // An error in a recording may have another meaning.
+  const error = event.said ? formatWords(getFields(data)['error']) : '';
+  const texts =
+    custom.length > 0 ? custom : explainErrorLabel(getMessageLabels(type, data, short), error);
   // A bare number could be a value, a log index or a step.
   const named = texts.map((text) => (/^[\d.]+$/.test(text) ? `${type} ${text}` : text));
   const { annotations } = trace.data;
@@ -92,49 +96,4 @@ function listBroadcast(trace: Trace, sent: number): number[] {
   return Array.from({ length: trace.length - step - 1 }, (_, offset) => step + 1 + offset)
     .filter((one) => trace.kind(one) === 'send' && trace.cause(one) === step)
     .filter((one) => computeLabels(trace, one).texts[0] === text);
-}
-
-function fillMessageTemplates(trace: Trace, sent: number): string[] {
-  const templates = trace.data.guide?.labels?.messages;
-  if (!templates || !Object.hasOwn(templates, trace.type(sent))) return [];
-  const request = findRequest(trace, sent);
-  const aboutRequest = request < 0 ? [] : listSources(trace, request);
-  const sources = [...listSources(trace, sent), ...aboutRequest.map((data) => ({ request: data }))];
-  return fillTemplates(templates, trace.type(sent), sources);
-}
-
-/** Returns a message's displayed fields, its raw fields, and its type and ends. */
-function listSources(trace: Trace, sent: number): Json[] {
-  const { said, data, type, node, peer, threads } = trace.event(sent);
-  const raw = displayValues(data, trace.data.guide?.words);
-  const ends = trace.kind(sent) === 'call' && threads;
-  const [sender, receiver] = ends ? [ends.own, ends.other] : [node, peer];
-  return [said?.data ?? null, raw, { type, sender, receiver, payload: raw }];
-}
-
-/** Number of earlier events in which to look for a request. */
-const MAX_SEARCH = 5000;
-
-/**
- * Returns the message that this one answers: the receiver's latest message to the sender, with the
- * same request id if there is one. Returns -1 if there is none.
- */
-function findRequest(trace: Trace, reply: number): number {
-  const { place, peer } = trace.data;
-  const isCall = trace.kind(reply) === 'call';
-  const id = trace.requestNumber(reply);
-  const isRequest = (event: number): boolean =>
-    trace.kind(event) === trace.kind(reply) &&
-    (isCall
-      ? place[event] === peer[reply] && peer[event] === place[reply]
-      : trace.lane(event) === trace.peerLane(reply) && trace.peerLane(event) === trace.lane(reply));
-  // A direct cause is certain. Otherwise the reply was deferred, for example until a lock was free.
-  const start = Math.max(0, reply - MAX_SEARCH);
-  const matches = (event: number): boolean =>
-    isRequest(event) && (id === 0 || trace.requestNumber(event) === id);
-  for (let event = reply; event >= start; event = trace.cause(event)) {
-    if (matches(event)) return event;
-  }
-  for (let event = reply; event >= start; event--) if (matches(event)) return event;
-  return -1;
 }

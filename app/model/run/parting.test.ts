@@ -34,5 +34,5 @@ it('is the first other result if the verdicts are the same', () => {
 function describeParting(above: Partial<RunSpec>, below: Partial<RunSpec>): string | null {
   const pair = getRunPair({ run: sampleRun(above), against: sampleRun(below) }, { under: false });
   const parting = getParting(pair!);
-  return parting && describeTimedEvent(parting.trace.event(parting.event));
+  return parting && describeTimedEvent(parting.trace, parting.event);
 }

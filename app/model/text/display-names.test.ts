@@ -16,7 +16,7 @@ const trace = openTrace({ ...original.data, guide: { words: WORDS } });
 const events = Array.from({ length: trace.length }, (_, index) => trace.event(index));
 
 it('uses display names in event sentences', () => {
-  const text = events.map(describeEvent).join('\n');
+  const text = events.map(({ index }) => describeEvent(trace, index)).join('\n');
   expect(text).toContain('“think time” timer fired');
   expect(text).toContain('put failed: key exists');
   expect(text).toContain('reply (error key exists)');

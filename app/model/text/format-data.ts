@@ -49,8 +49,10 @@ function formatField(field: string, value: Json): string {
   return field.endsWith('s') ? `${value.length} ${field}` : `${field} of ${value.length}`;
 }
 
-/** Formats an operation's result. A record is shown as its fields. */
+/** Formats an operation's result. A record is shown as its fields, unless it only wraps one. */
 export function formatResult(value: Json): string {
+  const { result = null, ...others } = getFields(value);
+  if (result !== null && formatFields(others) === '') return formatData(result);
   return formatFields(value) || formatValue(value);
 }
 
@@ -113,7 +115,7 @@ export function formatMembershipChange(entry: Json): string | null {
 }
 
 /** Formats a command with its client and sequence number: `write 3 (A#2)`. */
-export function formatClientCommand(command: Json | undefined): string {
+function formatClientCommand(command: Json | undefined): string {
   const { clientId, sequenceNum } = read(COMMAND, command);
   if (clientId === '' || sequenceNum === null) return formatCommand(command);
   return `${formatCommand(command)} (${clientId}#${formatValue(sequenceNum)})`;

@@ -16,7 +16,8 @@ import {
   formatEntryName,
   isAmount,
 } from './format-data.ts';
-import { fillTemplates } from './label-templates.ts';
+import { fillTemplates } from '../../../sim-core/trace/words/label-templates.ts';
+import { explainErrorLabel } from '../../../sim-core/trace/words/errors.ts';
 
 /** Longer values are truncated. The table and the inspector show them in full. */
 const MAX_VALUE_LENGTH = 22;
@@ -32,7 +33,7 @@ export function getOperationLabels(raw: Operation, guide: Guide = {}): string[] 
   const { name, args, key, value, error, ended } = operation;
   const fields = { key, result: value, error, outcome: ended < 0 ? 'pending' : operation.outcome };
   const custom = fillTemplates(guide.labels?.operations, raw.name, [args, raw.args, fields]);
-  if (custom.length > 0) return custom;
+  if (custom.length > 0) return explainErrorLabel(custom, error);
   const isLiteral = guide.words?.isLiteral;
   const hasResult = isLiteral && operation.outcome === 'ok' && value !== null;
   const outcome = hasResult
@@ -44,7 +45,7 @@ export function getOperationLabels(raw: Operation, guide: Guide = {}): string[] 
     ? getLiteralCallLabels(name, { ...(key !== '' && { key }), ...args })
     : getCallLabels(name, args);
   const calls = names.map((call) => `${call}${gap}${outcome}`);
-  return [...calls, outcome];
+  return explainErrorLabel([...calls, outcome], guide.words && !isLiteral ? error : '');
 }
 
 /**
@@ -290,10 +291,4 @@ function formatField(field: string, fieldValue: Json): string[] {
 /** True for a list of records. They do not fit on the diagram, so they are only counted. */
 function isRecordList(value: Json): value is readonly Json[] {
   return Array.isArray(value) && isObject((value as readonly Json[])[0] ?? null);
-}
-
-/** Formats a duration to three significant digits. */
-export function formatDuration(micros: number): string {
-  if (micros >= 1_000_000) return `${Number((micros / 1_000_000).toPrecision(3))} s`;
-  return `${Number((micros / 1000).toPrecision(3))} ms`;
 }

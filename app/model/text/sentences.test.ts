@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { at } from '../../../sim-core/base/time.ts';
 import { EVENT_KINDS, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
-import { describeEventFully, describeEvent, describeTimedEvent } from './sentences.ts';
+import { describeEventFully, wordEvent, describeTimedEvent } from './sentences.ts';
 
 const put = { node: 'server', peer: 'A', type: 'put', data: { alias: 'car', content: 'roadster' } };
 
@@ -79,7 +79,7 @@ it.each<[string, Partial<DisplayEvent>]>([
     { kind: 'fact', type: 'committed', data: { key: 'car', value: 'sedan', version: 2 } },
   ],
   [
-    'A removed car (version 3)',
+    'A removes car (version 3)',
     { kind: 'fact', type: 'committed', data: { key: 'car', value: null, version: 3 } },
   ],
   [
@@ -99,19 +99,19 @@ it.each<[string, Partial<DisplayEvent>]>([
     },
   ],
   [
-    'rank1/jobs is blocked until rank2/nodes replies',
+    'rank1/jobs waits for rank2/nodes',
     { kind: 'fact', type: 'awaits', data: { by: 'rank1/jobs', of: 'rank2/nodes', request: 'a' } },
   ],
   [
-    'A drops a message for B/news: the queue is full',
+    'A drops a message for B/news (the queue is full)',
     { kind: 'fact', type: 'dropped', data: { to: 'B/news', why: 'full' } },
   ],
   [
-    'A drops a message: it has no subscriber',
+    'A drops a message (it has no subscriber)',
     { kind: 'fact', type: 'dropped', data: { to: '', why: 'no subscriber' } },
   ],
   [
-    'A drops a message for B/ask 1, which is gone',
+    'A drops a message for B/ask 1 (no such peer is connected)',
     { kind: 'fact', type: 'dropped', data: { to: 'B/ask 1', why: 'no peer' } },
   ],
   [
@@ -138,6 +138,21 @@ it.each<[string, Partial<DisplayEvent>]>([
   ['A restarts with an empty disk', { kind: 'restart', data: { disk: 'empty' } }],
   ['A’s “timeout” timer fired', { kind: 'timerFired', type: 'patience' }],
   ['A calls add (1)', { kind: 'begin', type: 'add', data: { args: { by: 1 } } }],
+  ['bank handles deposit', { kind: 'step', node: 'bank', part: 'bank', type: 'deposit' }],
+  [
+    'A marks “paid” with 5',
+    { kind: 'fact', type: 'marked', data: { label: 'paid', data: 5, past: {} } },
+  ],
+  ['A reports moved: to B', { kind: 'fact', type: 'moved', data: { to: 'B' } }],
+  ['A’s call returned 1', { kind: 'end', type: 'call', why: 'ok', data: { value: { result: 1 } } }],
+  [
+    'A’s watch failed: ENODATA (end of stream)',
+    { kind: 'end', type: 'watch', why: 'fail', said: { data: { error: 'ENODATA' } } },
+  ],
+  [
+    'A stores log = a / b (version 1)',
+    { kind: 'fact', type: 'committed', data: { key: 'log', value: 'a\nb\n', version: 1 } },
+  ],
   ['A is paused', { kind: 'pause' }],
   ['A resumes', { kind: 'resume' }],
   ['A’s store starts processing put', { kind: 'take', type: 'put', data: { micros: 5 } }],
@@ -169,11 +184,11 @@ it.each<[string, Partial<DisplayEvent>]>([
   ['A becomes a candidate in term 3', { kind: 'fact', type: 'stands', data: { term: 3 } }],
   ['A becomes leader in term 3', { kind: 'fact', type: 'leads', data: { term: 3 } }],
   [
-    'A appends (set x) at index 4, term 3',
+    'A appends set x at index 4 (term 3)',
     { kind: 'fact', type: 'appended', data: { index: 4, term: 3, command: { set: 'x' } } },
   ],
   [
-    'A appends write 3 (B#2) at index 4, term 3',
+    'A appends write 3 at index 4 (term 3, request B#2)',
     {
       kind: 'fact',
       type: 'appended',
@@ -186,7 +201,7 @@ it.each<[string, Partial<DisplayEvent>]>([
   ],
   ['A truncates its log from index 4', { kind: 'fact', type: 'truncated', data: { index: 4 } }],
   [
-    'A applied a no-op at index 1, term 3',
+    'A applies a no-op at index 1 (term 3)',
     { kind: 'fact', type: 'applied', data: { index: 1, term: 3, command: null } },
   ],
   [
@@ -206,17 +221,22 @@ it.each<[string, Partial<DisplayEvent>]>([
   ],
   ['the run is cut off: it reached its limit on events', { kind: 'bound', why: 'events' }],
 ])('says “%s”', (sentence, fields) => {
-  expect(describeEvent(createEvent(fields))).toBe(sentence);
+  expect(wordEvent({ data: {} }, createEvent(fields))).toBe(sentence);
 });
 
 it('has a sentence for every kind of event, even with missing fields', () => {
-  for (const kind of EVENT_KINDS) expect(describeEvent(createEvent({ kind }))).toMatch(/\S+ \S+/);
+  for (const kind of EVENT_KINDS)
+    expect(wordEvent({ data: {} }, createEvent({ kind }))).toMatch(/\S+ \S+/);
 });
 
 it('puts the time first in timed sentences', () => {
   const lost = createEvent({ kind: 'lose', ...put, why: 'partition', at: at(12_400) });
-  expect(describeTimedEvent(lost)).toBe('12.4 ms, put from A to server was lost: partition');
-  expect(describeEventFully(lost)).toBe('12.4 ms: put from A to server was lost: partition.');
+  expect(describeTimedEvent({ data: {}, event: () => lost }, 0)).toBe(
+    '12.4 ms, put from A to server was lost: partition',
+  );
+  expect(describeEventFully({ data: {}, event: () => lost }, 0)).toBe(
+    '12.4 ms: put from A to server was lost: partition.',
+  );
 });
 
 function createEvent(fields: Partial<DisplayEvent>): TraceEvent {

@@ -11,12 +11,11 @@ import {
   type ByOtherKind,
 } from '../../../sim-core/trace/faults/descriptors.ts';
 import { describePartition } from '../../../sim-core/trace/faults/phrases.ts';
-import { describeSkipped, describeUserFact } from '../../../sim-core/trace/user-events.ts';
+import { describeSkipped } from '../../../sim-core/trace/user-events.ts';
 import { describeUserTimeout, formatUserCall } from '../../../sim-core/trace/user-events.ts';
-import { formatTime } from '../../../sim-core/base/time.ts';
+import { formatRoundedTime, formatTime } from '../../../sim-core/base/time.ts';
 import { describeFault } from '../../../sim-core/lesson/describe-fault.ts';
 import { readCrash, type EventKind, type TraceEvent } from '../../../sim-core/trace/event.ts';
-import { describeFact } from './fact-sentences.ts';
 import {
   formatResult,
   getFields,
@@ -25,19 +24,27 @@ import {
   formatTimerName,
   formatValue,
 } from './format-data.ts';
-import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
+import type { DisplayEvent, Trace } from '../../../sim-core/trace/trace.ts';
 import { toStep } from '../../../sim-core/trace/annotations.ts';
 import { describeReason } from './reasons.ts';
 import { describeRecordedEvent } from './recorded-sentences.ts';
+import { describeFact } from '../../../sim-core/trace/words/facts.ts';
+import { nameMessageType } from '../../../sim-core/trace/words/messages.ts';
+import { nameError } from '../../../sim-core/trace/words/errors.ts';
 
 /** Returns a sentence without a full stop: "put from A to server was lost: partition". */
-export function describeEvent(event: DisplayEvent): string {
+export function describeEvent(trace: Trace, event: number): string {
+  return wordEvent(trace, trace.event(event));
+}
+
+/** Like `describeEvent`, for an event whose fields the caller has chosen. */
+export function wordEvent(trace: Trace, event: DisplayEvent): string {
   const recorded = describeRecordedEvent(event);
   if (recorded !== null) return recorded;
   const describe = SENTENCES[event.kind] ?? describeFaultEvent;
-  if (!event.said?.isLiteral) return describe(withThreadAsSubject(event));
+  if (!event.said?.isLiteral) return describe(withThreadAsSubject(event), trace);
   // A node of a user's protocol has one part, which needs no name.
-  return (USER_SENTENCES[event.kind] ?? describe)({ ...event, part: '' });
+  return (USER_SENTENCES[event.kind] ?? describe)({ ...event, part: '' }, trace);
 }
 
 /** Makes the thread the subject if the node's threads have separate lanes. */
@@ -47,28 +54,18 @@ function withThreadAsSubject(event: DisplayEvent): DisplayEvent {
   return { ...event, node: threads.own, part: '', peer: threads.other || event.peer };
 }
 
-/** Returns the event's subject: a node or one of its threads. */
-export function getSubject({ node, threads }: DisplayEvent): string {
-  return threads?.own ?? node;
-}
-
 /** Returns the time and the sentence, for screen readers: "12.4 ms, A crashes". */
-export function describeTimedEvent(event: DisplayEvent): string {
-  return `${formatEventTime(event)}, ${describeEvent(event)}`;
+export function describeTimedEvent(trace: Trace, event: number): string {
+  return `${formatEventTime(trace.event(event))}, ${describeEvent(trace, event)}`;
 }
 
 /** Returns the time and the sentence with a full stop, for use on its own. */
-export function describeEventFully(event: DisplayEvent): string {
-  return `${formatEventTime(event)}: ${describeEvent(event)}.`;
+export function describeEventFully(trace: Trace, event: number): string {
+  return `${formatEventTime(trace.event(event))}: ${describeEvent(trace, event)}.`;
 }
 
 function formatEventTime({ at, recorded }: DisplayEvent): string {
   return recorded?.isLogical ? `step ${toStep(at)}` : formatTime(at);
-}
-
-/** Returns the name and summary of a sent or delivered message. */
-export function summariseMessage(event: DisplayEvent): string {
-  return nameMessage(event);
 }
 
 /** Returns the operation that an event begins: `put (alias car)`. */
@@ -84,7 +81,7 @@ export function describeEnd(event: DisplayEvent): string {
   return isLiteral ? `returned ${formatData(value)}` : describeOutcome(event);
 }
 
-type Sentence = (event: DisplayEvent) => string;
+type Sentence = (event: DisplayEvent, trace: Trace) => string;
 type Sentences = Partial<Record<EventKind, Sentence>>;
 
 /** A fault needs an entry only if its event says more than the fault's own description. */
@@ -96,21 +93,21 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
     const isEmpty = fault?.type === 'restart' && fault.disk === 'empty';
     return `${event.node} restarts with ${isEmpty ? 'an empty disk' : 'its disk intact'}`;
   },
-  take: (event) => `${describePart(event)} starts processing ${event.type}`,
-  step: (event) => `${describePart(event)} handles ${event.type}`,
+  take: (event, trace) => `${describePart(event)} starts processing ${nameInput(event, trace)}`,
+  step: (event, trace) => `${describePart(event)} handles ${nameInput(event, trace)}`,
   call: (event) => `${describePart(event)} passes ${event.type} to its ${event.peerPart}`,
-  send: (event) => `${event.node} sent ${describeMessage(event)} to ${event.peer}`,
+  send: (event, trace) => `${event.node} sent ${describeMessage(event, trace)} to ${event.peer}`,
   // A message between parts of one node has no remote sender to name.
-  deliver: (event) =>
+  deliver: (event, trace) =>
     event.peer === event.node
-      ? `${describePart(event)} received ${describeMessage(event)}`
-      : `${event.node} received ${describeMessage(event)} from ${event.peer}`,
-  lose: (event) => `${describeRoute(event)} was lost: ${describeReason(event.why)}`,
-  duplicate: (event) => `${describeRoute(event)} was duplicated${byYou(event.why)}`,
-  delay: (event) =>
+      ? `${describePart(event)} received ${describeMessage(event, trace)}`
+      : `${event.node} received ${describeMessage(event, trace)} from ${event.peer}`,
+  lose: (event, trace) => `${describeRoute(event, trace)} was lost: ${describeReason(event.why)}`,
+  duplicate: (event, trace) => `${describeRoute(event, trace)} was duplicated${byYou(event.why)}`,
+  delay: (event, trace) =>
     event.why === 'you' && getFields(event.data)['by'] === 0
-      ? `${describeRoute(event)} is released by you`
-      : `${describeRoute(event)} is delayed: ${describeReason(event.why)}`,
+      ? `${describeRoute(event, trace)} is released by you`
+      : `${describeRoute(event, trace)} is delayed: ${describeReason(event.why)}`,
   timerSet: (event) =>
     `${event.node} set its “${nameTimer(event)}” timer${describeLength(event.data)}`,
   timerFired: (event) => `${event.node}’s “${nameTimer(event)}” timer fired`,
@@ -121,7 +118,7 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
   close: ({ node, peerPart }) => `${node} closes its ${peerPart}`,
   begin: (event) => `${event.node} calls ${describeCall(event)}`,
   end: (event) => `${event.node}’s ${event.type} ${describeEnd(event)}`,
-  fact: ({ node, type, data }) => describeFact(node, type, data),
+  fact: (event, { data }) => describeFact(event, data.guide),
   note: ({ node, data }) => `${node}: ${formatValue(data)}`,
   partition: (event) => describePartitionEvent(event, 'starts'),
   heal: (event) => describePartitionEvent(event, 'heals'),
@@ -140,18 +137,16 @@ const USER_SENTENCES: Sentences = {
       : `${node} crashes${describeSkipped(data)}`,
   timerFired: describeUserTimeout,
   synced: ({ node }) => `${node}’s write is synced to disk`,
-  fact: ({ node, type, data }) => `${node} ${describeUserFact(type, data)}`,
 };
 
-/** Returns "server’s store", or only the node if the event names no part. */
+/** Returns "server’s store", or only the node if the part has no name of its own. */
 function describePart({ node, part }: TraceEvent): string {
-  return part === '' ? node : `${node}’s ${part}`;
+  return part === '' || part === node ? node : `${node}’s ${part}`;
 }
 
 /** "put from A to server" */
-function describeRoute(event: DisplayEvent): string {
-  const what = event.kind === 'duplicate' ? event.type : nameMessage(event);
-  return `${what} from ${event.peer} to ${event.node}`;
+function describeRoute(event: DisplayEvent, trace: Trace): string {
+  return `${nameCopy(event, trace)} from ${event.peer} to ${event.node}`;
 }
 
 /** Describes a crash: its cause, its position in the step, and any torn write. */
@@ -175,21 +170,22 @@ function describePartitionEvent(event: TraceEvent, verb: 'starts' | 'heals'): st
   return describePartition(fault.wall, verb);
 }
 
-/** `put (alias car)`, `RequestVoteReply (vote: no, term 3)`. */
-function describeMessage(event: DisplayEvent): string {
-  if (event.said?.isLiteral)
-    return formatWithFields(nameMessage(event), getFields(event.said.data));
+/** `put (alias car)`, `RequestVoteReply “vote denied” (term 3)` */
+function describeMessage(event: DisplayEvent, trace: Trace): string {
+  const name = nameCopy(event, trace);
+  if (event.said?.isLiteral) return formatWithFields(name, getFields(event.said.data));
   const fields = formatFields((event.said ?? event).data).replace(/^value /, 'value: ');
-  const words = nameMessage(event);
-  if (fields === '') return words;
-  return words.endsWith(')') ? `${words.slice(0, -1)}, ${fields})` : `${words} (${fields})`;
+  return fields === '' ? name : `${name} (${fields})`;
 }
 
-/** Returns the message's name and summary: `RequestVoteReply (vote: no)`. */
-function nameMessage(event: DisplayEvent): string {
-  const { type, short = type } = event.said ?? { type: event.type };
-  const words = short.startsWith(type) ? short : `${type} (${short})`;
-  return event.copy === 0 ? words : `a duplicate ${words}`;
+function nameCopy(event: DisplayEvent, trace: Trace): string {
+  const isCopy = event.copy > 0 && event.kind !== 'duplicate';
+  return `${isCopy ? 'a duplicate ' : ''}${nameMessageType(trace, event)}`;
+}
+
+function nameInput({ type, cause, said }: DisplayEvent, trace: Trace): string {
+  const input = said && cause >= 0 && trace.type(cause) === type ? trace.event(cause) : null;
+  return input?.said?.type || type;
 }
 
 function nameTimer({ said, type }: DisplayEvent): string {
@@ -202,7 +198,7 @@ function byYou(why: string): string {
 
 function describeLength(data: Json): string {
   const { length } = getFields(data);
-  return typeof length === 'number' ? ` for ${formatTime(length)}` : '';
+  return typeof length === 'number' ? ` for ${formatRoundedTime(length)}` : '';
 }
 
 function describeArguments(data: Json): string {
@@ -213,6 +209,9 @@ function describeArguments(data: Json): string {
 function describeOutcome({ why, data, said }: DisplayEvent): string {
   const { value, error } = getFields(said?.data ?? data);
   const returned = value === undefined || value === null ? '' : formatResult(value);
+  // An error of a user's protocol or a recording may have another meaning.
+  const explain = (given: Json): string =>
+    said && !said.isLiteral ? nameError(formatValue(given)) : formatValue(given);
   switch (why) {
     case 'ok':
       if (returned === '') return 'succeeded';
@@ -221,8 +220,8 @@ function describeOutcome({ why, data, said }: DisplayEvent): string {
         ? `returned (${returned})`
         : `returned ${returned}`;
     case 'fail':
-      return `failed: ${formatValue(error ?? 'no reason given')}`;
+      return `failed: ${explain(error ?? 'no reason given')}`;
     default:
-      return `ended with an unknown outcome: ${formatValue(error ?? 'no reply')}`;
+      return `ended with an unknown outcome: ${explain(error ?? 'no reply')}`;
   }
 }

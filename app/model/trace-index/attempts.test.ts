@@ -15,7 +15,7 @@ it('counts retries, repeated executions and replies', () => {
     replyAt(7),
   ];
   expect(summarise(events)).toBe(
-    'A#1 was sent 3 times, executed twice, served from cache once, replied to once',
+    'A#1 was sent 3 times, executed twice, served from cache once, and 1 reply arrived',
   );
 });
 
@@ -23,13 +23,13 @@ it('does not count a network duplicate as a retry', () => {
   const copy: EventSpec = { ms: 2, kind: 'duplicate', node: 'S1', peer: 'A', request: 'A#1' };
   expect(
     summarise([sendAt(1), { ...copy, cause: 0, copy: 1 }, executeAt(3), executeAt(4), replyAt(5)]),
-  ).toBe('A#1 was sent once, duplicated once in flight, executed twice, replied to once');
+  ).toBe('A#1 was sent once, duplicated once in flight, executed twice, and 1 reply arrived');
 });
 
 it('reports the number of replicas that executed the request', () => {
   const all = ['S1', 'S2', 'S3'].map((node) => ({ ...executeAt(2), node }));
   expect(summarise([sendAt(1), ...all])).toBe(
-    'A#1 was sent once, executed on 3 servers, never replied to',
+    'A#1 was sent once, executed on 3 servers, and no reply arrived',
   );
 });
 
@@ -46,13 +46,13 @@ it('does not count the result of a server-initiated job as a request', () => {
 });
 
 it('omits executions if the servers do not report them', () => {
-  expect(summarise([sendAt(1), replyAt(5)])).toBe('A#1 was sent once, replied to once');
+  expect(summarise([sendAt(1), replyAt(5)])).toBe('A#1 was sent once, and 1 reply arrived');
 });
 
 it('has a short form, and no summary for a request that was never sent', () => {
   const trace = buildTrace(['A', 'S1'], [sendAt(1), executeAt(2)]);
   const attempts = countAttempts(trace, requestEvents(trace, 0));
-  expect(attempts && summariseAttempts(attempts)).toBe('sent 1×, executed 1×, replied 0×');
+  expect(attempts && summariseAttempts(attempts)).toBe('sent 1×, executed 1×, no reply arrived');
   const alone = buildTrace(['A', 'S1'], [executeAt(2)]);
   expect(countAttempts(alone, requestEvents(alone, 0))).toBeNull();
 });

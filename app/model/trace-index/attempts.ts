@@ -59,14 +59,14 @@ export function countAttempts(trace: Trace, events: readonly number[]): Attempts
   };
 }
 
-/** Returns the short form: "sent 3×, executed 2×, replied 1×". */
+/** Returns the short form: "sent 3×, executed 2×, 1 reply arrived". */
 export function summariseAttempts({ sent, executed, replies }: Attempts): string {
   const executionCounts = executed === null ? [] : [`executed ${executed}×`];
   if (sent === 0) return executionCounts.join();
-  return [`sent ${sent}×`, ...executionCounts, `replied ${replies}×`].join(', ');
+  return [`sent ${sent}×`, ...executionCounts, `${describeReplies(replies)} arrived`].join(', ');
 }
 
-/** "C#1 was sent 3 times, executed twice, replied to once" */
+/** "C#1 was sent 3 times, executed twice, and 1 reply arrived" */
 export function describeAttempts(attempts: Attempts): string {
   const { request, sent, duplicated, recalled, replies } = attempts;
   const parts = [
@@ -74,9 +74,14 @@ export function describeAttempts(attempts: Attempts): string {
     duplicated === 0 ? '' : `duplicated ${formatTimes(duplicated)} in flight`,
     describeExecutions(attempts),
     recalled === 0 ? '' : `served from cache ${formatTimes(recalled)}`,
-    sent === 0 ? '' : describeCount('replied to', replies),
+    sent === 0 ? '' : `and ${describeReplies(replies)} arrived`,
   ];
   return `${request} was ${parts.filter((words) => words !== '').join(', ')}`;
+}
+
+/** A server may have sent more replies than arrive. */
+function describeReplies(replies: number): string {
+  return replies > 1 ? `${replies} replies` : `${replies || 'no'} reply`;
 }
 
 function describeExecutions({ executed, servers }: Attempts): string {

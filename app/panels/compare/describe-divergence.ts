@@ -2,17 +2,18 @@
  * The summary of a comparison: one sentence about the difference that matters most. That is a
  * verdict, or else a result, a change of role, a message, or any other event.
  */
-import { formatTime } from '../../../sim-core/base/time.ts';
+import { formatRoundedTime } from '../../../sim-core/base/time.ts';
 import type { DisplayEvent, Trace } from '../../../sim-core/trace/trace.ts';
 import { isShown } from '../../model/axis/steps.ts';
 import { SAME } from '../../model/run/comparison.ts';
 import { formatMarkLabel } from '../../model/text/claim-text.ts';
-import { describeEvent, describeEnd, getSubject } from '../../model/text/sentences.ts';
+import { wordEvent, describeEnd } from '../../model/text/sentences.ts';
 import { sortBySeverity, type Tone } from '../../model/text/tone.ts';
 import { HALVES, listDifferences, verdictRows } from '../../session/pair.ts';
 import type { HalfName, RunPair } from '../../session/pair.ts';
 import { nameRun } from './compare-text.ts';
 import { keepDifferingFields } from './differing-fields.ts';
+import { getActor } from '../../../sim-core/trace/words/facts.ts';
 
 export function describeDivergence(pair: RunPair): string {
   const verdicts = describeVerdicts(pair);
@@ -30,7 +31,8 @@ export function describeDivergence(pair: RunPair): string {
     const parts = describeTopic(pair, topic);
     if (parts) return `${topic.opening}: ${parts}.`;
   }
-  return `The runs have the same messages, but their data differ from ${formatTime(first.at)}.`;
+  const since = formatRoundedTime(first.at);
+  return `The runs have the same messages, but their data differ from ${since}.`;
 }
 
 /** The tones of a verdict that reports something that happened. */
@@ -108,8 +110,9 @@ function describeTopic(pair: RunPair, topic: Topic): string | null {
   const told = HALVES.flatMap((half) => [first, other].find((one) => one?.half === half) ?? []);
   const parts = told.map(({ half, at, event }, index) => {
     const brief = keepDifferingFields(event, told[1 - index]?.event);
-    const words = describeEvent(brief).replace(JSON_VALUE, '…');
-    return `in “${nameRun(pair, half)}”, ${words} at ${formatTime(at)}`;
+    const words = wordEvent(pair[half].trace, brief).replace(JSON_VALUE, '…');
+    const time = formatRoundedTime(at, ...told.map((one) => one.at));
+    return `in “${nameRun(pair, half)}”, ${words} at ${time}`;
   });
   return parts.join('; ');
 }
@@ -130,10 +133,10 @@ function listEvents(pair: RunPair, half: HalfName, { includes, isTimed }: Topic)
     const isSame = differs[event] === SAME && trace.kind(event) !== 'fact';
     if (isSame || !includes(trace, event)) continue;
     const shown = trace.event(event);
-    const words = describeEvent(shown);
+    const words = wordEvent(trace, shown);
     const at = trace.at(event);
     // Two variants may have different calls with the same result.
-    const what = trace.kind(event) === 'end' ? `${getSubject(shown)} ${describeEnd(shown)}` : words;
+    const what = trace.kind(event) === 'end' ? `${getActor(shown)} ${describeEnd(shown)}` : words;
     events.push({
       half,
       event: shown,

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { describeEvent } from '../../model/text/sentences.ts';
+import { wordEvent } from '../../model/text/sentences.ts';
 import { keepDifferingFields } from './differing-fields.ts';
 
 const EVENT = { node: 'A', peer: 'S', part: '', type: 'put', why: 'ok', copy: 0 };
 
 function describeBriefly(kind, own, other, change = {}) {
   const event = { ...EVENT, kind, data: own };
-  return describeEvent(keepDifferingFields(event, { ...event, data: other, ...change }));
+  return wordEvent({ data: {} }, keepDifferingFields(event, { ...event, data: other, ...change }));
 }
 
 const OWN = { alias: 'car', content: 'red, fast' };
@@ -30,18 +30,6 @@ it('does not turn a refusal into a success', () => {
   const describeResult = (value) => describeBriefly('end', { value }, {}, { why: 'info' });
   expect(describeResult({ granted: false, holder: null })).toBe('A’s put returned granted false');
   expect(describeResult({ granted: false, holder: 'B' })).toBe('A’s put returned a result');
-});
-
-it('keeps a message’s summary only if it differs', () => {
-  const vote = (short) => ({
-    ...EVENT,
-    kind: 'send',
-    data: {},
-    said: { type: 'vote', short, data: {} },
-  });
-  const describeAgainst = (short) => describeEvent(keepDifferingFields(vote('yes'), vote(short)));
-  expect(describeAgainst('no')).toBe('A sent vote (yes) to S');
-  expect(describeAgainst('yes')).toBe('A sent vote to S');
 });
 
 it('keeps no field if the events differ elsewhere', () => {

@@ -13,8 +13,7 @@ export function keepDifferingFields(event: DisplayEvent, other?: DisplayEvent): 
   const brief = { ...event, data: keep(event.data, counterpart.data) };
   if (!said) return brief;
   const data = keep(said.data, counterpart.said?.data ?? null);
-  const hasSameSummary = said.short === counterpart.said?.short;
-  return { ...brief, said: { ...said, data, ...(hasSameSummary && { short: said.type }) } };
+  return { ...brief, said: { ...said, data } };
 }
 
 const FILTERS: Partial<Record<DisplayEvent['kind'], (own: Json, other: Json) => Json>> = {

@@ -131,7 +131,7 @@ function useHandlers(run: OpenRecording, half: ComparedDiagram | null) {
       if (!sentences) return '';
       const traceIndex = getTraceIndex(run.trace, run.spans);
       const now = describeValueChange(traceIndex, getDiagramSettings(run, false), event);
-      return `${sentences.describeTimedEvent(run.trace.event(event))}${now}`;
+      return `${sentences.describeTimedEvent(run.trace, event)}${now}`;
     };
     return { ...createHandlers(run, half), describe };
   }, [run, half, sentences]);

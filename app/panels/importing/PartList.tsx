@@ -9,10 +9,10 @@ import {
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { changeImport } from '../../session/show-recording.ts';
-import { formatDuration } from '../../model/text/labels.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './importing.module.css';
 import controls from '../../ui/style/controls.module.css';
+import { formatRoundedTime } from '../../../sim-core/base/time.ts';
 
 const MAX_ROWS = 200;
 
@@ -88,7 +88,7 @@ function Row({ row: { id, title, duration, size, errors }, isChosen, onChoose }:
           <SafeText text={title} />
         </Button>
       </td>
-      {duration !== undefined && <td>{formatDuration(duration)}</td>}
+      {duration !== undefined && <td>{formatRoundedTime(duration)}</td>}
       <td>{formatNumber(size)}</td>
       {errors !== undefined && <td data-failed={errors > 0 || undefined}>{errors}</td>}
     </tr>

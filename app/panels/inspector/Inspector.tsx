@@ -96,7 +96,7 @@ function Head({ run, event: index }: HeadProps) {
   const hasSelection = useStore(player, (state) => state.selected !== null);
   const clearable = useStore(player, ({ selected, claim }) => selected !== null || claim !== null);
   const event = trace.event(index);
-  const sentence = describeEvent(event);
+  const sentence = describeEvent(trace, index);
   const content = getContent(trace.data);
   // Brackets in a log line or in a span's name are part of that text.
   const isQuoted = content === 'spans' || (run.recorded !== null && event.kind === 'note');

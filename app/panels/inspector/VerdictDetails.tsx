@@ -155,7 +155,7 @@ function Witness({ run: { trace }, events }: WitnessProps) {
         onClick={() => player.setState(goTo(event, trace))}
       >
         <Timestamp at={trace.at(event)} step={formatStep(trace, trace.at(event))} />{' '}
-        {describeEvent(trace.event(event))}
+        {describeEvent(trace, event)}
       </button>
     </li>
   );

@@ -77,7 +77,7 @@ function ReasonItem({ run: { trace, recorded }, event, reason }: ReasonProps) {
         onClick={() => player.setState(goToCause(cause, event, trace))}
       >
         <Timestamp at={trace.at(cause)} step={formatStep(trace, trace.at(cause))} />{' '}
-        {describeEvent(trace.event(cause))}
+        {describeEvent(trace, cause)}
       </button>
     </li>
   );
@@ -92,7 +92,7 @@ function BackLink({ run: { trace } }: Pick<WhyProps, 'run'>) {
     <p className={styles['asked']}>
       {counted(causes.length, 'step')} back from{' '}
       <Button look="link" onClick={() => player.setState(goTo(first, trace))}>
-        {describeEvent(trace.event(first))}
+        {describeEvent(trace, first)}
       </Button>
     </p>
   );

@@ -46,7 +46,7 @@ describe('a history with logical time', () => {
   );
 
   it('shows steps, and no durations', () => {
-    expect(describeTimedEvent(run.trace.event(1))).toBe('step 1, p5’s write on key 2 failed');
+    expect(describeTimedEvent(run.trace, 1)).toBe('step 1, p5’s write on key 2 failed');
     expect(listRows(run, 1)).toEqual([
       ...['name: write', 'caller: p5', 'key: 2', 'arguments: value {"op": "x"}'],
       ...['invoked: step 0 → 0', 'failed: step 1 → 1'],
@@ -58,7 +58,7 @@ describe('a history with logical time', () => {
   });
 
   it('cuts a long value in the sentence, but shows and searches all of it', () => {
-    expect(describeEvent(run.trace.event(3))).toMatch(/^p5’s read on key 2 returned .{79}…$/);
+    expect(describeEvent(run.trace, 3)).toMatch(/^p5’s read on key 2 returned .{79}…$/);
     expect(listRows(run, 3)).toContain(`returned: [${values.join(', ')}]`);
     expect(search(run, '1877')).toEqual([3]);
   });
@@ -72,7 +72,7 @@ describe('a history with logical time', () => {
       { at: 0, kind: 'begin', node: 'p0', type: 'get' },
       { at: 1, kind: 'end', node: 'p0', cause: 0, outcome: 'ok', ...result },
     ]);
-    expect(describeEvent(trace.event(1))).toBe(`p0’s get ${text}`);
+    expect(describeEvent(trace, 1)).toBe(`p0’s get ${text}`);
   });
 
   it('shows the details of a begin at its end', () => {
@@ -113,7 +113,7 @@ describe('spans', () => {
   ]);
 
   it('are not described as calls', () => {
-    expect([0, 2, 5, 7, 9].map((event) => describeEvent(run.trace.event(event)))).toEqual([
+    expect([0, 2, 5, 7, 9].map((event) => describeEvent(run.trace, event))).toEqual([
       'frontend starts GET /',
       'frontend sent SELECT to db (in GET /)',
       'db’s SELECT failed: deadlock',
@@ -217,7 +217,7 @@ it('follows causes, guesses and lanes back to the first event', () => {
   ]);
   const reasons = [4, 3, 2, 1, 0].flatMap((event) => explain(run, event));
   expect(reasons).toEqual(['cause 3', 'guess 2', 'cause 1', 'previous 0']);
-  expect(describeEvent(run.trace.event(1))).toBe('n1 sent a (value null) to n2');
+  expect(describeEvent(run.trace, 1)).toBe('n1 sent a (value null) to n2');
   expect(search(run, 'kind=lose "term 7"')).toEqual([4]);
   expect(listRows(run, 4).slice(-2)).toEqual(['lost: never received → 4', 'why: partition']);
 });

@@ -7,9 +7,9 @@ import type { LiveMessage, LiveNode, LiveStatus } from '../../../sim-core/run/li
 import type { Command, MessageName } from '../../../sim-core/spec/spec.ts';
 import { formatCommand, formatWord } from '../../../sim-core/trace/faults/phrases.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { summariseMessage } from '../../model/text/sentences.ts';
 import { formatTimer } from '../editing/offers/timers.ts';
 import { formatSides, listSplits } from './splits.ts';
+import { nameMessage } from '../../../sim-core/trace/words/messages.ts';
 
 export interface MenuContext {
   readonly status: LiveStatus;
@@ -132,7 +132,10 @@ export function buildMessageMenu(wanted: MessageName, { status, trace }: MenuCon
   const fields = ['from', 'to', 'type', 'n', 'copy'] as const;
   const message = status.messages.find((one) => fields.every((key) => one[key] === wanted[key]));
   if (message)
-    return { name: nameMessage(message, trace), sections: [{ items: listMessageItems(message) }] };
+    return {
+      name: describeRoute(message, trace),
+      sections: [{ items: listMessageItems(message) }],
+    };
   const name = `${wanted.type} from ${wanted.from} to ${wanted.to}`;
   return { name, note: 'This message is no longer in flight. Rewind to act on it.', sections: [] };
 }
@@ -144,7 +147,10 @@ export function buildMessagesMenu({ status: { messages }, trace }: MenuContext):
   const sections = messages
     .toSorted((a, b) => Number(b.isHeld) - Number(a.isHeld))
     .slice(0, MAX_MESSAGES)
-    .map((message) => ({ subject: nameMessage(message, trace), items: listMessageItems(message) }));
+    .map((message) => ({
+      subject: describeRoute(message, trace),
+      items: listMessageItems(message),
+    }));
   const note =
     messages.length === 0
       ? 'There are none now. Give a command, or press Step.'
@@ -152,8 +158,8 @@ export function buildMessagesMenu({ status: { messages }, trace }: MenuContext):
   return { name: 'Messages in flight', sections, ...(note && { note }) };
 }
 
-function nameMessage({ from, to, event }: LiveMessage, trace: Trace): string {
-  return `${summariseMessage(trace.event(event))} from ${from} to ${to}`;
+function describeRoute({ from, to, event }: LiveMessage, trace: Trace): string {
+  return `${nameMessage(trace, trace.event(event))} from ${from} to ${to}`;
 }
 
 function listMessageItems({ from, to, type, n, copy, isHeld }: LiveMessage): Item[] {

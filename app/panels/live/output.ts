@@ -1,5 +1,5 @@
 /** The console's output: the latest commands with their results, the faults, and nodes' notes. */
-import { getFields } from '../../../sim-core/base/fields.ts';
+import { getFields, getOwn } from '../../../sim-core/base/fields.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { describeTimer, stateFault } from '../../../sim-core/lesson/describe-fault.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
@@ -56,7 +56,7 @@ export function listOutput(run: Run, spec: RunSpec, status: LiveStatus): OutputL
   const operations = run.spans.operations.filter(({ node }) => isClient(node));
   const others = attachOperations(given, operations, trace);
   const toSentence = (event: number): OutputLine => {
-    return { ...PLAIN, at: trace.at(event), text: describeEvent(trace.event(event)) };
+    return { ...PLAIN, at: trace.at(event), text: describeEvent(trace, event) };
   };
   // A note that a command has to wait is out of date once the command has begun.
   const isOutdated = (note: number): boolean =>
@@ -201,7 +201,10 @@ function describeAction(
   words: DisplayNames | undefined,
 ): string {
   if (one.do === 'hurry') return `${describeTimer({ ...one, n: 0 }, words)} fires`;
-  if (one.do !== 'fault') return `${MESSAGE_VERBS[one.do]} ${one.from}’s ${one.type} to ${one.to}`;
+  if (one.do !== 'fault') {
+    const name = getOwn(words?.messages ?? {}, one.type) || one.type;
+    return `${MESSAGE_VERBS[one.do]} ${one.from}’s ${name} to ${one.to}`;
+  }
   const wall = one.fault.type === 'partition' ? one.fault.wall : null;
   return wall?.type === 'groups' ? `Partition ${formatSides(wall.groups)}` : stateFault(one.fault);
 }

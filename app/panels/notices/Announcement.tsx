@@ -51,7 +51,7 @@ function describeSelection(
       getDiagramSettings(run, false),
       selected,
     );
-    return describeEventFully(trace.event(selected)).replace(/\.?$/, `${now}.`);
+    return describeEventFully(trace, selected).replace(/\.?$/, `${now}.`);
   }
   return describeOutcome(run);
 }

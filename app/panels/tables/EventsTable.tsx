@@ -3,7 +3,7 @@ import { useId, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted, formatNumber } from '../../../sim-core/base/format.ts';
 import { Timestamp } from '../../ui/controls/Timestamp.tsx';
-import { describeEvent, getSubject } from '../../model/text/sentences.ts';
+import { describeEvent } from '../../model/text/sentences.ts';
 import { goTo, inspectedEvent, player, toggleAll } from '../../session/player.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
 import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
@@ -23,6 +23,7 @@ import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { getContent, hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
 import { formatStep, formatTraceTime } from '../../model/text/trace-time.ts';
 import styles from './tables.module.css';
+import { getActor } from '../../../sim-core/trace/words/facts.ts';
 
 const TIME: GridColumn = { title: 'Time', width: '88px' };
 const WHAT: GridColumn = { title: 'What', width: 'minmax(0, 1fr)' };
@@ -57,14 +58,12 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
           const time = <Timestamp key="time" at={event.at} step={formatStep(trace, event.at)} />;
           const sentence = describeRow(run, event);
           const number = <code key="event">{event.index}</code>;
-          return phone ? [time, sentence] : [time, getSubject(event), sentence, number];
+          return phone ? [time, sentence] : [time, getActor(event), sentence, number];
         }}
         text={(row) => {
           const event = trace.event(found[row] ?? 0);
           const [time, sentence] = [formatTraceTime(trace, event.at), describeRow(run, event)];
-          return phone
-            ? [time, sentence]
-            : [time, getSubject(event), sentence, String(event.index)];
+          return phone ? [time, sentence] : [time, getActor(event), sentence, String(event.index)];
         }}
         onEnter={(row) => player.setState(goTo(found[row] ?? 0, run.trace))}
         empty={searched.over ? `No event matches “${words}”.` : 'No matches yet.'}
@@ -77,7 +76,7 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
 function describeRow(run: OpenRecording, event: DisplayEvent): string {
   const traceIndex = getTraceIndex(run.trace, run.spans);
   return (
-    describeEvent(event) +
+    describeEvent(run.trace, event.index) +
     describeValueChange(traceIndex, getDiagramSettings(run, false), event.index)
   );
 }

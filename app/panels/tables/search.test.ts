@@ -26,7 +26,7 @@ test.each<readonly [string, (event: TraceEvent) => boolean]>([
   ['-request="A#1"', ({ request }) => request !== 'A#1'],
   ['why=ok', ({ why }) => why === 'ok'],
   ['pause fired', (event) => /pause.*fired/.test(getSentence(event))],
-  ['SENT', (event) => describeEvent(event).includes('sent')],
+  ['SENT', (event) => describeEvent(trace, event.index).includes('sent')],
   [
     'sent server -reply',
     (event) => /sent.*server/.test(getSentence(event)) && !/reply/.test(getSentence(event)),
@@ -107,5 +107,5 @@ function indices(length: number): number[] {
 }
 
 function getSentence(event: TraceEvent): string {
-  return describeEvent(event);
+  return describeEvent(trace, event.index);
 }

@@ -230,8 +230,7 @@ function textTest(trace: Trace, words: string): Test {
   if (trace.data.annotations) return recordedTextTest(trace, trace.data.annotations, words);
   const { kind, place, peer, type, detail, places, types } = trace.data;
   const known = new Map<number, Map<number, boolean>>();
-  const hasText = (event: number) =>
-    describeEvent(trace.event(event)).toLowerCase().includes(words);
+  const hasText = (event: number) => describeEvent(trace, event).toLowerCase().includes(words);
   return (event) => {
     const where = ((kind[event] ?? 0) * places.length + (place[event] ?? 0)) * places.length;
     const key = (where + (peer[event] ?? 0)) * types.length + (type[event] ?? 0);
@@ -256,7 +255,7 @@ function recordedTextTest(trace: Trace, annotations: Annotations, words: string)
     if (forms.some((form) => details.includes(form))) return true;
     if (readText(annotations.trace, index).toLowerCase() === words) return true;
     const event = trace.event(index);
-    const sentence = describeRecordedEvent(event, Infinity) ?? describeEvent(event);
+    const sentence = describeRecordedEvent(event, Infinity) ?? describeEvent(trace, index);
     const payload = event.kind === 'lose' ? formatRawFields(event.data) : '';
     return `${sentence}\n${payload}`.toLowerCase().includes(words);
   };

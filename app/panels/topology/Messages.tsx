@@ -50,7 +50,7 @@ function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: Me
   const open = live?.open ?? handlePointer;
   const tools = useLongPress((point) => open(run, { on: 'event', event }, point));
   const place: CSSProperties = { left: at.x, top: at.y };
-  const words = [describeEvent(run.trace.event(event)), held, describeProgress(fraction, left)];
+  const words = [describeEvent(run.trace, event), held, describeProgress(fraction, left)];
   return (
     <li style={place}>
       <button

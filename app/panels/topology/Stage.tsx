@@ -83,7 +83,7 @@ export function Stage({ run, world, layout }: StageProps) {
       <Nodes run={run} world={world} timers={traffic.timers} selected={selected} />
       <Messages run={run} traffic={traffic} playing={playing} />
       {pointer && hit !== null && (
-        <Hint at={pointer} layout={layout} words={describeTimedEvent(run.trace.event(hit))} />
+        <Hint at={pointer} layout={layout} words={describeTimedEvent(run.trace, hit)} />
       )}
     </div>
   );

@@ -1,7 +1,7 @@
 /** Node captions: the state, the stored value, and whether the node can run. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { count as counted } from '../../../sim-core/base/format.ts';
-import { formatTime } from '../../../sim-core/base/time.ts';
+import { formatRoundedTime } from '../../../sim-core/base/time.ts';
 import type { Moment, NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { Operation, StatusInterval } from '../../../sim-core/trace/spans.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
@@ -133,7 +133,7 @@ export function describeProgress(fraction: number, left: number | null): string 
   const progress = `${Math.round(fraction * 100)}% of the way`;
   return left === null
     ? progress
-    : `${progress}, ${formatTime(Math.max(0, Math.round(left)))} to go`;
+    : `${progress}, ${formatRoundedTime(Math.max(0, Math.round(left)))} to go`;
 }
 
 function getCondition({ nodes, intervals }: Moment, lane: number): NodeCondition {

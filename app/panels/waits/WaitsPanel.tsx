@@ -6,7 +6,6 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { jumpTo } from '../../session/navigate.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import { findInputRange } from '../../model/trace-index/changes.ts';
-import { formatDuration } from '../../model/text/labels.ts';
 import {
   getBoxSize,
   arrowPath,
@@ -27,6 +26,7 @@ import {
 import { summarizeWaits, describeWaits } from '../../model/trace-index/waits/waits-text.ts';
 import beside from '../../ui/style/beside.module.css';
 import styles from './waits.module.css';
+import { formatRoundedTime } from '../../../sim-core/base/time.ts';
 
 export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecording }) {
   const event = useStore(player, (state) => currentEvent(state, trace));
@@ -67,7 +67,7 @@ function PastWaits({ trace, until }: { readonly trace: Trace; readonly until: nu
         {waits.map(({ event, by, of, took }) => (
           <li key={event}>
             <button type="button" {...jumpTo(trace, event)}>
-              {by} waited for {of}, {formatDuration(took)}
+              {by} waited for {of}, {formatRoundedTime(took)}
             </button>
           </li>
         ))}

@@ -47,7 +47,7 @@ export function Exhibit({ shown }: { readonly shown: RunPayload }) {
           onVerdict={setClaim}
           onArrange={() => undefined}
           onTools={() => undefined}
-          describe={(event) => describeTimedEvent(trace.event(event))}
+          describe={(event) => describeTimedEvent(trace, event)}
         />
       </div>
       <figcaption>{openVerdict?.sentence ?? 'A run with your answer.'}</figcaption>

@@ -45,7 +45,7 @@ export function RunFigure({ run, className, extraHeight, ...props }: RunFigurePr
         onArrange={arrange}
         onSeek={() => undefined}
         onTools={() => undefined}
-        describe={(event) => describeTimedEvent(trace.event(event))}
+        describe={(event) => describeTimedEvent(trace, event)}
         {...props}
       />
     </div>

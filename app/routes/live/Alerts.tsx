@@ -91,6 +91,6 @@ export function Announcer() {
 function describePresent({ run, view, isPlaying }: LiveState): string {
   if (!run || !view || isPlaying) return 'Playing.';
   const event = findVisibleEvent(run.trace, Infinity);
-  const last = event < 0 ? '' : ` Last event: ${describeTimedEvent(run.trace.event(event))}`;
+  const last = event < 0 ? '' : ` Last event: ${describeTimedEvent(run.trace, event)}`;
   return `Paused at ${formatTime(view.at)}.${last}`;
 }

@@ -163,7 +163,7 @@ const MovingTimeline = memo(function MovingTimeline({ run, at, width }: MovingPr
       isFixed
       isInset
       overlay={showPresent}
-      describe={(event) => describeTimedEvent(run.trace.event(event))}
+      describe={(event) => describeTimedEvent(run.trace, event)}
       onTools={(target, place) => handlers?.open(run, target, place)}
       onVerdict={(claim) => void openInLab({ claim })}
       onSelect={ignore}

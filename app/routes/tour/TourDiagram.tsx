@@ -103,7 +103,7 @@ function SpotlitTimeline(props: TourDiagramProps & Pick<TimelineProps, 'onTools'
       onSeek={ignore}
       onVerdict={ignore}
       onArrange={ignore}
-      describe={(event) => describeTimedEvent(trace.event(event))}
+      describe={(event) => describeTimedEvent(trace, event)}
     />
   );
 }

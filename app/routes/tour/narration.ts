@@ -61,7 +61,7 @@ export function describeSelection({ trace }: OpenRun, event: number): string {
   const verb = MESSAGE_VERBS[trace.kind(event)];
   return message && verb
     ? `Selected: ${nameMessage(message)} ${verb}.`
-    : `Selected: ${describeEvent(trace.event(event))}.`;
+    : `Selected: ${describeEvent(trace, event)}.`;
 }
 
 const MESSAGE_VERBS: Readonly<Record<string, string>> = {

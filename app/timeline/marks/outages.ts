@@ -8,8 +8,8 @@ import { line, type Box, type Label } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { findFirst, textWidth } from '../../model/canvas/label-placer.ts';
-import { formatDuration } from '../../model/text/labels.ts';
 import { formatTraceDuration } from '../../model/text/trace-time.ts';
+import { formatRoundedTime } from '../../../sim-core/base/time.ts';
 
 export interface OutageMark extends Box {
   readonly kind: Outage['kind'];
@@ -93,7 +93,7 @@ function findVisibleOutages(
 
 /** An outage that lasts until the run ends has no duration, which would suggest a recovery. */
 function listLabels({ traceIndex }: Drawing, { kind, from, until }: Outage): readonly string[] {
-  const duration = formatTraceDuration(traceIndex.trace, until - from, formatDuration);
+  const duration = formatTraceDuration(traceIndex.trace, until - from, formatRoundedTime);
   return until >= traceIndex.trace.ends || duration === null
     ? [kind]
     : [`${kind} ${duration}`, kind];

@@ -64,7 +64,14 @@ export default protocol<Messages>('The two generals problem', (sim) => {
     // A general who is down at dawn does not attack either.
     return !some('attack') || (!some('wait') && undecided.every(({ isUp }) => isUp));
   });
-  sim.atEnd('both decide', ({ marks }) => new Set(marks.map(({ node }) => node)).size === 2);
+  sim.atEnd('both decide', ({ marks }) => new Set(marks.map(({ node }) => node)).size === 2, {
+    explain({ marks }) {
+      const [one, other] = generals.names.filter((name) =>
+        marks.every(({ node }) => node !== name),
+      );
+      return other ? 'Neither general decides' : `${one} never decides`;
+    },
+  });
 
   // The lesson. The page shows only the code above this line, which does not give the answer.
   sim.lesson({

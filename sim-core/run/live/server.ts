@@ -20,7 +20,6 @@ import type { TraceData } from '../../trace/columns.ts';
 import { EVENT_KINDS } from '../../trace/event.ts';
 import type { MessageSpan } from '../../trace/spans.ts';
 import { openTrace } from '../../trace/trace.ts';
-import { buildGuide } from '../display-run.ts';
 import { checkEdits, prepareRun, type PreparedRun } from '../prepare.ts';
 import { runCluster, type RunResult } from '../run.ts';
 import { findSteps } from '../steps.ts';
@@ -30,6 +29,7 @@ import { LiveRun } from './live-run.ts';
 import { readLastMoment, readStatus } from './status.ts';
 import type { LiveRequest, LiveSetup, LiveView } from './view.ts';
 import { Windows } from './window.ts';
+import { buildGuide } from '../../lesson/build-guide.ts';
 
 export type LiveServer = (scenarios: readonly Scenario[], request: LiveRequest) => Result<LiveView>;
 

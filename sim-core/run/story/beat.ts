@@ -1,10 +1,8 @@
 /** Beats: the steps of a run's story, and the drafts from which they are chosen. */
 import { capitalise } from '../../base/format.ts';
-import type { Json } from '../../base/json.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import type { StoryWatcher } from '../../lesson/story.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { formatValue } from '../describe-steps.ts';
 
 export interface LocatedBeat {
   /** One sentence, if it is generated. */
@@ -106,16 +104,6 @@ export function continuesHandler(trace: Trace, event: number): boolean {
     trace.lane(event) === trace.lane(event - 1) &&
     trace.at(event) === trace.at(event - 1)
   );
-}
-
-/** Like `formatValue`, but a long value ends with a whole word. */
-export function formatWords(value: Json | undefined): string {
-  return joinLines(formatValue(value)).replace(/[,;]? \S*…$/, ' …');
-}
-
-/** A stored value may have several lines, but a sentence or a caption has one. */
-export function joinLines(text: string): string {
-  return text.replace(/^[\r\n]+|[\r\n]+(?=…?$)/g, '').replace(/[\r\n]+/g, ' / ');
 }
 
 /** A lesson's sentences are read as markup, but the values in a generated one are not. */

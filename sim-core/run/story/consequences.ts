@@ -1,158 +1,229 @@
 /**
- * Consequences of edits: the milestones that differ from those of the unedited run. All edits are
- * compared together, so a sentence never says which of several edits was the cause.
+ * Consequences of edits: the few milestones that show how a run differs from the unedited run. All
+ * edits are compared together, so a sentence never says which of several edits was the cause.
  */
 import { getFields } from '../../base/fields.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime, ms } from '../../base/time.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { toBeat, toClause, type LocatedBeat, type Wording } from './beat.ts';
-import { describeEvent, wordFact } from './event-sentences.ts';
-import { isMinor, listMilestones, type Milestone, type MilestoneKind } from './milestones.ts';
-import { describeOutcome, formatOperation, formatPosition } from './operations.ts';
+import { phraseFact } from '../../trace/words/facts.ts';
+import { describeOutcome } from '../../trace/words/outcomes.ts';
+import { findTrigger, toBeat, type LocatedBeat } from './beat.ts';
+import type { Comparison, Pair } from './comparison.ts';
+import { describeEvent } from './event-sentences.ts';
+import type { Milestone } from './milestones.ts';
+import { formatCall, formatOperation, formatPosition } from './operations.ts';
 
-export interface Change {
-  readonly now: Milestone;
-  /** The same milestone in the unedited run, if it occurs there. */
-  readonly was: Milestone | undefined;
-  /** For a new leader: the one that the unedited run has at this place in the succession. */
-  readonly instead?: Milestone | undefined;
+export interface Consequence extends Pair {
+  readonly beat: LocatedBeat;
 }
 
-export interface Differences {
-  readonly trace: Trace;
-  readonly unedited: Trace;
-  /** Milestones that are new, and results with another outcome. */
-  readonly changed: readonly Change[];
-  /** Milestones that differ only in their time. */
-  readonly moved: readonly Change[];
-  /** Milestones of the unedited run that do not occur. */
-  readonly missing: readonly Milestone[];
-  /** The first leader that differs from the unedited run's succession of leaders. */
-  readonly leader: Change | undefined;
-  /** The run's last milestone that is not the end of an open operation, or -1. */
-  readonly last: number;
-  /** The kinds of milestones that either run has. */
-  readonly kinds: ReadonlySet<MilestoneKind>;
-  /** Series that both runs have, and one repeats. Only a count or a value pairs their members. */
-  readonly repeated: ReadonlySet<string>;
+export interface Absence {
+  readonly was: Milestone;
+  readonly text: string;
 }
 
-export function findDifferences(trace: Trace, unedited: Trace): Differences {
-  const [own, others] = [listMilestones(trace), listMilestones(unedited)];
-  const unpaired = new Map(others.map((one) => [one.id, one]));
-  const [changed, moved]: [Change[], Change[]] = [[], []];
-  for (const now of own) {
-    const was = unpaired.get(now.id);
-    unpaired.delete(now.id);
-    if (!was || (now.kind === 'result' && !isSameResult(now, was))) changed.push({ now, was });
-    else if (now.event.at !== was.event.at && !isLeftOpen(now.event)) moved.push({ now, was });
+/** Returns the most significant first. Values and delays count only if nothing else differs. */
+export function listConsequences(runs: Comparison): Consequence[] {
+  const major = [...tellResults(runs), ...tellLeader(runs), ...tellMark(runs)];
+  const all = [...major, ...tellRepeat(runs), ...tellOvertaking(runs)];
+  if (all.length > 0) return all;
+  const values = tellFinalValue(runs);
+  return values.length > 0 ? values : tellDelay(runs);
+}
+
+/** Finds something that no longer happens, unless a consequence tells what happens instead. */
+export function findAbsence(runs: Comparison, told: readonly Consequence[]): Absence | null {
+  const { pairs, unedited, since, yours } = runs;
+  const later = pairs.map(({ now }) => now).filter(({ event }) => event.at >= since);
+  const absent = runs.missing.filter(({ kind, event, series, topic }) => {
+    if (event.at < since || told.some(({ now }) => now.kind === kind || kind === 'fact'))
+      return false;
+    if (kind === 'result' ? event.why !== 'ok' : PASSING.includes(`${kind} ${event.type}`))
+      return false;
+    return !later.some((one) => one.series === series || (kind === 'fact' && one.topic === topic));
+  });
+  const was = absent.find(({ kind }) => kind !== 'fact') ?? absent[0];
+  if (!was) return null;
+  const { operation, event } = was;
+  const { actor, action } = operation
+    ? { actor: operation.actor, action: `starts its ${formatCall(operation)}` }
+    : phraseFact(event, unedited.data.guide);
+  const again = !operation && was.nth > 1 ? ' again' : '';
+  const [denial, verb] = action.startsWith('is ')
+    ? [`is never ${action.slice(3)}`, 'is']
+    : [`never ${action}`, 'does'];
+  return { was, text: `${actor} ${denial}${again}; without ${yours} it ${verb}.` };
+}
+
+/** Facts whose absence says little. */
+const PASSING: readonly string[] = ['role stands', 'role resigns', 'fact believes', 'fact holds'];
+
+/** True if a reader would see another result. Two unknown outcomes count as the same. */
+function hasOtherResult({ trace, unedited }: Comparison, { now, was }: Pair): boolean {
+  if (!was || now.kind !== 'result') return false;
+  const { why, text } = now.event;
+  if (why === was.event.why && (why === 'info' || text === was.event.text)) return false;
+  return describeOutcome(trace, now.event) !== describeOutcome(unedited, was.event);
+}
+
+const MAX_RESULTS = 2;
+
+/** Tells each client's first other result, and the retry that follows a new failure. */
+function tellResults(runs: Comparison): Consequence[] {
+  const results = runs.pairs.filter(({ now }) => now.kind === 'result');
+  const known = new Set(runs.former.map(({ series }) => series));
+  const changed = results.filter((pair) => hasOtherResult(runs, pair));
+  const added = results.find(({ now }) => !known.has(now.series) && !isLeftOpen(now.event));
+  if (changed.length === 0 && added)
+    return [tell(runs, added, `; without ${runs.yours} that call is never made`)];
+  const actors = changed.map(({ now }) => now.operation?.actor);
+  const firsts = changed.filter((_, place) => actors.indexOf(actors[place]) === place);
+  return firsts.slice(0, MAX_RESULTS).flatMap((pair) => {
+    const { now, was = now } = pair;
+    const told = tell(
+      runs,
+      pair,
+      `; without ${runs.yours} it ${describeOutcome(runs.unedited, was.event)}`,
+    );
+    const retry = results.find(({ now: { series, nth, event } }) => {
+      return series === now.series && nth > now.nth && event.why === 'ok';
+    });
+    return now.event.why !== 'ok' && retry ? [told, tell(runs, retry)] : [told];
+  });
+}
+
+/** Tells the first leader that differs from the unedited succession, or one that steps down. */
+function tellLeader(runs: Comparison): Consequence[] {
+  const { pairs, yours } = runs;
+  const leaders = pairs.filter(({ now }) => now.event.type === 'leads');
+  const former = runs.former.filter(({ event }) => event.type === 'leads');
+  const place = leaders.findIndex(({ now }, position) => now.id !== former[position]?.id);
+  const leader = leaders[place];
+  if (!leader) {
+    const deposed = pairs.find(({ now, was }) => !was && now.event.type === 'resigns');
+    return deposed ? [tell(runs, deposed)] : [];
   }
-  const kinds = new Set([...own, ...others].map(({ kind }) => kind));
-  const [missing, leader] = [[...unpaired.values()], findNewLeader(own, others)];
-  const last = own.findLast(({ event }) => !isLeftOpen(event) && !isMinor(event))?.event.index;
-  const repeated = findRepeatedSeries(own, others);
-  return { trace, unedited, changed, moved, missing, leader, last: last ?? -1, kinds, repeated };
+  const { node } = leader.now.event;
+  const rival = former[place]?.event.node ?? node;
+  const contrast = rival === node ? '' : `; without ${yours} the next leader is ${rival}`;
+  return [tell(runs, leader, contrast), ...tellTimeout(runs, leader.now)];
 }
 
-function findRepeatedSeries(own: Milestone[], others: Milestone[]): Set<string> {
-  const countSeries = (milestones: Milestone[]): Map<string, number> => {
-    const counts = new Map<string, number>();
-    for (const { series } of milestones) counts.set(series, (counts.get(series) ?? 0) + 1);
-    return counts;
-  };
-  const former = countSeries(others);
-  const repeated = [...countSeries(own)].filter(([series, n]) => n * (former.get(series) ?? 0) > 1);
-  return new Set(repeated.map(([series]) => series));
+/** Tells the timeout with which a new leader starts its election. */
+function tellTimeout(runs: Comparison, { event: elected }: Milestone): Consequence[] {
+  const { trace, pairs, since } = runs;
+  const pair = pairs.findLast(({ now: { event } }) => {
+    return event.type === 'stands' && event.node === elected.node && event.index < elected.index;
+  });
+  if (!pair || pair.now.event.at < since) return [];
+  const isTimeout = trace.kind(findTrigger(trace, pair.now.event.index)) === 'timerFired';
+  return isTimeout ? [tell(runs, pair, ', because it times out')] : [];
 }
 
-function findNewLeader(own: Milestone[], others: Milestone[]): Change | undefined {
-  const isLeader = ({ event }: Milestone): boolean => event.type === 'leads';
-  const [leaders, former] = [own.filter(isLeader), others.filter(isLeader)];
-  const place = leaders.findIndex(({ id }, position) => id !== former[position]?.id);
-  const now = leaders[place];
-  return now && { now, was: undefined, instead: former[place] };
+/** Tells the first new mark, with what the node does at that point of the unedited run. */
+function tellMark(runs: Comparison): Consequence[] {
+  const { pairs, former, missing, yours } = runs;
+  const added = pairs.filter(({ now, was }) => now.kind === 'mark' && !was && now.nth === 1);
+  const named = added.filter(({ now }) => phraseFact(now.event, runs.trace.data.guide).byGuide);
+  const pair = named.find(({ now }) => now.event.type === 'drawn') ?? named[0] ?? added[0];
+  if (!pair) return [];
+  const { now } = pair;
+  const isKnown = former.some(({ series }) => series === now.series);
+  const isAlike = (one: Milestone): boolean =>
+    isKnown ? one.series === now.series : one.topic === now.topic;
+  const place = pairs.filter((one) => isAlike(one.now)).indexOf(pair);
+  const was = former.filter(isAlike)[place];
+  if (was && missing.includes(was)) return [tellInstead(runs, now, was)];
+  return [tell(runs, pair, `; without ${yours} that does not happen`)];
 }
 
-/** Returns the first milestone of a kind that is new or different, or else the first that moved. */
-export function findFirstChange({ changed, moved }: Differences, kind: MilestoneKind) {
-  return [...changed, ...moved].find(({ now }) => now.kind === kind);
-}
-
-/** @param edits "your edit" or "your edits" */
-export function tellChange(differences: Differences, change: Change, edits: string): LocatedBeat {
-  const { now, was } = change;
-  const { sentence, label } = describeMilestone(differences.trace, now, was);
-  const contrast = describeContrast(differences, change, `without ${edits}`);
-  return toBeat(now.event.index, { sentence: `${sentence}${contrast}`, label });
-}
-
-/** Returns a sentence about the first milestone of a kind that no longer occurs, or null. */
-export function describeAbsence(differences: Differences, kind: MilestoneKind, edits: string) {
-  const missing = differences.missing
-    .filter((one) => one.kind === kind && !isMinor(one.event))
-    .filter(({ operation, series }) => operation || !differences.repeated.has(series));
-  const first = missing.find(({ event }) => event.type === 'leads') ?? missing[0];
-  if (!first) return null;
-  const { sentence } = describeMilestone(differences.unedited, first);
-  const here = first.operation ? 'it is not called' : 'that does not happen';
-  const when = isLeftOpen(first.event) ? '' : ` at ${formatTime(first.event.at)}`;
-  return `Without ${edits}, ${toClause(sentence)}${when}; here ${here} before the run ends.`;
-}
-
-function isSameResult({ event: a }: Milestone, { event: b }: Milestone): boolean {
-  return a.why === b.why && a.text === b.text;
-}
-
-function describeMilestone(trace: Trace, milestone: Milestone, other?: Milestone): Wording {
-  const { event, operation, nth } = milestone;
-  const wording = operation ? describeEvent(trace, event.index) : wordFact(trace, event);
-  const { sentence = '', label = '' } = wording ?? {};
-  if (!operation) {
-    return {
-      sentence: nth > 1 ? `${sentence}, for the ${formatPosition(nth)} time` : sentence,
-      label,
-    };
-  }
-  // The name must also identify the operation in the other run.
-  const isRepeated = operation.isRepeated || (other?.operation?.isRepeated ?? false);
-  const name = formatOperation({ ...operation, isRepeated });
-  return { sentence: `${name} ${describeOutcome(event)}`, label };
-}
-
-function describeContrast(differences: Differences, change: Change, without: string): string {
-  const { now, was, instead } = change;
-  if (instead) {
-    const { node, data } = instead.event;
-    return `; ${without} the next leader is ${node}, in term ${String(getFields(data)['term'])}`;
-  }
-  if (was && now.operation && !isSameResult(now, was)) {
-    const outcome = describeOutcome(was.event);
-    const isAlike = outcome === describeOutcome(now.event);
-    return `; ${without} ${isAlike ? 'the details of its result differ' : `it ${outcome}`}`;
-  }
-  const isRepeated = differences.repeated.has(now.series);
-  if (was) return isRepeated ? '' : describeShift(now.event.at - was.event.at, without);
-  // A retry makes a planned call the third instead of the second.
-  if (now.operation?.isRepeated) return `; ${without} there are fewer such calls`;
-  if (now.operation) return `; ${without} it is never called`;
-  const rival = findRival(differences, now);
-  if (!rival) return now.kind === 'role' || isRepeated ? '' : `; ${without} it does not`;
-  return `; ${without}, ${toClause(describeMilestone(differences.unedited, rival).sentence)}`;
-}
-
-/** ", 5 ms later than without your edit" */
-export function describeShift(by: number, without: string): string {
-  return `, ${formatTime(Math.abs(by))} ${by > 0 ? 'later' : 'earlier'} than ${without}`;
-}
-
-/** Returns what the unedited run has in place of a new milestone. A mark prefers its own label. */
-function findRival({ missing, changed }: Differences, now: Milestone): Milestone | undefined {
-  const getLabel = ({ event }: Milestone) => getFields(event.data)['label'];
-  const rivals = missing.filter(({ topic }) => topic === now.topic);
-  const labels = new Set(changed.map((one) => one.now.topic === now.topic && getLabel(one.now)));
-  return (
-    rivals.find((rival) => getLabel(rival) === getLabel(now)) ??
-    rivals.find((rival) => !labels.has(getLabel(rival)))
+/** Tells an extra execution of a request. */
+function tellRepeat(runs: Comparison): Consequence[] {
+  const pair = runs.pairs.find(
+    ({ now, was }) => !was && now.nth > 1 && now.event.type === 'executed',
   );
+  return pair ? [tell(runs, pair, ` for the ${formatPosition(pair.now.nth)} time`)] : [];
+}
+
+/** Tells the first write of a key, or exclusive hold of a resource, that overtakes another. */
+function tellOvertaking(runs: Comparison): Consequence[] {
+  const repeated = new Set(
+    [...runs.former, ...runs.pairs.map(({ now }) => now)]
+      .filter(({ nth }) => nth > 1)
+      .map(({ series }) => series),
+  );
+  const latest = new Map<string, Pair>();
+  for (const pair of runs.pairs) {
+    const { now, was } = pair;
+    const isOrdered =
+      now.event.type === 'committed' || getFields(now.event.data)['mode'] === 'exclusive';
+    if (!was || !isOrdered || repeated.has(now.series)) continue;
+    const before = latest.get(now.topic);
+    if (before?.was && before.was.event.index > was.event.index) {
+      const second = describeEvent(runs.trace, now.event.index)?.sentence;
+      return [tell(runs, before, ` before ${second}; without ${runs.yours} the order is reversed`)];
+    }
+    latest.set(now.topic, pair);
+  }
+  return [];
+}
+
+/** Tells a belief, or a key such as a lock, with which only one of the runs ends. */
+function tellFinalValue(runs: Comparison): Consequence[] {
+  const finals = new Map(runs.pairs.map(({ now }) => [now.topic, now]));
+  const formerFinals = new Map(runs.former.map((was) => [was.topic, was]));
+  for (const now of finals.values()) {
+    const was = formerFinals.get(now.topic);
+    const isTelling = now.event.type === 'believes' || isRemoval(now) || (was && isRemoval(was));
+    if (!isTelling || now.event.at < runs.since) continue;
+    if (was && was.series !== now.series)
+      return [tellInstead(runs, now, was, ', and that never changes')];
+  }
+  return [];
+}
+
+function isRemoval({ event: { type, data } }: Milestone): boolean {
+  return type === 'committed' && getFields(data)['value'] === null;
+}
+
+const MIN_DELAY = ms(10);
+
+/** Tells the first outcome whose time moves by at least a quarter. */
+function tellDelay(runs: Comparison): Consequence[] {
+  const unpaired = [...runs.missing, ...runs.pairs.flatMap(({ now, was }) => (was ? [] : now))];
+  const unsure = new Set(unpaired.map(({ series }) => series));
+  for (const pair of runs.pairs) {
+    const { now, was = now } = pair;
+    if (now.kind === 'fact' || now.event.why === 'info' || unsure.has(now.series)) continue;
+    const by = now.event.at - was.event.at;
+    if (Math.abs(by) < Math.max(MIN_DELAY, was.event.at / 4)) continue;
+    const shift = `${formatRoundedTime(Math.abs(by))} ${by > 0 ? 'later' : 'earlier'}`;
+    return [tell(runs, pair, `, ${shift} than without ${runs.yours}`)];
+  }
+  return [];
+}
+
+function tellInstead(runs: Comparison, now: Milestone, was: Milestone, remark = ''): Consequence {
+  const { action } = phraseFact(was.event, runs.unedited.data.guide);
+  return tell(
+    runs,
+    { now, was },
+    `${remark}; without ${runs.yours} it ${action}${remark && ' in the end'}`,
+  );
+}
+
+function tell({ trace }: Comparison, pair: Pair, ending = ''): Consequence {
+  const { index } = pair.now.event;
+  const { sentence = '', label = '' } = describeEvent(trace, index) ?? {};
+  return {
+    ...pair,
+    beat: toBeat(index, { sentence: `${describeCall(trace, pair) ?? sentence}${ending}`, label }),
+  };
+}
+
+/** The name must also identify the operation in the other run. */
+function describeCall(trace: Trace, { now: { operation, event }, was }: Pair): string | null {
+  if (!operation || !was?.operation?.isRepeated) return null;
+  return `${formatOperation({ ...operation, isRepeated: true })} ${describeOutcome(trace, event)}`;
 }

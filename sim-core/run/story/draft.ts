@@ -77,10 +77,6 @@ export class StoryDraft {
     return this.beats.toSorted((a, b) => a.event - b.event || rank(a) - rank(b));
   }
 
-  get isClosed(): boolean {
-    return this.closing.length > 0;
-  }
-
   /** A verdict's step does not tell its event. */
   hasEvent(event: number): boolean {
     return this.beats.some((beat) => beat.event === event && !isVerdict(beat));

@@ -8,10 +8,11 @@ import { displayTimer } from '../../trace/display-message.ts';
 import { isInTransit, readCrash, type TraceEvent } from '../../trace/event.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { toBeat, toClause, toWording, type LocatedBeat, type Wording } from './beat.ts';
-import { describeEvent, nameMessage } from './event-sentences.ts';
+import { toBeat, toClause, type LocatedBeat, type Wording } from './beat.ts';
+import { describeRoute, describeEvent } from './event-sentences.ts';
 import { describeFaultEdit, listSimultaneous } from './fault-sentences.ts';
 import { isSameEvent } from './unchanged.ts';
+import { findSend, nameMessage } from '../../trace/words/messages.ts';
 
 export interface LocatedEdit {
   readonly edit: Intervention;
@@ -60,21 +61,6 @@ export function locateEdits(
 
 export function tellEdit(trace: Trace, { edit, event }: LocatedEdit): LocatedBeat {
   return { ...toBeat(event, describeEdit(trace, edit, trace.event(event))), isEdit: true };
-}
-
-/** Tells how the sender of a dropped message sends the same message again, if it does. */
-export function tellRetry(trace: Trace, { edit, event }: LocatedEdit): LocatedBeat[] {
-  if (edit.do !== 'drop' || trace.kind(event) !== 'lose') return [];
-  const lost = trace.event(findSend(trace, event));
-  if (lost.request === '') return [];
-  for (let index = event; index < trace.length; index++) {
-    if (trace.kind(index) !== 'send' || trace.type(index) !== lost.type) continue;
-    const { node, peer, request, text } = trace.event(index);
-    if (node !== lost.node || request !== lost.request || text !== lost.text) continue;
-    if (peer === lost.peer)
-      return [toBeat(index, toWording(node, `sends ${nameMessage(lost)} again`))];
-  }
-  return [];
 }
 
 type Test = (event: TraceEvent) => boolean;
@@ -175,12 +161,6 @@ function isRandomFault(event: TraceEvent): boolean {
   return kind !== 'weather' && kind !== 'command' && event.cause < 0 && readFault(event) !== null;
 }
 
-export function findSend(trace: Trace, event: number): number {
-  let send = event;
-  while (trace.kind(send) !== 'send' && trace.cause(send) >= 0) send = trace.cause(send);
-  return send;
-}
-
 function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Wording {
   const nameTimer = ({ node, timer }: TimerName): string =>
     `${node}’s “${displayTimer(timer, trace.data.guide?.words)}” timer`;
@@ -224,9 +204,9 @@ type MessageEdit = Extract<Intervention, { readonly from: unknown }>;
 
 function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent): Wording {
   const send = trace.event(findSend(trace, event.index));
-  const name = nameMessage(send);
+  const name = nameMessage(trace, send);
   const isCopy = edit.do !== 'loseReplies' && edit.copy > 0;
-  const message = `${isCopy ? 'a duplicate of ' : ''}${send.node}’s ${name} to ${send.peer}`;
+  const message = `${isCopy ? 'a duplicate of ' : ''}${describeRoute(trace, send)}`;
   const say = (verb: string, rest = ''): Wording => ({
     sentence: `You ${verb} ${message}${rest}`,
     label: `You ${verb} ${name}`,

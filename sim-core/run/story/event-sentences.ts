@@ -1,17 +1,19 @@
 /** Generated sentences for single events. Each states only what its event records. */
-import { getFields, isObject } from '../../base/fields.ts';
+import { getFields } from '../../base/fields.ts';
 import { capitalise } from '../../base/format.ts';
-import type { Json } from '../../base/json.ts';
 import { shorten } from '../../base/packed.ts';
-import { formatTime } from '../../base/time.ts';
-import { displayTimer, formatBriefly } from '../../trace/display-message.ts';
+import { formatRoundedTime } from '../../base/time.ts';
+import { displayTimer } from '../../trace/display-message.ts';
+import type { Names } from '../../trace/guide.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
-import { describeCause, findGuidePhrase, formatValue } from '../describe-steps.ts';
-import { getActor, getMessageName } from '../describe-steps.ts';
+import { describeCause, findGuidePhrase } from '../describe-steps.ts';
 import { fitsLabel, toWording, type Wording } from './beat.ts';
-import { describeFact, nameClient } from './fact-sentences.ts';
 import { describeFaultEvent } from './fault-sentences.ts';
 import { describeCall, describeResult } from './operations.ts';
+import { getActor, phraseFact, type FactPhrase } from '../../trace/words/facts.ts';
+import { nameMessage } from '../../trace/words/messages.ts';
+import { readDrawing } from '../../trace/drawings.ts';
+import { isHoldReason, type FactName } from '../../trace/event.ts';
 
 /** Returns null for an event that means nothing to a reader by itself. */
 export function describeEvent(trace: Trace, index: number): Wording | null {
@@ -20,21 +22,20 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
   const actor = getActor(event);
   switch (kind) {
     case 'fact':
-      return wordFact(trace, event, nameClient(trace, event));
+      return wordFact(trace, event);
     case 'begin':
       return describeCall(trace, index);
     case 'end':
       return describeResult(trace, index);
     case 'send':
     case 'deliver':
-      return describeTransfer(trace, event);
+      return isWaitingInInbox(trace, index)
+        ? wordFate(trace, event)
+        : describeTransfer(trace, event);
     case 'lose':
     case 'delay':
-    case 'duplicate': {
-      const name = nameMessage(cause >= 0 ? trace.event(cause) : event);
-      const sentence = `${event.peer}’s ${name} to ${event.node} is ${describeFate(event)}`;
-      return { sentence, label: `${name} is ${nameFate(event)}` };
-    }
+    case 'duplicate':
+      return wordFate(trace, event);
     case 'timerFired':
       return { sentence: describeCause(trace, event), label: `“${nameTimer(trace, event)}” fires` };
     case 'timerSet':
@@ -59,26 +60,54 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
   }
 }
 
-/** @param ending is not part of a milestone's identity, so a comparison of runs leaves it out */
-export function wordFact(trace: Trace, event: DisplayEvent, ending = ''): Wording | null {
-  const phrase = describeFact(trace, event);
-  if (!phrase) return null;
-  const action = `${phrase.action}${ending}`;
-  const wording = toWording(phrase.actor, action);
-  // The lane does not name a job or a watcher.
-  const label = `${phrase.party ?? phrase.actor} ${action}`;
-  if (phrase.actor !== getActor(event) && fitsLabel(label)) return { ...wording, label };
-  return { ...wording, label: phrase.label ?? wording.label };
+/** Facts that only checkers need. */
+const UNTOLD: readonly string[] = ['became', 'watches', 'bookmarked'] satisfies FactName[];
+
+/** Returns null for a fact that stories leave out. */
+export function phraseToldFact(trace: Trace, event: DisplayEvent): FactPhrase | null {
+  const phrase = phraseFact(event, trace.data.guide);
+  return phrase.byGuide === 'omitted' || UNTOLD.includes(event.type) ? null : phrase;
 }
 
-/** A qualified type such as `kvs.setroot` adds nothing to its summary. */
-export function nameMessage(event: DisplayEvent): string {
-  const { type = '', short = '' } = event.said ?? {};
-  // A summary gives only the keys of an object, which would read as its values.
-  const isKeys = (value: Json): boolean =>
-    isObject(value) && !('op' in value) && short.endsWith(` ${formatBriefly(value)}`);
-  if (Object.values(getFields(event.data)).some(isKeys)) return type;
-  return type.includes('.') && short !== '' ? short : getMessageName(event);
+function wordFact(trace: Trace, event: DisplayEvent): Wording | null {
+  const phrase = phraseToldFact(trace, event);
+  if (!phrase) return null;
+  const { sentence, label } = toWording(phrase.actor, `${phrase.action}${nameClient(event)}`);
+  const drawing = readDrawing(event);
+  if (drawing?.shape === 'quorum')
+    return { sentence, label: `Quorum “${drawing.name}”: ${drawing.nodes.join(', ')}` };
+  // The lane does not name a job or a watcher.
+  return {
+    sentence,
+    label: phrase.actor !== getActor(event) && fitsLabel(sentence) ? sentence : label,
+  };
+}
+
+/** Says whose read or write it is. */
+function nameClient(event: DisplayEvent): string {
+  const { node, type, request, data } = event;
+  if (type !== 'committed' && type !== 'read') return '';
+  const [, client = node] = /^(.+)#\d+$/.exec(String(getFields(data)['for'] ?? request)) ?? [];
+  return client === node || client === getActor(event) ? '' : ` for ${client}`;
+}
+
+/** "A’s “get car” to server" */
+export function describeRoute(trace: Trace, event: DisplayEvent): string {
+  const [from, to] = event.kind === 'send' ? [event.node, event.peer] : [event.peer, event.node];
+  const name = nameMessage(trace, event);
+  // A label such as “C’s request” has its sender already.
+  return `${name.startsWith(`“${from}’s `) ? '' : `${from}’s `}${name} to ${to}`;
+}
+
+/** True for a message that reaches a paused node. */
+function isWaitingInInbox(trace: Trace, event: number): boolean {
+  if (trace.kind(event) !== 'deliver') return false;
+  for (let earlier = event - 1; earlier >= 0; earlier--) {
+    if (trace.lane(earlier) !== trace.lane(event)) continue;
+    if (trace.kind(earlier) === 'pause') return true;
+    if (['resume', 'crash', 'step'].includes(trace.kind(earlier))) break;
+  }
+  return false;
 }
 
 function describeTransfer(trace: Trace, event: DisplayEvent): Wording {
@@ -86,44 +115,39 @@ function describeTransfer(trace: Trace, event: DisplayEvent): Wording {
   const [actor, isSend] = [getActor(event), event.kind === 'send'];
   const phrase = findGuidePhrase(isSend ? sends : gets, event);
   if (phrase !== null) return toWording(actor, phrase);
-  const message = `${event.copy > 0 ? 'a duplicate ' : ''}${nameMessage(event)}`;
+  const message = `${event.copy > 0 ? 'a duplicate ' : ''}${nameMessage(trace, event)}`;
   const action = `${isSend ? 'sends' : 'receives'} ${message}`;
   const peer = event.threads?.other || event.peer;
   const route = peer === actor ? '' : ` ${isSend ? 'to' : 'from'} ${peer}`;
-  return { sentence: `${actor} ${action}${listValues(event)}${route}`, label: capitalise(action) };
+  return { sentence: `${actor} ${action}${route}`, label: capitalise(action) };
 }
 
-const MAX_VALUES = 2;
-
-/** Returns the first plain fields of a message whose name does not show its content. */
-function listValues({ said, data }: DisplayEvent): string {
-  if (said?.isLiteral || said?.short !== undefined) return '';
-  const values = Object.entries(getFields(said?.data ?? data))
-    .filter(([, value]) => !isObject(value) && formatValue(value) !== '')
-    .map(([field, value]) => `${field === 'value' ? '' : `${field}: `}${formatValue(value)}`);
-  return values.length === 0 ? '' : ` (${values.slice(0, MAX_VALUES).join(', ')})`;
+function wordFate(trace: Trace, event: DisplayEvent): Wording {
+  const sentence = `${describeRoute(trace, event)} ${describeFate(event)}`;
+  return { sentence, label: `${nameMessage(trace, event)} ${nameFate(event)}` };
 }
 
-const REASONS: Readonly<Record<string, string>> = {
-  partition: ' by the partition',
-  clog: ' on a clogged link',
-  retransmission: ' by a retransmission',
-  reset: ' because their connection is broken',
-  down: ' because the recipient is down',
-  closed: ' because the recipient is closed',
-  full: ' because the link is full',
-};
-
-/** "dropped by the partition" */
+/** "is dropped by the partition". A delivery must be one that waits. */
 export function describeFate(event: DisplayEvent): string {
-  const reason = event.kind === 'duplicate' ? '' : (REASONS[event.why] ?? '');
-  return `${nameFate(event)}${reason}`;
+  const { kind, node, why } = event;
+  if (kind === 'deliver') return `waits, because ${node} is paused`;
+  const reasons: Names = {
+    partition: ' by the partition',
+    clog: ' on the clogged link',
+    retransmission: ' by a retransmission',
+    reset: ' because their connection is broken',
+    down: ` because ${node} is down`,
+    closed: ' because the recipient is closed',
+    full: ' because the link is full',
+  };
+  return `${nameFate(event)}${kind === 'duplicate' ? '' : (reasons[why] ?? '')}`;
 }
 
 function nameFate({ kind, why }: DisplayEvent): string {
-  if (kind === 'duplicate') return 'duplicated';
-  if (kind === 'delay') return 'delayed';
-  return why === 'partition' ? 'dropped' : 'lost';
+  if (kind === 'deliver') return 'waits';
+  if (kind === 'duplicate') return 'is duplicated';
+  if (kind === 'delay') return isHoldReason(why) ? 'is held' : 'is delayed';
+  return why === 'partition' ? 'is dropped' : 'is lost';
 }
 
 function nameTimer(trace: Trace, { type }: DisplayEvent): string {
@@ -132,5 +156,5 @@ function nameTimer(trace: Trace, { type }: DisplayEvent): string {
 
 function getLength({ data }: DisplayEvent): string {
   const { length } = getFields(data);
-  return typeof length === 'number' ? ` for ${formatTime(length)}` : '';
+  return typeof length === 'number' ? ` for ${formatRoundedTime(length)}` : '';
 }

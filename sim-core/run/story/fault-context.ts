@@ -1,12 +1,16 @@
 /**
- * Context for faults. A story that tells a crash, a pause or a partition also tells its end, if a
- * later step would otherwise contradict it. A story that tells the end also tells the start.
+ * The scenario's faults in an edited run. A story tells the fault that an edit repairs,
+ * the repair that undoes an edit, and the end of any fault that is over before the last step.
  */
-import { formatTime } from '../../base/time.ts';
+import { formatList } from '../../base/format.ts';
+import { formatRoundedTime } from '../../base/time.ts';
+import { readCrash } from '../../trace/event.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { toBeat, toClause, type LocatedBeat } from './beat.ts';
+import type { Comparison } from './comparison.ts';
 import { MAX_STEPS, type StoryDraft } from './draft.ts';
 import { describeEvent } from './event-sentences.ts';
+import { describeScriptedFault } from './fault-sentences.ts';
 
 const SPANS = [
   { start: 'crash', end: 'restart' },
@@ -14,48 +18,104 @@ const SPANS = [
   { start: 'partition', end: 'heal' },
 ] as const;
 
-export function addFaultContext(trace: Trace, draft: StoryDraft): void {
-  for (const { event } of draft.list()) {
-    const span = SPANS.find(({ end }) => end === trace.kind(event));
-    const start = span ? findOnLane(trace, event, span.start, -1) : -1;
+/** @param causes events that may explain a step; the faults among them are told */
+export function addFaultContext(
+  runs: Comparison,
+  draft: StoryDraft,
+  causes: readonly number[],
+): void {
+  const { trace } = runs;
+  const offer = (event: number): void => {
+    if (event < 0) return;
+    // An author may tell a fault at another event of the same moment.
     const isTold = draft.list().some((beat) => {
-      const isSameTime = start >= 0 && trace.at(beat.event) === trace.at(start);
-      return isSameTime && trace.lane(beat.event) === trace.lane(start);
+      const isThere =
+        trace.at(beat.event) === trace.at(event) && trace.lane(beat.event) === trace.lane(event);
+      return (
+        isThere &&
+        (beat.authored !== undefined ||
+          (!beat.isAboutClaim && trace.kind(beat.event) === trace.kind(event)))
+      );
     });
-    if (start >= 0 && !isTold) draft.offerEvent({ event: start });
+    if (!isTold && draft.length < MAX_STEPS) draft.add(tellFault(runs, event));
+  };
+  for (const { event, isEdit } of draft.list()) {
+    const span = SPANS.find(({ end }) => end === trace.kind(event));
+    if (!span) continue;
+    // One heal ends all partitions, so it is told with the first.
+    const first = findOnLane(trace, event, span.end, -1) + 1;
+    const starts = Array.from({ length: event - first }, (_, offset) => first + offset);
+    offer(
+      starts.find(
+        (one) => trace.kind(one) === span.start && trace.lane(one) === trace.lane(event),
+      ) ?? -1,
+    );
+    // A node that the user restarts would otherwise seem to stay up.
+    if (isEdit && span.start === 'crash') offer(findOnLane(trace, event, 'crash', 1));
   }
-  // A verdict or an absence may be at the event of a fault, but only the first beat there tells it.
-  const told = draft.list().filter(({ event }, place, all) => all[place - 1]?.event !== event);
-  for (const beat of told) tellEnd(trace, draft, beat);
-  for (const { event } of draft.list()) {
-    const crash = trace.kind(event) === 'restart' ? findOnLane(trace, event, 'crash', 1) : -1;
-    const isBeforeLastStep = crash >= 0 && crash < (draft.list().at(-1)?.event ?? -1);
-    if (isBeforeLastStep && !draft.hasEvent(crash)) tellFinalCrash(trace, draft, crash);
-  }
+  for (const event of causes)
+    if (SPANS.some(({ start }) => start === trace.kind(event))) offer(event);
+  const told = draft.list().filter(({ claim }) => claim === undefined);
+  for (const beat of told) tellEnd(runs, draft, beat);
 }
 
-/** A node whose restart is told would otherwise seem to stay up. */
-function tellFinalCrash(trace: Trace, draft: StoryDraft, crash: number): void {
-  const wording = describeEvent(trace, crash);
-  if (!wording || findOnLane(trace, crash, 'restart', 1) >= 0) return;
-  draft.offer(toBeat(crash, { ...wording, sentence: `${wording.sentence}, and stays down` }));
+/** Tells the first process that exits only in the edited run. */
+export function tellNewExit({ trace, unedited, yours }: Comparison): LocatedBeat | null {
+  const listExits = (run: Trace) =>
+    Array.from({ length: run.length }, (_, event) => event)
+      .filter((event) => isExit(run, event))
+      .map((event) => run.event(event));
+  const former = new Set(listExits(unedited).map(({ node }) => node));
+  const exits = listExits(trace).filter(({ node }) => !former.has(node));
+  const [first] = exits;
+  if (!first) return null;
+  const others = [...new Set(exits.map(({ node }) => node))].slice(1);
+  const rest = others.length > 0 ? `, followed by ${formatList(others)}` : '';
+  let input = first;
+  while (
+    input.kind !== 'linkDown' &&
+    input.cause >= 0 &&
+    trace.lane(input.cause) === trace.lane(first.index)
+  )
+    input = trace.event(input.cause);
+  const reason = input.kind === 'linkDown' ? ` after it loses its connection to ${input.peer}` : '';
+  const sentence = `${first.node} exits${reason}${rest}; without ${yours} it does not`;
+  return toBeat(first.index, { sentence, label: 'Exits' });
+}
+
+function isExit(trace: Trace, event: number): boolean {
+  return (
+    event >= 0 &&
+    trace.kind(event) === 'crash' &&
+    readCrash(trace.event(event).data).exit !== undefined
+  );
+}
+
+/** Says that a fault is scripted, unless a process, its supervisor or an edit may be its source. */
+function tellFault({ trace, edits, author }: Comparison, event: number): LocatedBeat {
+  const crash = trace.kind(event) === 'restart' ? findOnLane(trace, event, 'crash', -1) : event;
+  const mayBeYours = edits.some(
+    ({ edit }) => edit.do === 'swarm' || (edit.do === 'when' && (edit.times ?? 1) > 1),
+  );
+  const { sentence = '', label = '' } = describeEvent(trace, event) ?? {};
+  const isScripted = !mayBeYours && !isExit(trace, crash);
+  return toBeat(event, {
+    sentence: isScripted ? describeScriptedFault(trace, trace.event(event), author) : sentence,
+    label,
+  });
 }
 
 /** If the story is full, the step of the fault's start tells its end too. */
-function tellEnd(trace: Trace, draft: StoryDraft, beat: LocatedBeat): void {
+function tellEnd(runs: Comparison, draft: StoryDraft, beat: LocatedBeat): void {
+  const { trace } = runs;
   const span = SPANS.find(({ start }) => start === trace.kind(beat.event));
   const end = span ? findOnLane(trace, beat.event, span.end, 1) : -1;
   if (end < 0 || draft.hasEvent(end)) return;
-  const lane = trace.lane(end);
-  const isNeeded = draft.list().some(({ event }) => {
-    return (
-      event > end && (lane < 0 || trace.lane(event) === lane || trace.peerLane(event) === lane)
-    );
-  });
-  const wording = isNeeded ? describeEvent(trace, end) : null;
-  if (!wording) return;
-  if (draft.length < MAX_STEPS) draft.add(toBeat(end, wording));
-  else draft.append(beat, `; ${toClause(wording.sentence)} at ${formatTime(trace.at(end))}`);
+  const isNeeded = draft.list().some(({ event }) => event > end);
+  if (!isNeeded && !beat.isEdit && !isExit(trace, beat.event)) return;
+  const told = tellFault(runs, end);
+  if (draft.length < MAX_STEPS) draft.add(told);
+  else draft.append(beat, `; ${toClause(told.text)} at ${formatRoundedTime(trace.at(end))}`);
 }
 
 function findOnLane(trace: Trace, from: number, kind: string, direction: 1 | -1): number {

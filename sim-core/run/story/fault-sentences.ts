@@ -21,17 +21,30 @@ export function describeFaultEvent(trace: Trace, event: TraceEvent): Wording | n
     return { ...toWording(event.node, verb), sentence };
   }
   if (fault.type === 'partition') {
-    const cuts = listSimultaneous(trace, event).map((one) => {
-      const other = readFault(one);
-      return other?.type === 'partition' ? describeSeparation(other.wall) : null;
-    });
-    const sides = cuts.includes(null) ? describeSeparation(fault.wall) : cuts.join(', and ');
+    const sides = describeCuts(trace, event);
     const sentence = sides ? `a partition separates ${sides}` : `${describeFault(fault)} starts`;
     return { sentence: capitalise(sentence), label: 'Partition' };
   }
   const told = getDescriptor(fault).tell?.(fault);
   const sentence = told?.sentence ?? stateFault(fault);
   return { sentence, label: told?.label ?? sentence };
+}
+
+/** "The lesson restarts S3", for a story in which the user injects faults too. */
+export function describeScriptedFault(trace: Trace, event: TraceEvent, author: string): string {
+  const sides = event.kind === 'partition' ? describeCuts(trace, event) : null;
+  const action = sides ? `separate ${sides}` : phraseFault(trace, event, null).sentence;
+  const conjugated = action.replace(/^\w+/, (verb) => `${verb}${verb.endsWith('sh') ? 'es' : 's'}`);
+  return `The ${author} ${conjugated}`;
+}
+
+/** Returns the sides of all partitions that start now, or null unless each has two. */
+function describeCuts(trace: Trace, event: TraceEvent): string | null {
+  const cuts = listSimultaneous(trace, event).map((one) => {
+    const fault = readFault(one);
+    return fault?.type === 'partition' ? describeSeparation(fault.wall) : null;
+  });
+  return cuts.includes(null) ? null : cuts.join(', and ');
 }
 
 /** Returns the event, with the adjacent events of its kind at the same time. */
@@ -45,17 +58,22 @@ export function listSimultaneous(trace: Trace, { index, kind, at }: TraceEvent):
   return events;
 }
 
+export function describeFaultEdit(trace: Trace, event: TraceEvent, asked: Fault | null): Wording {
+  const { sentence, label } = phraseFault(trace, event, asked);
+  return { sentence: `You ${sentence}`, label: `You ${label}` };
+}
+
 /**
  * Reads the fault from its event where possible, because the edit may have a placeholder for a node
  * or a partition that is drawn at random.
  */
-export function describeFaultEdit(trace: Trace, event: TraceEvent, asked: Fault | null): Wording {
+function phraseFault(trace: Trace, event: TraceEvent, asked: Fault | null): Wording {
   const recorded = readFault(event);
   const isRecorded = asked === null || asked.type === recorded?.type;
   const fault = (isRecorded ? recorded : asked) ?? { type: 'crash', node: event.node };
   const { action, details = '', label, namesRole } = getDescriptor(fault).describeAction(fault);
   const role = namesRole ? describeRole(trace, event) : '';
-  return { sentence: `You ${action}${role}${details}`, label: `You ${label ?? action}` };
+  return { sentence: `${action}${role}${details}`, label: label ?? action };
 }
 
 /** Returns ", the leader in term 2" if the node leads at this event, and otherwise ''. */
@@ -66,7 +84,7 @@ function describeRole(trace: Trace, { index }: TraceEvent): string {
     if (trace.kind(event) === 'crash' || type === 'resigns' || type === 'stands') break;
     if (type !== 'leads') continue;
     const { term } = getFields(trace.event(event).data);
-    return `, the leader in term ${String(term)}`;
+    return `, the leader in ${trace.data.guide?.words?.term ?? 'term'} ${String(term)}`;
   }
   return '';
 }

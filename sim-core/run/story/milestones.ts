@@ -4,13 +4,10 @@
  */
 import { getFields } from '../../base/fields.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
-import { describeFact } from './fact-sentences.ts';
+import { phraseToldFact } from './event-sentences.ts';
 import { nameOperations, type NamedOperation } from './operations.ts';
 
-/** From the most to the least significant. */
-export const MILESTONE_KINDS = ['role', 'result', 'mark', 'fact'] as const;
-
-export type MilestoneKind = (typeof MILESTONE_KINDS)[number];
+type MilestoneKind = 'role' | 'result' | 'mark' | 'fact';
 
 export interface Milestone {
   readonly kind: MilestoneKind;
@@ -58,8 +55,8 @@ export function listMilestones(trace: Trace, from = 0): Milestone[] {
     }
     if (trace.kind(index) !== 'fact' || ROUTINE.includes(trace.type(index))) continue;
     const event = trace.event(index);
-    const phrase = describeFact(trace, event);
-    const isRole = phrase?.isNamed === true && event.type === 'believes';
+    const phrase = phraseToldFact(trace, event);
+    const isRole = phrase?.byGuide === 'named' && event.type === 'believes';
     const kind = isRole ? 'role' : classify(event);
     if (!kind || !phrase) continue;
     const sentence = `${phrase.actor} ${phrase.action}`;

@@ -2,15 +2,14 @@
  * Operations in a story. The name of an operation, such as "A’s second get of car", counts calls in
  * one run, so the same name can be looked up in another run.
  */
-import { getFields, isObject } from '../../base/fields.ts';
-import { formatList } from '../../base/format.ts';
-import type { Json } from '../../base/json.ts';
-import { formatShortData, shorten } from '../../base/packed.ts';
+import { getFields } from '../../base/fields.ts';
 import { formatOrdinal } from '../../lesson/describe-pattern.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
-import { formatValue, getActor } from '../describe-steps.ts';
-import { formatWords, type Wording } from './beat.ts';
+import { type Wording } from './beat.ts';
+import { formatWords } from '../../trace/words/values.ts';
+import { getActor } from '../../trace/words/facts.ts';
+import { describeOutcome } from '../../trace/words/outcomes.ts';
 
 export interface NamedOperation {
   readonly actor: string;
@@ -23,9 +22,6 @@ export interface NamedOperation {
   /** True if the actor makes several such calls. */
   isRepeated: boolean;
 }
-
-const MAX_ERROR_LENGTH = 80;
-const MAX_FIELDS = 2;
 
 const cache = new WeakMap<Trace, ReadonlyMap<number, NamedOperation>>();
 
@@ -86,26 +82,12 @@ export function describeResult(trace: Trace, end: number): Wording | null {
   const operation = nameOperations(trace).get(end);
   if (!operation) return null;
   const event = trace.event(end);
-  const outcome = describeOutcome(event);
-  const brief = isLeftOpen(event) ? 'is still open' : describeOutcome(event, 'is unresolved');
+  const outcome = describeOutcome(trace, event);
+  const brief = isLeftOpen(event)
+    ? 'is still open'
+    : describeOutcome(trace, event, 'is unresolved');
   const label = `${event.type} ${brief}`;
   return { sentence: `${formatOperation(operation)} ${outcome}`, label };
-}
-
-/** "returns sedan", "fails (timeout)" */
-export function describeOutcome(
-  end: DisplayEvent,
-  unknown = 'ends with an unknown outcome',
-): string {
-  if (isLeftOpen(end)) return 'is still open when the run ends';
-  const { value = null, error = null } = getFields(end.said?.data ?? end.data);
-  const reason = error === null ? '' : ` (${formatError(error)})`;
-  if (end.why === 'fail') return `fails${reason}`;
-  if (end.why !== 'ok') {
-    return error === 'crashed' ? 'is cut off by a crash' : `${unknown}${reason}`;
-  }
-  if (value === null) return 'succeeds';
-  return `returns ${end.said?.isLiteral ? formatShortData(value) : formatResult(value)}`;
 }
 
 /** "second" */
@@ -113,28 +95,8 @@ export function formatPosition(nth: number): string {
   return ['first', 'second', 'third', 'fourth', 'fifth'][nth - 1] ?? formatOrdinal(nth);
 }
 
-function formatCall({ call, place, nth, isRepeated }: NamedOperation): string {
+export function formatCall({ call, place, nth, isRepeated }: NamedOperation): string {
   return `${isRepeated ? `${formatPosition(nth)} ` : ''}${call}${place}`;
-}
-
-function formatError(error: Json): string {
-  return typeof error === 'string' ? shorten(error, MAX_ERROR_LENGTH) : formatValue(error);
-}
-
-function formatResult(value: Json): string {
-  const words = formatWords(value);
-  if (words === '') return 'an empty result';
-  const items = [value].flat();
-  if (!items.some(isObject)) return words.includes(' ') ? `“${words}”` : words;
-  if (items.length > 1) return `${items.length} items`;
-  const record = getFields(items[0] ?? null);
-  if (Object.hasOwn(record, 'result')) return formatResult(record['result'] ?? null);
-  const fields = Object.entries(record)
-    .filter(([, held]) => !isObject(held) && formatValue(held) !== '')
-    .map(([field, held]) => `${field} ${formatWords(held)}`);
-  return fields.length === 0
-    ? 'a record'
-    : `a record with ${formatList(fields.slice(0, MAX_FIELDS))}`;
 }
 
 /** Names the key if the caller gave it as an argument, and otherwise a single `value`. */
@@ -142,6 +104,6 @@ function nameCall({ type, data, said }: DisplayEvent): string {
   const { key = '', args = null } = getFields(data);
   const fields = getFields(args);
   const isArgument = said?.isLiteral || Object.values(fields).includes(key);
-  const object = formatValue(isArgument && key !== '' ? key : (fields['key'] ?? fields['value']));
+  const object = formatWords(isArgument && key !== '' ? key : (fields['key'] ?? fields['value']));
   return object === '' ? type : `${type} of ${object}`;
 }

@@ -4,7 +4,7 @@
  * else the latest ones. Its conclusion says what it leaves out.
  */
 import { count, formatList } from '../../base/format.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import type { Intervention } from '../../kernel/interventions.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import { getDescriptor } from '../../trace/faults/descriptors.ts';
@@ -54,7 +54,8 @@ export function tellLiveRun(telling: Telling): void {
   if (draft.length === 0) fillOutline(telling);
   const omitted = earlier.filter(({ event }) => event < first).map(({ edit }) => edit);
   const remarks = describeOmitted(omitted, actions.length - earlier.length);
-  if (telling.spec.open) remarks.push(`The run is still going on at ${formatTime(trace.ends)}.`);
+  if (telling.spec.open)
+    remarks.push(`The run is still going on at ${formatRoundedTime(trace.ends)}.`);
   if (remarks.length > 0) draft.conclude(remarks.join(' '));
 }
 

@@ -7,7 +7,7 @@ import { isModelId } from '../../lesson/model-id.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import { findSteps } from '../steps.ts';
 import { matchBeats } from './authored.ts';
-import { disarmMarkup, joinLines, type LocatedBeat } from './beat.ts';
+import { disarmMarkup, type LocatedBeat } from './beat.ts';
 import { tellSteps } from './counterexample.ts';
 import { StoryDraft } from './draft.ts';
 import { tellEditedRun } from './tell-edited-run.ts';
@@ -15,6 +15,7 @@ import { tellLiveRun } from './tell-live-run.ts';
 import { fillOutline, findWorst, isAuthored, tellVerdict, tellWitness } from './telling.ts';
 import type { StorySource, Telling } from './telling.ts';
 import { rankVerdicts } from './verdicts.ts';
+import { joinLines } from '../../trace/words/values.ts';
 
 /** Returns the beats in the order of their events, and then the conclusion, if there is one. */
 export function tellStory(source: StorySource): LocatedBeat[] {

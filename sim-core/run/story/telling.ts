@@ -3,7 +3,6 @@ import type { Intervention } from '../../kernel/interventions.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { isLeftOpen } from '../../trace/event.ts';
-import { isFaultEvent } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { describeStepUntil } from '../describe-steps.ts';
 import { extractSteps } from '../extract-steps.ts';
@@ -12,10 +11,10 @@ import type { MatchedBeat } from './authored.ts';
 import { toBeat, toLabel, type LocatedBeat, type WatchedRun } from './beat.ts';
 import { MAX_STEPS, type StoryDraft } from './draft.ts';
 import { describeEvent } from './event-sentences.ts';
-import { isMinor } from './milestones.ts';
 import { listOutline } from './outline.ts';
 import { isNotable, labelVerdict, omitValues, stateVerdict } from './verdicts.ts';
 import type { TonedVerdict } from './verdicts.ts';
+import { isLiveSpec } from '../../lesson/live.ts';
 
 export interface StorySource {
   readonly scenario: Scenario;
@@ -65,7 +64,9 @@ export function tellVerdict(telling: Telling, verdict: TonedVerdict, contrast = 
   const isArbitrary = verdict.kind === 'eventually' && verdict.outcome !== 'holds';
   const needsEvent = event < since || (trace.data.guide?.words?.isLiteral && !isArbitrary);
   const isCall = event >= 0 && trace.kind(event) === 'begin';
-  if (event >= 0 && (needsEvent || isCall)) draft.offerEvent({ event }, MAX_STEPS - 1);
+  // An edited story has no step for an event that is only evidence.
+  const isPlain = telling.edits.length === 0 || !isLesson || isLiveSpec(telling.spec);
+  if (event >= 0 && isPlain && (needsEvent || isCall)) draft.offerEvent({ event }, MAX_STEPS - 1);
   if (event < since) return draft.close({ text, claim: verdict.claim });
   const wording =
     verdict.outcome === 'violated' || isArbitrary ? null : describeEvent(trace, event);
@@ -90,8 +91,7 @@ export function tellWitness(telling: Telling, verdict?: TonedVerdict): void {
   const { trace, draft, isLesson } = telling;
   const witness = verdict?.witness ?? [];
   if (isLesson) {
-    const events = witness.filter((event) => isWait(trace, event) || !isFiller(telling, event));
-    for (const event of events.slice(-WITNESS_STEPS).reverse()) draft.offerEvent({ event });
+    for (const event of witness.slice(-WITNESS_STEPS).reverse()) draft.offerEvent({ event });
   } else if (witness.length > 0) {
     for (const { sentence, event } of describeWitnessSteps(trace, witness).reverse()) {
       draft.offer(tellStep(trace, event, sentence));
@@ -99,32 +99,15 @@ export function tellWitness(telling: Telling, verdict?: TonedVerdict): void {
   }
 }
 
-function isWait(trace: Trace, event: number): boolean {
-  return trace.kind(event) === 'fact' && ['wants', 'awaits'].includes(trace.type(event));
-}
-
-/**
- * True for a minor event of an edited lesson. A classic algorithm reports few facts, so its
- * messages count.
- */
-export function isFiller({ trace, isLesson, edits }: Telling, event: number): boolean {
-  const [kind, type] = [trace.kind(event), trace.type(event)];
-  if (trace.data.guide?.words?.isLiteral && (kind === 'send' || kind === 'deliver')) return false;
-  return isLesson && edits.length > 0 && isMinor({ kind, type });
-}
-
 /** A protocol's witness tells enough, unless it is very short. */
 export function fillOutline(telling: Telling, verdict?: TonedVerdict): void {
-  const { trace, draft, isLesson, edits } = telling;
+  const { trace, draft, isLesson } = telling;
   const hasWitness = verdict !== undefined && verdict.witness.length > 0;
   const limit = OUTLINE_STEPS[isLesson ? 'lesson' : hasWitness ? 'witness' : 'protocol'];
   if (draft.length >= limit) return;
   const steps = trace.data.guide?.words?.isLiteral ? extractSteps(trace) : [];
   for (const event of listOutline(trace)) {
     if (draft.length >= limit) return;
-    // The outline adds only faults to an edited lesson, unless it has a single step.
-    const isEnough = isLesson && edits.length > 0 && draft.length > 1;
-    if (isFiller(telling, event) || (isEnough && !isFaultEvent(trace.kind(event)))) continue;
     const position = steps.findIndex((step) => step.event === event);
     const step = trace.kind(event) === 'deliver' ? steps[position] : undefined;
     const whole = step ? describeStepUntil(trace, step, steps[position + 1]) : '';

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
-import { describeShiftedVerdict, describeTurn, omitValues, stateVerdict } from './verdicts.ts';
+import { describeTurn, omitValues, stateVerdict } from './verdicts.ts';
 
 const trace = { data: { guide: { happened: { stale: 'A client read a stale value' } } } };
-const runs = { trace, unedited: trace, yours: 'your edit' };
 
 function state(sentence, outcome = 'violated', contrast = '') {
   const verdict = { claim: 'stale', kind: 'never', tone: outcome, outcome, sentence };
@@ -33,36 +32,6 @@ it('leaves out a long list of values, but not an author’s sentence that looks 
     'The claim “c” is false.',
   );
   expect(omitValues({ sentence }).sentence).toBe(sentence);
-});
-
-it('does not contrast two lists of values', () => {
-  const now = { outcome: 'violated', sentence: 'Wrong: a.n = 1.', witness: [] };
-  const was = { outcome: 'violated', sentence: 'Wrong: a.n = 2.', witness: [] };
-  expect(describeShiftedVerdict(runs, now, was)).toContain('a.n = 2');
-  expect(describeShiftedVerdict(runs, now, { ...was, headline: 'Wrong' })).toBe('');
-});
-
-it('does not contrast a violation that only happens later', () => {
-  const runAt = (at) => ({ length: 2, at: () => at, event: () => ({ node: 'A', kind: 'begin' }) });
-  const now = { outcome: 'violated', sentence: 'A has waited since 2 ms.', witness: [0] };
-  const was = { ...now, sentence: 'A has waited since 1 ms.' };
-  expect(describeShiftedVerdict({ ...runs, trace: runAt(2), unedited: runAt(1) }, now, was)).toBe(
-    '',
-  );
-});
-
-it('says that a long verdict differs only if it has other subjects', () => {
-  const now = {
-    outcome: 'violated',
-    sentence: 'So long. '.repeat(20),
-    witness: [],
-    subjects: ['A'],
-  };
-  const was = { ...now, sentence: 'Other words.' };
-  expect(describeShiftedVerdict(runs, now, was)).toBe('');
-  expect(describeShiftedVerdict(runs, now, { ...was, subjects: ['B'] })).toContain(
-    'details differ',
-  );
 });
 
 it('names a violated claim once, even if its name is a word of the sentence', () => {

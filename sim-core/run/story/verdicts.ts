@@ -1,13 +1,11 @@
 /** Verdicts in a story. A checker's own sentence names the values that its claim read. */
 import { getOwn } from '../../base/fields.ts';
-import { capitalise, formatList } from '../../base/format.ts';
+import { capitalise } from '../../base/format.ts';
 import type { Verdict } from '../../checkers/claim.ts';
-import { identifyViolation } from '../../checkers/same-violation.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { getRank, getTone, type Tone } from '../../lesson/verdict-tone.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { fitsLabel, toClause, toLabel } from './beat.ts';
-import type { Comparison } from './side-effects.ts';
 
 export interface TonedVerdict extends Verdict {
   readonly tone: Tone;
@@ -35,8 +33,6 @@ export function isNotable({ tone }: TonedVerdict): boolean {
 const MAX_SENTENCE = 175;
 /** The values that a claim read are worth a third line. */
 const MAX_VALUE_LIST = 260;
-/** The greatest length of two runs' details in one sentence. */
-const MAX_BOTH = 120;
 /** A shorter clause, such as “A read 0”, does not say what is wrong. */
 const FIRST_CLAUSE = /^[^:“"]{20,}(?=: )/;
 
@@ -67,66 +63,34 @@ function toOneSentence({ sentence, outcome }: Verdict): string {
 }
 
 /** Leaves out a long list of the values that a claim read. */
-export function omitValues(verdict: TonedVerdict): TonedVerdict {
+export function omitValues(verdict: TonedVerdict, limit = MAX_VALUE_LIST): TonedVerdict {
   const { headline, sentence } = verdict;
-  const isLong = headline !== undefined && sentence.length > MAX_VALUE_LIST;
+  const isLong = headline !== undefined && sentence.length > limit;
   return isLong ? { ...verdict, sentence: `The claim ${headline}.` } : verdict;
 }
 
 /** Says in a clause what the verdict is in the unedited run, where its outcome differs. */
 export function describeTurn(trace: Trace, now: TonedVerdict, was: TonedVerdict, yours: string) {
-  const name = nameProperty(trace, now.claim);
   const isNamed = now.headline !== undefined || isLedByName(trace, now);
-  const claim = isNamed ? 'the claim' : `the claim “${name}”`;
+  const claim = isNamed ? 'the claim' : `the claim “${nameProperty(trace, now.claim)}”`;
   if (now.outcome !== 'holds' && was.outcome === 'holds') {
-    const isEvent = now.outcome === 'violated' && now.kind === 'never';
-    const former = `${claim} ${was.premises > 0 ? 'holds' : 'is not exercised'}`;
-    return `without ${yours}, ${isEvent ? 'that does not happen' : former}`;
+    if (now.outcome === 'violated' && isNotable(now) && !isNamed)
+      return `the unedited run does not have this ${nameFinding(now)}`;
+    return `without ${yours}, ${claim} ${was.premises > 0 ? 'holds' : 'is not exercised'}`;
   }
   return `without ${yours}, ${claim} is ${was.outcome === 'violated' ? 'violated' : 'undecided'}`;
 }
 
-/**
- * Names, in one sentence, the violations of the unedited run that the edited run lacks. An edit may
- * only have put the run outside a claim's premise, so this speaks of the verdicts.
- */
-export function describeCures(trace: Trace, former: readonly TonedVerdict[], yours: string) {
-  const [events, claims]: [string[], string[]] = [[], []];
-  for (const { claim, kind } of former) {
-    const happened = getOwn(trace.data.guide?.happened ?? {}, claim);
-    const isEvent = happened !== undefined || kind === 'never';
-    (isEvent ? events : claims).push(`“${happened ?? nameClaim(trace, claim)}”`);
-  }
-  const subject =
-    claims.length === 1 ? `claim ${claims[0]} is` : `claims ${formatList(claims)} are`;
-  const clauses = [
-    ...(events.length > 0 ? [`the checker no longer reports ${events.join(' or ')}`] : []),
-    ...(claims.length > 0 ? [`the ${subject} no longer violated`] : []),
-  ];
-  return `With ${yours}, ${clauses.join(', and ')}.`;
+export function nameFinding({ tone }: TonedVerdict): string {
+  return tone === 'violated' ? 'problem' : 'outcome';
 }
 
-/** Says in a clause that the unedited run violates the same claim, with other details. */
-export function describeShiftedVerdict(
-  { trace, unedited, yours }: Pick<Comparison, 'trace' | 'unedited' | 'yours'>,
-  now: Verdict,
-  was: Verdict,
-): string {
-  if (was.outcome !== 'violated' || now.outcome !== 'violated') return '';
-  // A list of the values that a claim read may differ in details that do not matter.
-  if (was.headline !== undefined) return '';
-  // The story does not say the same thing twice.
-  if (now.sentence === was.sentence) return '';
-  const own = identifyViolation(now, trace);
-  const former = identifyViolation(was, unedited);
-  const listTimes = ({ witness }: Verdict, run: Trace) => witness.map((one) => run.at(one)).join();
-  const hasOnlyMoved =
-    own.exact === former.exact && listTimes(now, trace) !== listTimes(was, unedited);
-  if (hasOnlyMoved) return '';
-  const isBrief = now.sentence.length + was.sentence.length <= MAX_BOTH;
-  if (isBrief) return `without ${yours}, ${toClause(toOneSentence(was))}`;
-  if (own.similar === former.similar) return '';
-  return `without ${yours}, the verdict is the same but its details differ`;
+/** Names a violation of the unedited run that the edited run avoids. */
+export function describeCure(trace: Trace, { claim, kind }: Verdict, yours: string): string {
+  const happened = getOwn(trace.data.guide?.happened ?? {}, claim);
+  return happened !== undefined || kind === 'never'
+    ? `With ${yours}, this run avoids the outcome “${happened ?? nameClaim(trace, claim)}”.`
+    : `With ${yours}, the claim “${nameClaim(trace, claim)}” is no longer violated.`;
 }
 
 /** A caption that says what happened, or else names the claim. */

@@ -36,6 +36,7 @@ export function describePartition(
     case 'groups':
       return describeSides(partition.groups, noun);
     case 'oneWay':
+      if (partition.from.length === 0 || partition.to.length === 0) return describeSides([], noun);
       return `a one-way ${noun} from ${joinNodes(partition.from)} to ${joinNodes(partition.to)}`;
     case 'isolate':
       return `a ${noun} around ${describeNode(partition.node)}`;
@@ -61,7 +62,9 @@ export function describeSeparation(wall: Partition | RandomPartition): string | 
 }
 
 function describeSides(sides: readonly (readonly NodeId[])[], noun: string): string {
-  return `a ${noun} between ${sides.map(joinNodes).join(' and ')}`;
+  const occupied = sides.filter((side) => side.length > 0);
+  if (occupied.length < 2) return `a ${noun} with nobody on one side`;
+  return `a ${noun} between ${occupied.map(joinNodes).join(' and ')}`;
 }
 
 function describeRandomPartition({ shape, of, node = '' }: RandomPartition, noun: string): string {

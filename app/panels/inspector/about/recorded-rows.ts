@@ -97,7 +97,7 @@ function describeMove(by: number): string {
 function getEntryRows(trace: Trace, entry: number): readonly DetailRow[] {
   const { node, data } = trace.event(entry);
   const link = (name: string, other: number, isGuess: boolean) =>
-    row(isGuess ? `${name} (a guess)` : name, describeEvent(trace.event(other)), other);
+    row(isGuess ? `${name} (a guess)` : name, describeEvent(trace, other), other);
   return [
     row('host', node),
     row('text', formatValue(data)),

@@ -13,7 +13,6 @@ import { describeReason } from '../../../model/text/reasons.ts';
 import { countAttempts, describeAttempts } from '../../../model/trace-index/attempts.ts';
 import { requestEvents } from '../../../model/trace-index/requests.ts';
 import { findSpanByEvent } from '../../../model/trace-index/trace-index.ts';
-import { getSubject } from '../../../model/text/sentences.ts';
 import {
   formatResult,
   displayOperation,
@@ -30,6 +29,7 @@ import {
   getKnownDuration,
 } from '../../../model/text/trace-time.ts';
 import { getTimerLength } from '../../../model/shapes/timers.ts';
+import { getActor } from '../../../../sim-core/trace/words/facts.ts';
 
 export interface DetailRow {
   readonly name: string;
@@ -178,7 +178,7 @@ function getOperationDetails({ trace, spans }: OpenRecording, event: number): De
     title: 'Operation',
     rows: [
       row('name', name),
-      row('caller', getSubject(trace.event(begun))),
+      row('caller', getActor(trace.event(begun))),
       ...(isRecorded && key !== '' ? [row('key', key)] : []),
       ...(argsText === '' ? [] : [row('arguments', argsText)]),
       row('invoked', formatAt(trace, begun), begun),
@@ -230,7 +230,7 @@ function getThreadRows(trace: Trace, request: string): readonly DetailRow[] {
 }
 
 /**
- * Summarizes a request as the diagram does: "C#1 was sent twice, replied to once".
+ * Summarizes a request as the diagram does: "C#1 was sent twice, and 1 reply arrived".
  */
 function describeRequest(trace: Trace, event: number): string {
   const attempts = countAttempts(trace, requestEvents(trace, event));

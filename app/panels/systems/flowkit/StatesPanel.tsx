@@ -5,11 +5,10 @@
 import { useMemo, type CSSProperties } from 'react';
 import type { StatesTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { formatTime } from '../../../../sim-core/base/time.ts';
+import { formatRoundedTime, formatTime } from '../../../../sim-core/base/time.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
 import { findInputRange } from '../../../model/trace-index/changes.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
 import { layOutBoxes, layOutLines, HEIGHT, WIDTH, type Box } from './layout.ts';
 import { computeStates, type Slots, type StatesView, type ItemView } from './states-at.ts';
 import { summarizeStates, formatSlots } from './states-text.ts';
@@ -38,7 +37,7 @@ export function StatesPanel({ run, event, table }: StatesPanelProps) {
           ))}
         </div>
         <p className={styles['worked']}>
-          {table.works.title}: <b>{formatDuration(now.worked)}</b>
+          {table.works.title}: <b>{formatRoundedTime(now.worked)}</b>
         </p>
         {now.things.length > 0 && <ItemTable trace={trace} table={table} things={now.things} />}
       </div>

@@ -7,6 +7,7 @@ import type { WatchOutcome, WatchedCommit, WatcherRow } from './watchers.ts';
 import { Strip, type VersionMark } from '../shared/Strip.tsx';
 import { EventLink } from '../shared/EventLink.tsx';
 import styles from '../shared/stores.module.css';
+import { nameError } from '../../../../sim-core/trace/words/errors.ts';
 
 export interface WatchersTableProps {
   readonly run: OpenRecording;
@@ -78,7 +79,7 @@ function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher
       {isOver && (
         <b className={error === '' ? styles['over'] : styles['bad']}>
           <EventLink run={run} event={ended} title="Go to the end of the watch">
-            ended{error === '' ? '' : `: ${error}`}
+            ended{error === '' ? '' : `: ${nameError(error)}`}
           </EventLink>
         </b>
       )}

@@ -4,7 +4,7 @@
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { formatTime } from '../../../../sim-core/base/time.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 import { leaveFocus } from '../../../ui/page/leave-focus.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { currentEvent, goTo, player } from '../../../session/player.ts';
@@ -86,7 +86,7 @@ function JumpToDisjoint({ run: { trace } }: { readonly run: OpenRecording }) {
           player.setState(goTo(event, trace));
         }}
       >
-        {`At ${formatTime(trace.at(event))}, two majorities share no server`}
+        {`At ${formatRoundedTime(trace.at(event))}, two majorities share no server`}
       </Button>
     </p>
   );

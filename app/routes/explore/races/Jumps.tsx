@@ -2,7 +2,6 @@
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import controls from '../../../ui/style/controls.module.css';
 import type { ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import page from '../explore.module.css';
 import type { ExploreTarget } from '../target.ts';
@@ -11,6 +10,7 @@ import { formatPercent } from '../percent.ts';
 import { describeJump, listChanges, type CurveChange } from './jump-text.ts';
 import styles from './orders.module.css';
 import { FIRST_EVENTS, type ReportState } from './use-report.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 export interface JumpsProps extends ExploreTarget {
   /** Null if the run follows a list of steps. */
@@ -67,7 +67,7 @@ function Change({ run, change: { from, to, jump }, onShow }: ChangeProps) {
             title="Show in the diagram"
             onClick={() => onShow([jump.event])}
           >
-            {`At ${formatDuration(run.trace.at(jump.event))}`}
+            {`At ${formatRoundedTime(run.trace.at(jump.event))}`}
           </button>
           {`: ${describeJump(run, jump)}`}
         </p>

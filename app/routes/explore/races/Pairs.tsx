@@ -4,7 +4,6 @@ import type { RaceReport } from '../../../../sim-core/reports/sample.ts';
 import { player } from '../../../session/player.ts';
 import controls from '../../../ui/style/controls.module.css';
 import { formatClaimName } from '../../../model/text/claim-text.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import page from '../explore.module.css';
 import { getLessonVerdicts, type ExploreTarget } from '../target.ts';
@@ -12,6 +11,7 @@ import { Progress } from '../Finding.tsx';
 import { describeUnswapped, type DecisivePair } from './decisive-pairs.ts';
 import styles from './orders.module.css';
 import type { ReportState } from './use-report.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 export interface PairsProps extends ExploreTarget {
   readonly races: ReportState<RaceReport>;
@@ -79,9 +79,10 @@ function List({ run: { trace }, deciding, onShow }: PairsProps) {
                 title="Show in the diagram"
                 onClick={() => onShow([first, second])}
               >
-                {`One arrived at ${formatDuration(trace.at(first))}`}
+                {`One arrived at ${formatRoundedTime(trace.at(first))}`}
               </button>
-              {`, the other ${formatDuration(trace.at(second) - trace.at(first))} later. ${note}`}
+              {`, the other ${formatRoundedTime(trace.at(second) - trace.at(first))} later. `}
+              {note}
             </p>
           </div>
         </li>

@@ -6,9 +6,9 @@ import type { DecisiveRace, RaceReport } from '../../../../sim-core/reports/samp
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { DiagramRace } from '../../../timeline/plot/drawing.ts';
 import { formatClaimName } from '../../../model/text/claim-text.ts';
-import { summariseMessage } from '../../../model/text/sentences.ts';
 import { labLink, type ExploreTarget } from '../target.ts';
 import { fitViewToEvents } from './focus.ts';
+import { nameMessage } from '../../../../sim-core/trace/words/messages.ts';
 
 export interface DecisivePair extends DiagramRace {
   /** The swap: "If S1 receives put from A before get from B". */
@@ -97,7 +97,7 @@ function byTime(a: DecisiveRace, b: DecisiveRace): number {
 
 function describeSwap(trace: Trace, { first, second }: DecisiveRace): string {
   const [early, late] = [trace.event(first), trace.event(second)];
-  const [one, other] = [late, early].map((it) => `${summariseMessage(it)} from ${it.peer}`);
+  const [one, other] = [late, early].map((it) => `${nameMessage(trace, it)} from ${it.peer}`);
   const before = one === other ? 'the previous one' : other;
   return `If ${late.node} receives ${one} before ${before}`;
 }

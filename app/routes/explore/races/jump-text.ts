@@ -2,10 +2,11 @@
 import type { Jump, ProbabilityCurve } from '../../../../sim-core/reports/sample.ts';
 import type { DisplayEvent } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
-import { describeEvent, summariseMessage } from '../../../model/text/sentences.ts';
+import { describeEvent } from '../../../model/text/sentences.ts';
 import type { DisplayVerdict } from '../../../model/text/tone.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
 import { formatPercent } from '../percent.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
+import { nameMessage } from '../../../../sim-core/trace/words/messages.ts';
 
 type Run = Pick<OpenRun, 'trace' | 'spans'>;
 
@@ -45,7 +46,7 @@ export function listChanges({ points, jumps }: Pick<ProbabilityCurve, 'points' |
 export function describeJump(run: Run, { event, drawn }: Jump): string {
   const traceEvent = run.trace.event(event);
   const sentence =
-    traceEvent.kind === 'send' ? describeSend(run, traceEvent) : describeEvent(traceEvent);
+    traceEvent.kind === 'send' ? describeSend(run, traceEvent) : describeEvent(run.trace, event);
   const hidden = new Set(drawn.flatMap((domain) => describeHiddenChoice(traceEvent, domain) ?? []));
   return [`${sentence}.`, ...hidden].join(' ');
 }
@@ -57,19 +58,21 @@ export function formatJumpLabel({ trace }: Run, { event, drawn }: Jump): string 
   if (drawn.includes('crash point')) return 'a possible crash';
   const traceEvent = trace.event(event);
   if (drawn.includes('choice')) return `${traceEvent.node} chooses`;
-  if (traceEvent.kind === 'send') return `${traceEvent.node} sends ${traceEvent.type}`;
-  if (traceEvent.kind === 'lose') return `${traceEvent.type} is lost`;
-  if (traceEvent.kind === 'deliver') return `${traceEvent.node} receives ${traceEvent.type}`;
+  if (traceEvent.kind === 'send')
+    return `${traceEvent.node} sends ${traceEvent.said?.type || traceEvent.type}`;
+  if (traceEvent.kind === 'lose') return `${traceEvent.said?.type || traceEvent.type} is lost`;
+  if (traceEvent.kind === 'deliver')
+    return `${traceEvent.node} receives ${traceEvent.said?.type || traceEvent.type}`;
   return traceEvent.kind === 'timerSet'
     ? `${traceEvent.node} sets a timer`
-    : describeEvent(traceEvent);
+    : describeEvent(trace, event);
 }
 
 function describeSend({ trace, spans }: Run, event: DisplayEvent): string {
-  const sent = `${event.node} sent ${summariseMessage(event)} to ${event.peer}`;
+  const sent = `${event.node} sent ${nameMessage(trace, event)} to ${event.peer}`;
   const span = spans.messages.find(({ from }) => from === event.index);
   if (!span || span.until < 0) return sent;
-  return `${sent}, and it was in flight for ${formatDuration(trace.at(span.until) - event.at)}`;
+  return `${sent}, and it was in flight for ${formatRoundedTime(trace.at(span.until) - event.at)}`;
 }
 
 /** Describes a random choice that the event's sentence does not mention. */

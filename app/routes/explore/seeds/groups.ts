@@ -1,6 +1,6 @@
 /** Grouping of runs by the measure that decides the answer to the lesson's question. */
 import type { SeedSample, SeedSamples } from '../../../../sim-core/reports/sample.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 export interface Group {
   /** Empty if there is only one group. */
@@ -21,7 +21,7 @@ export function groupRuns({ by, runs }: SeedSamples): readonly Group[] {
   const measures = runs.flatMap(({ measure }) => measure ?? []).sort((a, b) => a - b);
   if (!by || measures.length === 0) return runs.length > 0 ? [createGroup('', runs)] : [];
   const format = (value: number): string =>
-    by.unit === 'ms' && value !== 0 ? formatDuration(value).replace('-', '−') : String(value);
+    by.unit === 'ms' && value !== 0 ? formatRoundedTime(value).replace('-', '−') : String(value);
   const values = [...new Set(measures)];
   const isFew = values.length <= FEW;
   const cuts = isFew ? values.slice(1) : computeCuts(measures);

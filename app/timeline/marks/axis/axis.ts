@@ -8,10 +8,10 @@ import { getFigure } from '../../../model/figure/figure.ts';
 import { isUnderParting, type BreakMark, type Tick } from '../../plot/footer.ts';
 import type { Plot } from '../../plot/plot.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
 import { formatTraceDuration, formatTraceTime } from '../../../model/text/trace-time.ts';
 import type { TimeScale } from '../../../model/axis/axis.ts';
 import { compressions } from './compressions.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 /** Width needed per tick label. */
 const TICK_SPACING = 88;
@@ -159,7 +159,7 @@ export function layOutBreaks({ plot, traceIndex: { trace } }: Drawing): BreakMar
     if (right < area.left || left > area.right) return [];
     const within = { left: Math.max(left, area.left), right: Math.min(right, area.right) };
     const middle = (within.left + within.right) / 2;
-    const duration = formatTraceDuration(trace, until - from, formatDuration);
+    const duration = formatTraceDuration(trace, until - from, formatRoundedTime);
     const text = duration === null ? `to ${formatTraceTime(trace, until)}` : `${duration} later`;
     const width = textWidth(text, 'words');
     const fits = width + 8 < within.right - within.left && !isUnderParting(plot, middle, width);

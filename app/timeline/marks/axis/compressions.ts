@@ -5,10 +5,10 @@ import { line } from '../../../model/canvas/geometry.ts';
 import { LabelPlacer } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { AxisScene, BreakMark } from '../../plot/footer.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 /** A narrower period is not marked. */
 const MIN_WIDTH = 12;
@@ -80,7 +80,7 @@ function layOutCompressions({ plot, traceIndex }: Drawing): BreakMark[] {
       )
         return [];
       const spot = { x: (left + right) / 2, y: axis + 13, align: 'center' } as const;
-      const label = placer.place(`+${formatDuration(until - from)}`, 'words', spot);
+      const label = placer.place(`+${formatRoundedTime(until - from)}`, 'words', spot);
       return label ? [{ left, right, label }] : [];
     })
     .slice(0, MAX_MARKS);

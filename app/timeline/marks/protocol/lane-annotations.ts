@@ -2,11 +2,11 @@
 import type { Drawing as Drawn } from '../../../../sim-core/trace/drawings.ts';
 import { line, type Box, type Label } from '../../../model/canvas/geometry.ts';
 import { labelBox, LINE_HEIGHT, textWidth } from '../../../model/canvas/label-placer.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
 import { getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import { clampX, getSpanSide, getStem, placeNear, type Annotation } from './annotation.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 /** The fraction of the gap to the next lane that spans may take. */
 const SPAN_FRACTION = 0.48;
@@ -65,7 +65,7 @@ export function layOutClock(
   const getX = (at: number): number => clampX(plot, at === now ? x : plot.x(at));
   const [left, right] = [getX(reading - uncertainty), getX(reading + uncertainty)];
   placer.block({ left, right, top: y - 3, bottom: y + 3 });
-  const bound = uncertainty > 0 ? ` ± ${formatDuration(uncertainty)}` : '';
+  const bound = uncertainty > 0 ? ` ± ${formatRoundedTime(uncertainty)}` : '';
   const text = `clock ${Number((reading / 1000).toFixed(1))} ms${bound}`;
   const label = placeNear(drawing, text, 'words', { x, y: y - side * 5, half: 0, side });
   const ends = [left, right].map((end) => line(end, y - 3, end, y + 3));

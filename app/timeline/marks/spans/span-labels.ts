@@ -6,11 +6,11 @@ import { getKnownDuration } from '../../../model/text/trace-time.ts';
 import type { Box, Label } from '../../../model/canvas/geometry.ts';
 import { findFirst, FONT_SIZE, measureEms, textWidth } from '../../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../../model/canvas/label-placer.ts';
-import { formatDuration } from '../../../model/text/labels.ts';
 import { shorten } from '../../../model/text/recorded-sentences.ts';
 import { hasFailed } from '../../../model/trace-index/spans/span-tree.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { PITCH, type SpanBox } from './span-rows.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 const PADDING = 4;
 /** Room for the mark of a moved span. */
@@ -61,7 +61,7 @@ function placeOwnLabel(drawing: Drawing, box: SpanBox, isAlone: boolean): Label 
   if (width < FONT_SIZE && !isAlone) return null;
   const name = getName(drawing, box);
   const length = getKnownDuration(traceIndex.trace, operation);
-  const duration = length === null ? 'no duration' : formatDuration(length);
+  const duration = length === null ? 'no duration' : formatRoundedTime(length);
   const failed = hasFailed(traceIndex, box.span) ? 'failed' : '';
   const folded = box.folded > 0 ? `+${box.folded}` : '';
   const join = (...parts: string[]): string => parts.filter(Boolean).join('  ');

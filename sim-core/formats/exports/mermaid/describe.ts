@@ -11,6 +11,7 @@ import { FAULT_EVENTS, isFaultEvent } from '../../../trace/faults/descriptors.ts
 import type { Operation } from '../../../trace/spans.ts';
 import type { DisplayEvent, Trace } from '../../../trace/trace.ts';
 import type { IndexedTrace } from './select.ts';
+import { describeFact } from '../../../trace/words/facts.ts';
 
 export const MAX_LABEL = 70;
 
@@ -36,7 +37,8 @@ export function describeEvent(indexed: IndexedTrace, index: number): Statement {
     return describeMessage(trace, event);
   }
   const lane = trace.lane(index);
-  return { between: lane < 0 ? [] : [lane], text: describeOther(event) };
+  const text = event.kind === 'fact' ? describeFact(event, trace.data.guide) : describeOther(event);
+  return { between: lane < 0 ? [] : [lane], text };
 }
 
 function describeOperation(trace: Trace, operation: Operation, isBegin: boolean): Statement {
@@ -119,7 +121,6 @@ function formatPayload(event: DisplayEvent): string {
 function describeOther(event: DisplayEvent): string {
   const { kind, data } = event;
   if (kind === 'note') return typeof data === 'string' ? data : formatShortData(data);
-  if (kind === 'fact') return formatPayload(event);
   // The recording's reader and the network have validated a partition's data.
   const partition = isObject(data) && 'type' in data ? (data as unknown as Partition) : null;
   if (kind === 'partition' && partition) return `partition: ${describePartition(partition)}`;

@@ -1,8 +1,8 @@
 /** Label templates, which a guide or a lesson gives for a message type or an operation. */
-import { isObject } from '../../../sim-core/base/fields.ts';
-import type { Json } from '../../../sim-core/base/json.ts';
-import { formatBriefly } from '../../../sim-core/trace/display-message.ts';
-import type { LabelTemplates } from '../../../sim-core/trace/guide.ts';
+import { isObject } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import { formatBriefly } from '../display-message.ts';
+import type { LabelTemplates } from '../guide.ts';
 
 /**
  * Returns the labels of the templates that apply, from longest to shortest. `guide.ts` describes

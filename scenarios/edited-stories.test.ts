@@ -1,0 +1,88 @@
+/** Edited runs whose stories were once misleading or mechanical. */
+import { expect, it } from 'vitest';
+import { crash, heal, isolate, oneWay, partition, pause } from '../sim-core/network/faults.ts';
+import { runForDisplay } from '../sim-core/run/display-run.ts';
+import { SCENARIOS } from './all.ts';
+import { drop, faultAt } from './testing/run-edited.ts';
+import { describeFault } from '../sim-core/lesson/describe-fault.ts';
+
+function tell(run: string, ...interventions): string {
+  const [scenario, variant, seed] = run.split(' ');
+  const spec = { scenario, variant, seed: Number(seed), parameters: {}, interventions };
+  const shown = runForDisplay(SCENARIOS, spec, { asks: false, isFrozen: false });
+  if (!shown.ok) throw new Error(shown.error);
+  return shown.value.beats
+    .flatMap(({ text, authored }) => (authored === undefined ? text : []))
+    .join('\n');
+}
+
+it('lets a message wait at a paused node, and names the node that never decides', () => {
+  expect(tell('classics/two-generals two-messengers-at-once 3126', faultAt(62.302, pause('B'))))
+    .toMatchInlineSnapshot(`
+      "You pause B.
+      A’s “attack at dawn” to B waits, because B is paused; the same happens to 1 other message.
+      B never decides; the unedited run does not have this problem."
+    `);
+});
+
+it('does not call a stalled ring cured, or tell its locks', () => {
+  const story = tell('ring/stale-ack any-answer 6077', faultAt(392.076, isolate('B')));
+  expect(story).toContain('Master’s “SYNC 1: stop” to B is dropped by the partition');
+  expect(story).toContain('C is stopped for a resize, and that never changes');
+  expect(story).not.toMatch(/With your edit|acquires/);
+});
+
+it('says that the lesson undoes an edit, and omits executions and small delays', () => {
+  expect(tell('raft/expired-session a-new-session 3447', faultAt(139.109, crash('S3'))))
+    .toMatchInlineSnapshot(`
+    "You crash S3.
+    B’s “RegisterClient” to S3 is lost because S3 is down; the same happens to 17 other messages.
+    The lesson separates A from all other nodes.
+    The lesson restarts S3.
+    The lesson heals all partitions.
+    A’s add returns 1; without your edit it returns 2.
+    B’s third read returns 1; without your edit it returns 2.
+    With your edit, this run avoids the outcome “A command was executed twice”."
+  `);
+});
+
+it('calls a message what its arrow says', () => {
+  expect(tell('pubsub/slow-subscriber credit 2689', drop('P', 'B', 'news', 19))).toContain(
+    'You drop P’s “msg 20” to B',
+  );
+});
+
+it('tells the message that explains a long delay, and no record', () => {
+  expect(tell('kvs/watch-chaining chained 1236', faultAt(1, isolate('wreck')), faultAt(90, heal())))
+    .toMatchInlineSnapshot(`
+    "You separate wreck from all other nodes.
+    wreck’s “new job 7” to rank1 is held by the partition.
+    You heal all partitions.
+    wreck’s commit of lwj.next-id completes, 81.2 ms later than without your edits."
+  `);
+});
+
+it('tells the partition that an edit heals, and a message that it frees', () => {
+  const story = tell('raft/leader-in-the-minority keeps-on 1', faultAt(480, heal()));
+  expect(story).toContain('The lesson separates A, S1 and S2 from B, S3, S4 and S5.');
+  expect(story).toContain('to S4 arrives; without your edit it is dropped by the partition.');
+});
+
+it('tells a write that overtakes another, but not a small delay', () => {
+  const delayBy = (by: number) =>
+    tell('store/put-versus-update both-update 19', {
+      ...drop('A', 'server', 'update'),
+      do: 'delay',
+      by,
+    });
+  expect(delayBy(50_000)).toContain(
+    'sedan for B before server stores car = roadster for A; without',
+  );
+  expect(delayBy(349)).not.toContain('later than');
+});
+
+it.each([partition, oneWay])('says that a side of a partition is empty', (split) => {
+  expect(describeFault(split(['A', 'B', 'server'], []))).toBe(
+    'a partition with nobody on one side',
+  );
+});
