@@ -2,7 +2,7 @@
  * Exactly-once execution: a request is executed at most once, is not lost, and gets no reply before
  * it is executed. `exactlyOnce` claims all three. The first and the last are also separate claims.
  */
-import { formatTime } from '../base/time.ts';
+import { formatRoundedTime } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import {
   holds,
@@ -218,7 +218,7 @@ function explainLoss({ copies }: RequestRecord, lastCrash: RequestLedger['lastCr
   if (delivered) return explainIgnored(delivered, lastCrash(delivered.to));
   const where = `to ${last.to}`;
   const reason = last.why === 'you' ? 'you dropped it' : last.why;
-  const when = `${reason === 'loss' ? '' : ` (${reason})`} at ${formatTime(last.at)}`;
+  const when = `${reason === 'loss' ? '' : ` (${reason})`} at ${formatRoundedTime(last.at)}`;
   const words =
     outbound.length === 1
       ? `its message ${where} was lost${when}, and it was not resent`
@@ -234,11 +234,11 @@ function explainIgnored(
   { to, at, decided }: RequestCopy,
   crash: ReturnType<RequestLedger['lastCrash']>,
 ): LossReason {
-  const received = `${to} received it at ${formatTime(at)}`;
+  const received = `${to} received it at ${formatRoundedTime(at, crash?.at ?? at)}`;
   if (!crash || crash.event < decided) {
     return { words: `${received} and did not act on it`, witness: [decided] };
   }
-  const words = `${received} and crashed at ${formatTime(crash.at)}`;
+  const words = `${received} and crashed at ${formatRoundedTime(crash.at, at)}`;
   return { words, witness: [decided, crash.event] };
 }
 

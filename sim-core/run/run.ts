@@ -5,7 +5,7 @@
 import { assert } from '../base/assert.ts';
 import type { Choices } from '../base/choices.ts';
 import { keyedRng } from '../base/rng.ts';
-import { formatTime, type Instant } from '../base/time.ts';
+import { formatRoundedTime, formatTime, type Instant } from '../base/time.ts';
 import { createGauges, type Measurement } from '../checkers/measure.ts';
 import {
   createMonitors,
@@ -355,6 +355,6 @@ function createCutOffVerdict(
     instances: `it reached the limit of ${bounds.instances} open instances`,
     repeats: `its last ${bounds.repeats} replies were repeats, and nothing else was in progress`,
   };
-  const sentence = `The run was cut off after ${formatTime(at)}: ${limits[exceeded]}.`;
+  const sentence = `The run was cut off after ${formatRoundedTime(at)}: ${limits[exceeded]}.`;
   return { claim: 'run-is-bounded', kind: 'always', ...violated(sentence, [bound]) };
 }

@@ -10,7 +10,7 @@
  *                            │ must complete          must complete    too recent to check
  */
 import { compareNames, type NodeId } from '../../base/names.ts';
-import { formatTime, type Instant, type Micros } from '../../base/time.ts';
+import { formatRoundedTime, type Instant, type Micros } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   holds,
@@ -104,7 +104,7 @@ class ConvergenceMonitor implements Monitor {
     if (!healing || !operation || !healing.core.includes(event.node)) return;
     if (event.why !== 'info') this.completed++;
     else if (event.cause !== operation.event && healing.event < operation.event) {
-      const gaveUp = `and the client gave up at ${formatTime(event.at)}`;
+      const gaveUp = `and the client gave up at ${formatRoundedTime(event.at)}`;
       const witness = [healing.event, operation.event, event.index];
       this.violation ??= violated(this.sentence(describeIncomplete(operation), gaveUp), witness);
     }
@@ -136,5 +136,5 @@ class ConvergenceMonitor implements Monitor {
 
 /** Describes an incomplete operation: "B's put of car, begun at 12 ms, got no response". */
 function describeIncomplete({ node, at, words }: OpenWait): string {
-  return `${node}'s ${words}, begun at ${formatTime(at)}, got no response`;
+  return `${node}'s ${words}, begun at ${formatRoundedTime(at)}, got no response`;
 }

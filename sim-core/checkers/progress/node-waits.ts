@@ -6,7 +6,7 @@
 import { canonical, type Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { formatList } from '../../base/format.ts';
-import { formatTime, type Instant } from '../../base/time.ts';
+import { formatRoundedTime, type Instant } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { readFact } from '../stated.ts';
 import { getPartyNode } from '../waiting/wait-for.ts';
@@ -70,7 +70,7 @@ export class NodeWaits {
   /** Describes a node: "S1 had been down since 3 ms", "B waited for its timer retry (for 4 ms)". */
   text(node: NodeId): string {
     const out = this.unavailable.get(node);
-    if (out) return `${node} had been ${out.words} since ${formatTime(out.at)}`;
+    if (out) return `${node} had been ${out.words} since ${formatRoundedTime(out.at)}`;
     const waits = ORDER.flatMap((name) => this.describeList(node, name));
     return `${node} waited for ${formatList(waits.length === 0 ? ['nothing'] : waits)}`;
   }
@@ -79,7 +79,7 @@ export class NodeWaits {
     const { before, since, rest } = LISTS[name];
     const waits = [...this.list(node, name).values()];
     const texts = waits.slice(0, MAX_LISTED).map(({ words, at }) => {
-      const time = formatTime(since === 'for' ? this.now - at : at);
+      const time = formatRoundedTime(since === 'for' ? this.now - at : at);
       return `${before}${words} (${since} ${time})`;
     });
     const more = waits.length - MAX_LISTED;

@@ -1,5 +1,5 @@
 /** Detection of resource requests that are still pending at the end of a run. */
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim, type ClaimInfo } from '../claim.ts';
 import {
   RESOURCE_EVENTS,
@@ -49,7 +49,7 @@ function getEvent({ event }: ResourceRequest): number {
 /** Describes the wait: "B has waited for lock since 12 ms, and A never releases it." */
 function describeWait(graph: WaitForGraph, { by, resource, at }: ResourceRequest): string {
   const [holder] = graph.holdersOf(resource);
-  const since = `${by} has waited for ${resource} since ${formatTime(at)}`;
+  const since = `${by} has waited for ${resource} since ${formatRoundedTime(at)}`;
   if (!holder) return `${since}, and it is never granted.`;
   if (holder.by === by) return `${since}, but already holds it.`;
   return `${since}, and ${holder.by} never releases it.`;

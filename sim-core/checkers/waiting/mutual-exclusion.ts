@@ -8,7 +8,7 @@
  * The checker counts the parties that act as holders, whatever a lock server believes. A crashed
  * party no longer acts.
  */
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import { formatTimes } from '../../base/format.ts';
 import { holds, violated, type Claim, type ClaimInfo, type Judgement } from '../claim.ts';
 import { stateUntilDecided } from '../monitor-state.ts';
@@ -35,7 +35,8 @@ export function mutualExclusion(info: ClaimInfo, action = 'A resource was acquir
           const others = graph.holdersOf(hold.resource);
           const other = others.find((one) => one.by !== by && isConflicting(one, hold));
           if (!other || violation) return;
-          const since = `${other.by} has held ${hold.resource} since ${formatTime(other.at)}`;
+          const time = formatRoundedTime(other.at);
+          const since = `${other.by} has held ${hold.resource} since ${time}`;
           const sentence = `${since}, and now ${by} holds it too.`;
           violation = violated(sentence, [other.event, event.index]);
         },

@@ -4,7 +4,7 @@
  * on a Problem in Concurrent Programming Control", 1966.
  */
 import type { Json } from '../../base/json.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import {
   holds,
   unknown,
@@ -125,7 +125,7 @@ function reportStarvation(
   overtakers: Hold[],
   rest: string,
 ): Judgement {
-  const request = `${by} requested ${resource} at ${formatTime(at)}`;
+  const request = `${by} requested ${resource} at ${formatRoundedTime(at)}`;
   const sentence =
     `${request}; ${formatHolders(overtakers)} requested ` + `it later but got it first${rest}.`;
   return violated(sentence, [event, ...overtakers.map((hold) => hold.event)]);

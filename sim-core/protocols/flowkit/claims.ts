@@ -1,6 +1,6 @@
 /** Claims about queries and their cache. The monitors read only facts and operations. */
 import { formatEach } from '../../base/format.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { firstBreach, type EventCheck } from '../../checkers/first-breach.ts';
 import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
@@ -90,7 +90,7 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
           const completedText = `${formatEach(asked, 'request', 'completed')}.`;
           if (!open) return holds(asked === 0 ? 'There was no request.' : completedText, asked);
           const request = `${getUserName(open)}’s request`;
-          const sentence = `${request} has been open since ${formatTime(open.at)}.`;
+          const sentence = `${request} has been open since ${formatRoundedTime(open.at)}.`;
           return cut ? unknown(sentence, [open.index]) : violated(sentence, [open.index], asked);
         },
       };

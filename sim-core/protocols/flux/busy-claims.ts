@@ -5,7 +5,7 @@
 import { getFields } from '../../base/fields.ts';
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/format.ts';
-import { formatTime, type Micros } from '../../base/time.ts';
+import { formatRoundedTime, type Micros } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { createHistoryRecorder } from '../../checkers/history.ts';
 import type { Measure, MeasureInfo } from '../../checkers/measure.ts';
@@ -104,7 +104,7 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
           completed++;
           if (sample.duration <= within || isPrompt.get(sample.request)) return;
           const sentence =
-            `${sample.node} waited ` + `${formatTime(sample.duration)} for a ${operation}.`;
+            `${sample.node} waited ` + `${formatRoundedTime(sample.duration)} for a ${operation}.`;
           violation ??= violated(sentence, [sample.begun, sample.ended]);
         },
         verdict: () =>
@@ -164,7 +164,7 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
           const seq = String(readFact(event, 'observed')?.version);
           if (length <= period * 1.5 || queueing.isPrompt(seq, event.at)) return;
           violation ??= violated(
-            `${node} handled no heartbeat for ${formatTime(length)}.`,
+            `${node} handled no heartbeat for ${formatRoundedTime(length)}.`,
             witness,
           );
         },

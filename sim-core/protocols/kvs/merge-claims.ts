@@ -17,6 +17,7 @@ import {
   NUMBER_GIVEN_TWICE,
   VALID_COMMIT_REJECTED,
 } from './merge-claim-words.ts';
+import { nameError } from '../../trace/words/errors.ts';
 
 export function numberGivenTwice(): Claim {
   return onCommits(NUMBER_GIVEN_TWICE, (commits) => {
@@ -42,7 +43,7 @@ export function validCommitRejected(bad: NodeId): Claim {
     if (!rejected)
       return holds(`${count(good.length, 'valid commit')}, none rejected.`, good.length);
     const { node, error, begun, ended } = rejected;
-    const sentence = `${node} got ${error} for a valid commit.`;
+    const sentence = `${node} got ${nameError(error)} for a valid commit.`;
     return violated(sentence, [begun, ended], good.length);
   });
 }
@@ -51,7 +52,9 @@ export function badCommitRejected(bad: NodeId): Claim {
   return eventually(
     BAD_COMMIT_REJECTED,
     onOperationEnd(({ node, outcome, error, ended }) =>
-      node === bad && outcome === 'fail' ? holds(`${bad} got ${error}.`, 1, [ended]) : null,
+      node === bad && outcome === 'fail'
+        ? holds(`${bad} got ${nameError(error)}.`, 1, [ended])
+        : null,
     ),
     `${bad} never got a rejection of its invalid commit.`,
   );

@@ -25,6 +25,7 @@ import {
   STATES_MISSED,
   WATCH_ENDED,
 } from './claim-words.ts';
+import { nameError } from '../../trace/words/errors.ts';
 
 export interface FollowedJob {
   /** Subject of the states, such as `job 7`. */
@@ -158,7 +159,8 @@ export function watchEnded(): Claim {
           if (readFact(event, 'watches')) watches++;
           const noticed = readFact(event, 'noticed');
           if (!noticed?.about.startsWith(WATCH_OF)) return;
-          const sentence = `${event.node}'s ${noticed.about} ended with ${String(noticed.value)}.`;
+          const error = nameError(String(noticed.value));
+          const sentence = `${event.node}'s ${noticed.about} ended with ${error}.`;
           ended ??= violated(sentence, [event.index]);
         },
         state: () => stateUntilDecided(ended, null),

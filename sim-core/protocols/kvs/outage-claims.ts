@@ -10,6 +10,7 @@ import { formatValue } from '../../checkers/models/format-value.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
 import { trackFailures, type FailureTracker, type Tree } from '../flux/index.ts';
 import { ALL_IS_WRITTEN, COMMITTED_WITHOUT_ACK, OTHERS_ARE_CUT_OFF } from './outage-claim-words.ts';
+import { nameError } from '../../trace/words/errors.ts';
 
 const CONNECTION_ERRORS: readonly string[] = ['ECONNRESET', 'EHOSTUNREACH'];
 
@@ -93,7 +94,7 @@ export function committedWithoutAck(): Claim {
             return holds('No commit that returned an error took effect.', commits.length);
           const { node, key, args, error, begun, request } = unacknowledged;
           const subject = `${node}'s write of ${formatValue(args['value'] ?? null)} to ${key}`;
-          const sentence = `${subject} was committed, but ${node} got ${error}.`;
+          const sentence = `${subject} was committed, but ${node} got ${nameError(error)}.`;
           return violated(
             sentence,
             toWitness([begun, committed.get(request) ?? begun]),

@@ -1,5 +1,5 @@
 /** Lease claims. They read the facts that the lock holders and the storage report. */
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
 import {
@@ -69,7 +69,7 @@ export function deadOwnerBlocks(): Claim {
           const [first] = waiting.values();
           if (!first || !key?.isOrphaned)
             return holds('No process waits for a crashed owner.', requests);
-          const since = `${first.node} has waited for lock since ${formatTime(first.at)}`;
+          const since = `${first.node} has waited for lock since ${formatRoundedTime(first.at)}`;
           const why =
             first.node === key.owner
               ? 'but took it before its own crash'

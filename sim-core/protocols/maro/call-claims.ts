@@ -1,7 +1,7 @@
 /** Claims about blocking calls and message handling. They are checked on operations and facts. */
 import type { NodeId } from '../../base/names.ts';
 import { formatList, count } from '../../base/format.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import {
   holds,
   unknown,
@@ -77,7 +77,7 @@ export function waitsForever(claim: ClaimInfo = words.WAITS_FOREVER): Claim {
       const { length } = calls.all.filter(({ name }) => BLOCKING_CALLS.has(name));
       const [first] = calls.waiting;
       if (!first) return holds(describeReturned(length), length);
-      const sentence = `${describeCall(first)} has waited since ${formatTime(first.at)}.`;
+      const sentence = `${describeCall(first)} has waited since ${formatRoundedTime(first.at)}.`;
       return run.cut ? unknown(sentence, [first.begun]) : violated(sentence, [first.begun], length);
     }),
   );

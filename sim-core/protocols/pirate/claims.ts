@@ -5,7 +5,7 @@
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { count, formatEach } from '../../base/format.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { executedAtMostOnce } from '../../checkers/exactly-once.ts';
 import { serializeState, projectMap, stateUntilDecided } from '../../checkers/monitor-state.ts';
@@ -219,7 +219,7 @@ export function workersWaitForever(pool: Pool): Claim {
           if (!restart || !first) return holds('The queue received no request after a restart.', 0);
           if (pool.workers.every((worker) => dead.has(worker)))
             return holds('No worker is alive.', 0);
-          const since = `${pool.queue} restarted at ${formatTime(restart.at)}`;
+          const since = `${pool.queue} restarted at ${formatRoundedTime(restart.at)}`;
           const jobs = `${count(given, 'job')} to its workers`;
           if (given > 0) return holds(`${since} and has given ${jobs}.`, received.length);
           const requests = count(received.length, 'request');

@@ -1,7 +1,7 @@
 /** Claims about the externally visible behaviour of a blocked process. */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/format.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
 import { readFact } from '../../checkers/stated.ts';
@@ -62,7 +62,7 @@ function describeFalseAlarm(
   node: NodeId,
   call: TraceEvent | null,
 ): string {
-  const since = call ? ` and blocked in ${call.type} since ${formatTime(call.at)}` : '';
+  const since = call ? ` and blocked in ${call.type} since ${formatRoundedTime(call.at)}` : '';
   return `${by} declared ${node} dead, but it was alive${since}.`;
 }
 

@@ -1,7 +1,7 @@
 /** Claims and measures about full queues: missed messages and blocked publishers. */
 import { parseAddress, type NodeId } from '../../base/names.ts';
 import { count } from '../../base/format.ts';
-import { formatTime, type Micros } from '../../base/time.ts';
+import { formatRoundedTime, type Micros } from '../../base/time.ts';
 import {
   holds,
   violated,
@@ -108,7 +108,7 @@ export function allWaitForTheSlowest(): Claim {
 
 function describeWait({ node, why }: TraceEvent, took: Micros): string {
   const end = why === 'ok' ? 'before it could publish its next number' : 'to publish, and failed';
-  return `${node} waited ${formatTime(took)} ${end}.`;
+  return `${node} waited ${formatRoundedTime(took)} ${end}.`;
 }
 
 /** @param news the number of messages to publish */

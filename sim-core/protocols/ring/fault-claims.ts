@@ -1,6 +1,6 @@
 /** Fault-tolerance claims: false suspicions, competing Masters and recorded results. */
 import { formatEach } from '../../base/format.ts';
-import { formatTime, type Instant } from '../../base/time.ts';
+import { formatRoundedTime, type Instant } from '../../base/time.ts';
 import { violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
 import { projectMap, toKeySet } from '../../checkers/monitor-state.ts';
@@ -112,9 +112,10 @@ export function livingMemberDropped(): Claim {
         if (!suspicion) return null;
         if (!suspicion.lives) return 'fine';
         const { member, at } = suspicion;
-        return violated(`The Master dropped ${member} at ${formatTime(at)}, but it was alive.`, [
-          event.index,
-        ]);
+        return violated(
+          `The Master dropped ${member} at ${formatRoundedTime(at)}, but it was alive.`,
+          [event.index],
+        );
       },
     };
   });

@@ -3,7 +3,7 @@
  */
 import { formatList } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim } from '../../checkers/claim.ts';
 import { executedAtMostOnce } from '../../checkers/exactly-once.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
@@ -76,7 +76,7 @@ export function memberStoppedForever(): Claim {
           const who = formatList(subjects);
           const state =
             stopped.length === 1 ? 'has been stopped' : `are still stopped, ${first.node}`;
-          const sentence = `${who} ${state} since ${formatTime(first.at)}.`;
+          const sentence = `${who} ${state} since ${formatRoundedTime(first.at)}.`;
           const witness = faults.getWitness(stopped);
           return judgeMissingEvent(sentence, run, { witness, subjects, premises: stops });
         },
@@ -224,7 +224,7 @@ export function theResizeBegins(): Claim {
     ['believes'],
     (event) =>
       isBelief(event, 'the ring', RING_STOPPED)
-        ? holds(`${event.node} stopped at ${formatTime(event.at)}.`, 1, [event.index])
+        ? holds(`${event.node} stopped at ${formatRoundedTime(event.at)}.`, 1, [event.index])
         : null,
     { ignoresOtherEvents: true },
   );

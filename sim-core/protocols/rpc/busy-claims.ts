@@ -1,7 +1,7 @@
 /** Claims about servers that are busy with one client when another calls. */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/format.ts';
-import { formatTime, type Micros } from '../../base/time.ts';
+import { formatRoundedTime, type Micros } from '../../base/time.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { projectMap, stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { longestWait, type Measure } from '../../checkers/measure.ts';
@@ -56,7 +56,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
           ended++;
           const took = event.at - begun.at;
           if (took <= within || blocker === '') return;
-          const duration = `${client}’s call took ${formatTime(took)}`;
+          const duration = `${client}’s call took ${formatRoundedTime(took)}`;
           const sentence = `${duration} and waited behind ${blocker}.`;
           violation ??= violated(sentence, [begun.index, event.index]);
         },

@@ -2,7 +2,7 @@
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { formatTimes } from '../../base/format.ts';
-import { formatTime, type Micros } from '../../base/time.ts';
+import { formatTime, formatRoundedTime, type Micros } from '../../base/time.ts';
 import {
   holds,
   violated,
@@ -96,8 +96,10 @@ export function waitsForever(): Claim {
         verdict({ lastEventAt = last }) {
           const [waiting] = calls.open.values();
           if (!waiting) return holds(describeCompleted(calls.made), calls.made);
-          const since = `${waiting.node}’s call began at ${formatTime(waiting.at)}`;
-          const sentence = `${since} and is still open at ${formatTime(lastEventAt)}.`;
+          const start = formatRoundedTime(waiting.at, lastEventAt);
+          const since = `${waiting.node}’s call began at ${start}`;
+          const end = formatRoundedTime(lastEventAt, waiting.at);
+          const sentence = `${since} and is still open at ${end}.`;
           // The request may have been lost in a server crash.
           const laterCrashes = crashes.filter((crash) => crash > waiting.index).slice(0, 1);
           return violated(sentence, [waiting.index, ...laterCrashes], calls.made);
@@ -140,7 +142,8 @@ export function answeredOrGivenUp(within: Micros): Claim {
           longest = Math.max(longest, took);
           if (took <= within || isStretched) return;
           const limit = `more than the limit of ${formatTime(within)}`;
-          const sentence = `${event.node}’s request took ${formatTime(took)}, ${limit}.`;
+          const time = formatRoundedTime(took, within);
+          const sentence = `${event.node}’s request took ${time}, ${limit}.`;
           late ??= violated(sentence, [begun.index, event.index]);
         },
         verdict(run) {
@@ -157,7 +160,7 @@ export function answeredOrGivenUp(within: Micros): Claim {
           }
           const ended = calls.made - calls.open.size;
           if (ended === 0) return holds('No request has completed or been abandoned yet.', 0);
-          return holds(`The longest wait for a reply was ${formatTime(longest)}.`, ended);
+          return holds(`The longest wait for a reply was ${formatRoundedTime(longest)}.`, ended);
         },
       };
     },

@@ -32,6 +32,7 @@ import {
   STORE_IS_LINEARIZABLE,
   WAIT_FOR_PUT,
 } from './claim-words.ts';
+import { nameError } from '../../trace/words/errors.ts';
 
 /** @param contents initial values of the entries */
 export function storeIsLinearizable(contents: Readonly<Record<string, string>>): Claim {
@@ -189,7 +190,7 @@ function gatherBeliefs() {
 export function conflictRefused(): Claim {
   const evidence = onOperationEnd(({ error, node, name, key, ended }) =>
     error === 'alias_already_exists' || error === 'unmatched_content'
-      ? holds(`${node}'s ${name} of ${key} was rejected: ${error}.`, 1, [ended])
+      ? holds(`${node}'s ${name} of ${key} was rejected: ${nameError(error)}.`, 1, [ended])
       : null,
   );
   return eventually(CONFLICT_REFUSED, evidence, 'No call was rejected because of a conflict.');

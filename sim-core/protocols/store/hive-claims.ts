@@ -5,7 +5,7 @@
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/format.ts';
-import { ms, formatTime } from '../../base/time.ts';
+import { ms, formatRoundedTime } from '../../base/time.ts';
 import { historyClaim } from '../../checkers/history-claim.ts';
 import {
   holds,
@@ -42,6 +42,7 @@ import {
   WRITES_DO_NOT_WAIT,
 } from './hive-claim-words.ts';
 import type { Contents } from './rules.ts';
+import { nameError } from '../../trace/words/errors.ts';
 
 /** Errors that mean the hive did not execute the call. */
 const RING_ERRORS = ['unstable_hive', 'wrong_peer', 'try_again'];
@@ -84,7 +85,7 @@ export function getGivesUp(contents: Contents): Claim {
   return checkEachCall(GET_GIVES_UP, words, (call, before) => {
     if (!findEarlierWrite(call, before, contents)) return null;
     if (!RING_ERRORS.includes(call.error)) return 'fine';
-    const failed = `${call.node}'s ${call.name} of ${call.key} failed: ${call.error}`;
+    const failed = `${call.node}'s ${call.name} of ${call.key} failed: ${nameError(call.error)}`;
     return { sentence: `${failed}. The entry had not been removed.`, witness: [] };
   });
 }
@@ -242,7 +243,8 @@ export function writesDoNotWait(): Claim {
           if (took <= MAX_WAIT) return;
           const isUnanswered = event.why === 'info' || getField(event, 'error') === 'timeout';
           const replyText = isUnanswered ? 'had no reply' : 'got its reply';
-          const sentence = `${event.node}'s ${event.type} ${replyText} after ${formatTime(took)}.`;
+          const time = formatRoundedTime(took);
+          const sentence = `${event.node}'s ${event.type} ${replyText} after ${time}.`;
           violation ??= violated(sentence, [start.index, event.index]);
         },
         verdict: () =>

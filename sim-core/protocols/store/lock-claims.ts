@@ -1,5 +1,5 @@
 /** Claims about an entry used as a lock, checked against the facts of the clients and the store. */
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import { count } from '../../base/format.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { serializeState, stateUntilDecided } from '../../checkers/monitor-state.ts';
@@ -83,7 +83,7 @@ export function lockNeverFree(): Claim {
             return holds(requests === 0 ? 'No lock was requested.' : sentence, requests);
           }
           const { by, resource, at, event } = waiting;
-          const since = `${by} has wanted ${resource} since ${formatTime(at)}`;
+          const since = `${by} has wanted ${resource} since ${formatRoundedTime(at)}`;
           const sentence = `${since}, and no running client holds it.`;
           return cut ? unknown(sentence, [event]) : violated(sentence, [event], requests);
         },

@@ -6,9 +6,10 @@ import { formatList } from '../../../base/format.ts';
 import type { Effect } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import type { HandlerResult } from '../../../kernel/machine.ts';
-import { cancel, ERRNO, errorName, type Response } from '../../flux/index.ts';
+import { cancel, errorName, type Response } from '../../flux/index.ts';
 import * as kvs from '../calls.ts';
 import { normalizeKey } from '../treeobj.ts';
+import { nameError } from '../../../trace/words/errors.ts';
 
 export const LATEST_JOB = 'job.latest';
 export const EVENTLOG = 'eventlog';
@@ -82,7 +83,7 @@ export function receiveNotification(client: Watches, response: WatchResponse): H
   if (!watch) return { changes: null, effects: errnum === 0 ? [sendCancel(future)] : [] };
   const others = client.watches.filter((one) => one !== watch);
   if (errnum !== 0) {
-    const text = `lost its watch of ${watch.key}: ${describeError(errnum)}`;
+    const text = `lost its watch of ${watch.key}: ${nameError(errorName(errnum))}`;
     return { changes: { watches: others }, effects: [note(text), ...reportEnd(watch)] };
   }
   const last = kvs.getText(response);
@@ -110,10 +111,6 @@ function noteMissedStates({ key, last }: Watch, state: string): Effect[] {
   if (missed.length === 0) return [];
   const why = last === null ? 'its chained watch started too late' : 'its watch skipped ahead';
   return [note(`never saw that ${key} was ${formatList(missed)}: ${why}`)];
-}
-
-function describeError(errnum: number): string {
-  return errnum === ERRNO.EISDIR ? 'the key is a directory' : errorName(errnum);
 }
 
 function sendWatch({ future, key, role }: Watch): Effect {

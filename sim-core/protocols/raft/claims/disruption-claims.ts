@@ -5,7 +5,7 @@
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import { count } from '../../../base/format.ts';
-import { formatTime, ms, type Micros } from '../../../base/time.ts';
+import { formatRoundedTime, ms, type Micros } from '../../../base/time.ts';
 import {
   holds,
   violated,
@@ -228,7 +228,7 @@ class LeadsForever implements Monitor {
       const [oldest] = open.values();
       const waited = oldest ? this.last - oldest.at : 0;
       if (!oldest || waited <= this.longer) continue;
-      const since = `${formatTime(waited)} for entry ${getNumber(oldest, 'index')}`;
+      const since = `${formatRoundedTime(waited)} for entry ${getNumber(oldest, 'index')}`;
       const sentence = `${node} is still leader at the end and has waited ${since}.`;
       return violated(sentence, [event, oldest.index], this.led);
     }

@@ -3,7 +3,7 @@
  * wait.
  */
 import { count } from '../../../base/format.ts';
-import { formatTime } from '../../../base/time.ts';
+import { formatRoundedTime } from '../../../base/time.ts';
 import {
   holds,
   violated,
@@ -39,9 +39,10 @@ class NoLeaderForLong implements Monitor {
     if (ceases && this.leading.delete(node) && this.leading.size === 0) this.vacant = event;
     if (!readFact(event, 'leads')) return;
     if (this.vacant || this.leading.size > 0) this.successors++;
-    this.broken ??= this.judgeGap(`the next leader, ${node}, was elected at ${formatTime(at)}`, [
-      index,
-    ]);
+    this.broken ??= this.judgeGap(
+      `the next leader, ${node}, was elected at ${formatRoundedTime(at)}`,
+      [index],
+    );
     this.leading.add(node);
     this.vacant = null;
   }
@@ -58,7 +59,7 @@ class NoLeaderForLong implements Monitor {
   private judgeGap(ending: string, witness: readonly number[]): Judgement | null {
     if (!this.vacant || this.now - this.vacant.at < MAX_GAP) return null;
     const { node, at, index } = this.vacant;
-    return violated(`${node} was leader until ${formatTime(at)}, and ${ending}.`, [
+    return violated(`${node} was leader until ${formatRoundedTime(at)}, and ${ending}.`, [
       index,
       ...witness,
     ]);

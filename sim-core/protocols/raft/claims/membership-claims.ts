@@ -6,7 +6,7 @@ import { getFields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import { count } from '../../../base/format.ts';
-import { formatTime } from '../../../base/time.ts';
+import { formatRoundedTime } from '../../../base/time.ts';
 import {
   holds,
   violated,
@@ -202,7 +202,7 @@ class NothingCommitsMeanwhile implements Monitor {
     const taken = this.taken.get(event.text) ?? event;
     if (!hasEntry(this.logs.of(newServer), index, event.text)) this.without++;
     else if (this.votesEarly) {
-      const time = formatTime(event.at - taken.at);
+      const time = formatRoundedTime(event.at - taken.at);
       const wait = `a command took ${time} to commit, by when ${newServer} had it`;
       const sentence = `${crash.node} crashed, and ${wait}.`;
       const witness = [crash.index, taken.index, event.index].sort((a, b) => a - b);
