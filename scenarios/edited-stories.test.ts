@@ -32,6 +32,17 @@ it('does not call a stalled ring cured, or tell its locks', () => {
   expect(story).not.toMatch(/With your edit|acquires/);
 });
 
+it('does not call a run cured whose client fails instead', () => {
+  const story = tell('queries/redis-lost flushed 3972', faultAt(3978.5, crash('FlowDB')));
+  expect(story).toContain('B’s get of Q fails');
+  expect(story).not.toContain('With your edit');
+});
+
+it('does not repeat a restart that the author tells', () => {
+  const last = { ...drop('rank0', 'C', 'kvs.commit response'), do: 'last' };
+  expect(tell('kvs/replacement-updates appended 3', last)).toMatch(/^You [^\n]*\nNothing else/);
+});
+
 it('says that the lesson undoes an edit, and omits executions and small delays', () => {
   expect(tell('raft/expired-session a-new-session 3447', faultAt(139.109, crash('S3'))))
     .toMatchInlineSnapshot(`

@@ -115,11 +115,11 @@ function findCure(telling: EditedTelling): TonedVerdict | undefined {
   });
 }
 
-/** True if a call now ends without an answer, and its client gets no later one. */
+/** True if a call now fails or gets no answer, and its client makes no later one. */
 function hasAbandonedCall({ pairs }: Comparison): boolean {
   const results = pairs.filter(({ now }) => now.kind === 'result');
   const latest = new Map(results.map((pair) => [pair.now.operation?.actor, pair]));
   return [...latest.values()].some(({ now, was }) => {
-    return now.event.why === 'info' && was !== undefined && now.event.text !== was.event.text;
+    return now.event.why !== 'ok' && was !== undefined && now.event.text !== was.event.text;
   });
 }

@@ -26,18 +26,8 @@ export function addFaultContext(
 ): void {
   const { trace } = runs;
   const offer = (event: number): void => {
-    if (event < 0) return;
-    // An author may tell a fault at another event of the same moment.
-    const isTold = draft.list().some((beat) => {
-      const isThere =
-        trace.at(beat.event) === trace.at(event) && trace.lane(beat.event) === trace.lane(event);
-      return (
-        isThere &&
-        (beat.authored !== undefined ||
-          (!beat.isAboutClaim && trace.kind(beat.event) === trace.kind(event)))
-      );
-    });
-    if (!isTold && draft.length < MAX_STEPS) draft.add(tellFault(runs, event));
+    if (event >= 0 && !isTold(trace, draft, event) && draft.length < MAX_STEPS)
+      draft.add(tellFault(runs, event));
   };
   for (const { event, isEdit } of draft.list()) {
     const span = SPANS.find(({ end }) => end === trace.kind(event));
@@ -83,6 +73,15 @@ export function tellNewExit({ trace, unedited, yours }: Comparison): LocatedBeat
   return toBeat(first.index, { sentence, label: 'Exits' });
 }
 
+/** An author may tell a fault at another event of the same moment. */
+function isTold(trace: Trace, draft: StoryDraft, fault: number): boolean {
+  return draft.list().some(({ event, authored, isAboutClaim }) => {
+    if (trace.at(event) !== trace.at(fault) || trace.lane(event) !== trace.lane(fault))
+      return false;
+    return authored !== undefined || (!isAboutClaim && trace.kind(event) === trace.kind(fault));
+  });
+}
+
 function isExit(trace: Trace, event: number): boolean {
   return (
     event >= 0 &&
@@ -110,7 +109,7 @@ function tellEnd(runs: Comparison, draft: StoryDraft, beat: LocatedBeat): void {
   const { trace } = runs;
   const span = SPANS.find(({ start }) => start === trace.kind(beat.event));
   const end = span ? findOnLane(trace, beat.event, span.end, 1) : -1;
-  if (end < 0 || draft.hasEvent(end)) return;
+  if (end < 0 || isTold(trace, draft, end)) return;
   const isNeeded = draft.list().some(({ event }) => event > end);
   if (!isNeeded && !beat.isEdit && !isExit(trace, beat.event)) return;
   const told = tellFault(runs, end);
