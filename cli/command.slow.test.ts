@@ -9,8 +9,10 @@ import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { toParameterCard } from '../sim-core/lesson/lesson.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
 import type { Intervention } from '../sim-core/spec/spec.ts';
-import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
+import { CURRENT_STAMP, packStamp } from '../sim-core/spec/stamp.ts';
 import { runLightcone, type ProcessOutput } from './testing/command.ts';
+
+const STAMP = packStamp(CURRENT_STAMP);
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const launcher = join(root, 'lightcone.js');
@@ -81,7 +83,7 @@ describe.concurrent('lightcone', () => {
     expect(run).toMatchObject({ scenario: id, variant: 'get-and-update', seed: 9 });
     expect(Object.keys(run.verdicts[0])).toEqual(['claim', 'outcome', 'sentence', 'witness']);
     expect(run.link).toBe(
-      `#/${id}?variant=get-and-update&seed=9&think=10&fp=${run.fingerprint}&v=${ENGINE_FORMAT}`,
+      `#/${id}?variant=get-and-update&seed=9&think=10&fp=${run.fingerprint}&v=${STAMP}`,
     );
 
     const again = await lightcone('replay', `https://example.org/lab/${run.link}`, '--json');
@@ -110,7 +112,7 @@ describe.concurrent('lightcone', () => {
   test('replay reports whether the lesson or the engine has changed', async () => {
     const link = `#/${id}?seed=7&fp=0123456789abcdef`;
     const [scenario, engine] = await Promise.all([
-      lightcone('replay', `${link}&v=${ENGINE_FORMAT}`),
+      lightcone('replay', `${link}&v=${STAMP}`),
       lightcone('replay', `${link}&v=999`, '--json'),
     ]);
     expect([scenario.exit, engine.exit]).toEqual([1, 1]);

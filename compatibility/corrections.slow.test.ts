@@ -1,14 +1,19 @@
 /** Links to corrected runs: skipped edits, the named causes, and the offered seed. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { readPastedLink } from '../app/routes/teach/editor/pasted-link.ts';
 import { replayLink } from '../cli/commands/replay.ts';
 import type { Terminal } from '../cli/terminal.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { formatSource } from '../scripts/update/files.ts';
-import { CORRECTIONS } from '../sim-core/lesson/corrections.ts';
+import { CORRECTIONS, RELEASES } from '../sim-core/lesson/corrections.ts';
 import { writeLink } from '../sim-core/spec/link.ts';
+import { readRunFile, writeRunFile } from '../sim-core/spec/run-file.ts';
+import { parseLink } from '../sim-core/spec/schema.ts';
 import type { Intervention } from '../sim-core/spec/spec.ts';
+import { CURRENT_STAMP } from '../sim-core/spec/stamp.ts';
+import { writeStepLink } from '../sim-core/teaching/pack.ts';
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 1000, progress: () => undefined };
@@ -33,6 +38,11 @@ describe('the list of corrections', () => {
         if (above) expect(lesson.parameters.map(({ name }) => name)).toContain(above[0]);
       }
     }
+  });
+
+  test('has only releases that are older than a new link', () => {
+    for (const { after } of CORRECTIONS)
+      expect(RELEASES[after].revision, after).toBeLessThan(CURRENT_STAMP.revision);
   });
 
   test('has every lesson whose released links changed', () => {
@@ -131,6 +141,39 @@ test('no correction is blamed for a current link that was edited by hand', () =>
     const { same, correction } = replay(edited);
     expect({ same, correction }).toEqual({ same: false, correction: undefined });
   }
+});
+
+describe('a link’s revision', () => {
+  const withStamp = (link, stamp) => link.replace(/&v=\d+$/, `&v=${stamp}`);
+  const drop = { do: 'drop', from: 'S5', to: 'S1', type: 'AppendEntries', n: 57, copy: 0 };
+
+  test.each([
+    `${edited('raft/figure-8', 'counts-its-own-term', [drop])}&seed=930`,
+    '#/classics/vector-clocks?variant=two-entries' +
+      '&x=2.i45WSinKL1DSUQowBBFGQCJXScdAxyA2FgA&seed=9075',
+  ])('decides whether a corrected claim gets a notice: %s', (run) => {
+    const { link } = replay(run);
+    expect(replay(link).same).toBe(true);
+    expect(replay(link).correction).toBeUndefined();
+    expect(replay(withStamp(link, 2)).correction.sentence).toContain('after release 0.2.0');
+  });
+
+  test('keeps an older correction from excusing a mismatch', () => {
+    const { link } = replay('#/classics/paxos?variant=random-backoff&seed=40');
+    const changed = link.replace('seed=40', 'seed=50');
+    expect(replay(changed)).toMatchObject({ same: false, exit: 1 });
+    expect(replay(changed).correction).toBeUndefined();
+    expect(replay(withStamp(changed, 2002)).correction.sentence).toContain('after release 0.2.0');
+    expect(replay(withStamp(changed, 999_002)).errors.join()).toContain('a newer Lightcone');
+  });
+
+  test('is kept by a run file and by a course step', () => {
+    const { link } = replay('#/store/counter');
+    const file = writeRunFile(parseLink(link).value, '');
+    expect(readRunFile(file).value).toMatchObject(CURRENT_STAMP);
+    const { step } = readPastedLink(link).value;
+    expect(parseLink(writeStepLink(step)).value).toMatchObject(CURRENT_STAMP);
+  });
 });
 
 describe('an edit of a released link', () => {

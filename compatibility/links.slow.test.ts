@@ -43,10 +43,13 @@ test.each(LINKS.map((one) => [one.name, one]))(
     // A correction is reported for exactly those runs that have changed.
     const causes = findCauses(parsed.value, prepared);
     expect(causes !== null && !causes.claims).toBe(was !== fingerprint);
-    // A changed verdict has a correction, or gives the reason itself.
+    // A changed verdict of an unchanged run has a correction.
+    const early = result.verdicts.filter(
+      ({ code }) => was !== fingerprint && code === 'ended-early',
+    );
     const explained = [
       ...(causes?.corrections.flatMap(({ claims }) => claims ?? []) ?? []),
-      ...result.verdicts.filter(({ code }) => code === 'ended-early').map(({ claim }) => claim),
+      ...early.map(({ claim }) => claim),
     ];
     expect(explained).toEqual(expect.arrayContaining(Object.keys(wasJudged)));
   },

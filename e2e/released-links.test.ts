@@ -29,11 +29,15 @@ test('a corrected run offers a seed that shows the bug', async ({ page }) => {
 for (const link of [FIGURE_8, '#/raft/figure-8?seed=181']) {
   test(`the notice stays in the address, and survives Back: ${link}`, async ({ page }) => {
     const offer = page.getByRole('link', { name: 'Open seed 149' });
+    // Without a fingerprint, the run only may differ.
+    const unfold = () => link === FIGURE_8 || page.getByText('The run may differ').click();
     await open(page, link);
     await openAsNewUser(page);
+    await unfold();
     await offer.click();
     await expect(page.getByText('replayed exactly')).toBeAttached();
     await page.goBack();
+    await unfold();
     await expect(offer).toBeVisible();
     await expect(page.getByText('replayed exactly')).toHaveCount(0);
     expect(await getShareLink(page)).toContain(`fp=${await getFingerprint(page)}`);

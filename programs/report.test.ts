@@ -15,7 +15,3 @@ it('reports the first warning of each kind, whatever its words', () => {
   };
   expect(listWarnings(first, second)).toEqual(['1 poll is late.', 'A line is empty.']);
 });
-
-it('merges the warnings of a shard that has no kinds', () => {
-  expect(listWarnings({ warnings: ['a 1', 'b'] }, { warnings: ['a 2'] })).toEqual(['a 1', 'b']);
-});

@@ -1,4 +1,5 @@
 /** The parts of a test, their merger, and the report. A merge of shards loads no program. */
+import { getItem } from '../sim-core/base/checked.ts';
 import { countLarge, formatNumber } from '../sim-core/base/format.ts';
 import { sum } from '../sim-core/base/lists.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
@@ -152,12 +153,8 @@ function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion)
   return [...kinds.values()].flatMap(([first]) => first?.sentence ?? []).slice(0, MAX_WARNINGS);
 }
 
-/** An older shard has only sentences. Those that differ only in their numbers are of one kind. */
-function getWarnings({ warnings, warningKinds = [] }: RunSummary): Warning[] {
-  return warnings.map((sentence, index) => ({
-    kind: warningKinds[index] ?? sentence.replace(/\d[\d,]*/g, ''),
-    sentence,
-  }));
+function getWarnings({ warnings, warningKinds }: RunSummary): Warning[] {
+  return warnings.map((sentence, index) => ({ kind: getItem(warningKinds, index), sentence }));
 }
 
 function mergeLatencies(all: readonly Latencies[]): Latencies | null {

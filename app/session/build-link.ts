@@ -3,7 +3,7 @@ import { writeExploreFields, writeLink } from '../../sim-core/spec/link.ts';
 import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import { isLiveId } from '../../sim-core/lesson/live.ts';
 import { pickEnd } from '../../sim-core/spec/spec.ts';
-import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import { CURRENT_STAMP } from '../../sim-core/spec/stamp.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { isSameData } from '../ui/page/merge.ts';
 import { currentEvent, START, type Player } from './player.ts';
@@ -24,7 +24,7 @@ export function buildLink(run: OpenRun, state: Player, embed = false): Link {
   const { spec, fingerprint, trace } = asking?.whole ?? run;
   const { selected, cone, all, claim, speed, axis, lanes, show, find, order } = state;
   const display = displayFields(embed);
-  const base = { spec, fingerprint, format: ENGINE_FORMAT };
+  const base = { spec, fingerprint, ...CURRENT_STAMP };
   if (asking) return { ...base, view: { ...display, ...writeStage(asking, state.step) } };
   return {
     ...base,
@@ -108,7 +108,7 @@ export function buildAddressBarHash(shown: OpenRun, state: Player, embed: boolea
 /** Returns the fragment for Explore, with the claim and the fields of its sections. */
 export function buildExploreHash(run: OpenRun, { claim }: Player): string {
   const { spec, fingerprint } = run;
-  const link = findOutdatedLink(run) ?? { spec, fingerprint, format: ENGINE_FORMAT };
+  const link = findOutdatedLink(run) ?? { spec, fingerprint, ...CURRENT_STAMP };
   const hash = toExploreHash(writeLink({ ...link, view: claim === null ? {} : { claim } }));
   return hash + writeExploreFields(current.getState().exploreFields);
 }

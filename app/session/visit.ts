@@ -11,6 +11,7 @@ import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
+import { mayBeOutdated } from '../../sim-core/spec/stamp.ts';
 import { loadCardsFor } from '../model/run/load-cards.ts';
 import { NO_PROTOCOL, protocolStore, startVisit, type ProtocolLink } from './protocol-store.ts';
 import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
@@ -189,7 +190,7 @@ async function followLink(
   const hasQuestion = place === 'lab' && parsed.ok && needsQuestion(parsed.value);
   const asks = hasQuestion && (link.view.stage !== undefined || !skipsQuestions.isSet());
   // Only a link that names its seed or its fingerprint can be from an earlier release.
-  const mayBeOutdated =
+  const namesRun =
     parsed.ok &&
     link.spec.code === undefined &&
     (parsed.value.spec.seed ?? link.fingerprint) !== undefined;
@@ -202,13 +203,15 @@ async function followLink(
     // If a link has the fingerprint of the run on the screen, the user edited it in the address
     // bar.
     const isCurrent = [before, shown.fingerprint].includes(link.fingerprint ?? '');
-    const isSuspect = mayBeOutdated && !isCurrent;
+    const isSuspect = namesRun && !isCurrent;
     const hasSkipped = (shown.skipped ?? []).length > 0;
     const outdated = { link, spec: shown.spec };
-    current.setState({ outdated: isSuspect || hasSkipped ? outdated : null });
     // A corrected claim can change a verdict, and leave the fingerprint alone.
-    if (isSuspect || (mayBeOutdated && link.fingerprint === shown.fingerprint))
-      explainLink(outdated, compareReplay(link, shown.fingerprint), hasSkipped);
+    const isSame = namesRun && link.fingerprint === shown.fingerprint;
+    const mayDiffer = (isSuspect || isSame) && mayBeOutdated(link);
+    const differs = isSuspect && link.fingerprint !== undefined;
+    current.setState({ outdated: mayDiffer || differs || hasSkipped ? outdated : null });
+    if (mayDiffer) explainLink(outdated, compareReplay(link, shown.fingerprint), hasSkipped);
   };
   let loadingStage: Promise<void> | undefined;
   const onRun = (shown: RunPayload): void => {
@@ -266,7 +269,7 @@ function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean
     // The user may have dismissed the notice or opened another run meanwhile.
     if (!response.ok || !isOpen || now.replay !== shown) return;
     if (response.value) current.setState({ replay: { ...replay, correction: response.value } });
-    else if (replay.same === null && !hasSkipped) current.setState({ outdated: null });
+    else if (replay.same !== false && !hasSkipped) current.setState({ outdated: null });
   }, reportPageError);
 }
 

@@ -42,8 +42,8 @@ export interface RunSummary {
   readonly outcomes: readonly OperationCounts[];
   readonly lastOutput: NodeOutput | null;
   readonly warnings: readonly string[];
-  /** The kind of each warning. An older shard has none. */
-  readonly warningKinds?: readonly string[];
+  /** The kind of each warning. */
+  readonly warningKinds: readonly string[];
 }
 
 export interface OperationCounts {

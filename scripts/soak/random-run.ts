@@ -6,7 +6,7 @@ import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import { CURRENT_STAMP } from '../../sim-core/spec/stamp.ts';
 import { findBrokenGuarantees } from './guarantees.ts';
 
 export interface RandomRun {
@@ -67,7 +67,7 @@ function checkReplay(
 }
 
 function createLink({ spec, fingerprint }: RunResult): string {
-  return writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
+  return writeLink({ spec, view: {}, fingerprint, ...CURRENT_STAMP });
 }
 
 function serialize(value: object): string {

@@ -19,6 +19,8 @@ export type { Correction };
 
 /** Features that identify a link as coming from a release, apart from its fingerprint. */
 interface Release {
+  /** The number of releases before this one. Links record it since 0.4.0 (`spec/stamp.ts`). */
+  readonly revision: number;
   /** By lesson id: the variants and parameters that were added after this release. */
   readonly lacks: Readonly<Record<string, readonly string[]>>;
   /** True if the release had no step-by-step runs. */
@@ -28,11 +30,14 @@ interface Release {
 }
 
 export const RELEASES: Readonly<Record<string, Release>> = {
+  '0.3.0': { revision: 3, lacks: {}, seeds: {} },
   '0.2.0': {
+    revision: 2,
     lacks: { 'store/split-ring': ['votes-in-memory'], 'classics/paxos': ['forgetful-acceptors'] },
     seeds: {},
   },
   '45537a2': {
+    revision: 0,
     lacks: {
       'store/split-ring': ['votes-in-memory'],
       'store/lost-reply': ['breaks'],
@@ -62,6 +67,13 @@ export const CORRECTIONS: readonly Correction[] = [
   ...RING_CORRECTIONS,
   ...STORE_CORRECTIONS,
 ];
+
+/** This correction applies to every lesson, wherever a verdict has the code `ended-early`. */
+export const EARLY_END: Correction = {
+  after: '0.2.0',
+  lessons: [],
+  sentence: 'A claim is now unknown, instead of violated, if the run ends too soon after a fault.',
+};
 
 /** Finds the corrections that can apply to a spec. Checking their `events` requires a run. */
 export function findCorrections(spec: RunSpec): readonly Correction[] {

@@ -2,12 +2,12 @@
  * Correction notices. They explain why a released link now produces a different run, and offer a
  * run that shows the lesson's bug.
  *
- * All releases so far write `v=2`, so a link does not identify its release. A correction is
- * reported only if it can have changed this particular run.
+ * A link gets only the corrections that are later than its revision. Links before 0.4.0 have none,
+ * so a correction is also reported only if it can have changed this particular run.
  */
 import { createMatcher } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
-import { findCorrections, RELEASES, type Correction } from '../lesson/corrections.ts';
+import { EARLY_END, findCorrections, RELEASES, type Correction } from '../lesson/corrections.ts';
 import { writeRunLink, type LinkView, type ParsedLink } from '../spec/link.ts';
 import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
 import { prepareRun, type PreparedRun } from './prepare.ts';
@@ -89,14 +89,16 @@ interface Causes extends Pick<CorrectionReport, 'claims'> {
 export function findCauses(link: ParsedLink, prepared: PreparedRun): Causes | null {
   const { scenario, spec, skipped } = prepared;
   const candidates = findCorrections(spec).filter((one) => mayPredate(link, prepared, one));
-  if (candidates.length === 0) return null;
+  const mayEndEarly = spec.interventions.length > 0 && mayPredate(link, prepared, EARLY_END);
+  if (candidates.length === 0 && !mayEndEarly) return null;
   const { result, corrections } = runWatching(prepared, candidates);
-  if (corrections.length === 0) return null;
   const bug = findBug(scenario.lesson, spec.variant, link.view.claim);
   const isBuggy = bug?.variant.id === spec.variant;
   const showsBug = isBuggy && violates(result, bug.claim);
   const causes = { corrections, bug, showsBug };
-  if (result.fingerprint === link.fingerprint) return selectClaimCorrections(causes, result);
+  if (result.fingerprint === link.fingerprint)
+    return selectClaimCorrections(causes, result, mayEndEarly);
+  if (corrections.length === 0) return null;
   // A skipped edit proves that the link is old.
   if (skipped.length > 0) return causes;
   if (link.fingerprint !== undefined) return isEdited(link, prepared) ? null : causes;
@@ -106,9 +108,15 @@ export function findCauses(link: ParsedLink, prepared: PreparedRun): Causes | nu
 }
 
 /** Keeps the corrections that can change a verdict of an unchanged run. */
-function selectClaimCorrections(causes: Causes, { verdicts }: RunResult): Causes | null {
+function selectClaimCorrections(
+  causes: Causes,
+  { verdicts }: RunResult,
+  mayEndEarly: boolean,
+): Causes | null {
   const isJudged = (claim: string) => verdicts.some((one) => one.claim === claim);
-  const corrections = causes.corrections.filter((one) => one.claims?.some(isJudged));
+  const early = verdicts.filter(({ code }) => mayEndEarly && code === 'ended-early');
+  const all = [{ ...EARLY_END, claims: early.map(({ claim }) => claim) }, ...causes.corrections];
+  const corrections = all.filter((one) => one.claims?.some(isJudged));
   const claims = [...new Set(corrections.flatMap((one) => one.claims ?? []))].filter(isJudged);
   return claims.length > 0 ? { ...causes, corrections, claims } : null;
 }
@@ -124,9 +132,11 @@ function mayPredate(
 ): boolean {
   if ((link.format ?? ENGINE_FORMAT) !== ENGINE_FORMAT) return false;
   const release = RELEASES[after];
+  if ((link.revision ?? 0) > (release?.revision ?? 0)) return false;
   if (release?.lacksSteps && findSteps(spec)) return false;
   if (link.fingerprint !== undefined || skipped.length > 0) return true;
-  return release?.seeds[spec.scenario] === spec.seed && link.view.ask !== true;
+  const isQuestion = link.view.ask === true || link.view.stage !== undefined;
+  return release?.seeds[spec.scenario] === spec.seed && !isQuestion;
 }
 
 /** Executes the run and keeps the corrections whose events occur in it. */

@@ -16,6 +16,7 @@ import type { Link, LinkView, ParsedLink } from './link.ts';
 import { unpackInterventions } from './pack-interventions.ts';
 import { PROTOCOL_ID } from './protocol-code.ts';
 import { PARAMETER, type Settings, type PartialSpec } from './spec.ts';
+import { unpackStamp } from './stamp.ts';
 import { isText, readText } from './typed-text.ts';
 
 interface Schemas {
@@ -194,8 +195,8 @@ function parseComparison(fields: Fields, schemas: Schemas): Result<object | unde
   return ok(Object.keys(found).length > 0 ? found : undefined);
 }
 
-/** Parses the fingerprint and engine format of the original run. */
-function parseStamp(fields: Fields): Result<Pick<Link, 'fingerprint' | 'format'>> {
+/** Parses the fingerprint and version of the original run. */
+function parseStamp(fields: Fields): Result<Pick<Link, 'fingerprint' | 'format' | 'revision'>> {
   const fingerprint = fields.get('fp');
   if (fingerprint !== undefined && !/^[0-9a-f]{16}$/.test(fingerprint)) {
     return err(`The fingerprint “fp” should be 16 hexadecimal digits, not ${quoted(fingerprint)}.`);
@@ -206,7 +207,7 @@ function parseStamp(fields: Fields): Result<Pick<Link, 'fingerprint' | 'format'>
   }
   return ok({
     ...optionalField('fingerprint', fingerprint),
-    ...optionalField('format', format === undefined ? format : Number(format)),
+    ...unpackStamp(format === undefined ? format : Number(format)),
   });
 }
 

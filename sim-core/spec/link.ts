@@ -1,8 +1,8 @@
 /**
  * Link syntax. The fragment after `#` identifies a run and the user's view of it:
  *
- *   #/store/counter?variant=compare-and-swap&seed=7&think=60&at=12&fp=0123456789abcdef&v=1
- *     scenario      variant, seed and parameters             view  fingerprint         format
+ *   #/store/counter?variant=compare-and-swap&seed=7&think=60&at=12&fp=0123456789abcdef&v=4002
+ *     scenario      variant, seed and parameters             view  fingerprint         stamp
  *
  * The `x` field holds the packed interventions. The value of a text parameter begins with `t.` (see
  * `typed-text.ts`).
@@ -14,21 +14,17 @@ import { assert } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
-import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
 import { packInterventions } from './pack-interventions.ts';
 import { getMaxCodeLength, PROTOCOL_ID } from './protocol-code.ts';
 import { PARAMETER, type RunSpec, type PartialSpec } from './spec.ts';
+import { CURRENT_STAMP, packStamp, type Stamp } from './stamp.ts';
 import { writeText } from './typed-text.ts';
 
-export interface Link {
+export interface Link extends Stamp {
   readonly spec: RunSpec;
   readonly view: LinkView;
   /** Fingerprint of the run when the link was created: 16 hexadecimal digits. */
   readonly fingerprint?: string;
-  /**
-   * Format of the engine that created the link. Another format may give a different fingerprint.
-   */
-  readonly format?: number;
   /** The fields of Explore's sections. The page validates them, and `writeLink` omits them. */
   readonly explore?: ExploreFields;
 }
@@ -247,7 +243,7 @@ export const RESERVED = [
 ] as const;
 
 /** Returns the URL fragment, including the `#`. */
-export function writeLink({ spec, view, fingerprint, format }: ParsedLink): string {
+export function writeLink({ spec, view, fingerprint, ...stamp }: ParsedLink): string {
   const interventions = spec.interventions.length > 0 && packInterventions(spec.interventions);
   const query = [
     writeField('variant', spec.variant),
@@ -263,7 +259,7 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
     writeField(RUN_FIELDS.open, spec.open),
     ...writeView(view),
     writeField('fp', fingerprint),
-    writeField('v', format),
+    writeField('v', packStamp(stamp)),
   ].filter((written) => written !== '');
   return `#/${spec.scenario}${query.length > 0 ? '?' : ''}${query.join('&')}`;
 }
@@ -273,7 +269,7 @@ export function writeRunLink(
   { spec, fingerprint }: Required<Pick<Link, 'spec' | 'fingerprint'>>,
   view: LinkView = {},
 ): string {
-  return writeLink({ spec, view, fingerprint, format: ENGINE_FORMAT });
+  return writeLink({ spec, view, fingerprint, ...CURRENT_STAMP });
 }
 
 /** A true flag is written as its name alone. False and undefined values are omitted. */

@@ -1,6 +1,7 @@
 /** Replay check. Compares a run with the fingerprint stored in its link or run file. */
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
 import type { ParsedLink } from './link.ts';
+import { CURRENT_STAMP } from './stamp.ts';
 
 const NOW_ALLOWED =
   'in 0.2.0, a node may have stopped on data or a console call that is now allowed';
@@ -35,11 +36,13 @@ export function compareReplay(
     return { same: true, isPartial: true, sentence: `${events} The ${where} stores no verdicts.` };
   }
   const differ = `The run differs from the one in the ${where} (${link.fingerprint})`;
+  if ((link.revision ?? 0) > CURRENT_STAMP.revision)
+    return { same: false, sentence: `${differ}: the ${where} is from a newer Lightcone.` };
   if (linkFormat === ENGINE_FORMAT) {
     // Files are easy to edit, and an edited file still has the original run's fingerprint.
     const edited = where === 'file' ? ', or the file was edited' : '';
     const cause =
-      link.spec.code === undefined
+      link.spec.code === undefined || link.revision !== undefined
         ? 'either the link was edited, or the lesson has changed since'
         : NOW_ALLOWED;
     return { same: false, sentence: `${differ}: ${cause}${edited}.` };

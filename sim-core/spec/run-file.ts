@@ -15,6 +15,7 @@ import { ok, err, type Result } from '../base/result.ts';
 import { repairFor } from './lenient.ts';
 import { getMaxLinkLength, isReserved, writeLink, type Link, type ParsedLink } from './link.ts';
 import { parseSpec, parseView, quoted, specSchema, viewSchema } from './schema.ts';
+import { unpackStamp } from './stamp.ts';
 import {
   MAX_RUN_FILE_SIZE,
   MAX_TITLE_LENGTH,
@@ -118,9 +119,12 @@ function isFormat(engine: number): boolean {
   return engine >= 1 && engine <= 999_999;
 }
 
-function readStamp({ fingerprint, engine }: Fields): Pick<Link, 'fingerprint' | 'format'> {
+function readStamp({
+  fingerprint,
+  engine,
+}: Fields): Pick<Link, 'fingerprint' | 'format' | 'revision'> {
   return {
     ...(fingerprint === undefined ? {} : { fingerprint: String(fingerprint) }),
-    ...(typeof engine === 'number' ? { format: engine } : {}),
+    ...(typeof engine === 'number' ? unpackStamp(engine) : {}),
   };
 }

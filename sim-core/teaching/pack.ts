@@ -8,6 +8,7 @@ import { isLiveId } from '../lesson/live.ts';
 import { isModelId } from '../lesson/model-id.ts';
 import { writeExploreFields, writeLink, type ExploreFields, type LinkView } from '../spec/link.ts';
 import { pickEnd, type PartialSpec } from '../spec/spec.ts';
+import { unpackStamp } from '../spec/stamp.ts';
 
 export const PACK_FORMAT = 'lightcone-pack';
 /** A new kind of step needs no new version, because a reader skips it with a notice. */
@@ -66,6 +67,7 @@ export interface RunFields extends Partial<Omit<PartialSpec, 'scenario' | 'code'
   readonly explore?: ExploreFields;
   /** Fingerprint of the run that the teacher saw. The page warns if the run has changed since. */
   readonly fingerprint?: string;
+  /** The packed stamp of that run (`spec/stamp.ts`). */
   readonly engine?: number;
 }
 
@@ -217,7 +219,7 @@ export function writeRunFields(
     // A question has a view of its own.
     view: view.ask ? { ask: true, ...(view.present && { present: true }) } : view,
     ...(fingerprint === undefined ? {} : { fingerprint }),
-    ...(engine === undefined ? {} : { format: engine }),
+    ...unpackStamp(engine),
   });
   if (!run.explore) return link;
   const fields = writeExploreFields(run.explore);

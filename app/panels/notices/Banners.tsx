@@ -16,6 +16,7 @@ import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ManualLink } from '../../ui/controls/ManualLink.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { MayDiffer } from './MayDiffer.tsx';
 import styles from './banners.module.css';
 import controls from '../../ui/style/controls.module.css';
 import {
@@ -87,13 +88,14 @@ function ChangedRun() {
   const isSecret = useStore(current, ({ asking, run }) => {
     return isOutcomeSecret(asking) || (run !== null && hasSpec(run) && hidesVerdicts(run.spec));
   });
-  if (!showsRun || !replay || (replay.same !== false && !replay.correction)) return null;
-  if (replay.same && isSecret) return null;
+  if (!showsRun || !replay) return null;
   const { sentence, correction } = replay;
+  if (replay.same !== false)
+    return correction && !isSecret && <MayDiffer correction={correction} />;
   return (
-    <div role={replay.same ? 'status' : 'alert'} className={styles['notice']}>
+    <div role="alert" className={styles['notice']}>
       {correction && !isSecret ? (
-        <Corrected correction={correction} differs={replay.same === false} />
+        <Corrected correction={correction} />
       ) : (
         <p>
           {renderText([
@@ -128,25 +130,24 @@ function MissedStep() {
   );
 }
 
-interface CorrectedProps {
-  readonly correction: CorrectionReport;
-  readonly differs: boolean;
-}
-
 /** Collapses a long list of causes, so that it does not push the diagram off a small screen. */
-function Corrected({ correction: { sentence, causes, advice }, differs }: CorrectedProps) {
-  const lead = differs ? ['The run differs from the one in the link.'] : [];
+function Corrected({
+  correction: { sentence, causes, advice },
+}: {
+  readonly correction: CorrectionReport;
+}) {
+  const lead = 'The run differs from the one in the link.';
   const bold = <strong>{renderText([advice])}</strong>;
   if (causes.length <= FEW)
     return (
       <p>
-        {renderText([...lead, sentence])} {bold}
+        {renderText([lead, sentence])} {bold}
       </p>
     );
   return (
     <details>
       <summary>
-        {renderText([...lead, `This lesson was corrected in ${causes.length} ways.`])} {bold}
+        {renderText([lead, `This lesson was corrected in ${causes.length} ways.`])} {bold}
       </summary>
       <ul>
         {causes.map((cause) => (

@@ -2,6 +2,7 @@
 import { assert } from '../../../sim-core/base/assert.ts';
 import { writeLink, type LinkView } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { CURRENT_STAMP } from '../../../sim-core/spec/stamp.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { findMainClaim } from '../../model/run/race-rates.ts';
 import { findFailedClaim } from '../../model/run/race.ts';
@@ -49,5 +50,5 @@ function listUserStakes({ lesson, variant, verdicts }: OpenRun): string[] {
 
 /** Returns an `href` that opens a run in the lab. */
 export function labLink(spec: RunSpec, view: LinkView = {}): string {
-  return writeLink({ spec, view });
+  return writeLink({ spec, view, ...CURRENT_STAMP });
 }

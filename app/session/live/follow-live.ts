@@ -1,8 +1,11 @@
 /** Opens a link on the live screen, and closes the run when the user leaves the screen. */
-import { compareReplay } from '../../../sim-core/spec/replay.ts';
+import { compareReplay, type Replay } from '../../../sim-core/spec/replay.ts';
+import { mayBeOutdated } from '../../../sim-core/spec/stamp.ts';
 import { fixTheme, theme } from '../../ui/controls/theme.ts';
+import { reportPageError } from '../../ui/failures/page-error.ts';
 import { prefersReducedMotion } from '../../ui/page/motion.ts';
 import { onLiveAddress, replaceAddress } from '../address.ts';
+import { requestCorrection } from '../client.ts';
 import { current, enterPage, showProblem } from '../current.ts';
 import { toPageProblem } from '../page-problem.ts';
 import { player, START } from '../player.ts';
@@ -64,7 +67,7 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     against: null,
     comparedSpec: null,
     outdated: null,
-    replay: replay.same === false ? replay : null,
+    replay: replay.same === null ? null : replay,
     notices: describeNotApplied(view.value),
     embed: fields.embed === true,
   });
@@ -77,4 +80,14 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     refusal: null,
     ...recallHistory(spec),
   });
+  if (replay.same !== null && spec.code === undefined && mayBeOutdated(link))
+    addCorrection(link, replay);
+}
+
+/** An action or another visit replaces `replay`, and the answer is then ignored. */
+function addCorrection(link: LiveLink['link'], replay: Replay): void {
+  requestCorrection(link).answer.then((response) => {
+    if (response.ok && response.value && current.getState().replay === replay)
+      current.setState({ replay: { ...replay, correction: response.value } });
+  }, reportPageError);
 }

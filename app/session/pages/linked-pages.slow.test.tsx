@@ -119,6 +119,7 @@ describe('the banners', () => {
 
     ['the lesson has changed since', `${RACE}&fp=0123456789abcdef&v=2`],
     ['the engine has changed since', `${RACE}&fp=0123456789abcdef&v=999`],
+    ['the link is from a newer Lightcone', `${RACE}&fp=0123456789abcdef&v=999002`],
   ])('say “%s” above the run', async (notice, hash) => {
     expect(await open(hash)).not.toBeNull();
     expect(readText(<Banners />)).toContain(notice);

@@ -4,6 +4,7 @@ import { CARDS } from '../../../../scenarios/cards.ts';
 import type { CorrectionReport } from '../../../../sim-core/run/explain-correction.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
 import { resolveLink } from '../../../../sim-core/lesson/resolve.ts';
+import { MayDiffer } from '../../../panels/notices/MayDiffer.tsx';
 import { reportPageError } from '../../../ui/failures/page-error.ts';
 import { requestCorrection } from '../../../session/client.ts';
 import styles from '../parts/teach.module.css';
@@ -22,7 +23,9 @@ export function OutdatedRun({ link }: { readonly link: string }) {
     return () => question.stop();
   }, [link]);
   if (!correction) return null;
-  const { advice, offer } = correction;
+  const { advice, offer, claims } = correction;
+  // The same fingerprint does not show whether the link is older than a corrected claim.
+  if (claims) return <MayDiffer correction={correction} />;
   return (
     <p role="status" className={styles['notice']}>
       {`The step was added, but its lesson was corrected after the link was made. ${advice} `}

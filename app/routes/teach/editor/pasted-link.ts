@@ -9,6 +9,7 @@ import type { ParsedLink } from '../../../../sim-core/spec/link.ts';
 import { PROTOCOL_ID, unpackCode } from '../../../../sim-core/spec/protocol-code.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
 import { pickEnd } from '../../../../sim-core/spec/spec.ts';
+import { packStamp } from '../../../../sim-core/spec/stamp.ts';
 import { asksQuestion, type RunFields, type Step } from '../../../../sim-core/teaching/pack.ts';
 import { getStepTarget, RUN_CARDS } from '../../../session/courses/targets.ts';
 import { parseExploreHash, parsePageRoute, type PageRoute } from '../../../session/routes.ts';
@@ -71,6 +72,7 @@ function readPageLink({ place, query }: PageRoute): Result<Pasted> {
 function toRunFields(link: ParsedLink, isExplored: boolean): RunFields {
   const { variant, seed, parameters, interventions } = link.spec;
   const { embed: _, theme: __, ...view } = link.view;
+  const engine = packStamp(link);
   return {
     ...(variant !== undefined && { variant }),
     ...(seed !== undefined && { seed }),
@@ -80,6 +82,6 @@ function toRunFields(link: ParsedLink, isExplored: boolean): RunFields {
     ...(Object.keys(view).length > 0 && { view }),
     ...(isExplored && { explore: link.explore ?? {} }),
     ...(link.fingerprint !== undefined && { fingerprint: link.fingerprint }),
-    ...(link.format !== undefined && { engine: link.format }),
+    ...(engine !== undefined && { engine }),
   };
 }
