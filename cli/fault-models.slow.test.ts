@@ -33,8 +33,8 @@ it('lists what each fix tolerates', () => {
 
 it.each([
   [/Fencing assumes that Redis keeps its counter\. You restarted Redis\./, REDIS_RESTARTS],
-  [/TCP, which never delivers a message twice\. You duplicated get 1 from A/, TCP_DUPLICATES],
-  [/lease.* You paused C for 1500 ms\./, MEMBER_PAUSES],
+  [/TCP, which never delivers a message twice\. You duplicated “get car” from A/, TCP_DUPLICATES],
+  [/lease.* You paused C for 1\.5 s\./, MEMBER_PAUSES],
 ])('replay says %s', (sentence, link) => {
   const { diagnoses } = replay(link);
   expect(diagnoses).toMatchObject([{ cause: 'assumption' }]);
@@ -72,7 +72,7 @@ describe('the named assumption', () => {
     const { verdicts, diagnoses } = replayEdited(STORE, [drop('B', 'server', 'put'), duplicate]);
     expect(verdicts.find(({ claim }) => claim === 'exactly-once').sentence).toContain('twice');
     const diagnosis = diagnoses.find(({ claims }) => claims.includes('exactly-once'));
-    expect(diagnosis.sentence).toContain('You duplicated get 1');
+    expect(diagnosis.sentence).toContain('You duplicated “get car”');
   });
 
   it('is broken by the edit of the request that the verdict names', () => {
@@ -80,14 +80,14 @@ describe('the named assumption', () => {
     const { verdicts, diagnoses } = replayEdited('store/client-order sequential', edits);
     expect(verdicts.find(({ claim }) => claim === 'exactly-once').sentence).toContain('A#1');
     const diagnosis = diagnoses.find(({ claims }) => claims.includes('exactly-once'));
-    expect(diagnosis.sentence).toMatch(/You duplicated update 1 from A to server\.$/);
+    expect(diagnosis.sentence).toMatch(/You duplicated “update stock3=501” from A to server\.$/);
   });
 
   it('is not broken by an edit that only renumbers the request', () => {
     const edits = [...reboot('A', 0.1, 1), duplicate];
     const { diagnoses } = replayEdited(STORE, edits);
     const diagnosis = diagnoses.find(({ claims }) => claims.includes('exactly-once'));
-    expect(diagnosis.sentence).toContain('You duplicated get 1');
+    expect(diagnosis.sentence).toContain('You duplicated “get car”');
     expect(diagnosis.others).toBeUndefined();
   });
 

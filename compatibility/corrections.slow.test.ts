@@ -5,6 +5,7 @@ import { readPastedLink } from '../app/routes/teach/editor/pasted-link.ts';
 import { replayLink } from '../cli/commands/replay.ts';
 import type { Terminal } from '../cli/terminal.ts';
 import { SCENARIOS } from '../scenarios/all.ts';
+import { SCENARIOS as LIVE } from '../scenarios/live/scenarios.ts';
 import { SCENARIOS as MODELS } from '../scenarios/models/scenarios.ts';
 import { formatSource } from '../scripts/update/files.ts';
 import { CORRECTIONS, RELEASES } from '../sim-core/lesson/corrections.ts';
@@ -25,7 +26,7 @@ describe('the list of corrections', () => {
   test('names only lessons, variants and parameters that exist', () => {
     for (const { lessons, variants = [], above } of CORRECTIONS) {
       const named = lessons.map(
-        (id) => [...SCENARIOS, ...MODELS].find((one) => one.lesson.id === id).lesson,
+        (id) => [...SCENARIOS, ...MODELS, ...LIVE].find((one) => one.lesson.id === id).lesson,
       );
       const known = named.flatMap((lesson) => lesson.variants.map((one) => one.id));
       expect(known).toEqual(expect.arrayContaining(variants));
@@ -98,7 +99,7 @@ describe('a corrected run', () => {
 
   test('is explained even if another variant still gives its old run', () => {
     const { link } = replay('#/store/reply-means-done?variant=evicted&seed=830&sync=20');
-    const { correction } = replay(link.replace('evicted', 'no-memory'));
+    const { correction } = replay(link.replace('evicted', 'no-memory').replace(/v=\d+$/, 'v=2'));
     expect(correction.sentence).toContain('full memory now evicts entries');
   });
 
@@ -135,8 +136,8 @@ test.each([
   expect(replay(link).correction).toBeUndefined();
 });
 
-test('no correction is blamed for a current link that was edited by hand', () => {
-  const { link } = replay('#/raft/forgotten-vote?seed=7');
+test('no correction is blamed for an unchanged older link that was edited by hand', () => {
+  const link = replay('#/raft/forgotten-vote?seed=7').link.replace(/v=\d+$/, 'v=2');
   for (const edited of [link.replace('seed=7', 'seed=8'), `${link}&down=30`]) {
     const { same, correction } = replay(edited);
     expect({ same, correction }).toEqual({ same: false, correction: undefined });

@@ -115,6 +115,23 @@ test('a run file with numbers as text opens, and ignored fields are reported', a
   await expect(page).toHaveURL(/seed=7&think=80/);
 });
 
+test('an older link with the same run gets a line, and a new link gets nothing', async ({
+  page,
+}) => {
+  const line = page.getByText('A verdict may differ from an earlier release');
+  await open(page, '#/raft/leader-in-the-minority?variant=steps-down&seed=1&wall=100');
+  const { hash } = new URL(await getShareLink(page));
+  await page.keyboard.press('Escape');
+  await open(page, hash.replace(/&v=\d+$/, '&v=2'));
+  await reload(page);
+  await line.click();
+  await expect(page.getByText(/corrected after release.*0\.3\.0/)).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await open(page, hash);
+  await expect(page.getByText('replayed exactly')).toBeAttached();
+  await expect(line).toHaveCount(0);
+});
+
 async function reload(page: Page): Promise<void> {
   await waitForIdle(page);
   await page.reload();

@@ -4,6 +4,7 @@
  */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { toProblem, type Result } from '../../sim-core/base/result.ts';
+import { omitFaultModel } from '../../sim-core/lesson/fault-model.ts';
 import { computeCoverage } from '../../sim-core/run/claim-coverage.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import { findScenario } from '../../sim-core/run/prepare.ts';
@@ -108,7 +109,11 @@ export async function createWork(
     case 'job':
       return (await import('./serve-job.ts')).serveJob(scenarios, request);
     case 'lesson':
-      return withScenario(request.scenario, ({ lesson }) => ({ type: 'lesson', id, lesson }));
+      return withScenario(request.scenario, ({ lesson }) => ({
+        type: 'lesson',
+        id,
+        lesson: omitFaultModel(lesson),
+      }));
     case 'run':
       return serveRun(scenarios, request);
     case 'live': {

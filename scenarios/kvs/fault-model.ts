@@ -1,4 +1,6 @@
 /** Fault model of Flux and its key-value store. */
+import { findFailedCall, findLateMessage } from '../../sim-core/lesson/evidence/events.ts';
+import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import {
   type Assumption,
   type FaultModel,
@@ -6,6 +8,12 @@ import {
   TCP_NEVER_DUPLICATES,
 } from '../../sim-core/lesson/fault-model.ts';
 import { prose } from '../vocabulary.ts';
+import {
+  findLateSubscription,
+  findMissedVersion,
+  findRestartDuringPause,
+  findUnnoticedLoss,
+} from './evidence.ts';
 
 const JSC_HEARS = ['states-missed', 'every-state-in-order', 'hears-the-end'];
 const READER_HEARS = ['ends-with-the-new', 'looks-when-told', 'learns-the-last', 'is-answered'];
@@ -24,6 +32,7 @@ const STAYS_SUBSCRIBED: Assumption = {
   neededFor: 'progress',
   faults: ['loss', 'restart'],
   links: ['rank*>rank*'],
+  findEvidence: findMissedVersion,
   lesson: 'pubsub/slow-joiner',
 };
 
@@ -84,6 +93,7 @@ export const FAULT_MODEL: FaultModel = {
       links: ['JSC>rank0'],
       messages: ['event.subscribe'],
       claims: JSC_HEARS,
+      findEvidence: findLateSubscription(['event.publish']),
       only: ['kvs/watch-chaining event-with-version'],
       lesson: 'pubsub/slow-joiner',
     },
@@ -99,13 +109,14 @@ export const FAULT_MODEL: FaultModel = {
       lesson: 'kvs/notify-and-persist',
     },
     {
-      sentence: 'A notifies B only once, so that message must arrive.',
+      sentence: 'A notifies B only once, so B must receive the notification and remember it.',
       source: OURS,
       neededFor: 'progress',
       faults: ['loss', 'restart'],
       nodes: ['A', 'B'],
       links: ['A>B'],
       claims: READER_HEARS,
+      findEvidence: anyOf(findNodeFault('restart'), findLateMessage(Infinity)),
       only: ['kvs/stale-follower', 'kvs/out-of-band-trigger version-afterwards'],
       lesson: 'kvs/notify-and-persist',
     },
@@ -117,6 +128,10 @@ export const FAULT_MODEL: FaultModel = {
       nodes: ['B', 'watchman'],
       messages: ['event.subscribe', 'service.add'],
       claims: READER_HEARS,
+      findEvidence: anyOf(
+        findNodeFault('restart'),
+        findLateSubscription(['config.reload', 'door.moved']),
+      ),
       only: IN_BAND,
       lesson: 'kvs/notify-and-persist',
     },
@@ -162,6 +177,7 @@ export const FAULT_MODEL: FaultModel = {
       faults: ['pause'],
       nodes: ['rank0'],
       claims: ['served-twice'],
+      findEvidence: findRestartDuringPause,
       only: ['kvs/request-response'],
       lesson: 'rpc/executed-twice',
     },
@@ -181,6 +197,7 @@ export const FAULT_MODEL: FaultModel = {
       source: OURS,
       neededFor: 'progress',
       faults: ['delay', 'partition', 'pause', 'restart', 'loss', 'clock'],
+      findEvidence: findUnnoticedLoss,
       only: ['kvs/lost-setroot'],
       links: ['admin>rank1', 'rank1>rank0', 'governor>rank1'],
       lesson: 'rpc/paranoid-pirate',
@@ -194,6 +211,7 @@ export const FAULT_MODEL: FaultModel = {
       nodes: ['rank*'],
       links: ['rank*>rank*'],
       claims: ['both-answered'],
+      findEvidence: findFailedCall,
       only: ['kvs/blocked-reactor'],
       lesson: 'kvs/broker-dies',
     },

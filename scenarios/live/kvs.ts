@@ -13,6 +13,7 @@ import type { ConsoleClient } from '../../sim-core/protocols/kvs/programs/consol
 import { normalizeKey, splitKey } from '../../sim-core/protocols/kvs/treeobj.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 import type { NodeMoment } from '../../sim-core/trace/moment.ts';
+import { findMissedVersion } from '../kvs/evidence.ts';
 import { FAMILY } from '../kvs/family.ts';
 import { LABELS } from '../kvs/labels.ts';
 import { prose, within } from '../vocabulary.ts';
@@ -47,6 +48,7 @@ const FAULT_MODEL: FaultModel = {
       faults: ['loss', 'restart'],
       nodes: ['rank*'],
       links: ['rank*>rank*'],
+      findEvidence: findMissedVersion,
       lesson: 'pubsub/slow-joiner',
     },
   ],

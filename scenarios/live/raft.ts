@@ -15,6 +15,7 @@ import { raftLibrary, raftServer, register } from '../../sim-core/protocols/raft
 import type { RaftOptions } from '../../sim-core/protocols/raft/index.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 import { datagrams, DEFAULT_TIMES, serverNames } from '../raft/cluster.ts';
+import { hasUndisturbedMajority } from '../raft/evidence.ts';
 import { FAMILY } from '../raft/family.ts';
 import { KEEPS_ITS_DISK, MAJORITY, UNIQUE_NUMBERS } from '../raft/fault-model.ts';
 import { LABELS } from '../raft/labels.ts';
@@ -138,9 +139,10 @@ const FAULT_MODEL: FaultModel = {
   assumptions: [
     KEEPS_ITS_DISK,
     { ...UNIQUE_NUMBERS, claims: [LINEARIZABLE, EVERY_COMMAND_ENDS] },
-    // The number of crashes that the cluster survives depends on its members at the time.
     MAJORITY,
   ],
+  isAvailable: hasUndisturbedMajority,
+  mainClaims: [LINEARIZABLE],
 };
 
 export const raft: LiveSystem = {

@@ -1,5 +1,14 @@
 /** Fault model of MARO's proxy, which has no acknowledgements, retries or default timeouts. */
+import { getFields } from '../../sim-core/base/fields.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
+import {
+  citeEvent,
+  findEvent,
+  mapHandlers,
+  selectEvents,
+} from '../../sim-core/lesson/evidence/events.ts';
+import type { FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
+import { selectNodes } from '../../sim-core/lesson/evidence/quorum.ts';
 import {
   OURS,
   TCP_NEVER_DUPLICATES,
@@ -59,6 +68,7 @@ const DELIVERY: readonly Assumption[] = [
     source: `${PROXY}, _join`,
     neededFor: 'progress',
     faults: [...STALLS, 'clock'],
+    findEvidence: findLateSubscriber,
     lesson: 'proxy/slow-joiner',
     only: ['proxy/master-worker ibroadcast', 'proxy/notification ibroadcast'],
   },
@@ -84,6 +94,10 @@ const MEMBERSHIP: readonly Assumption[] = [
     neededFor: 'progress',
     faults: STALLS,
     longerThan: seconds(50),
+    findEvidence: findEvent(
+      { kind: 'end', type: 'Proxy', why: 'fail' },
+      ({ node }) => `${node} stopped polling`,
+    ),
     lesson: 'proxy/discovery',
     only: ['proxy/discovery', 'proxy/slow-joiner'],
   },
@@ -110,12 +124,17 @@ const MEMBERSHIP: readonly Assumption[] = [
     sentence: 'An expired entry cannot be renewed, so Redis must get every heartbeat on time.',
     faults: [...STALLS, 'clock'],
     longerThan: ms(500),
+    findEvidence: findEvent(
+      { kind: 'timerFired', type: 'expiry', nth: 2 },
+      () => 'a second entry expired',
+    ),
   },
   {
     ...REJOIN,
     sentence: 'Buffering assumes that the master’s list is up to date whenever it sends a task.',
     faults: [...STALLS, 'clock'],
     longerThan: seconds(1),
+    findEvidence: findStaleList,
     lesson: 'proxy/dead-peer',
   },
   {
@@ -141,3 +160,32 @@ export const FAULT_MODEL: FaultModel = {
     'broadcast-is-missed',
   ],
 };
+
+function findLateSubscriber(run: FaultyRun): string | null {
+  const broadcast = run.events.find(({ kind, part, type }) => {
+    const isPublished = (kind === 'send' && !type.startsWith('zmtp.')) || type === 'dropped';
+    return isPublished && part === 'broadcast_sender';
+  });
+  const handled = [...mapHandlers(run)].filter(([, step]) => step.index < (broadcast?.index ?? 0));
+  const subscribers = handled
+    .map(([send]) => run.events[send])
+    .filter((send) => send?.type === 'zmtp.subscribe' && send.peer === broadcast?.node);
+  const late = selectNodes(run, 'worker_*').find(
+    (node) => !subscribers.some((one) => one?.node === node),
+  );
+  return late
+    ? citeEvent(broadcast, () => `the master broadcast without ${late}’s subscription`)
+    : null;
+}
+
+/** Finds the master's last task, if it was addressed to a process that has ended. */
+function findStaleList(run: FaultyRun): string | null {
+  const task = selectEvents(run, { kind: 'fact', type: 'awaits', node: 'master' }).at(-1);
+  const node = String(getFields(task?.data ?? null)['of']);
+  const hasEnded = selectEvents(run, { kind: 'crash', node }).length > 0;
+  const isStuck =
+    run.nodes.some((one) => run.end.isPaused(one)) || !run.end.isConnected('master', node);
+  return hasEnded && !isStuck
+    ? citeEvent(task, () => `the master sent a task that no process of ${node} answered`)
+    : null;
+}

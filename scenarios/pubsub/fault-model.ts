@@ -1,5 +1,6 @@
 /** Fault model of publish-subscribe over ZeroMQ. */
 import { ms } from '../../sim-core/base/time.ts';
+import { findEarlyEvent } from '../../sim-core/lesson/evidence/events.ts';
 import { OURS, TCP_NEVER_DUPLICATES, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
 
 const RELIABILITY = 'ZeroMQ guide, chapter 4, Designing Reliability';
@@ -80,6 +81,11 @@ export const FAULT_MODEL: FaultModel = {
       claims: ['last-is-heard'],
       faults: ['delay', 'partition', 'pause', 'clock'],
       longerThan: ms(500),
+      findEvidence: findEarlyEvent(
+        { kind: 'send', type: 'stop' },
+        { kind: 'end', node: 'B', type: 'receive', why: 'ok', nth: 3 },
+        'M told B to stop before B had the last message',
+      ),
       lesson: 'pubsub/slow-joiner',
       only: ['pubsub/blocking-subscriber'],
     },

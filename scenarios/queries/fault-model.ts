@@ -2,7 +2,14 @@
  * Fault model of FlowKit. Its query states have no owner and no expiry, and it passes an exception
  * on instead of retrying. Each fix removes one weakness, and keeps the others.
  */
-import { seconds } from '../../sim-core/base/time.ts';
+import { getFields } from '../../sim-core/base/fields.ts';
+import {
+  citeEvent,
+  findEarlyEvent,
+  findEvent,
+  selectEvents,
+} from '../../sim-core/lesson/evidence/events.ts';
+import { anyOf, findNodeFault, type FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import {
   OURS,
   TCP_NEVER_DUPLICATES,
@@ -43,6 +50,7 @@ const FOR_SAFETY: readonly Assumption[] = [
     claims: ['paid-twice', 'returned-without-result', 'deadlock'],
     faults: ['loss', 'restart'],
     nodes: SERVERS,
+    findEvidence: findFailedStatement,
     lesson: 'queries/error-is-for-ever',
     except: [...SELF_CLEANING, ...OVER_HTTP, ...WITHOUT_WAITS, 'queries/redis-lost'],
   },
@@ -53,6 +61,7 @@ const FOR_SAFETY: readonly Assumption[] = [
     neededFor: 'safety',
     claims: ['paid-twice'],
     faults: FAILURES,
+    findEvidence: findRollback,
     lesson: 'queries/ask-the-database',
     only: WITHOUT_REDIS,
   },
@@ -72,6 +81,7 @@ const FOR_SAFETY: readonly Assumption[] = [
     neededFor: 'safety',
     claims: ['paid-twice'],
     faults: [...FAILURES, ...TIMING],
+    findEvidence: findExpiredLease,
     lesson: 'locks/lease',
     only: [LEASE],
   },
@@ -82,6 +92,23 @@ const FOR_SAFETY: readonly Assumption[] = [
     neededFor: 'safety',
     claims: ['paid-twice'],
     faults: [...FAILURES, ...TIMING],
+    findEvidence: anyOf(
+      findEarlyEvent(
+        { kind: 'begin', type: 'resync' },
+        { kind: 'fact', data: { value: 'completed' } },
+        'the resync started before the query had finished',
+      ),
+      findEarlyEvent(
+        { kind: 'begin', node: 'B', type: 'get' },
+        { kind: 'end', type: 'resync', why: 'ok' },
+        'B asked before a resync had succeeded',
+      ),
+      findEarlyEvent(
+        { kind: 'begin', type: 'resync' },
+        { kind: 'restart', node: 'Redis' },
+        'the resync started before Redis had restarted',
+      ),
+    ),
     lesson: 'queries/redis-lost',
     only: ['queries/redis-lost'],
   },
@@ -95,11 +122,12 @@ const FOR_PROGRESS: readonly Assumption[] = [
     neededFor: 'progress',
     faults: FAILURES,
     nodes: SERVERS,
+    findEvidence: anyOf(findFailedStatement, findNodeFault('crash')),
     lesson: 'queries/error-is-for-ever',
     except: SELF_CLEANING,
   },
   {
-    sentence: 'FlowKit assumes that a process finishes the queries that it has taken on.',
+    sentence: 'FlowKit assumes that its processes keep running: no other takes over their work.',
     source: `${FLOWKIT}, issue 4053`,
     neededFor: 'progress',
     faults: ['restart', 'crash'],
@@ -121,8 +149,7 @@ const FOR_PROGRESS: readonly Assumption[] = [
     source: STORING,
     neededFor: 'progress',
     faults: ['pause'],
-    // Longer than any run.
-    longerThan: seconds(3600),
+    isLasting: true,
     lesson: 'queries/lost-request',
     only: SELF_CLEANING,
   },
@@ -153,6 +180,11 @@ const FOR_PROGRESS: readonly Assumption[] = [
     faults: TIMING,
     nodes: ['A', ...SERVERS],
     links: ['A>Redis', 'Redis>A', 'A>FlowDB', 'FlowDB>A'],
+    findEvidence: findEarlyEvent(
+      { kind: 'crash', node: 'A' },
+      { kind: 'fact', data: { value: 'completed' } },
+      'A crashed before Q had finished',
+    ),
     lesson: LEASE,
     only: ['queries/lost-request'],
   },
@@ -162,6 +194,11 @@ const FOR_PROGRESS: readonly Assumption[] = [
     neededFor: 'progress',
     faults: ['clock'],
     nodes: ['C'],
+    findEvidence: findEarlyEvent(
+      { kind: 'begin', node: 'C' },
+      { kind: 'crash', node: 'A' },
+      'C sent its request before A had crashed',
+    ),
     lesson: 'queries/lost-request',
     only: ['queries/lost-request before-taking-it'],
   },
@@ -181,6 +218,11 @@ const FOR_PROGRESS: readonly Assumption[] = [
     faults: TIMING,
     nodes: ['A', 'B'],
     links: ['A>Redis', 'Redis>A'],
+    findEvidence: findEarlyEvent(
+      { kind: 'begin', node: 'B', type: 'rerun' },
+      { kind: 'send', node: 'A', type: 'CREATE TABLE' },
+      'B ran Q again before A had started it',
+    ),
     lesson: 'queries/error-is-for-ever',
     only: ['queries/cancel-and-rerun'],
   },
@@ -191,6 +233,14 @@ const FOR_PROGRESS: readonly Assumption[] = [
     claims: ['client-has-the-result'],
     faults: ['partition', 'clock'],
     nodes: ['FlowDB'],
+    findEvidence: anyOf(
+      findEarlyEvent(
+        { kind: 'send', type: 'COMMIT' },
+        { kind: 'linkDown', node: 'FlowDB' },
+        'A committed Q before the outage',
+      ),
+      findEvent({ kind: 'end', node: 'C', why: 'fail', nth: 2 }, () => 'C’s call failed again'),
+    ),
     lesson: 'queries/error-is-for-ever',
     only: ['queries/error-is-for-ever'],
   },
@@ -200,3 +250,24 @@ export const FAULT_MODEL: FaultModel = {
   progressClaims: ['waits-for-ever', 'accepted-and-never-run', 'never-run-again'],
   assumptions: [...FOR_SAFETY, ...FOR_PROGRESS],
 };
+
+function findExpiredLease(run: FaultyRun): string | null {
+  const expiry = selectEvents(run, { kind: 'timerFired', type: 'expiry' }).at(-1);
+  return citeEvent(expiry, () => 'a lease expired');
+}
+
+/** Finds a computation that no commit followed before the next one. */
+function findRollback(run: FaultyRun): string | null {
+  const [first, second] = selectEvents(run, { kind: 'fact', type: 'executed' });
+  const between = run.events.slice(first?.index, second?.index);
+  const isCommitted = between.some(({ kind, type }) => kind === 'step' && type === 'COMMIT');
+  return isCommitted
+    ? null
+    : citeEvent(first, () => 'FlowDB computed a result that was not committed');
+}
+
+/** A client library passes the error to the thread that made the call. */
+function findFailedStatement(run: FaultyRun): string | null {
+  const failed = selectEvents(run, { kind: 'call' }).filter(({ data }) => getFields(data)['error']);
+  return citeEvent(failed[0], ({ node }) => `a call of ${node} failed`);
+}

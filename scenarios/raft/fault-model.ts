@@ -1,6 +1,16 @@
 /** Raft's fault model. Safety needs only stable storage, and progress needs a working majority. */
-import { seconds } from '../../sim-core/base/time.ts';
+import { ms } from '../../sim-core/base/time.ts';
+import { findAbortedCall, findLateMessage } from '../../sim-core/lesson/evidence/events.ts';
+import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import { OURS, type Assumption, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import {
+  findExcludedServer,
+  findMissingVoters,
+  findReusedNumber,
+  findUntimelyServer,
+  findWrongRate,
+  hasUndisturbedMajority,
+} from './evidence.ts';
 
 const PAPER = 'Ongaro and Ousterhout, Raft (extended version, 2014)';
 const THESIS = 'Ongaro, Consensus: Bridging Theory and Practice (2014)';
@@ -8,24 +18,14 @@ const THESIS = 'Ongaro, Consensus: Bridging Theory and Practice (2014)';
 const SERVERS = ['S*'];
 const CLIENTS = ['A', 'B', 'C', 'Master', 'W*'];
 
-const WITH_FIVE_SERVERS = ['raft/election five', 'raft/leader-in-the-minority', 'raft/figure-8'];
-
-/** These lessons crash, remove or disconnect servers themselves. */
-const WITHOUT_A_SPARE_SERVER = [
-  'raft/partial-partition',
-  'raft/truncation',
-  'raft/snapshot',
-  'raft/recovery as-a-new-member',
-  'raft/new-voter',
-  'raft/membership',
-];
-
 export const MAJORITY: Assumption = {
-  sentence: 'Raft makes progress only while a majority of the servers is up.',
+  sentence: 'Raft makes progress only while a majority of the servers can communicate.',
   source: `${PAPER}, section 2`,
   neededFor: 'progress',
-  faults: ['crash'],
+  faults: ['crash', 'partition', 'delay'],
   nodes: SERVERS,
+  isLasting: true,
+  findEvidence: findMissingVoters,
   lesson: 'raft/replication',
 };
 
@@ -51,6 +51,7 @@ export const UNIQUE_NUMBERS: Assumption = {
   ],
   faults: ['disk-loss'],
   nodes: CLIENTS,
+  findEvidence: findReusedNumber,
   lesson: 'raft/duplicate-command',
 };
 
@@ -64,26 +65,24 @@ const FOR_SAFETY: readonly Assumption[] = [
     claims: ['read-older-than-acknowledged'],
     faults: ['clock'],
     nodes: SERVERS,
+    findEvidence: findWrongRate,
     lesson: 'raft/stale-read',
     only: ['raft/stale-read lease-handed-over', 'raft/stale-read lease-restart'],
   },
 ];
 
 const FOR_PROGRESS: readonly Assumption[] = [
-  { ...MAJORITY, upTo: 1, except: [...WITH_FIVE_SERVERS, ...WITHOUT_A_SPARE_SERVER] },
-  { ...MAJORITY, upTo: 2, only: WITH_FIVE_SERVERS },
+  MAJORITY,
   {
-    ...MAJORITY,
-    sentence: 'Raft needs a majority to make progress, and this lesson leaves no server to spare.',
-    only: WITHOUT_A_SPARE_SERVER,
-  },
-  {
-    ...MAJORITY,
+    source: MAJORITY.source,
+    neededFor: 'progress',
+    nodes: SERVERS,
     sentence:
       'Raft promises progress only if a majority can all reach each other. In this chain, a ' +
       'fault can leave S2 and S3 each beside a longer log, so that neither can win.',
     claims: ['commits-with-broken-connections'],
     faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'clock'],
+    findEvidence: findMissingVoters,
     lesson: 'raft/partial-partition',
     only: ['raft/partial-partition'],
   },
@@ -93,6 +92,7 @@ const FOR_PROGRESS: readonly Assumption[] = [
     neededFor: 'progress',
     faults: ['clock'],
     nodes: SERVERS,
+    findEvidence: findUntimelyServer,
     lesson: 'raft/election',
   },
   {
@@ -102,27 +102,21 @@ const FOR_PROGRESS: readonly Assumption[] = [
     claims: ['a-command-commits', 'commits-with-broken-connections'],
     faults: ['crash', 'restart'],
     nodes: CLIENTS,
+    findEvidence: anyOf(findNodeFault('crash'), findAbortedCall),
     lesson: 'raft/duplicate-command',
   },
 ];
 
 const FOR_ONE_LESSON: readonly Assumption[] = [
   {
-    sentence: 'The lesson’s partition must last, and healing another partition ends it too.',
-    source: OURS,
-    neededFor: 'progress',
-    claims: ['it-is-forgotten', 'its-client-is-told-nothing'],
-    faults: ['partition'],
-    lesson: 'raft/leader-in-the-minority',
-  },
-  {
-    sentence: 'S1 deletes its entry only if the majority elects a leader that then reaches S1.',
+    sentence: 'S1 deletes its entry only if the majority’s leader reaches S1.',
     source: `${PAPER}, section 5.3`,
     neededFor: 'progress',
     claims: ['it-is-forgotten'],
-    faults: ['delay', 'pause', 'restart', 'crash'],
-    nodes: SERVERS,
-    longerThan: seconds(1),
+    faults: ['crash', 'partition', 'delay'],
+    nodes: ['S1'],
+    isLasting: true,
+    findEvidence: (run) => findExcludedServer(run, 'S1'),
     lesson: 'raft/leader-in-the-minority',
   },
   {
@@ -130,8 +124,13 @@ const FOR_ONE_LESSON: readonly Assumption[] = [
     source: OURS,
     neededFor: 'progress',
     claims: ['its-client-is-told-nothing'],
-    faults: ['loss', 'delay', 'pause', 'restart', 'crash'],
+    faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'crash'],
     nodes: ['A', 'S1'],
+    links: ['A>S1', 'S1>A'],
+    findEvidence: anyOf(
+      findNodeFault('restart', 'crash', 'pause', 'delay'),
+      findLateMessage(ms(10)),
+    ),
     lesson: 'raft/duplicate-command',
   },
   {
@@ -142,6 +141,10 @@ const FOR_ONE_LESSON: readonly Assumption[] = [
     faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'crash'],
     nodes: SERVERS,
     links: ['S*>S*'],
+    findEvidence: anyOf(
+      findNodeFault('restart', 'crash', 'pause', 'delay'),
+      findLateMessage(ms(10)),
+    ),
     lesson: 'raft/handing-over',
   },
   {
@@ -157,6 +160,7 @@ const FOR_ONE_LESSON: readonly Assumption[] = [
 
 export const FAULT_MODEL: FaultModel = {
   assumptions: [...FOR_SAFETY, ...FOR_PROGRESS, ...FOR_ONE_LESSON],
+  isAvailable: hasUndisturbedMajority,
   progressClaims: [
     'healthy-leader-deposed',
     'its-client-is-told-nothing',

@@ -1,5 +1,7 @@
 /** Fault models of the original ring, which handles no failure, and of the repaired ring. */
 import { ms } from '../../sim-core/base/time.ts';
+import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
+import { findMissingMajority } from '../../sim-core/lesson/evidence/quorum.ts';
 import {
   OURS,
   TCP_NEVER_DUPLICATES,
@@ -7,6 +9,15 @@ import {
   type FaultModel,
 } from '../../sim-core/lesson/fault-model.ts';
 import { DOCUMENT } from './document.ts';
+import {
+  findLiveDrop,
+  findNoListedMember,
+  findPauseInJob,
+  findSlowRenewal,
+  findUnansweredChecks,
+  findUnrecordedJob,
+  hasWorkingCore,
+} from './evidence.ts';
 
 const MASTER_SERVER = `${DOCUMENT}, MasterServer`;
 
@@ -27,6 +38,7 @@ const WITH_STANDBY = ['ring/master-dies'];
 const ON_RAFT = [...WITH_STANDBY, 'ring/jobs on-raft'];
 const FENCING_ONLY = 'ring/false-suspicion refuse-results';
 const EPOCHS_ONLY = 'ring/stale-ack two-rounds';
+const WITHOUT_LEASE = [...ORIGINAL, FENCING_ONLY, EPOCHS_ONLY, 'ring/lost-release', 'ring/jobs'];
 
 /** The claims that need a dropped member to stop, and those that need its last result. */
 const STOPS_IN_TIME = ['two-member-lists-at-work', 'stopped-before-phase-2'];
@@ -67,6 +79,15 @@ const ORIGINAL_RING: readonly Assumption[] = [
   TCP_NEVER_DUPLICATES,
 ];
 
+export const LEASE_IS_RENEWED: Omit<Assumption, 'source'> = {
+  sentence: 'A member works only while it has a lease, so a lease must outlast its renewal.',
+  neededFor: 'progress',
+  faults: ['delay'],
+  isLasting: true,
+  findEvidence: findSlowRenewal,
+  lesson: 'locks/lease',
+};
+
 /** The repaired ring is our design, and so are its assumptions. */
 const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
   {
@@ -82,9 +103,11 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     claims: [...STOPS_IN_TIME, ...RUNS_ONCE],
     faults: ['pause', 'clock'],
     nodes: MEMBERS,
+    findEvidence: anyOf(findPauseInJob, findNodeFault('clock')),
     lesson: 'locks/lease',
-    except: [...ORIGINAL, FENCING_ONLY, EPOCHS_ONLY, 'ring/lost-release', 'ring/jobs'],
+    except: WITHOUT_LEASE,
   },
+  { ...LEASE_IS_RENEWED, except: WITHOUT_LEASE },
   {
     sentence: 'The Master assumes that its clock keeps time while it waits for a silent member.',
     neededFor: 'safety',
@@ -99,6 +122,7 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     neededFor: 'safety',
     claims: ['two-member-lists-at-work'],
     faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'crash', 'clock'],
+    findEvidence: findLiveDrop,
     lesson: 'ring/false-suspicion',
     only: [FENCING_ONLY],
   },
@@ -109,6 +133,7 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     faults: ['delay', 'partition', 'pause'],
     nodes: MEMBERS,
     longerThan: ms(400),
+    findEvidence: findLiveDrop,
     lesson: 'ring/false-suspicion',
     only: [EPOCHS_ONLY],
   },
@@ -127,6 +152,7 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     claims: RUNS_ONCE,
     faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'crash'],
     nodes: ['Record', ...RAFT_SERVERS],
+    findEvidence: findUnrecordedJob,
     lesson: 'ring/jobs',
     except: WITHOUT_RUNS_ONCE,
   },
@@ -136,6 +162,7 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     claims: ['living-member-dropped'],
     faults: ['loss', 'delay', 'partition', 'pause', 'restart'],
     nodes: MEMBERS,
+    findEvidence: findUnansweredChecks,
     lesson: 'ring/false-suspicion',
     only: ['ring/member-dies'],
   },
@@ -178,6 +205,7 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     faults: ['crash'],
     nodes: RAFT_SERVERS,
     upTo: 1,
+    findEvidence: (run) => findMissingMajority(run, RAFT_SERVERS),
     lesson: 'raft/leader-in-the-minority',
     only: ON_RAFT,
   },
@@ -186,7 +214,7 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     neededFor: 'progress',
     faults: ['crash'],
     nodes: MEMBERS,
-    upTo: 2,
+    findEvidence: findNoListedMember,
     lesson: 'ring/member-dies',
     except: ORIGINAL,
   },
@@ -197,6 +225,8 @@ export const FAULT_MODEL: FaultModel = {
     ...ORIGINAL_RING.map((assumption) => ({ ...assumption, only: ORIGINAL })),
     ...REPAIRED_RING.map((assumption) => ({ ...assumption, source: OURS })),
   ],
+  isAvailable: hasWorkingCore,
+  mainClaims: ['result-recorded-twice', 'job-never-run'],
   progressClaims: [
     'member-stands-for-ever',
     'master-believes-all-is-well',

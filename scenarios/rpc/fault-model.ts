@@ -1,6 +1,21 @@
 /** Fault model of request-reply over ZeroMQ, and of the Pirate patterns. */
 import { ms, seconds } from '../../sim-core/base/time.ts';
 import {
+  citeEvent,
+  findAbortedCall,
+  findEarlyEvent,
+  findEvent,
+  findLateMessage,
+  selectEvents,
+} from '../../sim-core/lesson/evidence/events.ts';
+import {
+  anyOf,
+  findNodeFault,
+  matchesName,
+  type FaultyRun,
+} from '../../sim-core/lesson/evidence/faulty-run.ts';
+import { findMissingMajority, selectNodes } from '../../sim-core/lesson/evidence/quorum.ts';
+import {
   OURS,
   TCP_NEVER_DUPLICATES,
   type Assumption,
@@ -10,6 +25,11 @@ import {
 const GUIDE = 'ZeroMQ guide, chapter 4';
 const STALLS = ['delay', 'partition', 'pause'] as const;
 const FAILURES = ['loss', 'restart', 'crash'] as const;
+
+const findRetry = findEvent(
+  { kind: 'timerFired', type: 'patience' },
+  ({ node }) => `${node}’s call timed out`,
+);
 
 const NO_TIMEOUT = {
   source: `${GUIDE}, Designing Reliability`,
@@ -33,6 +53,11 @@ const WITHOUT_TIMEOUTS: readonly Assumption[] = [
     source: OURS,
     faults: ['clock'],
     nodes: ['D'],
+    findEvidence: findEarlyEvent(
+      { kind: 'begin', node: 'D' },
+      { kind: 'restart', node: 'S' },
+      'D called before S had restarted',
+    ),
     only: ['rpc/blocked-forever'],
   },
   {
@@ -63,12 +88,14 @@ const RETRIES: readonly Assumption[] = [
     ...FEW_ATTEMPTS,
     sentence: 'C makes only a few attempts, so it assumes that one of them is not cut short.',
     faults: [...FAILURES, 'clock'],
+    findEvidence: findAbortedCall,
   },
   {
     ...FEW_ATTEMPTS,
     sentence: 'C makes only a few attempts, so it assumes that one gets through within 2.5 s.',
     faults: STALLS,
     longerThan: seconds(1),
+    findEvidence: findAbortedCall,
   },
   {
     sentence: 'Idempotency keys assume that the server keeps its disk.',
@@ -85,6 +112,7 @@ const RETRIES: readonly Assumption[] = [
     sentence: 'The clients assume that three attempts leave the busy server time for all of them.',
     claims: ['client-gives-up', 'some-are-answered'],
     faults: [...FAILURES, ...STALLS, 'clock'],
+    findEvidence: findAbortedCall,
     only: ['rpc/retry-storm'],
   },
   {
@@ -94,6 +122,7 @@ const RETRIES: readonly Assumption[] = [
     neededFor: 'safety',
     claims: ['done-too-late'],
     faults: ['loss', 'restart', ...STALLS, 'clock'],
+    findEvidence: findAbortedCall,
     lesson: 'rpc/reconnect',
     only: ['rpc/retry-storm backoff', 'rpc/retry-storm jitter'],
   },
@@ -107,7 +136,7 @@ const RETRIES: readonly Assumption[] = [
     only: ['rpc/retry-storm deadline'],
   },
   {
-    sentence: 'S checks a deadline before the work, so it assumes that the work does not stall.',
+    sentence: 'S checks a deadline before the work, so neither S nor its disk may stall.',
     source: OURS,
     neededFor: 'safety',
     claims: ['done-too-late'],
@@ -154,6 +183,10 @@ const QUEUES: readonly Assumption[] = [
     faults: [...FAILURES, ...STALLS, 'clock'],
     nodes: ['A', 'S', 'W*'],
     links: ['A>S', 'S>A', 'S>W*', 'W*>S'],
+    findEvidence: anyOf(
+      findNodeFault('restart', 'crash', 'pause', 'delay', 'clock'),
+      findLateMessage(ms(10)),
+    ),
     lesson: 'rpc/paranoid-pirate',
     only: ['rpc/one-at-a-time ready-list'],
   },
@@ -171,6 +204,7 @@ const QUEUES: readonly Assumption[] = [
     faults: [...STALLS, 'restart', 'clock'],
     nodes: ['Q', 'W*'],
     links: ['Q>W*', 'W*>Q'],
+    findEvidence: findReplacedSocket,
     lesson: 'ring/false-suspicion',
     only: ['rpc/paranoid-pirate heartbeats-renew', 'rpc/paranoid-pirate keys'],
   },
@@ -179,12 +213,14 @@ const QUEUES: readonly Assumption[] = [
     sentence:
       'Without idempotency keys, a job runs once only if no failure makes its client retry.',
     faults: FAILURES,
+    findEvidence: findRetry,
   },
   {
     ...NO_KEYS,
     sentence: 'Without idempotency keys, a job runs once only if its reply beats the timeout.',
     faults: [...STALLS, 'clock'],
     longerThan: ms(500),
+    findEvidence: findRetry,
   },
   {
     sentence: 'Q keeps the idempotency keys in memory, so it must not restart.',
@@ -212,11 +248,12 @@ const RAFT: readonly Assumption[] = [
   },
   {
     ...RAFT_SERVERS,
-    sentence: 'Raft replies only while a majority of its servers is running.',
+    sentence: 'Raft replies only while a majority of its servers can communicate.',
     source: `${RAFT_PAPER}, section 2`,
     neededFor: 'progress',
-    faults: ['crash'],
-    upTo: 1,
+    faults: ['crash', 'partition', 'delay'],
+    isLasting: true,
+    findEvidence: (run) => findMissingMajority(run, selectNodes(run, 'S*')),
     lesson: 'raft/replication',
   },
 ];
@@ -231,3 +268,11 @@ export const FAULT_MODEL: FaultModel = {
   ],
   progressClaims: ['waits-for-ever', 'never-executed', 'client-gives-up', 'short-requests-wait'],
 };
+
+function findReplacedSocket(run: FaultyRun): string | null {
+  const closed = selectEvents(run, { kind: 'timerFired', part: 'worker', type: 'sleep' });
+  const [first] = selectEvents(run, { kind: 'send', type: 'tcp.fin' }).filter(({ node }) =>
+    matchesName('W*', node),
+  );
+  return citeEvent(first ?? closed[0], ({ node }) => `${node} replaced its socket`);
+}

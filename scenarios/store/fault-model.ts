@@ -1,5 +1,15 @@
 /** The fault model of the store: what wrpme and the fixes of its clients assume. */
 import { ms, seconds } from '../../sim-core/base/time.ts';
+import type { TraceEvent } from '../../sim-core/kernel/event.ts';
+import {
+  citeEvent,
+  findAbortedCall,
+  findEarlyEvent,
+  findFailedCall,
+  findLateMessage,
+  findTimedOutCall,
+} from '../../sim-core/lesson/evidence/events.ts';
+import { anyOf, findNodeFault, type FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import {
   OURS,
   TCP_NEVER_DUPLICATES,
@@ -69,6 +79,7 @@ const CALLS: readonly Assumption[] = [
     source: OURS,
     neededFor: 'progress',
     faults: ['loss', 'restart'],
+    findEvidence: findAbortedCall,
     lesson: 'store/lost-reply',
     only: [...ONE_ATTEMPT, 'store/reply-means-done'],
   },
@@ -78,6 +89,7 @@ const CALLS: readonly Assumption[] = [
     neededFor: 'progress',
     faults: LATE,
     longerThan: seconds(59),
+    findEvidence: findTimedOutCall(seconds(60)),
     lesson: 'store/lost-reply',
     only: [...ONE_ATTEMPT, 'store/migration-hole'],
   },
@@ -87,6 +99,7 @@ const CALLS: readonly Assumption[] = [
     neededFor: 'progress',
     faults: LATE,
     longerThan: ms(20),
+    findEvidence: findTimedOutCall(ms(60)),
     lesson: 'store/lost-reply',
     only: ['store/reply-means-done'],
   },
@@ -102,6 +115,7 @@ const TECHNIQUES: readonly Assumption[] = [
     faults: LOST,
     nodes: ['A', 'server'],
     links: ['server>A'],
+    findEvidence: findAbortedCall,
     lesson: 'store/lost-reply',
     only: ATOMIC_TAKE,
   },
@@ -114,6 +128,7 @@ const TECHNIQUES: readonly Assumption[] = [
     nodes: ['A', 'server'],
     links: ['A>server', 'server>A'],
     longerThan: ms(79),
+    findEvidence: findTimedOutCall(ms(100)),
     lesson: 'store/lost-reply',
     only: ATOMIC_TAKE,
   },
@@ -134,16 +149,18 @@ const TECHNIQUES: readonly Assumption[] = [
     faults: ['delay'],
     nodes: ['server'],
     links: [],
+    findEvidence: findUnsyncedWrite,
     lesson: 'store/reply-means-done',
     only: ['store/reply-means-done process-dies'],
   },
   {
-    sentence: 'A lock without an expiry assumes that no client crashes while it holds the lock.',
+    sentence: 'A lock without an expiry assumes that no client crashes while it takes or holds it.',
     source: 'Gray and Cheriton, Leases (1989)',
     neededFor: 'safety',
     claims: ['lock-never-free', 'refused-by-own-put'],
     faults: ['restart', 'crash'],
     nodes: ['A', 'B'],
+    findEvidence: findCrashWithLock,
     lesson: 'locks/lease',
     only: ['store/put-as-lock'],
   },
@@ -155,6 +172,7 @@ const TECHNIQUES: readonly Assumption[] = [
     faults: ['loss', 'restart'],
     nodes: ['server'],
     links: ['server>*'],
+    findEvidence: findAbortedCall,
     lesson: 'store/lost-reply',
     only: ['store/put-as-lock put-and-remove'],
   },
@@ -165,6 +183,7 @@ const TECHNIQUES: readonly Assumption[] = [
     claims: ['two-holders', 'removed-anothers-lock', 'lock-never-free'],
     faults: LATE,
     longerThan: ms(29),
+    findEvidence: findTimedOutCall(ms(50)),
     lesson: 'store/lost-reply',
     only: ['store/put-as-lock put-and-remove'],
   },
@@ -189,6 +208,7 @@ const RINGS: readonly Assumption[] = [
     nodes: ['N*'],
     links: ['N*>N*'],
     longerThan: ms(29),
+    findEvidence: anyOf(findLateMessage(ms(20)), findNodeFault('clock', 'pause', 'delay')),
     lesson: 'store/split-ring',
     only: FAILING_OVER,
   },
@@ -217,6 +237,16 @@ const RINGS: readonly Assumption[] = [
     source: OURS,
     neededFor: 'progress',
     faults: LOST,
+    findEvidence: anyOf(findAbortedCall, findFailedCall),
+    lesson: 'store/lost-reply',
+    only: HIVES,
+  },
+  {
+    sentence: 'A client can make its calls only while it is running.',
+    source: OURS,
+    neededFor: 'progress',
+    faults: ['crash'],
+    nodes: ['A', 'B', 'C'],
     lesson: 'store/lost-reply',
     only: HIVES,
   },
@@ -226,6 +256,7 @@ const RINGS: readonly Assumption[] = [
     neededFor: 'progress',
     faults: LATE,
     longerThan: ms(29),
+    findEvidence: anyOf(findFailedCall, findTimedOutCall(ms(100))),
     lesson: 'store/ring-lookup',
     only: HIVES,
     except: ['store/migration-hole', 'store/ring-lookup one-join', 'store/one-copy four-copies'],
@@ -235,6 +266,7 @@ const RINGS: readonly Assumption[] = [
     source: PROTOCOL,
     neededFor: 'progress',
     faults: LATE,
+    findEvidence: findFailedCall,
     lesson: 'store/ring-lookup',
     only: ['store/ring-lookup one-join'],
   },
@@ -242,7 +274,12 @@ const RINGS: readonly Assumption[] = [
     sentence: 'A writes only once, so nothing may hold its write up until N1 crashes.',
     source: OURS,
     neededFor: 'progress',
-    faults: LATE,
+    faults: [...LATE, ...LOST],
+    findEvidence: findEarlyEvent(
+      { kind: 'crash', node: 'N1' },
+      { kind: 'end', node: 'A', why: 'ok' },
+      'N1 crashed before A had a reply',
+    ),
     lesson: 'store/lost-reply',
     only: ['store/one-copy four-copies'],
   },
@@ -253,3 +290,42 @@ export const FAULT_MODEL: FaultModel = {
   progressClaims: ['lock-never-free', 'three-strikes', 'writes-do-not-wait'],
   safetyClaims: ['every-change-arrives'],
 };
+
+function findUnsyncedWrite(run: FaultyRun): string | null {
+  const crash = findCrashAfter(
+    run,
+    ({ kind }) => kind === 'persist',
+    ({ kind }) => kind === 'synced',
+  );
+  return citeEvent(crash, ({ node }) => `${node} crashed before its disk had a write`);
+}
+
+function findCrashWithLock(run: FaultyRun): string | null {
+  const isUnlock = ({ kind, type, why }: TraceEvent) =>
+    kind === 'end' && why === 'ok' && type.startsWith('remove');
+  const crash = findCrashAfter(
+    run,
+    ({ kind, type }) => kind === 'begin' && type === 'put',
+    isUnlock,
+  );
+  return citeEvent(
+    crash,
+    ({ node }) => `${node} stopped between asking for the lock and releasing it`,
+  );
+}
+
+type EventTest = (event: TraceEvent) => boolean;
+
+/** Finds a faulty node that stopped between the start and the end of some work. */
+function findCrashAfter(
+  { events, faults }: FaultyRun,
+  starts: EventTest,
+  ends: EventTest,
+): TraceEvent | undefined {
+  return events.find(({ kind, node, index }) => {
+    if ((kind !== 'crash' && kind !== 'pause') || !faults.some((one) => one.node === node))
+      return false;
+    const own = events.slice(0, index).filter((one) => one.node === node);
+    return own.findLastIndex(starts) > own.findLastIndex(ends);
+  });
+}

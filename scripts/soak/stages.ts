@@ -122,8 +122,8 @@ export function editStage(lessons: readonly Scenario[], seed: number, total: num
     return { wrong: formatFailure(`${scenario.lesson.id}, ${id}`, [...byClaim.values()]) };
   });
   const sentence =
-    'No violation in {runs} runs of {variants} variants with tolerated edits. {pairs} runs had ' +
-    'two edits, and in {whole} every claim had to hold.';
+    'No unexplained violation in {edited} edited runs of {variants} variants. Some claim had to ' +
+    'hold in {runs} of them, and every claim in {whole}. {pairs} of the former had two edits.';
   return { ...createStage('edits', sentence, tasks), size: total };
 }
 

@@ -52,6 +52,10 @@ export interface Claim {
   readonly allowsRecovery?: boolean;
   /** True if a live run may report a violation at once. By default `memory` decides. */
   readonly isFinal?: boolean;
+  /** The claim treats a node that a user has cut off from this one as crashed. */
+  readonly coordinator?: string;
+  /** True if a crash is the claim's premise, so that a paused node cannot count as crashed. */
+  readonly isAboutCrashes?: boolean;
 }
 
 export interface HistoryModel {
@@ -64,7 +68,13 @@ export interface HistoryModel {
 /** A claim without its monitor, as a catalogue lists it. @public */
 export type ClaimInfo = Omit<
   Claim,
-  'monitor' | 'memory' | 'predicate' | 'allowsRecovery' | 'isFinal'
+  | 'monitor'
+  | 'memory'
+  | 'predicate'
+  | 'allowsRecovery'
+  | 'isFinal'
+  | 'coordinator'
+  | 'isAboutCrashes'
 >;
 
 /**
@@ -126,6 +136,7 @@ export const VERDICT_CODES = [
   'claim-error',
   'still-busy',
   'ended-early',
+  'node-absent',
   'pending',
   'stuck',
 ] as const;

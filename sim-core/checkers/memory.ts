@@ -82,6 +82,11 @@ export function isViolationFinal({ memory }: Claim): boolean {
   return typeof memory === 'object' && !memory.isAboutTheEnd;
 }
 
+/** True if a longer run might satisfy a claim that this run violates. */
+export function isJudgedAtEnd(claim: Claim): boolean {
+  return claim.kind === 'eventually' || !(isViolationFinal(claim) || claim.predicate);
+}
+
 /** @deprecated Former names, kept for third-party code. @public */
 export {
   type ClaimMemory as Memory,

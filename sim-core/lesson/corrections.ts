@@ -9,6 +9,7 @@ import { AGREEMENT_CORRECTIONS } from './corrections/agreement.ts';
 import { CLOCKS_CORRECTIONS } from './corrections/clocks.ts';
 import { KVS_CORRECTIONS } from './corrections/kvs.ts';
 import { MESSAGING_CORRECTIONS } from './corrections/messaging.ts';
+import { PREMISE_CORRECTIONS } from './corrections/premises.ts';
 import { QUERIES_CORRECTIONS } from './corrections/queries.ts';
 import { RAFT_CORRECTIONS } from './corrections/raft.ts';
 import { REPLICATION_CORRECTIONS } from './corrections/replication.ts';
@@ -66,14 +67,24 @@ export const CORRECTIONS: readonly Correction[] = [
   ...REPLICATION_CORRECTIONS,
   ...RING_CORRECTIONS,
   ...STORE_CORRECTIONS,
+  ...PREMISE_CORRECTIONS,
 ];
 
-/** This correction applies to every lesson, wherever a verdict has the code `ended-early`. */
-export const EARLY_END: Correction = {
-  after: '0.2.0',
-  lessons: [],
-  sentence: 'A claim is now unknown, instead of violated, if the run ends too soon after a fault.',
-};
+/** These apply to every lesson, wherever a verdict has the code. */
+export const VERDICT_CORRECTIONS: readonly (Correction & { readonly code: string })[] = [
+  {
+    after: '0.2.0',
+    lessons: [],
+    code: 'ended-early',
+    sentence: 'A claim is now unknown, not violated, if the run ends too soon after a fault.',
+  },
+  {
+    after: '0.3.0',
+    lessons: [],
+    code: 'node-absent',
+    sentence: 'A claim no longer expects progress from a node that stays paused or cut off.',
+  },
+];
 
 /** Finds the corrections that can apply to a spec. Checking their `events` requires a run. */
 export function findCorrections(spec: RunSpec): readonly Correction[] {

@@ -1,35 +1,39 @@
 /** The summary of a fault model. */
 import { expect, it } from 'vitest';
+import { FAULT_KINDS } from '../network/fault-kinds.ts';
 import { describeTolerance } from './describe-tolerance.ts';
 import { describeTcpDuplicate } from './tcp-notice.ts';
 import { findTolerance } from './tolerance.ts';
 
 const CLAIMS = ['no-errors', 'kept', 'once'];
 
-function summarise(...assumptions) {
+function summarise(assumptions, mainClaims) {
   const expected = Object.fromEntries(CLAIMS.map((name) => [name, { is: 'holds' }]));
   const lesson = {
     claims: CLAIMS.map((name) => ({ name, kind: 'always' })),
     variants: [{ id: 'fix', kind: 'fixed', expect: expected }],
-    faultModel: { assumptions: assumptions.map((one) => ({ ...one, neededFor: 'safety' })) },
+    faultModel: {
+      mainClaims,
+      assumptions: assumptions.map((one) => ({ ...one, neededFor: 'safety' })),
+    },
   };
-  return describeTolerance(findTolerance({ lesson }, 'fix'), 'safety', String);
+  return describeTolerance(findTolerance({ lesson }, 'fix'), 'safety', (claim) => `${claim}.`);
 }
 
-it('separates tolerated, excluded and restricted faults', () => {
-  const summary = summarise(
-    { faults: ['loss', 'duplication', 'delay', 'partition'], claims: ['kept', 'once'] },
-    { faults: ['restart'], nodes: ['S1'] },
+it('leads with the main claim, and lists what that claim tolerates', () => {
+  const assumptions = [
+    { faults: ['loss', 'duplication', 'delay', 'partition', 'restart'] },
+    { faults: ['pause', 'clock'], claims: ['once'] },
+  ];
+  expect(summarise(assumptions)).toBe(
+    'kept. This holds despite pauses, permanent crashes and clock faults.',
   );
-  expect(summary).toBe(
-    'tolerates pauses, permanent crashes and clock faults. The assumptions rule out message ' +
-      'loss, duplicates, delays and partitions. They restrict restarts and lost disks.',
-  );
+  expect(summarise(assumptions, ['once'])).toBe('once. This holds despite permanent crashes.');
 });
 
-it('names the claims that tolerate more than the others', () => {
-  expect(summarise({ faults: ['pause', 'clock'], claims: ['once'] })).toContain(
-    'For some claims, such as “kept”, it also tolerates pauses and clock faults.',
+it('points to the assumptions if every fault needs one', () => {
+  expect(summarise([{ faults: FAULT_KINDS }])).toBe(
+    'kept. This holds under the assumptions below.',
   );
 });
 

@@ -4,6 +4,7 @@
  */
 import type { Micros } from '../base/time.ts';
 import type { FaultKind } from '../network/fault-kinds.ts';
+import type { EvidenceFinder, ObservedRun } from './evidence/faulty-run.ts';
 
 export type { FaultKind };
 
@@ -14,11 +15,15 @@ export interface FaultModel {
   readonly progressClaims?: readonly string[];
   /** Claims about safety whose kind is *eventually*, because they are judged at the end. */
   readonly safetyClaims?: readonly string[];
+  /** True if enough nodes are running and connected. A lasting outage then excuses no stall. */
+  readonly isAvailable?: (run: ObservedRun) => boolean;
+  /** The claims with which a summary leads. By default, it takes the lesson's first claim. */
+  readonly mainClaims?: readonly string[];
 }
 
 /**
- * A fault breaks an assumption if it meets all of the assumption's conditions. Only the user's
- * faults count, not the lesson's own. A name that ends in `*` matches by prefix.
+ * A run breaks an assumption if one of the user's faults meets all of its conditions, and the run
+ * shows the evidence. A name that ends in `*` matches by prefix.
  */
 export interface Assumption {
   /** "Fencing assumes that Redis keeps its counter." */
@@ -40,6 +45,10 @@ export interface Assumption {
   readonly isSilent?: true;
   /** Only faults of loyal nodes and of the links between them. A traitor may fail in any way. */
   readonly isLoyal?: true;
+  /** Only faults that never end. */
+  readonly isLasting?: true;
+  /** Tests the sentence on the run. Omit it only if every such fault makes the sentence false. */
+  readonly findEvidence?: EvidenceFinder;
   /** The faults are tolerated on this many nodes. Each fault of the network counts as one. */
   readonly upTo?: number;
   /** The faults are tolerated if together they last at most this long. */
@@ -50,6 +59,19 @@ export interface Assumption {
   readonly only?: readonly string[];
   /** The lessons or variants that do not assume this. */
   readonly except?: readonly string[];
+}
+
+/** Leaves out the test, so that a worker can send the assumption to the page. */
+export function toAssumptionInfo({ findEvidence: _, ...info }: Assumption): Assumption {
+  return info;
+}
+
+/** Leaves out the fault model, which has functions. The page reads `listTolerances` instead. */
+export function omitFaultModel<Owner extends { readonly faultModel?: FaultModel }>({
+  faultModel: _,
+  ...rest
+}: Owner): Omit<Owner, 'faultModel'> {
+  return rest;
 }
 
 /** The source of an assumption that Lightcone's model needs, and the real system does not. */

@@ -2,19 +2,19 @@
 import type { ClaimInfo } from '../checkers/claim.ts';
 import type { Family } from './family.ts';
 import { FAULT_KINDS, type FaultKind } from '../network/fault-kinds.ts';
-import type { Assumption, FaultModel } from './fault-model.ts';
+import { toAssumptionInfo, type Assumption, type FaultModel } from './fault-model.ts';
 import type { Lesson, Variant } from './lesson.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 
 /** A variant's fault model, as the page and `list --json` show it. */
-export interface Tolerance {
+export interface Tolerance extends Pick<FaultModel, 'isAvailable'> {
   /** The faults under which every safety claim holds. */
   readonly safety: readonly FaultKind[];
   /** The faults under which every progress claim holds, once partitions and pauses have ended. */
   readonly progress: readonly FaultKind[];
   /** The faults that are tolerated only on some nodes, for some claims or up to a limit. */
   readonly partly: Readonly<Record<Guarantee, readonly FaultKind[]>>;
-  /** The claims that the variant guarantees. */
+  /** The claims that the variant guarantees, the main one first. */
   readonly claims: Readonly<Record<Guarantee, readonly string[]>>;
   readonly assumptions: readonly Assumption[];
 }
@@ -36,7 +36,10 @@ export function findTolerance({ lesson, family }: ModelOwner, variantId: string)
   const model = lesson.faultModel ?? family?.faultModel;
   const variant = lesson.variants.find(({ id }) => id === variantId);
   if (!model || !variant || !isSound(variant)) return null;
-  const held = lesson.claims.filter(({ name }) => variant.expect[name]?.is === 'holds');
+  const isMain = ({ name }: ClaimInfo): number => Number(model.mainClaims?.includes(name) ?? false);
+  const held = lesson.claims
+    .filter(({ name }) => variant.expect[name]?.is === 'holds')
+    .toSorted((a, b) => isMain(b) - isMain(a));
   const listClaims = (guarantee: Guarantee) =>
     held.filter((claim) => classifyClaim(model, claim) === guarantee).map(({ name }) => name);
   const claims = { safety: listClaims('safety'), progress: listClaims('progress') };
@@ -57,13 +60,14 @@ export function findTolerance({ lesson, family }: ModelOwner, variantId: string)
     partly: { safety: listKinds('safety', 'partly'), progress: listKinds('progress', 'partly') },
     claims,
     assumptions,
+    ...(model.isAvailable && { isAvailable: model.isAvailable }),
   };
 }
 
 /** Returns the fault model of each fixed or correct variant, by its id. */
 export function listTolerances(owner: ModelOwner): Tolerances {
   const entries = owner.lesson.variants.map(({ id }) => [id, findTolerance(owner, id)] as const);
-  return Object.fromEntries(entries.flatMap(([id, found]) => (found ? [[id, found]] : [])));
+  return Object.fromEntries(entries.flatMap(([id, found]) => (found ? [[id, toInfo(found)]] : [])));
 }
 
 export function isSound({ kind }: Variant): boolean {
@@ -87,6 +91,10 @@ export function listToleratedFaults(tolerance: Tolerance, claim: string): FaultK
   return FAULT_KINDS.filter((kind) => findExtent(tolerance, [claim], kind) === 'fully');
 }
 
+function toInfo({ isAvailable: _, ...tolerance }: Tolerance): Tolerance {
+  return { ...tolerance, assumptions: tolerance.assumptions.map(toAssumptionInfo) };
+}
+
 function classifyClaim(model: FaultModel, { name, kind }: ClaimInfo): Guarantee {
   if (model.safetyClaims?.includes(name)) return 'safety';
   return kind === 'eventually' || model.progressClaims?.includes(name) ? 'progress' : 'safety';
@@ -99,8 +107,11 @@ function findExtent(
   claims: readonly string[],
   kind: FaultKind,
 ): Extent {
-  const isAgainst = ({ faults }: Assumption) =>
-    faults.includes(kind) || (kind === 'disk-loss' && faults.includes('restart'));
+  const isAgainst = ({ faults, isLasting }: Assumption): boolean => {
+    // Every other kind stands for a fault that ends.
+    if (isLasting && kind !== 'crash') return false;
+    return faults.includes(kind) || (kind === 'disk-loss' && faults.includes('restart'));
+  };
   const byClaim = claims
     .filter((claim) => claim !== NO_ERRORS)
     .map((claim) => listNeededAssumptions(tolerance, claim).filter(isAgainst));
@@ -109,6 +120,6 @@ function findExtent(
 }
 
 function isUnconditional(assumption: Assumption): boolean {
-  const { nodes, links, messages, isSilent, isLoyal, upTo, longerThan } = assumption;
-  return ![nodes, links, messages, isSilent, isLoyal, upTo, longerThan].some(Boolean);
+  const { nodes, links, messages, isSilent, isLoyal, upTo, longerThan, findEvidence } = assumption;
+  return ![nodes, links, messages, isSilent, isLoyal, upTo, longerThan, findEvidence].some(Boolean);
 }

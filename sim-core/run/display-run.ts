@@ -8,6 +8,7 @@ import type { Measurement } from '../checkers/measure.ts';
 import { freezeStepper, freezeRecorder } from '../kernel/frozen.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import { standardStepper } from '../kernel/stepper.ts';
+import { omitFaultModel } from '../lesson/fault-model.ts';
 import type { LinkKind } from '../network/rules.ts';
 import type { NotApplied } from '../spec/intervention-key.ts';
 import { extendRun } from './extend-run.ts';
@@ -116,7 +117,7 @@ export function runForDisplay(
   const played = reader?.played({ variant: spec.variant, parameters, verdicts, measured });
   const diagnoses = diagnose(shown, result);
   return ok({
-    lesson: scenario.lesson,
+    lesson: omitFaultModel(scenario.lesson),
     spec,
     fingerprint: result.fingerprint,
     verdicts: result.verdicts,

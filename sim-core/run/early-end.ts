@@ -2,9 +2,9 @@
  * Runs that end too soon after a fault. A lesson's end time suits its own faults, so a user's fault
  * may leave no time to recover. Such a run is continued, to tell a late recovery from a stall.
  */
-import { formatTime, ms, type Micros } from '../base/time.ts';
+import { formatRoundedTime, ms, type Micros } from '../base/time.ts';
 import { unknown, type Verdict } from '../checkers/claim.ts';
-import { isViolationFinal } from '../checkers/memory.ts';
+import { isJudgedAtEnd } from '../checkers/memory.ts';
 import { isBound } from '../kernel/run-world.ts';
 import type { EndReason } from '../kernel/world.ts';
 import { isLiveId } from '../lesson/live.ts';
@@ -43,8 +43,7 @@ export function excuseEarlyEnd(
   const hasSteps = spec.interventions.some((one) => one.do === 'steps');
   if (ends === undefined || edits.length === 0 || hasSteps) return verdicts;
   let claims = cluster.claims.filter((claim, index) => {
-    const isOpen = claim.kind === 'eventually' || !(isViolationFinal(claim) || claim.predicate);
-    return isOpen && !claim.allowsRecovery && verdicts[index]?.outcome === 'violated';
+    return isJudgedAtEnd(claim) && !claim.allowsRecovery && verdicts[index]?.outcome === 'violated';
   });
   const listHolding = (changes: Partial<Cluster>, interventions: readonly Intervention[]) => {
     if (claims.length === 0) return [];
@@ -70,8 +69,8 @@ export function excuseEarlyEnd(
     const until = holdsAt.get(claim);
     if (until === undefined) return verdict;
     const sentence =
-      `The run ended at ${formatTime(ends)}, too soon after a fault to decide. The claim holds ` +
-      `if the run continues until ${formatTime(until)}.`;
+      `The run ended at ${formatRoundedTime(ends)}, too soon after a fault to decide. The claim holds ` +
+      `if the run continues until ${formatRoundedTime(until)}.`;
     return { claim, kind, ...unknown(sentence), code: 'ended-early' };
   });
 }
@@ -84,12 +83,12 @@ export function listEffectiveEdits({
   return spec.interventions.filter((edit) => !notApplied.includes(edit) || isRepair(edit));
 }
 
-function isRepair(edit: Intervention): boolean {
+export function isRepair(edit: Intervention): boolean {
   return 'fault' in edit && !getDescriptor(edit.fault).interrupts;
 }
 
 /** Returns a time by which the edit is over, if it starts within the run. */
-function findLatestEnd(edit: Intervention, ends: Micros): Micros {
+export function findLatestEnd(edit: Intervention, ends: Micros): Micros {
   if ('until' in edit) return edit.until;
   const lasts = 'fault' in edit ? getFaultDuration(edit.fault) : 0;
   if ('at' in edit) return edit.at + lasts;

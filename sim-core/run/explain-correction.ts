@@ -5,9 +5,15 @@
  * A link gets only the corrections that are later than its revision. Links before 0.4.0 have none,
  * so a correction is also reported only if it can have changed this particular run.
  */
+import { isExercised } from '../checkers/claim.ts';
 import { createMatcher } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
-import { EARLY_END, findCorrections, RELEASES, type Correction } from '../lesson/corrections.ts';
+import {
+  findCorrections,
+  RELEASES,
+  VERDICT_CORRECTIONS,
+  type Correction,
+} from '../lesson/corrections.ts';
 import { writeRunLink, type LinkView, type ParsedLink } from '../spec/link.ts';
 import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
 import { prepareRun, type PreparedRun } from './prepare.ts';
@@ -89,16 +95,18 @@ interface Causes extends Pick<CorrectionReport, 'claims'> {
 export function findCauses(link: ParsedLink, prepared: PreparedRun): Causes | null {
   const { scenario, spec, skipped } = prepared;
   const candidates = findCorrections(spec).filter((one) => mayPredate(link, prepared, one));
-  const mayEndEarly = spec.interventions.length > 0 && mayPredate(link, prepared, EARLY_END);
-  if (candidates.length === 0 && !mayEndEarly) return null;
+  const general = VERDICT_CORRECTIONS.filter(
+    (one) => spec.interventions.length > 0 && mayPredate(link, prepared, one),
+  );
+  if (candidates.length === 0 && general.length === 0) return null;
   const { result, corrections } = runWatching(prepared, candidates);
   const bug = findBug(scenario.lesson, spec.variant, link.view.claim);
   const isBuggy = bug?.variant.id === spec.variant;
   const showsBug = isBuggy && violates(result, bug.claim);
-  const causes = { corrections, bug, showsBug };
+  const causes = { corrections: corrections.filter((one) => !one.isUnexercised), bug, showsBug };
   if (result.fingerprint === link.fingerprint)
-    return selectClaimCorrections(causes, result, mayEndEarly);
-  if (corrections.length === 0) return null;
+    return selectClaimCorrections({ ...causes, corrections }, result, general);
+  if (causes.corrections.length === 0) return null;
   // A skipped edit proves that the link is old.
   if (skipped.length > 0) return causes;
   if (link.fingerprint !== undefined) return isEdited(link, prepared) ? null : causes;
@@ -111,12 +119,18 @@ export function findCauses(link: ParsedLink, prepared: PreparedRun): Causes | nu
 function selectClaimCorrections(
   causes: Causes,
   { verdicts }: RunResult,
-  mayEndEarly: boolean,
+  general: typeof VERDICT_CORRECTIONS,
 ): Causes | null {
   const isJudged = (claim: string) => verdicts.some((one) => one.claim === claim);
-  const early = verdicts.filter(({ code }) => mayEndEarly && code === 'ended-early');
-  const all = [{ ...EARLY_END, claims: early.map(({ claim }) => claim) }, ...causes.corrections];
-  const corrections = all.filter((one) => one.claims?.some(isJudged));
+  const isVacuous = (claim: string) =>
+    verdicts.some((one) => one.claim === claim && !isExercised(one));
+  const byCode = general.map((one): Correction => {
+    const claims = verdicts.filter(({ code }) => code === one.code).map(({ claim }) => claim);
+    return { ...one, claims };
+  });
+  const corrections = [...byCode, ...causes.corrections].filter((one) =>
+    one.claims?.some(one.isUnexercised ? isVacuous : isJudged),
+  );
   const claims = [...new Set(corrections.flatMap((one) => one.claims ?? []))].filter(isJudged);
   return claims.length > 0 ? { ...causes, corrections, claims } : null;
 }

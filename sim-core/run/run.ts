@@ -30,6 +30,7 @@ import { nodeInfo, recordTrace } from '../trace/record.ts';
 import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
 import { getLivenessModel, withoutRestClaims } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
+import { excuseAbsentNodes } from './absent-nodes.ts';
 import { excuseEarlyEnd } from './early-end.ts';
 import { addLassoVerdicts } from './lasso/judge-lasso.ts';
 import { markPending } from './live/pending.ts';
@@ -159,13 +160,23 @@ function isText(setting: Setting): setting is Setting<string> {
 export function runCluster(built: Cluster, spec: RunSpec, options: RunOptions = {}): RunResult {
   const cluster = applyEnd(built, spec);
   const result = simulate(cluster, spec, options);
-  // A link with code keeps its verdicts, which have the code `still-busy` in this case.
-  if (result.ended !== 'planned' || spec.code !== undefined || options.rng) return result;
-  if (spec.open) return result;
+  // A link with code keeps its verdicts, which have the code `still-busy` if it ends early.
+  if (spec.code !== undefined || options.rng || spec.open) return result;
+  if (spec.interventions.length === 0) return result;
   const { stepper, fuzzySteps = false } = options;
   const again = { skipFingerprint: true, fuzzySteps, ...(stepper && { stepper }) };
-  const judge = (other: Cluster, edited: RunSpec) => simulate(other, edited, again);
-  return { ...result, verdicts: excuseEarlyEnd(result, built, judge) };
+  const withoutAbsent = (other: Cluster, judged: RunResult): RunResult => {
+    const verdicts = excuseAbsentNodes(judged, other, (claims, recorder) => {
+      const watched = { ...again, ...(recorder && { recorder }) };
+      return simulate({ ...other, claims }, judged.spec, watched).verdicts;
+    });
+    return { ...judged, verdicts };
+  };
+  const own = withoutAbsent(cluster, result);
+  if (result.ended !== 'planned') return own;
+  const judge = (other: Cluster, edited: RunSpec) =>
+    withoutAbsent(other, simulate(other, edited, again));
+  return { ...own, verdicts: excuseEarlyEnd(own, built, judge) };
 }
 
 /** A run reaches the spec's end even if it is idle, unless it stops after a list of steps. */

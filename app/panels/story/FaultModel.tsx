@@ -1,6 +1,6 @@
 /** The fault model of a fixed or correct variant: what it tolerates, and what it assumes. */
 import { CARDS } from '../../../scenarios/cards.ts';
-import { count } from '../../../sim-core/base/format.ts';
+import { capitalise, count } from '../../../sim-core/base/format.ts';
 import { describeTolerance } from '../../../sim-core/lesson/describe-tolerance.ts';
 import { OURS, type Assumption } from '../../../sim-core/lesson/fault-model.ts';
 import type { Tolerance } from '../../../sim-core/lesson/tolerance.ts';
@@ -54,20 +54,23 @@ export function LessonLink({ run, about }: { readonly run: OpenRun; readonly abo
 }
 
 function Guarantees({ run, tolerance }: { readonly run: OpenRun; readonly tolerance: Tolerance }) {
-  const getName = (claim: string) => {
-    const verdict = run.verdicts.find((one) => one.claim === claim);
-    return verdict ? (verdict.didNotHappen ?? formatClaimName(verdict)) : null;
+  const describeClaim = (claim: string): string => {
+    const info = run.lesson.claims.find(({ name }) => name === claim);
+    const sentence = info?.sentence ?? claim;
+    if (info?.kind !== 'never') return capitalise(sentence);
+    const absence = run.trace.data.guide?.didNotHappen?.[claim];
+    return absence ? `${absence}.` : `This never happens: “${sentence}”`;
   };
-  return (
-    <>
-      <p>
-        <strong>Safety</strong> {describeTolerance(tolerance, 'safety', getName)}
-      </p>
-      <p>
-        <strong>Progress</strong> {describeTolerance(tolerance, 'progress', getName)}
-      </p>
-    </>
-  );
+  return (['safety', 'progress'] as const).map((guarantee) => {
+    const text = describeTolerance(tolerance, guarantee, describeClaim);
+    return (
+      text && (
+        <p key={guarantee}>
+          <strong>{capitalise(guarantee)}:</strong> <Prose text={text} />
+        </p>
+      )
+    );
+  });
 }
 
 function describeScope({ neededFor, claims = [], source }: Assumption, run: OpenRun): string {

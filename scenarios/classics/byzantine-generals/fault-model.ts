@@ -1,5 +1,7 @@
 /** Fault model of OM(1). Any fault of the traitor is tolerated. */
 import { ms } from '../../../sim-core/base/time.ts';
+import { citeEvent, mapHandlers, selectEvents } from '../../../sim-core/lesson/evidence/events.ts';
+import type { FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 
 const PAPER = 'Accounts of Lamport, Shostak and Pease (1982)';
@@ -24,6 +26,7 @@ export const faultModel: FaultModel = {
       faults: ['delay', 'pause'],
       longerThan: ms(39),
       isLoyal: true,
+      findEvidence: findMissedRound,
       lesson: 'ring/false-suspicion',
     },
     {
@@ -56,3 +59,18 @@ export const faultModel: FaultModel = {
     },
   ],
 };
+
+/** Orders belong to the first round, and relays to the second. */
+function findMissedRound(run: FaultyRun): string | null {
+  const handlers = mapHandlers(run);
+  const traitors = selectEvents(run, { kind: 'fact', data: { shape: 'traitor' } }).map(
+    ({ node }) => node,
+  );
+  for (const { index, node, peer, type } of run.sends) {
+    if (traitors.includes(node) || traitors.includes(peer)) continue;
+    const ends = selectEvents(run, { kind: 'timerFired', node: peer })[type === 'order' ? 0 : 1];
+    if (ends && ends.index < (handlers.get(index)?.index ?? Infinity))
+      return citeEvent(ends, () => `${peer}’s round ended without ${node}’s ${type}`);
+  }
+  return null;
+}

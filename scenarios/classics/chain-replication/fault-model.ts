@@ -1,5 +1,8 @@
 /** Fault model: Chain replication. */
 import { ms } from '../../../sim-core/base/time.ts';
+import { citeEvent, selectEvents } from '../../../sim-core/lesson/evidence/events.ts';
+import type { FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
+import { selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
 import { OURS, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -15,6 +18,7 @@ export const faultModel: FaultModel = {
       faults: ['pause', 'delay'],
       nodes: ['S*', 'master'],
       longerThan: ms(280),
+      findEvidence: findRemovedServer,
       lesson: 'ring/false-suspicion',
     },
     {
@@ -25,6 +29,7 @@ export const faultModel: FaultModel = {
       faults: ['loss', 'partition'],
       links: ['master>S*', 'S*>master'],
       messages: ['ping', 'pong'],
+      findEvidence: findRemovedServer,
       lesson: 'ring/false-suspicion',
     },
     {
@@ -34,6 +39,7 @@ export const faultModel: FaultModel = {
       neededFor: 'safety',
       faults: ['clock'],
       nodes: ['master'],
+      findEvidence: findRemovedServer,
       lesson: 'ring/false-suspicion',
     },
     {
@@ -44,6 +50,10 @@ export const faultModel: FaultModel = {
       faults: ['crash', 'restart'],
       nodes: ['S*'],
       upTo: 1,
+      findEvidence: (run) =>
+        selectNodes(run, 'S*').every((node) => hasCrashed(run, node) || run.end.isPaused(node))
+          ? 'All three servers have failed.'
+          : null,
       lesson: 'store/one-copy',
     },
     {
@@ -64,3 +74,27 @@ export const faultModel: FaultModel = {
     },
   ],
 };
+
+function hasCrashed(run: FaultyRun, node: string, before = Infinity): boolean {
+  return selectEvents(run, { kind: 'crash', node }).some(({ index }) => index < before);
+}
+
+/** The master removes each server that has not answered its ping when the timeout fires. */
+function findRemovedServer(run: FaultyRun): string | null {
+  for (const timeout of selectEvents(run, { kind: 'timerFired', node: 'master' })) {
+    const live = selectNodes(run, 'S*').find((server) => {
+      const own = run.events
+        .slice(0, timeout.index)
+        .filter(({ node, peer }) => node === 'master' && peer === server);
+      const ping = own.findLast(({ kind, type }) => kind === 'send' && type === 'ping');
+      const isAnswered = own.some(
+        ({ kind, request }) => kind === 'deliver' && request === ping?.request,
+      );
+      const isMasterFaulty = run.faults.some(({ node }) => node === 'master');
+      return ping && (!isAnswered || isMasterFaulty) && !hasCrashed(run, server, timeout.index);
+    });
+    if (live)
+      return citeEvent(timeout, () => 'the master gave up on a server that had not crashed');
+  }
+  return null;
+}

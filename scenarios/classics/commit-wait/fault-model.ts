@@ -1,4 +1,8 @@
 /** Fault model: Commit wait. */
+import { getFields } from '../../../sim-core/base/fields.ts';
+import { formatRoundedTime } from '../../../sim-core/base/time.ts';
+import { citeEvent, listClockErrors } from '../../../sim-core/lesson/evidence/events.ts';
+import type { FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import { type FaultModel, OURS } from '../../../sim-core/lesson/fault-model.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -10,6 +14,7 @@ export const faultModel: FaultModel = {
       neededFor: 'safety',
       faults: ['clock'],
       nodes: ['S1', 'S2'],
+      findEvidence: findWrongClock,
       lesson: 'classics/physical-clocks',
     },
     {
@@ -31,3 +36,11 @@ export const faultModel: FaultModel = {
     },
   ],
 };
+
+function findWrongClock(run: FaultyRun): string | null {
+  const wrong = listClockErrors(run).find(
+    ({ event, error }) => Math.abs(error) > Number(getFields(event.data)['uncertainty']),
+  );
+  const time = formatRoundedTime(Math.abs(wrong?.error ?? 0));
+  return citeEvent(wrong?.event, ({ node }) => `${node}’s clock was off by ${time}`);
+}

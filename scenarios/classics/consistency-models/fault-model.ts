@@ -1,4 +1,6 @@
 /** Fault model: Consistency models and CAP. */
+import { findLateMessage } from '../../../sim-core/lesson/evidence/events.ts';
+import { anyOf, findNodeFault } from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import { OURS, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -35,6 +37,7 @@ export const faultModel: FaultModel = {
       neededFor: 'progress',
       faults: ['loss', 'partition', 'crash', 'restart'],
       nodes: ['leader'],
+      findEvidence: anyOf(findLateMessage(Infinity), findNodeFault('crash', 'restart')),
       only: [...LINEARIZABLE, SEQUENTIAL],
       lesson: 'rpc/blocked-forever',
     },

@@ -1,4 +1,6 @@
 /** Fault model of Paxos: nodes may stop and restart, and messages may be lost, late or repeated. */
+import { matchesName, type FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
+import { countMajority, selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 
 const PAPER = 'Lamport, Paxos Made Simple (2001)';
@@ -20,6 +22,7 @@ export const faultModel: FaultModel = {
       faults: ['crash'],
       nodes: ['A*'],
       upTo: 1,
+      findEvidence: findMissingAcceptors,
       lesson: 'raft/leader-in-the-minority',
     },
     {
@@ -42,4 +45,24 @@ export const faultModel: FaultModel = {
       lesson: 'raft/election',
     },
   ],
+  isAvailable(run) {
+    const others = run.nodes.filter((node) => !matchesName('A*', node));
+    const acceptors = selectNodes(run, 'A*');
+    const reached = acceptors.filter((one) =>
+      others.every((node) => run.end.isConnected(one, node)),
+    );
+    const group = run.end.findLargestGroup([...others, ...reached]);
+    return (
+      others.every((node) => group.includes(node)) &&
+      group.length >= others.length + countMajority(acceptors)
+    );
+  },
 };
+
+function findMissingAcceptors(run: FaultyRun): string | null {
+  const acceptors = selectNodes(run, 'A*');
+  const { length } = acceptors.filter((node) => run.end.isRunning(node));
+  return length < countMajority(acceptors)
+    ? `That leaves ${length} of ${acceptors.length} acceptors.`
+    : null;
+}

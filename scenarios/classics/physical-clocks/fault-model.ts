@@ -1,6 +1,15 @@
 /** Fault model: Hybrid logical clocks. */
+import { formatRoundedTime, ms } from '../../../sim-core/base/time.ts';
+import { findLateMessage, listClockErrors } from '../../../sim-core/lesson/evidence/events.ts';
+import {
+  anyOf,
+  findNodeFault,
+  type FaultyRun,
+} from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import { type FaultModel, OURS } from '../../../sim-core/lesson/fault-model.ts';
 import { prose } from '../../vocabulary.ts';
+
+const DEFAULT_SKEW = ms(40);
 
 export const faultModel: FaultModel = {
   assumptions: [
@@ -19,6 +28,7 @@ export const faultModel: FaultModel = {
       neededFor: 'safety',
       faults: ['clock'],
       claims: ['the-hlc-leads-by-at-most-the-skew'],
+      findEvidence: findWideSkew,
       lesson: 'classics/commit-wait',
     },
     {
@@ -28,8 +38,15 @@ export const faultModel: FaultModel = {
       neededFor: 'progress',
       claims: ['the-replicas-agree'],
       faults: ['loss', 'partition', 'restart'],
+      findEvidence: anyOf(findLateMessage(Infinity), findNodeFault('restart')),
       lesson: 'classics/gossip',
     },
   ],
   safetyClaims: ['the-last-edit-wins'],
 };
+
+function findWideSkew(run: FaultyRun): string | null {
+  const errors = listClockErrors(run).map(({ error }) => error);
+  const skew = Math.max(...errors) - Math.min(...errors);
+  return skew > DEFAULT_SKEW ? `The clocks differed by ${formatRoundedTime(skew)}.` : null;
+}

@@ -1,4 +1,8 @@
 /** Fault model: Primary-backup replication. */
+import { getFields } from '../../../sim-core/base/fields.ts';
+import { findEarlyEvent, selectEvents } from '../../../sim-core/lesson/evidence/events.ts';
+import type { FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
+import { selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
 import {
   OURS,
   TCP_NEVER_DUPLICATES,
@@ -26,6 +30,7 @@ export const faultModel: FaultModel = {
       nodes: ['S*'],
       upTo: 1,
       claims: ['acknowledged-writes-survive'],
+      findEvidence: findLostPrimary,
       lesson: 'store/one-copy',
     },
     TCP_NEVER_DUPLICATES,
@@ -36,6 +41,7 @@ export const faultModel: FaultModel = {
       neededFor: 'progress',
       faults: ['crash', 'restart'],
       nodes: ['S*'],
+      findEvidence: findLostPrimary,
       lesson: 'store/one-copy',
     },
     {
@@ -44,6 +50,11 @@ export const faultModel: FaultModel = {
       neededFor: 'progress',
       faults: ['crash', 'restart'],
       nodes: ['S2'],
+      findEvidence: findEarlyEvent(
+        { kind: 'crash', node: 'S2' },
+        { kind: 'send', node: 'S2', type: 'transfer' },
+        'S2 crashed before it had become primary',
+      ),
       lesson: 'store/one-copy',
     },
     {
@@ -64,3 +75,24 @@ export const faultModel: FaultModel = {
     },
   ],
 };
+
+/** In the latest view, no server that is still running has the state. */
+function findLostPrimary(run: FaultyRun): string | null {
+  const change = selectEvents(run, { kind: 'send', node: 'views', type: 'view' }).at(-1);
+  const view = Number(getFields(change?.data ?? null)['view'] ?? 1);
+  const holders = ['primary', 'backup'].flatMap((role) => {
+    return selectEvents(run, {
+      kind: 'fact',
+      data: { shape: 'span start', name: `${role}, view ${view}` },
+    });
+  });
+  const isKept = holders.some(({ node, index }) => {
+    return (
+      run.end.isRunning(node) &&
+      selectEvents(run, { kind: 'crash', node }).every((one) => one.index < index)
+    );
+  });
+  const running = selectNodes(run, 'S*').filter((node) => run.end.isRunning(node));
+  if (running.length < 2) return 'No second server is left to be the backup.';
+  return isKept ? null : `No running server has the state of view ${view}.`;
+}

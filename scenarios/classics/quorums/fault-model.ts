@@ -1,4 +1,8 @@
 /** Fault model of ABD: reliable links with any delay, and nodes that stop for good. */
+import { isLeftOpen } from '../../../sim-core/kernel/event.ts';
+import { selectEvents } from '../../../sim-core/lesson/evidence/events.ts';
+import type { FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
+import { countMajority, selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -23,6 +27,7 @@ export const faultModel: FaultModel = {
       faults: ['crash', 'loss'],
       nodes: ['R*'],
       upTo: 1,
+      findEvidence: findMissingReplies,
       lesson: 'raft/leader-in-the-minority',
     },
     {
@@ -30,7 +35,22 @@ export const faultModel: FaultModel = {
       source: PAPER,
       neededFor: 'progress',
       faults: ['partition'],
+      findEvidence: findMissingReplies,
       lesson: 'rpc/blocked-forever',
     },
   ],
 };
+
+function findMissingReplies(run: FaultyRun): string | null {
+  const replicas = selectNodes(run, 'R*');
+  for (const { node } of run.events.filter(isLeftOpen)) {
+    const request = selectEvents(run, { kind: 'send', node }).at(-1)?.request;
+    const replies = selectEvents(run, { kind: 'deliver', node }).filter(
+      (one) => one.request === request,
+    );
+    const { size } = new Set(replies.map(({ peer }) => peer));
+    if (size < countMajority(replicas))
+      return `The last request of ${node} got replies from ${size} of ${replicas.length} replicas.`;
+  }
+  return null;
+}

@@ -24,7 +24,7 @@ export const faultModel: FaultModel = {
       sentence: 'A snapshot completes only if every marker arrives.',
       source: SOURCE,
       neededFor: 'progress',
-      faults: ['loss'],
+      faults: ['loss', 'partition'],
       messages: ['marker'],
       lesson: 'classics/two-generals',
     },

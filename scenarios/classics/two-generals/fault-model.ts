@@ -1,5 +1,7 @@
 /** Fault model of the two generals. They agree only if nothing is lost or late. */
 import { ms } from '../../../sim-core/base/time.ts';
+import { citeEvent, mapHandlers, selectEvents } from '../../../sim-core/lesson/evidence/events.ts';
+import type { FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 
 const PAPER = 'Accounts of Akkoyunlu, Ekanadham and Huber (1975)';
@@ -22,6 +24,7 @@ export const faultModel: FaultModel = {
       claims: AGREEMENT,
       faults: ['delay', 'pause'],
       longerThan: ms(19),
+      findEvidence: findUnreadMessage,
       lesson: 'ring/false-suspicion',
     },
     {
@@ -41,3 +44,13 @@ export const faultModel: FaultModel = {
     },
   ],
 };
+
+function findUnreadMessage(run: FaultyRun): string | null {
+  const handlers = mapHandlers(run);
+  const dawn = selectEvents(run, { kind: 'timerFired', type: 'dawn' }).find(({ node, index }) => {
+    return run.sends.some(
+      (one) => one.peer === node && index < (handlers.get(one.index)?.index ?? Infinity),
+    );
+  });
+  return citeEvent(dawn, ({ node }) => `dawn came before ${node} had read every message`);
+}

@@ -1,4 +1,5 @@
 /** Fault model of two-phase commit: it is safe while the logs survive, but it can block. */
+import { mapHandlers } from '../../../sim-core/lesson/evidence/events.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 
 const PAPER = 'Gray and Lamport, Consensus on Transaction Commit';
@@ -27,6 +28,10 @@ export const faultModel: FaultModel = {
       claims: ['a-participant-votes'],
       faults: ['loss', 'partition', 'restart'],
       messages: ['prepare'],
+      findEvidence: (run) => {
+        const handlers = mapHandlers(run);
+        return run.sends.some(({ index }) => handlers.has(index)) ? null : 'No participant got it.';
+      },
       lesson: 'classics/two-generals',
       only: ['classics/two-phase-commit coordinator-stays-down'],
     },

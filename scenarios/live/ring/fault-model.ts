@@ -1,5 +1,13 @@
 /** Fault model of the live ring: the assumptions of the repaired ring, for any size. */
+import { anyOf, findNodeFault } from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import { OURS, type Assumption, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
+import {
+  findNoMemberLeft,
+  findPauseInJob,
+  findUnrecordedJob,
+  hasWorkingCore,
+} from '../../ring/evidence.ts';
+import { LEASE_IS_RENEWED } from '../../ring/fault-model.ts';
 import { MASTERS, MEMBERS } from './nodes.ts';
 
 /** The claims that need a dropped member to stop in time. */
@@ -18,8 +26,10 @@ const ASSUMPTIONS: readonly Omit<Assumption, 'source'>[] = [
     claims: STOPS_IN_TIME,
     faults: ['pause', 'clock'],
     nodes: MEMBERS,
+    findEvidence: anyOf(findPauseInJob, findNodeFault('clock')),
     lesson: 'locks/lease',
   },
+  LEASE_IS_RENEWED,
   {
     sentence: 'The Master assumes that its clock keeps time while it waits for a silent member.',
     neededFor: 'safety',
@@ -35,6 +45,7 @@ const ASSUMPTIONS: readonly Omit<Assumption, 'source'>[] = [
     faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'crash'],
     nodes: ['Record'],
     links: MEMBERS.map((member) => `${member}>Record`),
+    findEvidence: findUnrecordedJob,
     lesson: 'ring/jobs',
   },
   {
@@ -57,10 +68,13 @@ const ASSUMPTIONS: readonly Omit<Assumption, 'source'>[] = [
     neededFor: 'progress',
     faults: ['crash'],
     nodes: MEMBERS,
+    findEvidence: findNoMemberLeft,
     lesson: 'ring/member-dies',
   },
 ];
 
 export const FAULT_MODEL: FaultModel = {
   assumptions: ASSUMPTIONS.map((assumption) => ({ ...assumption, source: OURS })),
+  isAvailable: hasWorkingCore,
+  mainClaims: ['result-recorded-twice'],
 };

@@ -10,7 +10,11 @@ import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { findTolerance, type Tolerance } from '../../../sim-core/lesson/tolerance.ts';
 import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
 import { diagnose } from '../../../sim-core/run/assumptions/diagnose.ts';
-import { listUserFaults, recordFaults } from '../../../sim-core/run/assumptions/user-faults.ts';
+import {
+  listUserFaults,
+  observeRun,
+  recordFaults,
+} from '../../../sim-core/run/assumptions/user-faults.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import type { LivePlayer } from '../../../sim-core/run/live/player.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
@@ -157,7 +161,8 @@ function addToReport(
   fail: Fail,
 ): void {
   const faults = listUserFaults(result, recorder);
-  const isCovered = (claim: string) => findBreaches(tolerance, claim, faults).length === 0;
+  const run = observeRun(result, recorder);
+  const isCovered = (claim: string) => findBreaches(tolerance, claim, faults, run).length === 0;
   const isSafe = tolerance.claims.safety.every(isCovered);
   counts.actions += result.spec.interventions.length;
   counts.events += result.events;

@@ -1,6 +1,6 @@
 /** A guess at the actions that a fault model tolerates. The finished run decides. */
 import type { Tolerance } from '../../../sim-core/lesson/tolerance.ts';
-import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
+import { listPossibleBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
 import type { UserFault } from '../../../sim-core/run/assumptions/user-faults.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 
@@ -15,7 +15,9 @@ export function isTolerated(
   // An assumption reads no other fields.
   const faults = [{ ...fault, lasts: 1 } as UserFault];
   const { safety, progress } = tolerance.claims;
-  return [...safety, ...progress].every((one) => findBreaches(tolerance, one, faults).length === 0);
+  return [...safety, ...progress].every(
+    (one) => listPossibleBreaches(tolerance, one, faults).length === 0,
+  );
 }
 
 function toFault(action: LiveAction, nodes: readonly string[]): Partial<UserFault> | null {

@@ -50,6 +50,8 @@ const VARIANTS: Readonly<Record<string, VariantConfig>> = {
 /** Start of the partition: after the reply to A's first command and before its second is sent. */
 const PARTITION_AT = ms(390);
 
+const ROUND_TRIP = ms(20);
+
 const SIDES = [
   ['A', 'S1', 'S2'],
   ['B', 'S3', 'S4', 'S5'],
@@ -83,7 +85,8 @@ function build(variant: string, parameters: Parameters): Cluster {
     network: datagrams(),
     script: [at(PARTITION_AT, partition(...SIDES)), at(healsAt, heal())],
     claims: selectClaims(lesson, variant, [
-      minorityClientGetsNoReply('A', SIDES),
+      // S1 checks its quorum once per timeout, and the first check may still succeed.
+      minorityClientGetsNoReply('A', SIDES, 2 * electionTimeout.high + ROUND_TRIP),
       minorityClientNotAcked('A', SIDES),
       committedInMinority('S1', SIDES),
       minorityEntryDeleted('S1', SIDES),

@@ -5,6 +5,7 @@
 import { ratio } from '../../../sim-core/base/integers.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
+import type { TimedFault } from '../../../sim-core/kernel/script.ts';
 import {
   clockDrift,
   crash,
@@ -18,6 +19,7 @@ import {
 } from '../../../sim-core/network/faults.ts';
 import { SWARM_KINDS } from '../../../sim-core/network/swarm.ts';
 import type { Fault, Intervention, MessageName, Rule } from '../../../sim-core/spec/spec.ts';
+import { getDescriptor } from '../../../sim-core/trace/faults/descriptors.ts';
 import type { Picker } from './pick.ts';
 import type { RunContents } from './random-faults.ts';
 
@@ -52,6 +54,32 @@ export function drawEdit(contents: RunContents, pick: Picker): Edit {
     others.push(...listLinkEdits(message, target, pick), ...listNetworkEdits(nodes, target, pick));
   }
   return pick(pick([common, others]));
+}
+
+/** Pauses or isolates a node for good. */
+export function drawOutage({ nodes, moments }: RunContents, pick: Picker): Edit {
+  return [{ do: 'fault', at: 1 + pick(moments), fault: pick([pause, isolate])(pick(nodes)) }];
+}
+
+/** Ends one of a run's lasting faults early. Returns nothing if the run has no such fault. */
+export function drawRepair(faults: readonly TimedFault[], ends: Micros, pick: Picker): Edit {
+  const edits = faults.flatMap(({ at, fault }, index): Edit[] => {
+    const repair = findRepair(fault);
+    if (repair === null) return [];
+    const isEnd = (later: TimedFault) => getDescriptor(fault).isEndedBy?.(fault, later.fault);
+    const span = Math.max(1, (faults.slice(index + 1).find(isEnd)?.at ?? ends) - at);
+    const after = 1 + pick.below(Math.min(span, pick([span, pick(DURATIONS)])));
+    return [[{ do: 'fault', at: at + after, fault: repair }]];
+  });
+  return edits.length > 0 ? pick(edits) : [];
+}
+
+function findRepair(fault: Fault): Fault | null {
+  if (fault.type === 'partition') return heal();
+  if (fault.type === 'crash') return restart(fault.node);
+  if (fault.type === 'pause') return resume(fault.node);
+  if (fault.type === 'clog') return { ...fault, type: 'unclog' };
+  return fault.type === 'weather' && fault.rules.length > 0 ? { type: 'weather', rules: [] } : null;
 }
 
 /** Injects the first fault at the target's time, and the second after its duration. */

@@ -6,7 +6,7 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { OURS } from '../../../sim-core/lesson/fault-model.ts';
 import { findTolerance } from '../../../sim-core/lesson/tolerance.ts';
 import { crash, restart, THAT_NODE } from '../../../sim-core/network/faults.ts';
-import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
+import { listPossibleBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
 import { listUserFaults, recordFaults } from '../../../sim-core/run/assumptions/user-faults.ts';
 import { diagnose } from '../../../sim-core/run/assumptions/diagnose.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
@@ -89,7 +89,7 @@ it('tolerates the crash of a traitor, but not of a loyal general', () => {
       { do: 'fault', at: 1, fault: crash(node) },
     ]);
     const tolerance = findTolerance(generals, 'four-generals');
-    return findBreaches(tolerance, 'loyal-lieutenants-agree', faults).length === 0;
+    return listPossibleBreaches(tolerance, 'loyal-lieutenants-agree', faults).length === 0;
   };
   expect(['C', 'L1', 'L2', 'L3'].filter(isTolerated)).toEqual(['L3']);
 });

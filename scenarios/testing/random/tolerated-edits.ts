@@ -1,37 +1,40 @@
 /**
  * The sweep of tolerated edits. A variant gets one random edit, and then a second one that targets
- * the edited run. Every claim whose assumptions the edits respect must hold.
+ * the edited run. A diagnosis must explain every violation by an assumption that the run broke.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
-import { START } from '../../../sim-core/base/time.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import { combineRecorders } from '../../../sim-core/kernel/recorder.ts';
 import { standardStepper } from '../../../sim-core/kernel/stepper.ts';
-import { checkInterventions } from '../../../sim-core/lesson/check-script.ts';
 import { describeIntervention } from '../../../sim-core/lesson/describe-fault.ts';
 import type { Cluster, Scenario } from '../../../sim-core/lesson/scenario.ts';
-import {
-  findTolerance,
-  RUN_IS_BOUNDED,
-  type Tolerance,
-} from '../../../sim-core/lesson/tolerance.ts';
+import { findTolerance, type Tolerance } from '../../../sim-core/lesson/tolerance.ts';
 import { findBreaches } from '../../../sim-core/run/assumptions/breaches.ts';
-import { listUserFaults, recordFaults } from '../../../sim-core/run/assumptions/user-faults.ts';
-import type { FaultLog, UserFault } from '../../../sim-core/run/assumptions/user-faults.ts';
+import { diagnose } from '../../../sim-core/run/assumptions/diagnose.ts';
+import {
+  listUserFaults,
+  observeRun,
+  recordFaults,
+} from '../../../sim-core/run/assumptions/user-faults.ts';
+import type { FaultLog } from '../../../sim-core/run/assumptions/user-faults.ts';
+import { checkEdits, type PreparedRun } from '../../../sim-core/run/prepare.ts';
 import { buildCluster, runCluster, type RunResult } from '../../../sim-core/run/run.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { createPicker, type Picker } from './pick.ts';
-import { drawEdit } from './random-edit.ts';
+import { drawEdit, drawOutage, drawRepair } from './random-edit.ts';
 import type { RunContents } from './random-faults.ts';
 import { recordContents } from './random-spec.ts';
 
 export interface EditSweep {
-  /** Runs in which every edit took effect, and at least one claim had to hold. */
+  /** All edited runs, within the fault model or not. */
+  readonly edited: number;
+  /** Runs in which the new edit took effect, and at least one claim had to hold. */
   readonly runs: number;
   readonly pairs: number;
   /** The runs in which every claim had to hold, those about progress too. */
   readonly whole: number;
+  /** Those that no assumption explains. */
   readonly violations: readonly Violation[];
 }
 
@@ -40,7 +43,7 @@ interface Violation extends Pick<Verdict, 'claim' | 'sentence'> {
   readonly link: string;
 }
 
-interface ObservedRun {
+interface SweptRun {
   readonly result: RunResult;
   readonly contents: RunContents;
   readonly log: FaultLog;
@@ -60,22 +63,24 @@ export function sweepEdits(
   const tolerance = findTolerance(scenario, variant);
   assert(tolerance !== null, `${id}, ${variant} has a fault model`);
   const plain = { scenario: id, variant, parameters: {}, interventions: [] };
-  const cluster = buildCluster(scenario, plain);
+  const built = buildCluster(scenario, plain);
+  const cluster = { ...built, bounds: { events: MAX_EVENTS, ...built.bounds } };
   const observe = createObserver(cluster, scenario.family?.declaresEvents ?? false);
   const pick = createPicker(seed, `edits ${id} ${variant}`);
-  const claimCount = listGuaranteed(tolerance, []).length;
-  const counts = { runs: 0, pairs: 0, whole: 0 };
+  const claimCount = Object.values(tolerance.claims).flat().length;
+  const counts = { edited: 0, runs: 0, pairs: 0, whole: 0 };
   const violations: Violation[] = [];
-  const addEdit = (before: ObservedRun): ObservedRun | null => {
-    const spec = counts.runs < runs && drawTolerated(before, cluster, tolerance, pick);
-    const after = spec && observe(spec);
-    if (!after) return null;
-    const faults = listUserFaults(after.result, after.log);
-    const claims = listGuaranteed(tolerance, faults);
-    const found = listViolations(after.result, claims);
+  const addEdit = (before: SweptRun): SweptRun | null => {
+    const spec = counts.runs < runs && addRandomEdit(before, cluster, pick);
+    if (!spec) return null;
+    const after = observe(spec);
+    const found = listUnexplained({ scenario, cluster, spec, skipped: [] }, after.result);
     violations.push(...found);
+    counts.edited++;
+    const claims = listGuaranteed(tolerance, after);
     const isPair = before.result.spec.interventions.length > 0;
-    if (faults.length < (isPair ? 2 : 1) || claims.length === 0) return null;
+    const added = spec.interventions[before.result.spec.interventions.length];
+    if (after.result.notApplied.some((edit) => edit === added) || claims.length === 0) return null;
     counts.runs++;
     if (isPair) counts.pairs++;
     if (claims.length === claimCount) counts.whole++;
@@ -92,17 +97,13 @@ export function sweepEdits(
   return { ...counts, violations };
 }
 
-function createObserver(
-  cluster: Cluster,
-  skipsUnreadEvents: boolean,
-): (spec: RunSpec) => ObservedRun {
-  const bounded = { ...cluster, bounds: { events: MAX_EVENTS, ...cluster.bounds } };
+function createObserver(cluster: Cluster, skipsUnreadEvents: boolean): (spec: RunSpec) => SweptRun {
   const options = { stepper: standardStepper(), skipFingerprint: true, skipsUnreadEvents };
   return (spec) => {
     const [log, contents] = [recordFaults(), recordContents()];
     const recorder = combineRecorders([log, contents]);
     try {
-      const result = runCluster(bounded, spec, { ...options, recorder });
+      const result = runCluster(cluster, spec, { ...options, recorder });
       return { result, log, contents: contents.finish(result.ends) };
     } catch (cause) {
       throw new Error(`${writeLink({ spec, view: {} })} throws ${String(cause)}`, { cause });
@@ -110,30 +111,30 @@ function createObserver(
   };
 }
 
-/** Adds an edit to a run's spec. Returns null if that is invalid, or voids every guarantee. */
-function drawTolerated(
-  { result, contents, log }: ObservedRun,
-  { nodes, script }: Cluster,
-  tolerance: Tolerance,
+/** Returns null if the edit does not fit the run's other faults. */
+function addRandomEdit(
+  { result, contents, log }: SweptRun,
+  cluster: Cluster,
   pick: Picker,
 ): RunSpec | null {
-  const interventions = [...result.spec.interventions, ...drawEdit(contents, pick)];
-  if (!checkInterventions(interventions, nodes, script).ok) return null;
-  const spec = { ...result.spec, interventions };
-  const planned = listUserFaults({ spec, notApplied: [], ends: START }, { ...log, faults: [] });
-  return listGuaranteed(tolerance, planned).length > 0 ? spec : null;
+  const share = pick.below(20);
+  const repair = share < 4 ? drawRepair(log.faults, result.ends, pick) : [];
+  const edit = repair.length > 0 ? repair : (share === 4 ? drawOutage : drawEdit)(contents, pick);
+  const interventions = [...result.spec.interventions, ...edit];
+  return checkEdits(interventions, cluster).ok ? { ...result.spec, interventions } : null;
 }
 
-/** A run must also end, but that alone is no guarantee. */
-function listGuaranteed(tolerance: Tolerance, faults: readonly UserFault[]): string[] {
-  const isGuaranteed = (claim: string) => findBreaches(tolerance, claim, faults).length === 0;
-  const claims = Object.values(tolerance.claims).flat().filter(isGuaranteed);
-  return claims.length > 0 && isGuaranteed(RUN_IS_BOUNDED) ? [...claims, RUN_IS_BOUNDED] : claims;
+function listGuaranteed(tolerance: Tolerance, { result, log }: SweptRun): string[] {
+  const [faults, run] = [listUserFaults(result, log), observeRun(result, log)];
+  const claims = Object.values(tolerance.claims).flat();
+  return claims.filter((claim) => findBreaches(tolerance, claim, faults, run).length === 0);
 }
 
-function listViolations({ spec, verdicts }: RunResult, claims: readonly string[]): Violation[] {
+function listUnexplained(prepared: PreparedRun, result: RunResult): Violation[] {
+  const { spec, verdicts } = result;
+  const claims = diagnose(prepared, result).flatMap((one) => (one.assumption ? [] : one.claims));
   return verdicts
-    .filter(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim))
+    .filter(({ claim }) => claims.includes(claim))
     .map(({ claim, sentence }) => {
       const edits = spec.interventions.map((one) => describeIntervention(one)).join('; ');
       return { claim, sentence, edits, link: writeLink({ spec, view: {} }) };

@@ -18,6 +18,8 @@ export interface Correction {
   readonly events?: readonly Pattern[];
   /** The claims whose verdicts can change although the run and its fingerprint stay the same. */
   readonly claims?: readonly string[];
+  /** True if it only makes those claims not exercised, and so explains no other difference. */
+  readonly isUnexercised?: true;
   /** User-facing description of the correction. */
   readonly sentence: string;
   /** Parts that no longer exist. An old link may name them in an edit. */

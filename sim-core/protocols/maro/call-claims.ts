@@ -251,7 +251,7 @@ export function goesOnAtOnce(master: NodeId): Claim {
 
 /** Holds if every worker that is running at the end has finished some work. */
 export function workIsDone(workers: readonly NodeId[]): Claim {
-  return checkCalls(words.WORK_IS_DONE, ({ calls, run, dead }) => {
+  const claim = checkCalls(words.WORK_IS_DONE, ({ calls, run, dead }) => {
     const done = (name: NodeId) => listWork(calls, name).find(({ outcome }) => outcome === 'ok');
     const living = workers.filter((name) => !dead.has(name) || done(name));
     const idle = living.filter((name) => !done(name));
@@ -263,6 +263,7 @@ export function workIsDone(workers: readonly NodeId[]): Claim {
     }
     return holds(`${count(living.length, 'worker')} finished some work.`, living.length, witness);
   });
+  return { ...claim, coordinator: 'master' };
 }
 
 export function allAsk(nodes: readonly NodeId[]): Claim {

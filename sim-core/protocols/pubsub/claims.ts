@@ -141,6 +141,7 @@ export function createDeliveryClaim(
 ): Claim {
   return {
     ...words,
+    coordinator: 'P',
     memory: { eventKinds: ['begin', 'end', 'crash', 'dropped'] },
     monitor() {
       const record = recordDeliveries(subscribers);

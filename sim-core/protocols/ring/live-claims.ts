@@ -5,9 +5,10 @@ import { holds, type Claim } from '../../checkers/claim.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
 import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
+import { Reachability, REACHABILITY_EVENTS } from '../../trace/faults/reachability.ts';
 import { isBelief } from './beliefs.ts';
 import { JOB_NEVER_RUN, THE_RING_RESUMES } from './claim-words.ts';
-import { jobNumber, RING_STOPPED } from './messages.ts';
+import { jobNumber, MASTER, RING_STOPPED } from './messages.ts';
 import { formatJobs } from './progress-claims.ts';
 
 export function everyJobGetsAResult(): Claim {
@@ -46,36 +47,44 @@ export function everyJobGetsAResult(): Claim {
 
 /** @param first the initial member list */
 export function everyResizeFinishes(first: readonly NodeId[]): Claim {
-  const eventKinds = ['committed', 'believes', 'crash', 'restart'] as const;
+  const eventKinds = ['committed', 'believes', 'leads', ...REACHABILITY_EVENTS] as const;
   return {
     name: 'every-resize-finishes',
     kind: 'eventually',
-    sentence: 'The wanted members that are running end up as the ring, and none stays stopped.',
+    sentence:
+      'The wanted members that can answer the Master form the ring, and none stays stopped.',
     source: THE_RING_RESUMES.source,
     memory: { eventKinds, isAboutTheEnd: true },
     monitor() {
       let wanted = first;
       /** The list of each member that has one, or null while the member is stopped. */
       const lists = new Map<NodeId, string | null>(first.map((name) => [name, formatList(first)]));
-      const down = new Set<NodeId>();
+      const network = new Reachability();
+      let master = { node: MASTER, term: 0 };
       let last = -1;
       return {
         eventKinds,
         see(event) {
           const { kind, node } = event;
+          network.see(event);
+          const term = readFact(event, 'leads')?.term ?? 0;
+          if (term > master.term) master = { node, term };
           const [committed, belief] = [readFact(event, 'committed'), readFact(event, 'believes')];
           if (committed?.store === 'ring') wanted = toNames(committed.value);
           else if (belief?.about === 'members') lists.set(node, formatList(toNames(belief.value)));
           else if (isBelief(event, 'the ring', RING_STOPPED)) lists.set(node, null);
-          else if (kind === 'restart') down.delete(node);
-          else if (kind === 'crash') down.add(node);
-          else return;
-          if (kind === 'crash') lists.delete(node);
+          else if (kind === 'crash') lists.delete(node);
+          else if (kind !== 'restart') return;
           last = event.index;
         },
-        state: () => serializeState([wanted, lists, down]),
+        state: () => serializeState([wanted, lists, master, JSON.stringify(network.standing)]),
         verdict(run) {
-          const running = wanted.filter((name) => !down.has(name));
+          const up = wanted.filter((name) => !network.isDown(name));
+          const answering = up.filter(
+            (name) => network.isRunning(name) && network.isConnected(name, master.node),
+          );
+          // The Master may drop a member that does not answer, but the claim does not require it.
+          const running = findProblem(up, lists) === null ? up : answering;
           const problem = findProblem(running, lists);
           if (problem !== null) return judgeMissingEvent(problem, run, { witness: [last] });
           return holds(`The ring has the members ${formatList(running)}.`, last < 0 ? 0 : 1);
@@ -93,7 +102,7 @@ function findProblem(
   running: readonly NodeId[],
   lists: ReadonlyMap<NodeId, string | null>,
 ): string | null {
-  if (running.length === 0) return 'No wanted member is running.';
+  if (running.length === 0) return 'No wanted member can answer the Master.';
   const stopped = running.filter((name) => lists.get(name) === null);
   if (stopped.length > 0)
     return `${formatList(stopped)} ${stopped.length === 1 ? 'is' : 'are'} still stopped.`;

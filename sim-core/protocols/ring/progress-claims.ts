@@ -52,6 +52,7 @@ const NONE_STOPPED = 'No member stopped for a resize.';
 export function memberStoppedForever(): Claim {
   return {
     ...MEMBER_STOPPED_FOREVER,
+    coordinator: MASTER,
     memory: { eventKinds: ['believes', 'crash'], isAboutTheEnd: true },
     monitor() {
       const ring = new Beliefs('the ring');
@@ -152,6 +153,7 @@ export function theRingResumes(jobs: number): Claim {
 export function masterBelievesAllIsWell(): Claim {
   return {
     ...MASTER_BELIEVES_ALL_IS_WELL,
+    coordinator: MASTER,
     memory: { eventKinds: ['believes', 'crash'], isAboutTheEnd: true },
     monitor() {
       const ring = new Beliefs('the ring');

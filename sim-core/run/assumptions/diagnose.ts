@@ -2,22 +2,27 @@
  * Diagnosis of a fixed or correct variant that violates a claim. An edit is blamed only if the
  * violation needs it, so a harmless edit outside the fault model cannot excuse a bug.
  */
-import { getItem } from '../../base/checked.ts';
 import { formatList } from '../../base/format.ts';
-import type { Micros } from '../../base/time.ts';
 import type { Verdict } from '../../checkers/claim.ts';
-import { identifyViolation, type ViolationKeys } from '../../checkers/same-violation.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
-import { OURS, type Assumption } from '../../lesson/fault-model.ts';
+import type { ViolationKeys } from '../../checkers/same-violation.ts';
+import { OURS, toAssumptionInfo, type Assumption } from '../../lesson/fault-model.ts';
 import { isLiveId, isLiveSpec } from '../../lesson/live.ts';
 import { findTolerance, RUN_IS_BOUNDED, type Tolerance } from '../../lesson/tolerance.ts';
 import { restart } from '../../network/faults.ts';
 import type { Intervention } from '../../spec/spec.ts';
 import { listEffectiveEdits } from '../early-end.ts';
 import type { PreparedRun } from '../prepare.ts';
-import { runCluster, type RunResult } from '../run.ts';
-import { findBreaches, type Breach } from './breaches.ts';
-import { listUserFaults, recordFaults, type UserFault } from './user-faults.ts';
+import type { RunResult } from '../run.ts';
+import { FAULTS_END, isOutage, type Breach } from './breaches.ts';
+import {
+  canRecover,
+  createReplayer,
+  extendRun,
+  listViolations,
+  type Edits,
+  type Replayer,
+} from './trials.ts';
+import type { UserFault } from './user-faults.ts';
 
 export interface Diagnosis {
   readonly cause: 'assumption' | 'parameters' | 'unexplained';
@@ -26,27 +31,17 @@ export interface Diagnosis {
   /** "Fencing assumes that Redis keeps its counter. You restarted Redis." */
   readonly sentence: string;
   readonly assumption?: Assumption;
+  /** The part of the sentence that shows how the run broke the assumption, if it has one. */
+  readonly evidence?: string;
   /** Further assumptions of these claims that the blamed edits break. Omitted if there are none. */
   readonly others?: readonly Assumption[];
 }
 
 type Finding = Omit<Diagnosis, 'claims'>;
-type Edits = readonly Intervention[];
-
-/** Repeats the run with other edits. */
-type Replayer = (edits: Edits) => {
-  /** By claim. */
-  readonly violations: ReadonlyMap<string, ViolationKeys>;
-  readonly faults: readonly UserFault[];
-  /** The time of each event. */
-  readonly times: readonly Micros[];
-};
 
 /** Each trial is a run. Beyond this number, the remaining edits are blamed untested. */
 const MAX_TRIALS = 12;
 const MAX_ACTIONS = 3;
-/** The trials of a run that never ends are cut off here. */
-const ENDLESS_EVENTS = 100_000;
 /** The events of all trials for one claim of a live run. */
 const LIVE_EVENTS = 100_000;
 
@@ -55,15 +50,19 @@ export function diagnose(prepared: PreparedRun, result: RunResult): Diagnosis[] 
   const tolerance = findTolerance(prepared.scenario, prepared.spec.variant);
   if (tolerance === null) return [];
   const guaranteed = [...Object.values(tolerance.claims).flat(), RUN_IS_BOUNDED];
-  const replay = createReplayer(prepared, result);
+  const replay = createReplayer(prepared, result, tolerance);
   const bySentence = new Map<string, Diagnosis>();
   for (const verdict of listViolations(result).filter(({ claim }) => guaranteed.includes(claim))) {
-    const [breach, ...others] = isLiveSpec(prepared.spec)
+    const causes = isLiveSpec(prepared.spec)
       ? findLiveCauses(tolerance, verdict, result, replay)
       : findCauses(tolerance, verdict, listEffectiveEdits(result), {
           replay,
           maxTrials: MAX_TRIALS,
         });
+    const [breach, ...others] = confirmSlowness(
+      causes.length > 0 ? causes : findLaterCauses(tolerance, verdict, prepared, result),
+      () => canRecover(prepared, result, verdict.claim),
+    );
     const finding = breach ? describeBreach(breach, others) : describeNoBreach(prepared);
     if (finding === null) continue;
     const earlier = bySentence.get(finding.sentence);
@@ -81,14 +80,14 @@ function findCauses(
   { replay, maxTrials }: { readonly replay: Replayer; readonly maxTrials: number },
 ): Breach[] {
   const { claim } = verdict;
-  const listBreaches = (edits: Edits) => findBreaches(tolerance, claim, replay(edits).faults);
+  const findViolation = (edits: Edits) => replay(edits).violations.get(claim);
+  const listBreaches = (edits: Edits) => findViolation(edits)?.breaches ?? [];
   const blamed = listBreaches(all).flatMap(({ faults }) => faults.map(({ edit }) => edit));
   const suspects = [...new Set(blamed)].filter((edit) => edit.do !== 'steps').slice(0, maxTrials);
   const reductions = [
     ...suspects.map((suspect) => (edits: Edits) => edits.filter((edit) => edit !== suspect)),
     (edits: Edits) => edits.map(keepDisk),
   ];
-  const findViolation = (edits: Edits) => replay(edits).violations.get(claim);
   const reduce = (from: Edits, isEnough: (edits: Edits) => boolean) =>
     reductions.reduce(
       (edits, shorten) => (isEnough(shorten(edits)) ? shorten(edits) : edits),
@@ -102,13 +101,19 @@ function findCauses(
     !hasLostRepair(replay(edits).faults, replay(all).faults);
   // Fewer edits may violate the claim in another way, which would not explain this run. The edits
   // without any effect on the violation go first, so that none can stand in for the real cause.
-  const breaches = listBreaches(reduce(reduce(all, keeps('exact')), keeps('similar')));
+  const needed = listBreaches(reduce(reduce(all, keeps('exact')), keeps('similar')));
+  // The evidence must come from the user's run, not from a trial.
+  const confirmed = needed.flatMap(({ assumption, faults }) => {
+    const actual = listBreaches(all).find((one) => one.assumption === assumption);
+    return actual ? { ...actual, faults } : [];
+  });
+  const breaches = confirmed.length > 0 || needed.length === 0 ? confirmed : listBreaches(all);
   const guarantee = tolerance.claims.safety.includes(claim) ? 'safety' : 'progress';
   const rank = ({ assumption, faults }: Breach) =>
     // Every list of steps ignores time, so a fault of a node or a link says more.
     4 * Number(faults.some((one) => one.node ?? one.links)) +
     2 * Number(assumption.claims !== undefined) +
-    Number(assumption.neededFor === guarantee);
+    (assumption === FAULTS_END ? 0 : Number(assumption.neededFor === guarantee));
   return breaches.toSorted((a, b) => rank(b) - rank(a));
 }
 
@@ -123,7 +128,7 @@ function findLiveCauses(
   replay: Replayer,
 ): Breach[] {
   const all = listEffectiveEdits(run);
-  const until = replay(all).times[verdict.witness.at(-1) ?? -1] ?? Infinity;
+  const until = replay(all).violations.get(verdict.claim)?.at ?? Infinity;
   const isLater = (edit: Intervention): boolean => 'at' in edit && edit.at > until;
   const isFinal = run.spec.open === true;
   const earlier = isFinal ? all.filter((edit) => !isLater(edit)) : all;
@@ -131,6 +136,30 @@ function findLiveCauses(
   return findCauses(tolerance, verdict, earlier, { replay, maxTrials }).map((breach) => {
     return { ...breach, faults: breach.faults.toReversed() };
   });
+}
+
+/** A lesson may end during a fault, before the breach from which the claim never recovers. */
+function findLaterCauses(
+  tolerance: Tolerance,
+  verdict: Verdict,
+  prepared: PreparedRun,
+  result: RunResult,
+): Breach[] {
+  const longer = extendRun(prepared, result);
+  if (!longer || isLiveSpec(prepared.spec) || !tolerance.claims.progress.includes(verdict.claim))
+    return [];
+  const trials = { replay: createReplayer(longer, result, tolerance), maxTrials: MAX_TRIALS };
+  return findCauses(tolerance, verdict, listEffectiveEdits(result), trials).map((breach) => {
+    return { ...breach, evidence: 'The run breaks the assumption if it continues.' };
+  });
+}
+
+/** A slow or lossy network, or a slow disk, explains only a stall that would end with it. */
+function confirmSlowness(breaches: readonly Breach[], recovers: () => boolean): readonly Breach[] {
+  const others = breaches.filter(
+    ({ assumption, faults }) => !assumption.isLasting || faults.some(isOutage),
+  );
+  return others.length === breaches.length || recovers() ? breaches : others;
 }
 
 /** True if the trial makes a temporary fault permanent, such as by removing a restart. */
@@ -147,43 +176,28 @@ function keepDisk(edit: Intervention): Intervention {
   return isRestart && 'node' in edit.fault ? { ...edit, fault: restart(edit.fault.node) } : edit;
 }
 
-function createReplayer({ cluster, spec }: PreparedRun, { ended }: RunResult): Replayer {
-  const bounds = { ...(ended === 'events' && { events: ENDLESS_EVENTS }), ...cluster.bounds };
-  const options = { stepper: standardStepper(), skipFingerprint: true };
-  const known = new Map<string, ReturnType<Replayer>>();
-  const simulate: Replayer = (interventions) => {
-    const recorder = recordFaults();
-    const edited = { ...spec, interventions };
-    const result = runCluster({ ...cluster, bounds }, edited, { ...options, recorder });
-    const { events } = recorder;
-    const list = { length: events.length, event: (index: number) => getItem(events, index) };
-    const violations = new Map(
-      listViolations(result).map((one) => [one.claim, identifyViolation(one, list)]),
-    );
-    const times = events.map(({ at }) => at);
-    return { violations, faults: listUserFaults(result, recorder), times };
-  };
-  return (edits) => {
-    const key = JSON.stringify(edits);
-    const replayed = known.get(key) ?? simulate(edits);
-    known.set(key, replayed);
-    return replayed;
-  };
-}
-
-function listViolations({ verdicts }: RunResult): Verdict[] {
-  return verdicts.filter((one) => one.outcome === 'violated' && !one.lasso);
-}
-
-function describeBreach({ assumption, faults }: Breach, further: readonly Breach[]): Finding {
+function describeBreach(
+  { assumption, faults, evidence }: Breach,
+  further: readonly Breach[],
+): Finding {
   const actions = [...new Set(faults.map(({ action }) => action))];
   const listed =
     actions.length > MAX_ACTIONS ? [...actions.slice(0, MAX_ACTIONS), 'more'] : actions;
+  const shown = evidence === undefined ? '' : ` ${evidence}`;
   const ours = assumption.source === OURS ? ' This assumption is Lightcone’s own.' : '';
-  const sentence = `${assumption.sentence} You ${formatList(listed)}.${ours}`;
-  const others = new Map(further.map((one) => [one.assumption.sentence, one.assumption]));
+  const sentence = `${assumption.sentence} You ${formatList(listed)}.${shown}${ours}`;
+  const others = new Map(
+    further.map((one) => [one.assumption.sentence, toAssumptionInfo(one.assumption)]),
+  );
   others.delete(assumption.sentence);
-  const finding = { cause: 'assumption', sentence, assumption } as const;
+  // A more specific assumption has said which faults must end.
+  if (assumption.isLasting) others.delete(FAULTS_END.sentence);
+  const finding = {
+    cause: 'assumption',
+    sentence,
+    assumption: toAssumptionInfo(assumption),
+    ...(evidence && { evidence }),
+  } as const;
   return others.size === 0 ? finding : { ...finding, others: [...others.values()] };
 }
 

@@ -4,12 +4,15 @@
  */
 import type { NodeId } from '../../base/names.ts';
 import { keyedRng } from '../../base/rng.ts';
-import { formatTime, type Micros } from '../../base/time.ts';
-import type { EventOutline } from '../../checkers/same-violation.ts';
+import { formatRoundedTime, type Micros } from '../../base/time.ts';
+import { readCrash, type TraceEvent } from '../../kernel/event.ts';
 import type { Step } from '../../kernel/interventions.ts';
+import { createMatcher } from '../../kernel/pattern.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
-import type { TimedFault } from '../../kernel/script.ts';
+import { isBound } from '../../kernel/run-world.ts';
+import type { CrashAfter, TimedFault } from '../../kernel/script.ts';
 import { describeTimer } from '../../lesson/describe-fault.ts';
+import type { ObservedRun } from '../../lesson/evidence/faulty-run.ts';
 import { THAT_NODE, THAT_PEER, type Fault } from '../../network/faults.ts';
 import { describeMessage, isFlightEdit, messageKey } from '../../network/interventions.ts';
 import type { FlightEdit, MessageIntervention } from '../../network/interventions.ts';
@@ -18,6 +21,7 @@ import type { Intervention, RunSpec } from '../../spec/spec.ts';
 import { readDrawing } from '../../trace/drawings.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
 import { getRuleHarm, type Harm, type Link } from '../../trace/faults/harm.ts';
+import { Reachability } from '../../trace/faults/reachability.ts';
 import type { RunResult } from '../run.ts';
 
 export interface UserFault extends Omit<Harm, 'affects' | 'lastsUntilEnd'> {
@@ -35,33 +39,38 @@ export interface UserFault extends Omit<Harm, 'affects' | 'lastsUntilEnd'> {
 
 type Classified = Omit<UserFault, 'edit' | 'isOnTraitor'>;
 
+interface EditNames {
+  readonly nameMessage: typeof describeMessage;
+  readonly nameTimer: typeof describeTimer;
+}
+
 /** The nodes of a run, the links that it used and all of its faults, including the lesson's. */
 export interface FaultLog {
+  readonly names: EditNames;
   readonly nodes: NodeId[];
   readonly traitors: NodeId[];
   readonly links: Map<string, Link>;
   readonly faults: TimedFault[];
+  readonly events: TraceEvent[];
 }
 
-/** Also keeps an outline of each event. */
-export function recordFaults(): FaultLog & Recorder & { readonly events: readonly EventOutline[] } {
-  const events: EventOutline[] = [];
-  const log: FaultLog = { nodes: [], traitors: [], links: new Map(), faults: [] };
+export function recordFaults(
+  names: EditNames = { nameMessage: describeMessage, nameTimer: describeTimer },
+): FaultLog & Recorder {
+  const log: FaultLog = {
+    names,
+    nodes: [],
+    traitors: [],
+    links: new Map(),
+    faults: [],
+    events: [],
+  };
   return {
     ...log,
-    events,
     ignoresPayloadText: true,
     event(event) {
-      const { kind, at, node, peer, type, why, request } = event;
-      events.push({
-        at,
-        node,
-        kind,
-        type,
-        why,
-        request,
-        data: kind === 'fact' ? event.data : null,
-      });
+      const { kind, at, node, peer } = event;
+      log.events.push(event);
       if (kind === 'start' && !log.nodes.includes(node)) log.nodes.push(node);
       if (kind === 'send') log.links.set(`${node}>${peer}`, { from: node, to: peer });
       if (readDrawing(event)?.shape === 'traitor') log.traitors.push(node);
@@ -73,16 +82,49 @@ export function recordFaults(): FaultLog & Recorder & { readonly events: readonl
 
 /** Lists the faults that the edits of a run caused. An edit that ends a fault causes none. */
 export function listUserFaults(
-  { spec, notApplied, ends }: Pick<RunResult, 'spec' | 'notApplied' | 'ends'>,
+  { spec, notApplied, ends, ended }: RunResult,
   log: FaultLog,
 ): UserFault[] {
-  // A restart or a heal may be due after the end of the run.
-  const due = spec.interventions.filter((one) => one.do === 'fault').filter(({ at }) => at > ends);
-  const whole = { ...log, faults: [...log.faults, ...due.toSorted((a, b) => a.at - b.at)] };
+  const whole = { ...log, faults: [...log.faults, ...listDueFaults({ spec, ends })] };
   return spec.interventions
     .filter((edit) => !notApplied.includes(edit))
     .flatMap((edit) => classifyEdit(edit, spec, whole).map((fault) => ({ ...fault, edit })))
-    .map((fault) => ({ ...fault, isOnTraitor: isOnTraitor(fault, log) }));
+    .map((fault) => ({
+      ...fault,
+      ...(isBound(ended) && isStillActive(fault, ends) && { lasts: Infinity }),
+      action: nameOwnAction(fault, spec),
+      isOnTraitor: isOnTraitor(fault, log),
+    }));
+}
+
+export function observeRun(result: RunResult, { nodes, events, faults }: FaultLog): ObservedRun {
+  const end = new Reachability();
+  const repairs = listDueFaults(result).filter(({ fault }) => !getDescriptor(fault).interrupts);
+  for (const { fault } of [...faults, ...repairs]) end.add(fault);
+  return { nodes, events, end };
+}
+
+/** A restart or a heal may be due after the end of the run. */
+function listDueFaults({ spec, ends }: Pick<RunResult, 'spec' | 'ends'>): TimedFault[] {
+  const timed = spec.interventions.filter((one) => one.do === 'fault');
+  return timed.filter(({ at }) => at > ends).toSorted((a, b) => a.at - b.at);
+}
+
+/** A run that is cut off does not reach the end of such a fault. */
+function isStillActive({ edit, lasts = 0 }: UserFault, ends: Micros): boolean {
+  return 'until' in edit ? edit.until > ends : 'at' in edit && edit.at + lasts > ends;
+}
+
+/** If the lesson restarts a node, the user has only crashed it. */
+function nameOwnAction(fault: UserFault, { interventions }: RunSpec): string {
+  const { kinds, node, edit, action } = fault;
+  const hasRestart = interventions.some((one) => {
+    return (
+      'fault' in one && one.fault.type === 'restart' && [node, THAT_NODE].includes(one.fault.node)
+    );
+  });
+  const isOwn = hasRestart || edit.do === 'swarm' || edit.do === 'steps';
+  return kinds.includes('restart') && !isOwn ? `crashed ${node}` : action;
 }
 
 function isOnTraitor({ node, links }: Classified, { traitors }: FaultLog): boolean {
@@ -98,12 +140,17 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
     case 'release':
       return [];
     case 'hold':
-      return [classifyHold(edit, spec)];
-    case 'when':
-      return classifyTriggered(edit.fault, log);
+      return [classifyHold(edit, spec, log)];
+    case 'when': {
+      const matches = createMatcher(edit.when);
+      const isOnce = (edit.times ?? 1) === 1;
+      const trigger = isOnce ? log.events.find((event) => matches(event)) : undefined;
+      return classifyTriggered(edit.fault, log, trigger && trigger.at + (edit.after ?? 0));
+    }
     case 'crashAfter': {
       const { node, effect } = edit.crashAfter;
-      const crashes = classifyTriggered({ type: 'crash', node }, log);
+      const own = log.events.find((one) => isCrashAfter(one, edit.crashAfter));
+      const crashes = classifyTriggered({ type: 'crash', node }, log, own?.at);
       if (effect !== 'send') return crashes;
       // The rest of a broadcast is lost.
       const links = selectLinks(log, ({ from }) => from === node);
@@ -125,7 +172,7 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
         return {
           kinds: ['clock'],
           node: timer.node,
-          action: `fired ${describeTimer(timer)} early`,
+          action: `fired ${log.names.nameTimer(timer)} early`,
         };
       });
     case 'loseReplies': {
@@ -145,8 +192,13 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
         { kinds: ['delay', 'clock'], action: 'chose the order of all messages and timers' },
       ];
     default:
-      return [classifyMessageEdit(edit)];
+      return [classifyMessageEdit(edit, log)];
   }
+}
+
+function isCrashAfter({ kind, node, data }: TraceEvent, point: CrashAfter['crashAfter']): boolean {
+  const { after } = kind === 'crash' && node === point.node ? readCrash(data) : {};
+  return after?.effect === point.effect && after.n === point.n;
 }
 
 const MESSAGE_EDITS = {
@@ -160,21 +212,25 @@ const MESSAGE_EDITS = {
   deliver: ['delay', 'moved'],
 } as const;
 
-function classifyMessageEdit(edit: MessageIntervention): Classified {
+function classifyMessageEdit(edit: MessageIntervention, log: FaultLog): Classified {
   const [kind, verb] = MESSAGE_EDITS[edit.do];
   const { from, to, type: message } = edit;
-  const action = `${verb} ${describeMessage(edit)}`;
+  const action = `${verb} ${log.names.nameMessage(edit)}`;
   const fault = { kinds: [kind], links: [{ from, to }], message, action };
   if (edit.do !== 'delay') return fault;
-  return { ...fault, lasts: edit.by, action: `${action} by ${formatTime(edit.by)}` };
+  return { ...fault, lasts: edit.by, action: `${action} by ${formatRoundedTime(edit.by)}` };
 }
 
-function classifyHold(hold: FlightEdit, { interventions }: RunSpec): Classified {
+function classifyHold(hold: FlightEdit, { interventions }: RunSpec, log: FaultLog): Classified {
   const end = interventions
     .filter(isFlightEdit)
     .find((one) => one.at > hold.at && messageKey(one) === messageKey(hold));
-  const [fault, lasts] = [classifyMessageEdit(hold), end ? end.at - hold.at : Infinity];
-  return { ...fault, lasts, action: `${fault.action} for ${end ? formatTime(lasts) : 'good'}` };
+  const [fault, lasts] = [classifyMessageEdit(hold, log), end ? end.at - hold.at : Infinity];
+  return {
+    ...fault,
+    lasts,
+    action: `${fault.action} for ${end ? formatRoundedTime(lasts) : 'good'}`,
+  };
 }
 
 /** Reads the key that `messageKey` writes. */
@@ -185,7 +241,9 @@ function classifyStep(step: Step, log: FaultLog): Classified[] {
   const [, from, to, type, n, copy] = MESSAGE_KEY.exec(step.take) ?? [];
   if (!from || !to || !type || !step.fate || step.fate === 'deliver') return [];
   const message = { from, to, type, n: Number(n), copy: Number(copy) };
-  return [classifyMessageEdit({ do: step.fate === 'lose' ? 'drop' : 'duplicate', ...message })];
+  return [
+    classifyMessageEdit({ do: step.fate === 'lose' ? 'drop' : 'duplicate', ...message }, log),
+  ];
 }
 
 /** The crash stands for both edits. A restart after the lesson's own crash stands alone. */
@@ -210,16 +268,20 @@ function findEnd({ at, fault }: TimedFault, { faults }: FaultLog): TimedFault | 
   return faults.find((later, index) => index > own && later.at >= at && isEnd(fault, later.fault));
 }
 
-/** Classifies each occurrence of a fault whose time, and perhaps whose node, the run decided. */
-function classifyTriggered(fault: Fault, log: FaultLog): Classified[] {
+/**
+ * Classifies each occurrence of a fault whose time, and perhaps whose node, the run decided.
+ * @param due if known, selects the first occurrence from then on; the others are the lesson's
+ */
+function classifyTriggered(fault: Fault, log: FaultLog, due?: Micros): Classified[] {
   // The log has only the steps of a fault with a duration.
   if (getDescriptor(fault).getDuration) return classifyFault({ at: 0, fault }, log);
   const listNodes = (one: Fault) => getDescriptor(one).listNodes(one);
   const named = listNodes(fault);
   const isOpen = named.includes(THAT_NODE) || named.includes(THAT_PEER);
   return log.faults
-    .filter((one) => one.fault.type === fault.type)
+    .filter((one) => one.fault.type === fault.type && one.at >= (due ?? 0))
     .filter((one) => isOpen || listNodes(one.fault).every((node) => named.includes(node)))
+    .slice(0, due === undefined ? undefined : 1)
     .flatMap((one) => classifyFault(one, log));
 }
 
@@ -228,7 +290,7 @@ function classifyFault({ at, fault }: TimedFault, log: FaultLog): Classified[] {
   const lasts = end ? end.at - at : Infinity;
   if (fault.type === 'crash' && end)
     return classifyFault(end, log).map((restart) => ({ ...restart, lasts }));
-  const span = end ? `for ${formatTime(lasts)}` : 'for good';
+  const span = end ? `for ${formatRoundedTime(lasts)}` : 'for good';
   const descriptor = getDescriptor(fault);
   const duration = descriptor.getDuration?.(fault);
   return descriptor.listHarms(fault, !end).map(({ lastsUntilEnd, ...harm }) => {

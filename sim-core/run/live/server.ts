@@ -9,6 +9,7 @@ import { bisect } from '../../base/lists.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
 import { describeNotApplied, toNotApplied } from '../../lesson/describe-fault.ts';
+import { omitFaultModel } from '../../lesson/fault-model.ts';
 import { DEFAULT_SETTINGS, type LiveSettings } from '../../lesson/live.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import type { Cluster, Scenario } from '../../lesson/scenario.ts';
@@ -230,5 +231,10 @@ function findPastArrival(whole: TraceData, sent: number, from: number): Micros |
 function describeSetup({ scenario, cluster }: PreparedRun): LiveSetup {
   const { lesson, family } = scenario;
   const protocols = family?.protocols ?? [];
-  return { ...getLiveSettings(cluster), lesson, links: cluster.network.links, protocols };
+  return {
+    ...getLiveSettings(cluster),
+    lesson: omitFaultModel(lesson),
+    links: cluster.network.links,
+    protocols,
+  };
 }

@@ -2,6 +2,7 @@
 import { getFields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { formatWithFields } from '../../base/packed.ts';
+import { describeMessage, type MessageName } from '../../network/interventions.ts';
 import { displayValues } from '../display-message.ts';
 import type { DisplayEvent, Trace } from '../trace.ts';
 import { explainErrorLabel } from './errors.ts';
@@ -20,6 +21,18 @@ export function nameMessage(trace: Trace, event: DisplayEvent): string {
   if (said?.isLiteral) return formatWithFields(type, getFields(said.data));
   // The arrow of a plain reply has only its value.
   return type === 'reply' ? type : `“${type}”`;
+}
+
+/** Names the message of an edit, with its route. Without an arrow, it has its type and number. */
+export function nameEditedMessage(trace: Trace, name: MessageName): string {
+  const { from, to, type, n } = name;
+  for (let index = 0; index < trace.length; index++) {
+    if (trace.kind(index) !== 'send' || trace.type(index) !== type) continue;
+    const send = trace.event(index);
+    if (send.node === from && send.peer === to && send.n === n)
+      return `${nameMessage(trace, send)} from ${from} to ${to}`;
+  }
+  return describeMessage(name);
 }
 
 /** For a sentence that lists the fields: the type, and the label if that has another name. */

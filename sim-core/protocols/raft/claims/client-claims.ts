@@ -1,6 +1,7 @@
 /** Claims about replies to clients: from a partitioned leader, and for a retried lock request. */
 import { canonical, type Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
+import type { Micros } from '../../../base/time.ts';
 import {
   holds,
   violated,
@@ -11,6 +12,7 @@ import {
 } from '../../../checkers/claim.ts';
 import { executedAtMostOnce } from '../../../checkers/exactly-once.ts';
 import { createHistoryRecorder, type HistoryOperation } from '../../../checkers/history.ts';
+import { NEEDS_TIME } from '../../../checkers/memory.ts';
 import {
   serializeState,
   projectMap,
@@ -66,7 +68,7 @@ class PartitionTracker {
 
 /** Recognises the commands that a server accepts as leader, rather than copies as a follower. */
 class OwnCommands {
-  private term = 0;
+  term = 0;
 
   constructor(private readonly leader: NodeId) {}
 
@@ -133,6 +135,8 @@ class MinorityEntryDeleted implements Monitor {
   /** Entries accepted during the partition, with the events that appended and deleted them. */
   private readonly accepted = new Map<string, { readonly event: number; deleted: number }>();
   private applied: { readonly words: string; readonly event: number } | null = null;
+  /** Until a later term commits an entry, the leader may still commit its own after the heal. */
+  private isDoomed = false;
 
   constructor(
     private readonly leader: NodeId,
@@ -151,19 +155,33 @@ class MinorityEntryDeleted implements Monitor {
     if (this.commands.see(event) && this.partition.isActive) {
       this.accepted.set(event.text, { event: event.index, deleted: -1 });
     }
-    if (event.type === 'applied' && this.accepted.has(event.text)) {
+    if (event.type !== 'applied' || this.applied) return;
+    const isOwn = this.accepted.has(event.text);
+    this.isDoomed ||= isOwn
+      ? this.partition.isActive
+      : getNumber(event, 'term') > this.commands.term;
+    if (isOwn) {
       const words = `${event.node} applied ${describeEntry(event)} after all.`;
-      this.applied ??= { words, event: event.index };
+      this.applied = { words, event: event.index };
     }
   }
 
   state(): Json {
-    if (this.applied) return 'violated';
+    if (this.applied) return this.isDoomed ? 'violated' : 'holds';
     const accepted = projectMap(this.accepted, ({ deleted }) => deleted >= 0);
-    return serializeState([this.partition, this.commands, this.logs, accepted]);
+    return serializeState([this.partition, this.commands, this.logs, accepted, this.isDoomed]);
   }
 
   verdict(run: RunEnd): Judgement {
+    const judgement = this.judgeEntries(run);
+    if (judgement.outcome !== 'violated' || this.isDoomed) return judgement;
+    return holds(
+      `No other leader committed an entry first, so ${this.leader} may keep its own.`,
+      0,
+    );
+  }
+
+  private judgeEntries(run: RunEnd): Judgement {
     const accepted = [...this.accepted.values()];
     const appends = accepted.map(({ event }) => event);
     if (this.applied) {
@@ -208,10 +226,11 @@ export function minorityClientNotAcked(client: NodeId, sides?: Sides): Claim {
   };
 }
 
-export function minorityClientGetsNoReply(client: NodeId, sides?: Sides): Claim {
+/** @param grace the time that a leader needs to notice the partition and reply */
+export function minorityClientGetsNoReply(client: NodeId, sides?: Sides, grace: Micros = 0): Claim {
   return {
     ...MINORITY_CLIENT_GETS_NO_REPLY,
-    memory: { eventKinds: CLIENT_EVENTS, isAboutTheEnd: true },
+    memory: grace > 0 ? NEEDS_TIME : { eventKinds: CLIENT_EVENTS, isAboutTheEnd: true },
     monitor() {
       const tracker = new MinorityClient(client, new PartitionTracker(sides));
       return {
@@ -220,6 +239,8 @@ export function minorityClientGetsNoReply(client: NodeId, sides?: Sides): Claim 
         verdict() {
           const { calls, replied, begun, until, hasCrashed } = tracker;
           if (hasCrashed && !replied) return holds(`${client} crashed during the partition.`, 0);
+          if (calls > 0 && !replied && tracker.waited < grace)
+            return holds(`The partition healed before ${client} could expect a reply.`, 0);
           const noReplyText = `${client} sent a command, and got no reply to it while partitioned.`;
           if (calls > 0 && !replied)
             return violated(noReplyText, [begun, until].filter(isEvent), calls);
@@ -246,6 +267,9 @@ class MinorityClient {
   hasCrashed = false;
   /** The event at which the first call began. */
   begun = -1;
+  /** The time from that call to the heal. */
+  waited: Micros = Infinity;
+  private begunAt: Micros = 0;
   /** Witnesses: a call with its ack, and a call with any reply. */
   ok: readonly number[] | null = null;
   replied: readonly number[] | undefined;
@@ -262,6 +286,7 @@ class MinorityClient {
 
   see(event: TraceEvent): void {
     this.partition.see(event);
+    if (event.index === this.until) this.waited = event.at - this.begunAt;
     if (!this.partition.isActive || event.node !== this.client) return;
     if (event.kind === 'begin') this.begin(event);
     if (event.kind === 'crash') this.hasCrashed = true;
@@ -283,10 +308,10 @@ class MinorityClient {
     ]);
   }
 
-  private begin({ request, index }: TraceEvent): void {
+  private begin({ request, index, at }: TraceEvent): void {
     this.calls++;
     this.hasCrashed = false;
-    if (this.begun < 0) this.begun = index;
+    if (this.begun < 0) [this.begun, this.begunAt] = [index, at];
     this.open.set(request, index);
   }
 }

@@ -47,6 +47,7 @@ function commits(event: TraceEvent): Judgement | null {
 export function stillAnswers(clients: readonly NodeId[] = []): Claim {
   return {
     ...STILL_ANSWERS,
+    isAboutCrashes: true,
     memory: { eventKinds: ['crash', 'begin', 'end'] },
     monitor: () => new StillAnswers(new Set(clients)),
   };

@@ -1,0 +1,116 @@
+/** Correct behaviour is no violation, and a diagnosis names only what its run broke. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { crash, heal, isolate, pause, resume } from '../sim-core/network/faults.ts';
+import { SCENARIOS } from './all.ts';
+import { SCENARIOS as LIVE } from './live/scenarios.ts';
+import { runDiagnosed } from './testing/diagnosed-run.ts';
+import { drop, faultAt } from './testing/run-edited.ts';
+
+const ALL = [...SCENARIOS, ...LIVE];
+const UNEXERCISED = { outcome: 'holds', premises: 0 };
+
+function runFile(name, changes = {}) {
+  const file = new URL(`testdata/diagnoses/${name}.json`, import.meta.url);
+  return runDiagnosed(ALL, { ...JSON.parse(readFileSync(file, 'utf8')).spec, ...changes });
+}
+
+function runEdits(name, ...interventions) {
+  const [scenario, variant] = name.split(' ');
+  return runDiagnosed(ALL, { scenario, variant, interventions });
+}
+
+describe('correct behaviour', () => {
+  it.each(['ring-paused', 'ring-isolated'])('drops a silent member: %s', (name) => {
+    for (const size of [2, 3, 4]) {
+      const { violated, verdicts } = runFile(name, { parameters: { size } });
+      expect(violated).toEqual([]);
+      expect(verdicts['every-resize-finishes']).toMatchObject({ outcome: 'holds', premises: 1 });
+    }
+  });
+
+  it.each(['keeps-on', 'steps-down', 'pre-vote'])('commits after an early heal: %s', (variant) => {
+    const { violated, verdicts } = runFile('early-heal', { variant });
+    expect(violated).toEqual([]);
+    expect(verdicts['it-is-forgotten']).toMatchObject(UNEXERCISED);
+    for (let at = 400; at < 1000; at += 50)
+      expect(
+        runEdits(`raft/leader-in-the-minority ${variant}`, faultAt(at, heal())).diagnoses,
+      ).toEqual([]);
+  });
+
+  it.each([
+    ['ring/resize repaired-lossy', 'member-stands-for-ever', 720, pause('A')],
+    ['ring/resize repaired-lossy', 'member-stands-for-ever', 720, isolate('A')],
+    ['proxy/master-worker isend', 'work-is-done', 12, isolate('worker_1')],
+    ['rpc/paranoid-pirate keys', 'answered-or-given-up', 2280, pause('A')],
+    ['classics/causal-broadcast causal', 'every-post-is-delivered', 4, pause('Alice')],
+  ])('expects nothing of an absent node: %s, %s', (name, claim, at, fault) => {
+    const { verdicts } = runEdits(name, faultAt(at, fault));
+    expect(verdicts[claim]).toMatchObject({ ...UNEXERCISED, code: 'node-absent' });
+  });
+
+  it.each([
+    ['proxy/master-worker isend', 'work-is-done', 12, isolate('master')],
+    ['kvs/lost-setroot resend', 'watcher-never-told', 44.735, pause('rank0')],
+    ['rpc/blocked-forever no-time-out', 'waits-for-ever', 300, pause('D')],
+  ])('still reports the nodes that are running: %s, %s', (name, claim, at, fault) => {
+    expect(runEdits(name, faultAt(at, fault)).violated).toContain(claim);
+  });
+
+  it('does not count a node as absent if it resumes after the end', () => {
+    const edits = [faultAt(720, pause('A')), faultAt(7000, resume('A'))];
+    const { verdicts } = runEdits('ring/resize repaired-lossy', ...edits);
+    expect(verdicts['member-stands-for-ever'].code).toBe('ended-early');
+  });
+
+  it.each([
+    'replaced-master',
+    'reply-before-disk',
+    'restart-lease',
+    'slow-record',
+    'takeover',
+    'change-twice',
+  ])('violates nothing in the schedule %s', (name) => {
+    expect(runFile(name).violated).toEqual([]);
+  });
+});
+
+describe('a diagnosis', () => {
+  it.each([
+    ['four-of-five-up', /needs 3 of 5 servers, and the largest connected group has 2\.$/],
+    ['rank0-triggers', /^The store assumes that rank0 keeps running/],
+    ['rank0-watch-chaining', /^The store assumes that rank0 keeps running/],
+    ['ring-latency', /must outlast its renewal.* lasted 480 ms, and its renewal took 900 ms/],
+  ])('names only what %s broke', (name, sentence) => {
+    const { diagnoses } = runFile(name);
+    expect(diagnoses).toMatchObject([{ sentence: expect.stringMatching(sentence) }]);
+    expect(diagnoses[0].others).toBeUndefined();
+  });
+
+  it.each([
+    ['queries/lost-request time-out', 745, 'A'],
+    ['proxy/slow-joiner handshake', 3822, 'worker_1'],
+    ['kvs/watch-chaining event-with-version', 51, 'rank0'],
+  ])('does not blame a deadline that was met: %s', (name, at, node) => {
+    const { diagnoses } = runEdits(name, faultAt(at, isolate(node)));
+    expect(diagnoses).toMatchObject([{ sentence: expect.stringMatching(/^Progress assumes/) }]);
+  });
+
+  it('gives its evidence as a field', () => {
+    const [{ evidence }] = runEdits(
+      'raft/snapshot state-and-sessions',
+      faultAt(700, crash('S1')),
+      faultAt(700, crash('S2')),
+    ).diagnoses;
+    expect(evidence).toBe('A commit needs 2 of 3 servers, and the largest connected group has 1.');
+  });
+
+  it('calls a message what its arrow says', () => {
+    const [{ sentence }] = runEdits(
+      'pubsub/slow-subscriber credit',
+      drop('P', 'A', 'news', 4),
+    ).diagnoses;
+    expect(sentence).toContain('You dropped “msg 5” from P to A.');
+  });
+});

@@ -1,0 +1,149 @@
+/** Tests of the repaired ring's assumptions on a run. */
+import { getFields } from '../../sim-core/base/fields.ts';
+import { formatList } from '../../sim-core/base/format.ts';
+import type { NodeId } from '../../sim-core/base/names.ts';
+import { formatRoundedTime } from '../../sim-core/base/time.ts';
+import type { TraceEvent } from '../../sim-core/kernel/event.ts';
+import { citeEvent, selectEvents } from '../../sim-core/lesson/evidence/events.ts';
+import type { FaultyRun, ObservedRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
+import { isUndisturbed } from '../../sim-core/lesson/evidence/quorum.ts';
+
+const MASTERS = ['Master', 'Deputy'];
+
+export function findNoMemberLeft(run: ObservedRun): string | null {
+  const wanted = listWanted(run);
+  if (wanted.some((node) => run.end.isRunning(node))) return null;
+  return `The ring wants only ${formatList(wanted)}.`;
+}
+
+export function findNoListedMember(run: ObservedRun): string | null {
+  const latest = selectEvents(run, { kind: 'fact', data: { about: 'the participant list' } }).at(
+    -1,
+  );
+  const listed = [getFields(latest?.data ?? null)['value'] ?? listWanted(run)].flat().map(String);
+  return listed.some((node) => run.end.isRunning(node)) ? null : 'No listed member is running.';
+}
+
+/** True if Record, a Master and a wanted member are together, and nothing disturbs them. */
+export function hasWorkingCore(run: ObservedRun): boolean {
+  const { nodes, end } = run;
+  const wanted = listWanted(run);
+  const servers = nodes.filter((node) =>
+    ['Record', ...MASTERS, ...listMembers(run)].includes(node),
+  );
+  const group = servers.filter((node) => end.isRunning(node) && end.isConnected(node, 'Record'));
+  const roles = [['Record'], MASTERS, wanted];
+  return (
+    roles.every((role) => role.some((node) => group.includes(node))) &&
+    isUndisturbed(run, group, servers)
+  );
+}
+
+function listMembers(run: ObservedRun): NodeId[] {
+  return [...new Set(selectEvents(run, { kind: 'step', part: 'member' }).map(({ node }) => node))];
+}
+
+/** Until a client changes the list, the Master wants the members that it checks. */
+function listWanted(run: ObservedRun): NodeId[] {
+  const change = selectEvents(run, { kind: 'fact', data: { store: 'ring' } }).at(-1);
+  const wanted = getFields(change?.data ?? null)['value'];
+  if (Array.isArray(wanted)) return wanted.map(String);
+  const checks = selectEvents(run, { kind: 'send', part: 'master', type: 'SYNC' });
+  return [...new Set(checks.map(({ peer }) => peer))];
+}
+
+/** A reply starts a lease, and the Master renews it by confirming a later reply. */
+export function findSlowRenewal(run: FaultyRun): string | null {
+  const syncs = selectEvents(run, { kind: 'deliver', part: 'member', type: 'SYNC' });
+  const getHeard = ({ data }: TraceEvent) =>
+    Number(getFields(getFields(data)['data'] ?? null)['heard']);
+  const expiries = selectEvents(run, { kind: 'timerFired', type: 'lease' }).slice(-RECENT_LEASES);
+  for (const { node, peerPart, cause, at } of expiries) {
+    const starts = run.events[cause]?.at ?? at;
+    const renewal = syncs.find(
+      (one) => one.node === node && one.at > starts && getHeard(one) > Number(peerPart),
+    );
+    if (!renewal || renewal.at <= at) continue;
+    const [lease, took] = [at - starts, renewal.at - starts];
+    return `${node}’s lease lasted ${formatRoundedTime(lease, took)}, and its renewal took ${formatRoundedTime(took, lease)}.`;
+  }
+  return null;
+}
+
+/** Only the end of the run shows whether renewals are still too slow. */
+const RECENT_LEASES = 20;
+
+export function findPauseInJob(run: FaultyRun): string | null {
+  const pause = selectEvents(run, { kind: 'pause' }).find(({ node, index }) => {
+    const own = run.events.slice(0, index).filter((event) => event.node === node);
+    const timer = own.findLast(({ type }) => type === 'work');
+    const list = own.findLast(({ type }) => type === 'holds' || type === 'releases');
+    return timer?.kind === 'timerSet' || list?.type === 'holds';
+  });
+  return citeEvent(pause, ({ node }) => `${node} was paused in a job`);
+}
+
+interface Drop {
+  readonly member: NodeId;
+  readonly event: TraceEvent;
+}
+
+function listDrops(run: ObservedRun): Drop[] {
+  return selectEvents(run, { kind: 'fact', data: { about: 'silence' } }).map((event) => {
+    return { member: String(getFields(event.data)['value']), event };
+  });
+}
+
+function listLiveDrops(run: ObservedRun): Drop[] {
+  return listDrops(run).filter(({ member, event }) => {
+    const last = run.events.findLast(({ node, kind, index }) => {
+      return node === member && index < event.index && (kind === 'crash' || kind === 'restart');
+    });
+    return last?.kind !== 'crash';
+  });
+}
+
+export function findLiveDrop(run: FaultyRun): string | null {
+  const drop = listLiveDrops(run).at(-1);
+  return citeEvent(drop?.event, ({ node }) => `${node} dropped ${drop?.member}, which was alive`);
+}
+
+export function findUnansweredChecks(run: FaultyRun): string | null {
+  for (const { member, event } of listLiveDrops(run)) {
+    const exchange = run.events
+      .slice(0, event.index)
+      .filter(({ node, peer }) => node === event.node && peer === member);
+    const answer = exchange.findLastIndex(({ kind }) => kind === 'deliver');
+    const check = exchange.slice(answer + 1).find(({ kind }) => kind === 'send');
+    if (check)
+      return `${event.node} had no answer from ${member} for ${formatRoundedTime(event.at - check.at)}.`;
+  }
+  return null;
+}
+
+/** Finds a job whose result was not on record when its member was dropped or restarted. */
+export function findUnrecordedJob(run: FaultyRun): string | null {
+  const results = selectEvents(run, { kind: 'fact', data: { store: 'results' } });
+  const restarts = selectEvents(run, { kind: 'restart' }).map((event) => ({
+    member: event.node,
+    event,
+  }));
+  const drops = [...listDrops(run), ...restarts];
+  for (const { node, index, data } of selectEvents(run, {
+    kind: 'fact',
+    type: 'executed',
+    part: 'member',
+  })) {
+    const job = String(getFields(data)['request']);
+    const recorded = results.find((one) => getFields(one.data)['key'] === job)?.index ?? Infinity;
+    const drop = drops.find(
+      ({ member, event }) => member === node && index < event.index && event.index < recorded,
+    );
+    if (drop)
+      return citeEvent(drop.event, ({ kind }) => {
+        const change = kind === 'restart' ? 'restarted' : 'was dropped';
+        return `${node} ${change} before ${job} was recorded`;
+      });
+  }
+  return null;
+}

@@ -1,0 +1,22 @@
+/** Corrections after release 0.3.0, to claims that called correct behaviour a violation. */
+import type { Correction } from './correction.ts';
+
+export const PREMISE_CORRECTIONS: readonly Correction[] = [
+  {
+    after: '0.3.0',
+    lessons: ['raft/leader-in-the-minority'],
+    claims: ['it-is-forgotten', 'its-client-is-told-nothing'],
+    isUnexercised: true,
+    sentence:
+      'S1 must delete its entry only if another leader commits first, and A can expect a reply ' +
+      'only if the partition lasts. Otherwise these claims are now not exercised.',
+  },
+  {
+    after: '0.3.0',
+    lessons: ['live/ring'],
+    isEdited: true,
+    events: [{ kind: 'pause' }, { kind: 'partition' }, { kind: 'clog' }],
+    claims: ['every-resize-finishes'],
+    sentence: 'The ring may now leave out a member that is paused or cut off from the Master.',
+  },
+];

@@ -1,0 +1,125 @@
+/**
+ * Absent nodes. Many claims about progress expect nothing of a crashed node. A node that a user has
+ * paused for good can do no more, and neither can a worker that is cut off from its coordinator.
+ * A violated claim is therefore judged again on the same run, with those nodes shown as crashed.
+ */
+import { formatList } from '../base/format.ts';
+import { canonical } from '../base/json.ts';
+import type { NodeId } from '../base/names.ts';
+import type { Micros } from '../base/time.ts';
+import { holds, type Claim, type Monitor, type Verdict } from '../checkers/claim.ts';
+import { isJudgedAtEnd } from '../checkers/memory.ts';
+import { isLeftOpen, type TraceEvent } from '../kernel/event.ts';
+import type { Recorder } from '../kernel/recorder.ts';
+import type { SystemView } from '../kernel/system-view.ts';
+import type { Cluster } from '../lesson/scenario.ts';
+import type { RunSpec } from '../spec/spec.ts';
+import { Reachability } from '../trace/faults/reachability.ts';
+import { isRepair } from './early-end.ts';
+import { findSteps } from './steps.ts';
+
+interface JudgedRun {
+  readonly spec: RunSpec;
+  readonly verdicts: readonly Verdict[];
+  readonly ends: Micros;
+}
+
+/** Repeats the run with other claims. */
+type Judge = (claims: readonly Claim[], recorder?: Recorder) => readonly Verdict[];
+
+/** Changes a violation to "not exercised" if it only concerns absent nodes. */
+export function excuseAbsentNodes(
+  { spec, verdicts, ends }: JudgedRun,
+  { claims, nodes }: Cluster,
+  judge: Judge,
+): readonly Verdict[] {
+  if (spec.interventions.length === 0 || findSteps(spec)) return verdicts;
+  const lasting = listLastingTypes(spec);
+  const suspects = claims.filter((claim, index) => {
+    if (claim.isAboutCrashes) return false;
+    const mayCutOff = lasting.includes('partition') || lasting.includes('clog');
+    const mayApply = lasting.includes('pause') || (mayCutOff && claim.coordinator !== undefined);
+    return mayApply && verdicts[index]?.outcome === 'violated' && isJudgedAtEnd(claim);
+  });
+  if (suspects.length === 0) return verdicts;
+  const end = new Reachability();
+  const stores = new Set<NodeId>();
+  judge([], {
+    event(event) {
+      end.see(event);
+      if (event.kind === 'fact' && event.type === 'committed') stores.add(event.node);
+    },
+  });
+  for (const edit of spec.interventions)
+    if (edit.do === 'fault' && edit.at > ends && isRepair(edit)) end.add(edit.fault);
+  // The crash of a store would also erase the writes that other nodes still wait for.
+  const names = nodes.map(({ name }) => name).filter((name) => !stores.has(name));
+  return verdicts.map((verdict) => {
+    const claim = suspects.find(({ name }) => name === verdict.claim);
+    const absent = claim ? listAbsent(claim, names, end) : [];
+    if (!claim || absent.length === 0) return verdict;
+    const [again] = judge([{ ...claim, monitor: () => showAsCrashed(claim.monitor(), absent) }]);
+    if (again?.outcome !== 'holds') return verdict;
+    const states = absent.map((node) => {
+      return `${node} is ${end.isPaused(node) ? 'paused' : `cut off from ${claim.coordinator}`}`;
+    });
+    const sentence = `${formatList(states)}, and the claim expects nothing of such a node.`;
+    return { claim: claim.name, kind: claim.kind, ...holds(sentence, 0), code: 'node-absent' };
+  });
+}
+
+/** Lists the types of the user's faults that no timed edit ends. */
+function listLastingTypes({ interventions }: RunSpec): string[] {
+  const planned = new Reachability();
+  const timed = interventions.filter((one) => one.do === 'fault').toSorted((a, b) => a.at - b.at);
+  const triggered = interventions.filter((one) => one.do === 'when');
+  for (const { fault } of [...triggered, ...timed]) planned.add(fault);
+  return planned.standing.map(({ type }) => type);
+}
+
+function listAbsent({ coordinator }: Claim, nodes: readonly NodeId[], end: Reachability): NodeId[] {
+  const paused = nodes.filter((node) => end.isPaused(node) && node !== coordinator);
+  if (coordinator === undefined) return paused;
+  const others = nodes.filter((node) => end.isRunning(node) && node !== coordinator);
+  const cutOff = others.filter((node) => !end.isConnected(node, coordinator));
+  // If the coordinator reaches no node, the whole system has stalled.
+  return cutOff.length < others.length ? [...paused, ...cutOff] : paused;
+}
+
+const CRASHED = { error: 'crashed' };
+
+/** The nodes crash when the run ends, so everything that they did still counts. */
+function showAsCrashed(monitor: Monitor, absent: readonly NodeId[]): Monitor {
+  let last: TraceEvent | null = null;
+  const left = [...absent];
+  const crashAll = (): void => {
+    for (const node of left.splice(0))
+      if (last) monitor.see({ ...last, ...NO_DETAILS, kind: 'crash', node });
+  };
+  return {
+    see(event) {
+      const isAborted = isLeftOpen(event) && absent.includes(event.node);
+      if (isLeftOpen(event)) crashAll();
+      monitor.see(isAborted ? { ...event, data: CRASHED, text: canonical(CRASHED) } : event);
+      last = event;
+    },
+    seeSystem: (event, system) => monitor.seeSystem?.(event, showAsDown(system, absent)),
+    verdict(run) {
+      crashAll();
+      return monitor.verdict(run);
+    },
+  };
+}
+
+const NO_DETAILS = { part: '', peer: '', type: '', request: '', why: '', data: null, text: '' };
+
+function showAsDown(system: SystemView, absent: readonly NodeId[]): SystemView {
+  return {
+    listMessages: () => system.listMessages(),
+    getTime: () => system.getTime(),
+    getNode(index) {
+      const node = system.getNode(index);
+      return absent.includes(node.name) ? { ...node, status: 'down' } : node;
+    },
+  };
+}
