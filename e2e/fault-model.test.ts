@@ -20,9 +20,7 @@ test('the story names a broken assumption', async ({ page }) => {
   await expect(note).toBeInViewport();
   await page.getByRole('button', { name: 'Clear', exact: true }).click();
   await expect(note).toBeHidden();
-  await expect(story.getByRole('group', { name: 'Fault model' })).toContainText(
-    'This holds despite',
-  );
+  await expect(story.getByRole('group', { name: 'Fault model' })).toContainText('holds despite');
 });
 
 test('a duplicate on a TCP link gets a notice, and leads to its lesson', async ({ page }) => {
@@ -46,6 +44,6 @@ test('the fix states what it tolerates and assumes', async ({ page }) => {
   await stepToOverview(page);
   const model = page.getByRole('group', { name: 'Fault model' });
   await model.getByText(/^Fault model/).click();
-  await expect(model.getByText(/^Safety: .* This holds/)).toBeVisible();
+  await expect(model.getByText(/^Safety: .* holds/)).toBeVisible();
   await expect(model.getByRole('listitem').filter({ hasText: 'TCP' }).first()).toBeVisible();
 });

@@ -91,7 +91,7 @@ test('a message that is dropped by pointer stays in view', async ({ page }) => {
   await diagram(page).click({ position });
   await chooseAction(page, /^Drop/);
   const edits = page.getByRole('region', { name: 'Your interventions' });
-  await expect(edits.getByRole('listitem')).toHaveText([/^Drop RequestVote.* from S3 to S2/]);
+  await expect(edits.getByRole('listitem')).toHaveText([/^Drop “.+” from S3 to S2/]);
   await page.keyboard.press('Escape');
   await expectAxis(page, 'Elastic');
   const visible = await getWindow(page);

@@ -38,7 +38,7 @@ describe.each(FAMILIES)('$id', (family) => {
     ]);
     const named = [
       ...assumptions.flatMap(({ only, except, claims }) => [only, except, claims]),
-      ...models.flatMap(({ safetyClaims, progressClaims }) => [safetyClaims, progressClaims]),
+      ...models.flatMap((model) => [model.safetyClaims, model.progressClaims, model.mainClaims]),
     ].flatMap((names) => names ?? []);
     expect(named.filter((name) => name !== RUN_IS_BOUNDED && !known.includes(name))).toEqual([]);
   });

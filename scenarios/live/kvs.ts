@@ -21,6 +21,7 @@ import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import type { LiveSystem } from './system.ts';
 
 const FAULT_MODEL: FaultModel = {
+  mainClaims: ['latest-known'],
   assumptions: [
     TCP_NEVER_DUPLICATES,
     {

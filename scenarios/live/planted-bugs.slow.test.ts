@@ -1,43 +1,40 @@
 /** No assumption excuses a bug in a correct variant, under a fault that the variant tolerates. */
 import { readFileSync } from 'node:fs';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
+import { DEFAULT_TIMES, serverNames } from '../raft/cluster.ts';
 import { runDiagnosed } from '../testing/diagnosed-run.ts';
 import { drop } from '../testing/run-edited.ts';
 import { SCENARIOS } from './scenarios.ts';
 import { Session } from './testing/session.ts';
 
-const planted = vi.hoisted(() => ({ bug: '' }));
-beforeEach(() => void (planted.bug = ''));
-
-vi.mock('../../sim-core/protocols/raft/index.ts', async (load) => {
-  const raft = await load();
-  const raftServer = (name, options) =>
-    raft.raftServer(
-      name,
-      planted.bug === 'needs-all' ? { ...options, acknowledgeAfter: 'all' } : options,
-    );
-  return { ...raft, raftServer };
-});
-
-vi.mock('../../sim-core/protocols/ring/record.machine.ts', async (load) => {
-  const record = await load();
-  const createRecordMachine = (...args) => {
-    const machine = record.createRecordMachine(...args);
-    const { actions } = machine.root.transitions.get('ClientRequest').at(-1);
+/** Each bug changes a node. The others are variants of their system. */
+const BUGS = {
+  'needs-all'(node) {
+    const servers = serverNames(6);
+    const options = { ...DEFAULT_TIMES, servers, members: serverNames(5), machine: register() };
+    return servers.includes(node.name)
+      ? raftServer(node.name, { ...options, acknowledgeAfter: 'all' })
+      : node;
+  },
+  'early-reply'(node) {
+    if (node.name !== 'Record') return node;
+    const { actions } = node.parts[0].machine.root.transitions.get('ClientRequest').at(-1);
     // Moves the reply before the write.
-    if (planted.bug === 'early-reply') actions.splice(1, 0, actions.pop());
-    return machine;
-  };
-  return { ...record, createRecordMachine };
-});
+    actions.splice(1, 0, actions.pop());
+    return node;
+  },
+};
 
 /** Returns the causes of the violations that a bug adds to a correct run. */
 function listCauses(spec, bug) {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === spec.scenario);
   expect(runDiagnosed([scenario], spec).diagnoses).toEqual([]);
-  planted.bug = bug;
-  const isVariant = scenario.lesson.variants.some(({ id }) => id === bug);
-  const build = (variant, ...rest) => scenario.build(isVariant ? bug : variant, ...rest);
+  const build = (variant, ...rest) => {
+    if (!BUGS[bug]) return scenario.build(bug, ...rest);
+    const cluster = scenario.build(variant, ...rest);
+    return { ...cluster, nodes: cluster.nodes.map(BUGS[bug]) };
+  };
   return runDiagnosed([{ ...scenario, build }], spec).diagnoses.map(({ cause }) => cause);
 }
 

@@ -114,6 +114,7 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     claims: [...STOPS_IN_TIME, ...RUNS_ONCE, 'living-member-dropped'],
     faults: ['clock'],
     nodes: ['Master', 'Deputy'],
+    findEvidence: findLiveDrop,
     lesson: 'raft/stale-read',
     except: [...ORIGINAL, FENCING_ONLY, 'ring/lost-release', 'ring/jobs'],
   },

@@ -24,23 +24,27 @@ export function describeFault(fault: Fault): string {
 }
 
 /** "drop put 1 from A to server", "S1 crashes at 400 ms" */
-export function describeIntervention(one: Intervention, words?: DisplayNames): string {
+export function describeIntervention(
+  one: Intervention,
+  words?: DisplayNames,
+  nameMessage = describeMessage,
+): string {
   switch (one.do) {
     case 'drop':
     case 'duplicate':
-      return `${one.do} ${describeMessage(one)}`;
+      return `${one.do} ${nameMessage(one)}`;
     case 'delay':
-      return `delay ${describeMessage(one)} by ${formatTime(one.by)}`;
+      return `delay ${nameMessage(one)} by ${formatTime(one.by)}`;
     case 'deliver':
     case 'hold':
     case 'release':
-      return `${one.do} ${describeMessage(one)} at ${formatTime(one.at)}`;
+      return `${one.do} ${nameMessage(one)} at ${formatTime(one.at)}`;
     case 'dropAt':
-      return `drop ${describeMessage(one)} at ${formatTime(one.at)}`;
+      return `drop ${nameMessage(one)} at ${formatTime(one.at)}`;
     case 'command':
       return describeScripted({ at: one.at, fault: toCommandFault(one) });
     case 'last':
-      return `deliver ${describeMessage(one)} last`;
+      return `deliver ${nameMessage(one)} last`;
     case 'loseReplies':
       return (
         `drop every reply${one.to === undefined ? '' : ` to ${one.to}`} ` +
@@ -94,8 +98,12 @@ export function stateFault(fault: Fault): string {
 }
 
 /** Describes an intervention at the start of a sentence. */
-export function stateIntervention(one: Intervention, words?: DisplayNames): string {
-  return startSentence(describeIntervention(one, words), findSubject(one));
+export function stateIntervention(
+  one: Intervention,
+  words?: DisplayNames,
+  nameMessage = describeMessage,
+): string {
+  return startSentence(describeIntervention(one, words, nameMessage), findSubject(one));
 }
 
 /** A node's name keeps its case. A placeholder reads as ordinary words. */

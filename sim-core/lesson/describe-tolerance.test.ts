@@ -26,15 +26,13 @@ it('leads with the main claim, and lists what that claim tolerates', () => {
     { faults: ['pause', 'clock'], claims: ['once'] },
   ];
   expect(summarise(assumptions)).toBe(
-    'kept. This holds despite pauses, permanent crashes and clock faults.',
+    '“kept” holds despite pauses, permanent crashes and clock faults.',
   );
-  expect(summarise(assumptions, ['once'])).toBe('once. This holds despite permanent crashes.');
+  expect(summarise(assumptions, ['once'])).toBe('“once” holds despite permanent crashes.');
 });
 
 it('points to the assumptions if every fault needs one', () => {
-  expect(summarise([{ faults: FAULT_KINDS }])).toBe(
-    'kept. This holds under the assumptions below.',
-  );
+  expect(summarise([{ faults: FAULT_KINDS }])).toBe('“kept” holds under the assumptions below.');
 });
 
 it('says that random duplication has no effect on TCP links', () => {

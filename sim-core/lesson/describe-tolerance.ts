@@ -19,7 +19,7 @@ const FAULT_NAMES: Readonly<Record<FaultKind, string>> = {
 /**
  * Describes the main claim about safety or progress, and the faults that it tolerates without any
  * assumption. Returns null if the variant has no such claim.
- * @param describeClaim says that a claim holds, as a whole sentence
+ * @param describeClaim returns what a claim guarantees
  */
 export function describeTolerance(
   tolerance: Tolerance,
@@ -35,5 +35,5 @@ export function describeTolerance(
   });
   const extent =
     faults.length > 0 ? `despite ${formatList(faults)}` : 'under the assumptions below';
-  return `${describeClaim(main)} This holds ${extent}.`;
+  return `“${describeClaim(main).replace(/\.$/, '')}” holds ${extent}.`;
 }

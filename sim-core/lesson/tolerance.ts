@@ -16,6 +16,8 @@ export interface Tolerance extends Pick<FaultModel, 'isAvailable'> {
   readonly partly: Readonly<Record<Guarantee, readonly FaultKind[]>>;
   /** The claims that the variant guarantees, the main one first. */
   readonly claims: Readonly<Record<Guarantee, readonly string[]>>;
+  /** The kind of the variant's main guarantee. */
+  readonly main: Guarantee;
   readonly assumptions: readonly Assumption[];
 }
 
@@ -59,6 +61,7 @@ export function findTolerance({ lesson, family }: ModelOwner, variantId: string)
     progress: listKinds('progress', 'fully'),
     partly: { safety: listKinds('safety', 'partly'), progress: listKinds('progress', 'partly') },
     claims,
+    main: claims.progress.includes(held[0]?.name ?? '') ? 'progress' : 'safety',
     assumptions,
     ...(model.isAvailable && { isAvailable: model.isAvailable }),
   };

@@ -57,11 +57,12 @@ function Guarantees({ run, tolerance }: { readonly run: OpenRun; readonly tolera
   const describeClaim = (claim: string): string => {
     const info = run.lesson.claims.find(({ name }) => name === claim);
     const sentence = info?.sentence ?? claim;
-    if (info?.kind !== 'never') return capitalise(sentence);
+    if (info?.kind !== 'never') return sentence;
     const absence = run.trace.data.guide?.didNotHappen?.[claim];
-    return absence ? `${absence}.` : `This never happens: “${sentence}”`;
+    return absence ?? `Never: ${sentence}`;
   };
-  return (['safety', 'progress'] as const).map((guarantee) => {
+  const second = tolerance.main === 'safety' ? 'progress' : 'safety';
+  return ([tolerance.main, second] as const).map((guarantee) => {
     const text = describeTolerance(tolerance, guarantee, describeClaim);
     return (
       text && (

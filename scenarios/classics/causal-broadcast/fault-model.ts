@@ -6,6 +6,7 @@ const SOURCE = 'Accounts of Birman, Schiper and Stephenson (1991)';
 const SEQUENCED = ['classics/causal-broadcast sequencer-with-fifo-links'];
 
 export const faultModel: FaultModel = {
+  mainClaims: ['causal-q1-before-its-answer'],
   safetyClaims: ['total-one-order-for-all'],
   assumptions: [
     {

@@ -9,6 +9,7 @@ import { prose } from '../../vocabulary.ts';
 const SOURCE = 'van Renesse and Schneider, Chain Replication (2004), section 3';
 
 export const faultModel: FaultModel = {
+  mainClaims: ['linearizable'],
   assumptions: [
     {
       sentence: prose`Chain replication assumes that the master never removes a live server, so

@@ -2,6 +2,7 @@
 import { anyOf, findNodeFault } from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import { OURS, type Assumption, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import {
+  findLiveDrop,
   findNoMemberLeft,
   findPauseInJob,
   findUnrecordedJob,
@@ -36,6 +37,7 @@ const ASSUMPTIONS: readonly Omit<Assumption, 'source'>[] = [
     claims: STOPS_IN_TIME,
     faults: ['clock'],
     nodes: MASTERS,
+    findEvidence: findLiveDrop,
     lesson: 'raft/stale-read',
   },
   {

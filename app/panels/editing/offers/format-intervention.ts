@@ -2,14 +2,24 @@
 import type { LinkKind } from '../../../../sim-core/spec/spec.ts';
 import { stateIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
 import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { nameEditedMessage } from '../../../../sim-core/trace/words/messages.ts';
 import type { Intervention } from '../../../session/undo/history.ts';
 
-/** Describes an intervention: "Drop put 1 from A to server". Messages are numbered from 1. */
+/**
+ * Describes an intervention: "Drop put 1 from A to server". Messages are numbered from 1.
+ * @param trace if given, a message has the label of its arrow instead
+ */
 export function formatIntervention(
   intervention: Intervention,
   links: LinkKind,
   words?: DisplayNames,
+  trace?: Trace,
 ): string {
-  const text = stateIntervention(intervention, words);
+  const text = stateIntervention(
+    intervention,
+    words,
+    trace && ((name) => nameEditedMessage(trace, name)),
+  );
   return links === 'ordered' && intervention.do === 'drop' ? `${text} (connection reset)` : text;
 }

@@ -334,14 +334,14 @@ describe('it is violated that', () => {
     [
       'the minority’s entry is deleted: it is committed after all',
       minorityEntryDeleted('S1'),
-      [...inMinority, partitionHeals(), applies('S2', '1/1 x')],
+      [...inMinority, applies('S3', '1/2 y'), partitionHeals(), applies('S2', '1/1 x')],
       1,
-      [3, 5],
+      [3, 6],
     ],
     [
       'the minority’s entry is deleted: it is still in the log',
       minorityEntryDeleted('S1'),
-      inMinority,
+      [...inMinority, applies('S3', '1/2 y')],
       1,
       [3],
     ],
