@@ -92,8 +92,14 @@ describe('a diagnosis', () => {
     ['queries/lost-request time-out', 745, 'A'],
     ['proxy/slow-joiner handshake', 3822, 'worker_1'],
     ['kvs/watch-chaining event-with-version', 51, 'rank0'],
-  ])('does not blame a deadline that was met: %s', (name, at, node) => {
+    ['raft/partial-partition steps-down', 5256, 'A'],
+  ])('does not blame a condition that the edit left alone: %s', (name, at, node) => {
     const { diagnoses } = runEdits(name, faultAt(at, isolate(node)));
+    expect(diagnoses).toMatchObject([{ sentence: expect.stringMatching(/^Progress assumes/) }]);
+  });
+
+  it('does not call a lasting pause a crash', () => {
+    const { diagnoses } = runEdits('kvs/unheard-write written', faultAt(10, pause('rank0')));
     expect(diagnoses).toMatchObject([{ sentence: expect.stringMatching(/^Progress assumes/) }]);
   });
 

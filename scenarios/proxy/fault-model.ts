@@ -38,7 +38,8 @@ const DELIVERY: readonly Assumption[] = [
     lesson: 'rpc/blocked-forever',
   },
   {
-    sentence: 'MARO assumes that no process is killed and restarted, which erases what it held.',
+    sentence:
+      'MARO assumes that no process restarts, which erases its memory and changes its port.',
     source: `${PROXY}, _rejoin`,
     neededFor: 'progress',
     faults: ['restart'],

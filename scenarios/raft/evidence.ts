@@ -99,3 +99,13 @@ export function findWrongRate(run: FaultyRun): string | null {
   // The other faults of clocks are timers that fire early.
   return run.faults.length > changes.length ? '' : null;
 }
+
+export function findNoLeader(run: FaultyRun): string | null {
+  const isLeader = (server: NodeId): boolean => {
+    const last = run.events.findLast(({ node, kind, type }) => {
+      return node === server && (kind === 'crash' || type === 'leads' || type === 'resigns');
+    });
+    return last?.type === 'leads' && run.end.isRunning(server);
+  };
+  return selectNodes(run, 'S*').some(isLeader) ? null : 'No server is leader at the end.';
+}

@@ -6,6 +6,7 @@ import { OURS, type Assumption, type FaultModel } from '../../sim-core/lesson/fa
 import {
   findExcludedServer,
   findMissingVoters,
+  findNoLeader,
   findReusedNumber,
   findUntimelyServer,
   findWrongRate,
@@ -24,6 +25,7 @@ export const MAJORITY: Assumption = {
   neededFor: 'progress',
   faults: ['crash', 'partition', 'delay'],
   nodes: SERVERS,
+  links: ['S*>S*'],
   isLasting: true,
   findEvidence: findMissingVoters,
   lesson: 'raft/replication',
@@ -82,7 +84,8 @@ const FOR_PROGRESS: readonly Assumption[] = [
       'fault can leave S2 and S3 each beside a longer log, so that neither can win.',
     claims: ['commits-with-broken-connections'],
     faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'clock'],
-    findEvidence: findMissingVoters,
+    links: ['S*>S*'],
+    findEvidence: findNoLeader,
     lesson: 'raft/partial-partition',
     only: ['raft/partial-partition'],
   },
@@ -161,6 +164,7 @@ const FOR_ONE_LESSON: readonly Assumption[] = [
 export const FAULT_MODEL: FaultModel = {
   assumptions: [...FOR_SAFETY, ...FOR_PROGRESS, ...FOR_ONE_LESSON],
   isAvailable: hasUndisturbedMajority,
+  mainClaims: ['its-client-was-not-told-ok'],
   progressClaims: [
     'healthy-leader-deposed',
     'its-client-is-told-nothing',

@@ -65,7 +65,8 @@ export function findSlowRenewal(run: FaultyRun): string | null {
     );
     if (!renewal || renewal.at <= at) continue;
     const [lease, took] = [at - starts, renewal.at - starts];
-    return `${node}’s lease lasted ${formatRoundedTime(lease, took)}, and its renewal took ${formatRoundedTime(took, lease)}.`;
+    const lasted = `${node}’s lease lasted ${formatRoundedTime(lease, took)}`;
+    return `${lasted}, and its renewal took ${formatRoundedTime(took, lease)}.`;
   }
   return null;
 }
@@ -115,8 +116,9 @@ export function findUnansweredChecks(run: FaultyRun): string | null {
       .filter(({ node, peer }) => node === event.node && peer === member);
     const answer = exchange.findLastIndex(({ kind }) => kind === 'deliver');
     const check = exchange.slice(answer + 1).find(({ kind }) => kind === 'send');
-    if (check)
-      return `${event.node} had no answer from ${member} for ${formatRoundedTime(event.at - check.at)}.`;
+    if (!check) continue;
+    const time = formatRoundedTime(event.at - check.at);
+    return `${event.node} had no answer from ${member} for ${time}.`;
   }
   return null;
 }

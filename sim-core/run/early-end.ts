@@ -69,8 +69,8 @@ export function excuseEarlyEnd(
     const until = holdsAt.get(claim);
     if (until === undefined) return verdict;
     const sentence =
-      `The run ended at ${formatRoundedTime(ends)}, too soon after a fault to decide. The claim holds ` +
-      `if the run continues until ${formatRoundedTime(until)}.`;
+      `The run ended at ${formatRoundedTime(ends)}, too soon after a fault to decide. ` +
+      `The claim holds if the run continues until ${formatRoundedTime(until)}.`;
     return { claim, kind, ...unknown(sentence), code: 'ended-early' };
   });
 }

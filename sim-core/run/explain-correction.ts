@@ -5,6 +5,7 @@
  * A link gets only the corrections that are later than its revision. Links before 0.4.0 have none,
  * so a correction is also reported only if it can have changed this particular run.
  */
+import { formatList } from '../base/format.ts';
 import { isExercised } from '../checkers/claim.ts';
 import { createMatcher } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
@@ -65,10 +66,11 @@ export function* explainIncrementally(
   const { scenario, spec } = prepared;
   const { corrections, bug, showsBug, claims } = found;
   const causes = corrections.map(({ sentence }) => sentence);
-  const releases = [...new Set(corrections.map(({ after }) => after))].join(' and ');
+  const names = [...new Set(corrections.map(({ after }) => after))];
+  const releases = formatList(names.map((name) => `release ${name}`));
   if (claims) {
-    const sentence = `This lesson’s claims were corrected after release ${releases}.`;
-    const advice = 'The run is the same, but a verdict can differ from that release’s.';
+    const sentence = `This lesson’s claims were corrected after ${releases}.`;
+    const advice = 'The run is the same, but a verdict can differ from an earlier release’s.';
     return {
       sentence: [sentence, ...causes].join(' '),
       causes,
@@ -78,7 +80,7 @@ export function* explainIncrementally(
       offer: null,
     };
   }
-  const lead = `This lesson was corrected after release ${releases}, so older links to this run`;
+  const lead = `This lesson was corrected after ${releases}, so older links to this run`;
   const report = { sentence: `${lead} can differ. ${causes.join(' ')}`, causes, showsBug };
   if (bug === null) return { ...report, advice: 'This lesson has no bug to show.', offer: null };
   if (showsBug) return { ...report, advice: 'This run shows the lesson’s bug.', offer: null };

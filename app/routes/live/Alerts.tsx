@@ -1,7 +1,7 @@
 /** What the live screen announces: findings, a limit and, for screen readers, the present. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { formatTime } from '../../../sim-core/base/time.ts';
+import { formatRoundedTime, formatTime } from '../../../sim-core/base/time.ts';
 import { describeVerdictFully } from '../../model/text/claim-text.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
 import type { Tone } from '../../model/text/tone.ts';
@@ -55,7 +55,7 @@ function Finding({ kind }: { readonly kind: FindingKind }) {
     const verdict = findLatest(state, kind);
     if (!verdict || !state.view) return '';
     const later = findLaterTime(state.view, verdict);
-    const when = later === null ? '' : `Later in this run, at ${formatTime(later)}: `;
+    const when = later === null ? '' : `Later in this run, at ${formatRoundedTime(later)}: `;
     const text = verdict.outcome === 'violated' ? describeVerdictFully(verdict) : verdict.sentence;
     return `${when}${text}`;
   });

@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { formatTime } from '../../../sim-core/base/time.ts';
+import { formatShortTime } from '../../model/text/format-data.ts';
 import { finishLive, seekLive, stepBackLive, stepLive } from '../../session/live/controls.ts';
 import { pauseLive, undoLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
@@ -127,7 +128,7 @@ function Scrubber() {
           onChange={({ target }) => void seekLive(toSeekTime(Number(target.value), ends))}
         />
       </div>
-      <span className={styles['time']}>{formatTime(at)}</span>
+      <span className={styles['time']}>{formatShortTime(at)}</span>
       {past !== null && (
         <Button title="Go to the latest moment (End)" onClick={() => void seekLive(Infinity)}>
           Now

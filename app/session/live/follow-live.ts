@@ -1,4 +1,5 @@
 /** Opens a link on the live screen, and closes the run when the user leaves the screen. */
+import { writeLink } from '../../../sim-core/spec/link.ts';
 import { compareReplay, type Replay } from '../../../sim-core/spec/replay.ts';
 import { mayBeOutdated } from '../../../sim-core/spec/stamp.ts';
 import { fixTheme, theme } from '../../ui/controls/theme.ts';
@@ -14,11 +15,11 @@ import type { LiveLink } from '../visit.ts';
 import { startClock } from './clock.ts';
 import { describeNotApplied, pauseLive, seekLive } from './controls.ts';
 import { recallHistory, rememberHistory } from './left-runs.ts';
-import { buildLiveHash, live, NO_LIVE_RUN } from './live.ts';
+import { buildLiveHash, getLiveFields, live, NO_LIVE_RUN } from './live.ts';
 import { cancelTasks, enqueue, replaceRun } from './requests.ts';
 
 startClock();
-onLiveAddress(buildLiveHash);
+onLiveAddress(buildAddress);
 current.subscribe((now, before) => {
   // The run stays on the screen while another loads, but it must not move that one's playhead.
   if (now.pending && !before.pending) stopRun();
@@ -36,6 +37,14 @@ addEventListener('pagehide', replaceAddress);
 document.addEventListener('visibilitychange', () => {
   if (document.hidden && live.getState().isPlaying) void pauseLive();
 });
+
+/** Keeps the stamp of an older link while its notice shows, so that a reload shows it again. */
+function buildAddress(): string | null {
+  const { outdated, replay } = current.getState();
+  const isUnchanged = outdated?.link.fingerprint === live.getState().view?.fingerprint;
+  if (!outdated || !replay?.correction || !isUnchanged) return buildLiveHash();
+  return writeLink({ ...outdated.link, view: getLiveFields() });
+}
 
 function stopRun(): void {
   rememberHistory();
@@ -87,7 +96,9 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
 /** An action or another visit replaces `replay`, and the answer is then ignored. */
 function addCorrection(link: LiveLink['link'], replay: Replay): void {
   requestCorrection(link).answer.then((response) => {
-    if (response.ok && response.value && current.getState().replay === replay)
-      current.setState({ replay: { ...replay, correction: response.value } });
+    if (!response.ok || !response.value || current.getState().replay !== replay) return;
+    const outdated = { link, spec: link.spec };
+    current.setState({ outdated, replay: { ...replay, correction: response.value } });
+    replaceAddress();
   }, reportPageError);
 }

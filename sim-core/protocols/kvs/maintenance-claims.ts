@@ -1,6 +1,6 @@
 /** Claims about an announcement: which workers learn of it, and at what cost. */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/format.ts';
+import { count, formatList } from '../../base/format.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
 import { timeBetween, eventCount, type Measure } from '../../checkers/measure.ts';
@@ -76,7 +76,7 @@ export function everybodyKnows(recipients: readonly NodeId[]): Claim {
           const witness = toWitness(knowing.values());
           if (uninformed.length === 0)
             return holds('All recipients know.', recipients.length, witness);
-          const sentence = `${uninformed.join(' and ')} never learned of the announcement.`;
+          const sentence = `${formatList(uninformed)} never learned of the announcement.`;
           return judgeMissingEvent(sentence, run, {
             witness,
             premises: recipients.length,

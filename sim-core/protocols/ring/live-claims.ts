@@ -87,7 +87,8 @@ export function everyResizeFinishes(first: readonly NodeId[]): Claim {
           const running = findProblem(up, lists) === null ? up : answering;
           const problem = findProblem(running, lists);
           if (problem !== null) return judgeMissingEvent(problem, run, { witness: [last] });
-          return holds(`The ring has the members ${formatList(running)}.`, last < 0 ? 0 : 1);
+          if (last < 0) return holds('The ring was never resized.', 0);
+          return holds(`The ring has the members ${formatList(running)}.`, 1);
         },
       };
     },

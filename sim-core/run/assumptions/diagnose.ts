@@ -114,7 +114,7 @@ function findCauses(
     4 * Number(faults.some((one) => one.node ?? one.links)) +
     2 * Number(assumption.claims !== undefined) +
     (assumption === FAULTS_END ? 0 : Number(assumption.neededFor === guarantee));
-  return breaches.toSorted((a, b) => rank(b) - rank(a));
+  return omitCrashRules(breaches).toSorted((a, b) => rank(b) - rank(a));
 }
 
 /**
@@ -160,6 +160,20 @@ function confirmSlowness(breaches: readonly Breach[], recovers: () => boolean): 
     ({ assumption, faults }) => !assumption.isLasting || faults.some(isOutage),
   );
   return others.length === breaches.length || recovers() ? breaches : others;
+}
+
+/** A lasting pause counts as a crash, but a rule that pauses must end describes it better. */
+function omitCrashRules(breaches: readonly Breach[]): Breach[] {
+  const hasPauseRule = breaches.some(({ assumption }) => assumption === FAULTS_END);
+  return breaches.flatMap((breach) => {
+    const { assumption, faults, evidence } = breach;
+    const isPause = faults.every(({ kinds }) => kinds.includes('pause'));
+    const isAboutNumbers = assumption.isLasting || assumption.upTo !== undefined;
+    if (!isPause || isAboutNumbers || assumption.faults.includes('pause')) return breach;
+    return hasPauseRule
+      ? []
+      : { ...breach, evidence: evidence ?? 'A lasting pause acts as a crash.' };
+  });
 }
 
 /** True if the trial makes a temporary fault permanent, such as by removing a restart. */

@@ -86,21 +86,14 @@ function tellChanges(telling: EditedTelling): boolean {
 
 /** Says that the verdicts are unchanged, and why, if the reason is plain. */
 function describeNoChange({ runs, verdicts }: EditedTelling): string {
-  const { trace, unedited, edits, pairs, missing, yours } = runs;
+  const { trace, unedited, edits, yours } = runs;
   if (hasOnlyIdleFaults(trace, unedited)) {
     const reasons = new Set(edits.flatMap(({ event }) => explainIdleFault(runs, event)));
     return `Nothing else changes${reasons.size > 0 ? `: ${[...reasons].join(', and ')}` : ''}.`;
   }
-  const results = pairs.filter(({ now }) => now.kind === 'result');
-  const isSame =
-    results.length > 0 &&
-    !missing.some(({ kind }) => kind === 'result') &&
-    results.every(
-      ({ now, was }) => now.event.why === was?.event.why && now.event.text === was.event.text,
-    );
-  if (!isSame && verdicts.every(({ outcome }) => outcome === 'holds'))
+  if (verdicts.every(({ outcome }) => outcome === 'holds'))
     return `No claim is violated, with or without ${yours}.`;
-  return `The ${isSame ? 'results and ' : ''}verdicts are the same as without ${yours}.`;
+  return `The verdicts are the same as without ${yours}.`;
 }
 
 function explainIdleFault({ trace }: Comparison, event: number): string[] {

@@ -27,6 +27,8 @@ const MEANINGS: Names & Readonly<Record<keyof typeof ERRNO, string>> = {
   ENOTSUP: 'not supported',
   ETERM: 'context terminated',
   // The store
+  alias_already_exists: 'key exists',
+  alias_not_found: 'no such key',
   unmatched_content: 'no match',
   unstable_hive: 'ring unstable',
   wrong_peer: 'wrong node',

@@ -1,10 +1,10 @@
 /** Warns a teacher who has added a link from before its lesson was corrected. */
 import { useEffect, useState } from 'react';
-import { CARDS } from '../../../../scenarios/cards.ts';
 import type { CorrectionReport } from '../../../../sim-core/run/explain-correction.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
 import { resolveLink } from '../../../../sim-core/lesson/resolve.ts';
 import { MayDiffer } from '../../../panels/notices/MayDiffer.tsx';
+import { RUN_CARDS } from '../../../session/courses/targets.ts';
 import { reportPageError } from '../../../ui/failures/page-error.ts';
 import { requestCorrection } from '../../../session/client.ts';
 import styles from '../parts/teach.module.css';
@@ -13,7 +13,7 @@ export function OutdatedRun({ link }: { readonly link: string }) {
   const [correction, setCorrection] = useState<CorrectionReport | null>(null);
   useEffect(() => {
     const parsed = parseLink(link);
-    const resolved = parsed.ok ? resolveLink(parsed.value, CARDS) : parsed;
+    const resolved = parsed.ok ? resolveLink(parsed.value, RUN_CARDS) : parsed;
     if (!resolved.ok) return undefined;
     const question = requestCorrection(resolved.value.link);
     question.answer.then(
