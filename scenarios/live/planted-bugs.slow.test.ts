@@ -11,8 +11,8 @@ import { Session } from './testing/session.ts';
 /** Each bug changes a node. The others are variants of their system. */
 const BUGS = {
   'needs-all'(node) {
-    const servers = serverNames(6);
-    const options = { ...DEFAULT_TIMES, servers, members: serverNames(5), machine: register() };
+    const servers = serverNames(5);
+    const options = { ...DEFAULT_TIMES, servers, machine: register() };
     return servers.includes(node.name)
       ? raftServer(node.name, { ...options, acknowledgeAfter: 'all' })
       : node;
