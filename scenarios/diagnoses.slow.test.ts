@@ -98,6 +98,11 @@ describe('a diagnosis', () => {
     expect(diagnoses).toMatchObject([{ sentence: expect.stringMatching(/^Progress assumes/) }]);
   });
 
+  it('explains a stall that each of two lasting faults would cause', () => {
+    const causes = runFile('slow-and-partitioned').diagnoses.map(({ cause }) => cause);
+    expect(new Set(causes)).toEqual(new Set(['assumption']));
+  });
+
   it('does not call a lasting pause a crash', () => {
     const { diagnoses } = runEdits('kvs/unheard-write written', faultAt(10, pause('rank0')));
     expect(diagnoses).toMatchObject([{ sentence: expect.stringMatching(/^Progress assumes/) }]);

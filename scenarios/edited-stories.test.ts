@@ -20,7 +20,7 @@ it('lets a message wait at a paused node, and names the node that never decides'
   expect(tell('classics/two-generals two-messengers-at-once 3126', faultAt(62.302, pause('B'))))
     .toMatchInlineSnapshot(`
       "You pause B.
-      A’s “attack at dawn” to B waits, because B is paused; the same happens to 1 other message.
+      A’s “attack at dawn” to B waits, because B is paused.
       B never decides; the unedited run does not have this problem."
     `);
 });
@@ -47,7 +47,7 @@ it('says that the lesson undoes an edit, and omits executions and small delays',
   expect(tell('raft/expired-session a-new-session 3447', faultAt(139.109, crash('S3'))))
     .toMatchInlineSnapshot(`
     "You crash S3.
-    B’s “RegisterClient” to S3 is lost because S3 is down; the same happens to 17 other messages.
+    B’s “RegisterClient” to S3 is lost because S3 is down.
     The lesson separates A from all other nodes.
     The lesson restarts S3.
     The lesson heals all partitions.

@@ -149,7 +149,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'keeps-on',
     by: { wall: [200, 200] },
-    shows: [{ violated: 'it-is-forgotten' }],
+    shows: [{ kind: 'fact', type: 'applied', data: { index: 3, term: 1 } }],
     why: prose`A’s write is committed after all: the partition healed before the other side elected
       its own leader.`,
   },

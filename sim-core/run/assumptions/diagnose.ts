@@ -37,6 +37,9 @@ export interface Diagnosis {
   readonly others?: readonly Assumption[];
 }
 
+/** A breach, and the edits that are left once those that the violation does not need are gone. */
+type Cause = Breach & { readonly edits: Edits };
+
 type Finding = Omit<Diagnosis, 'claims'>;
 
 /** Each trial is a run. Beyond this number, the remaining edits are blamed untested. */
@@ -61,7 +64,7 @@ export function diagnose(prepared: PreparedRun, result: RunResult): Diagnosis[] 
         });
     const [breach, ...others] = confirmSlowness(
       causes.length > 0 ? causes : findLaterCauses(tolerance, verdict, prepared, result),
-      () => canRecover(prepared, result, verdict.claim),
+      (edits) => canRecover(prepared, result, verdict.claim, edits),
     );
     const finding = breach ? describeBreach(breach, others) : describeNoBreach(prepared);
     if (finding === null) continue;
@@ -78,7 +81,7 @@ function findCauses(
   verdict: Verdict,
   all: Edits,
   { replay, maxTrials }: { readonly replay: Replayer; readonly maxTrials: number },
-): Breach[] {
+): Cause[] {
   const { claim } = verdict;
   const findViolation = (edits: Edits) => replay(edits).violations.get(claim);
   const listBreaches = (edits: Edits) => findViolation(edits)?.breaches ?? [];
@@ -101,7 +104,8 @@ function findCauses(
     !hasLostRepair(replay(edits).faults, replay(all).faults);
   // Fewer edits may violate the claim in another way, which would not explain this run. The edits
   // without any effect on the violation go first, so that none can stand in for the real cause.
-  const needed = listBreaches(reduce(reduce(all, keeps('exact')), keeps('similar')));
+  const fewest = reduce(reduce(all, keeps('exact')), keeps('similar'));
+  const needed = listBreaches(fewest);
   // The evidence must come from the user's run, not from a trial.
   const confirmed = needed.flatMap(({ assumption, faults }) => {
     const actual = listBreaches(all).find((one) => one.assumption === assumption);
@@ -114,7 +118,9 @@ function findCauses(
     4 * Number(faults.some((one) => one.node ?? one.links)) +
     2 * Number(assumption.claims !== undefined) +
     (assumption === FAULTS_END ? 0 : Number(assumption.neededFor === guarantee));
-  return omitCrashRules(breaches).toSorted((a, b) => rank(b) - rank(a));
+  return omitCrashRules(breaches)
+    .toSorted((a, b) => rank(b) - rank(a))
+    .map((breach) => ({ ...breach, edits: fewest }));
 }
 
 /**
@@ -126,7 +132,7 @@ function findLiveCauses(
   verdict: Verdict,
   run: RunResult,
   replay: Replayer,
-): Breach[] {
+): Cause[] {
   const all = listEffectiveEdits(run);
   const until = replay(all).violations.get(verdict.claim)?.at ?? Infinity;
   const isLater = (edit: Intervention): boolean => 'at' in edit && edit.at > until;
@@ -144,7 +150,7 @@ function findLaterCauses(
   verdict: Verdict,
   prepared: PreparedRun,
   result: RunResult,
-): Breach[] {
+): Cause[] {
   const longer = extendRun(prepared, result);
   if (!longer || isLiveSpec(prepared.spec) || !tolerance.claims.progress.includes(verdict.claim))
     return [];
@@ -155,11 +161,15 @@ function findLaterCauses(
 }
 
 /** A slow or lossy network, or a slow disk, explains only a stall that would end with it. */
-function confirmSlowness(breaches: readonly Breach[], recovers: () => boolean): readonly Breach[] {
+function confirmSlowness(
+  breaches: readonly Cause[],
+  recovers: (edits: Edits) => boolean,
+): readonly Breach[] {
   const others = breaches.filter(
     ({ assumption, faults }) => !assumption.isLasting || faults.some(isOutage),
   );
-  return others.length === breaches.length || recovers() ? breaches : others;
+  const slow = breaches.find((one) => !others.includes(one));
+  return !slow || recovers(slow.edits) ? breaches : others;
 }
 
 /** A lasting pause counts as a crash, but a rule that pauses must end describes it better. */

@@ -87,6 +87,7 @@ export function canRecover(
   { cluster, spec }: PreparedRun,
   { ends: at, ended }: RunResult,
   claim: string,
+  edits: Edits,
 ): boolean {
   if (isBound(ended)) return true;
   const range = { low: 0, high: 0 };
@@ -94,8 +95,8 @@ export function canRecover(
     { type: 'weather', rules: [] },
     ...cluster.nodes.map(({ name }): Fault => ({ type: 'slowSync', node: name, range })),
   ];
-  const edits = repairs.map((fault): Intervention => ({ do: 'fault', at, fault }));
-  const longer = { ...spec, interventions: [...spec.interventions, ...edits], ends: at + RECOVERY };
+  const added = repairs.map((fault): Intervention => ({ do: 'fault', at, fault }));
+  const longer = { ...spec, interventions: [...edits, ...added], ends: at + RECOVERY };
   const claims = cluster.claims.filter(({ name }) => name === claim);
   const { verdicts } = runCluster({ ...cluster, claims }, longer, { skipFingerprint: true });
   return verdicts[0]?.outcome !== 'violated';

@@ -1,5 +1,4 @@
 /** What edits do to messages. A lost, held or released message is why most outcomes change. */
-import { count } from '../../base/format.ts';
 import { isInTransit, type EventKind, type Reason } from '../../trace/event.ts';
 import { getDescriptor, isFaultEvent, readFault } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
@@ -80,12 +79,7 @@ export function tellStoppedMessage(
     );
   const wording = event === undefined ? null : describeEvent(trace, event);
   if (event === undefined || !wording) return null;
-  const alike = stopped.filter(
-    (one) => trace.kind(one) === trace.kind(event) && trace.why(one) === trace.why(event),
-  );
-  const others = new Set(alike.map((one) => getMessageKey(trace, one))).size - 1;
-  const rest = others > 0 ? `; the same happens to ${count(others, 'other message')}` : '';
-  return toBeat(event, { ...wording, sentence: `${wording.sentence}${rest}` });
+  return toBeat(event, wording);
 }
 
 /** Tells the first message that arrives only because of a heal or a restart. */
