@@ -259,7 +259,7 @@ const RINGS: readonly Assumption[] = [
     findEvidence: anyOf(findFailedCall, findTimedOutCall(ms(100))),
     lesson: 'store/ring-lookup',
     only: HIVES,
-    except: ['store/migration-hole', 'store/ring-lookup one-join', 'store/one-copy four-copies'],
+    except: ['store/migration-hole', 'store/ring-lookup one-join'],
   },
   {
     sentence: 'Three attempts without a pause are enough only if nothing slows the join down.',

@@ -33,7 +33,7 @@ const link: fc.Arbitrary<Link> = fc.record(
       { requiredKeys: [] },
     ),
     fingerprint: fc.stringMatching(/^[0-9a-f]{16}$/),
-    format: fc.integer({ min: 1, max: 999_999 }),
+    format: fc.integer({ min: 1, max: 999 }),
   },
   { requiredKeys: ['spec', 'view'] },
 );

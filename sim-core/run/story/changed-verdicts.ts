@@ -115,11 +115,12 @@ function findCure(telling: EditedTelling): TonedVerdict | undefined {
   });
 }
 
-/** True if a call now fails or gets no answer, and its client makes no later one. */
+/** True if a call fails or now gets no answer, and its client makes no later one. */
 function hasAbandonedCall({ pairs }: Comparison): boolean {
   const results = pairs.filter(({ now }) => now.kind === 'result');
   const latest = new Map(results.map((pair) => [pair.now.operation?.actor, pair]));
   return [...latest.values()].some(({ now, was }) => {
+    if (now.event.why === 'fail') return true;
     return now.event.why !== 'ok' && was !== undefined && now.event.text !== was.event.text;
   });
 }

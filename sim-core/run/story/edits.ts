@@ -231,7 +231,7 @@ function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent)
         : say('deliver', ` at ${formatTime(edit.at)}`);
     case 'last':
       return event.kind === 'delay'
-        ? say('hold', ` until the other messages to ${send.peer} have arrived`)
+        ? say('hold', ` behind the messages that are already on their way to ${send.peer}`)
         : say('reorder', ', but no other message can overtake it');
     case 'loseReplies': {
       const replies = `every reply${edit.to === undefined ? '' : ` to ${edit.to}`}`;
