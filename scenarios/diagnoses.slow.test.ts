@@ -79,6 +79,7 @@ describe('correct behaviour', () => {
 describe('a diagnosis', () => {
   it.each([
     ['four-of-five-up', /needs 3 of 5 servers, and the largest connected group has 2\.$/],
+    ['early-resume', /^A lease saves work.* You ended B’s pause early\./],
     ['rank0-triggers', /^The store assumes that rank0 keeps running/],
     ['rank0-watch-chaining', /^The store assumes that rank0 keeps running/],
     ['ring-latency', /must outlast its renewal.* lasted 480 ms, and its renewal took 900 ms/],

@@ -78,6 +78,7 @@ function isRuledOut(assumption: Assumption, fault: UserFault): boolean {
   const { faults, nodes, links, messages, isSilent, isLoyal, isLasting } = assumption;
   if (!fault.kinds.some((kind) => faults.includes(kind))) return false;
   if ((isSilent && !fault.isSilent) || (isLoyal && fault.isOnTraitor)) return false;
+  if (fault.isRepair && !assumption.findEvidence) return false;
   if (isLasting && fault.lasts !== Infinity) return false;
   if (fault.message !== undefined && !isListed(messages, fault.message)) return false;
   if (fault.node !== undefined) return isListed(nodes, fault.node);

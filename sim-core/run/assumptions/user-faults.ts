@@ -33,6 +33,8 @@ export interface UserFault extends Omit<Harm, 'affects' | 'lastsUntilEnd'> {
   readonly message?: string;
   /** True if the fault affects only a traitor, or only messages from or to a traitor. */
   readonly isOnTraitor?: boolean;
+  /** True for the early end of a lesson's fault, which breaks an assumption only with evidence. */
+  readonly isRepair?: true;
   /** `Infinity` if the fault never ends. Omitted if it has no known duration. */
   readonly lasts?: Micros;
 }
@@ -80,7 +82,7 @@ export function recordFaults(
   };
 }
 
-/** Lists the faults that the edits of a run caused. An edit that ends a fault causes none. */
+/** Lists the faults that the edits of a run caused. The repair of another edit causes none. */
 export function listUserFaults(
   { spec, notApplied, ends, ended }: RunResult,
   log: FaultLog,
@@ -135,6 +137,7 @@ function isOnTraitor({ node, links }: Classified, { traitors }: FaultLog): boole
 function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classified[] {
   switch (edit.do) {
     case 'fault':
+      if (EARLY_ENDS.includes(edit.fault.type)) return classifyRepair(edit, spec);
       return endsOwnCrash(edit, spec) ? [] : classifyFault(edit, log);
     case 'command':
     case 'release':
@@ -194,6 +197,15 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
     default:
       return [classifyMessageEdit(edit, log)];
   }
+}
+
+const EARLY_ENDS: readonly Fault['type'][] = ['heal', 'resume', 'unclog'];
+
+/** Ending one of the lesson's own faults changes the timing of the run, as a delay does. */
+function classifyRepair({ fault }: TimedFault, { interventions }: RunSpec): Classified[] {
+  if (interventions.some((one) => 'fault' in one && isEnd(one.fault, fault))) return [];
+  const ended = 'node' in fault ? `${fault.node}’s pause` : 'the lesson’s outage';
+  return [{ kinds: ['delay'], isRepair: true, action: `ended ${ended} early` }];
 }
 
 function isCrashAfter({ kind, node, data }: TraceEvent, point: CrashAfter['crashAfter']): boolean {
