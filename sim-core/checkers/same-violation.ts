@@ -3,10 +3,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import { isFaultEvent } from '../trace/faults/descriptors.ts';
 import type { Judgement } from './claim.ts';
 
-export type EventOutline = Pick<
-  TraceEvent,
-  'at' | 'node' | 'kind' | 'type' | 'why' | 'request' | 'data'
->;
+type EventOutline = Pick<TraceEvent, 'at' | 'node' | 'kind' | 'type' | 'why' | 'request' | 'data'>;
 
 /** The events of a run. A trace has this shape. */
 export interface EventList {
