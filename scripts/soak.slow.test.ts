@@ -11,7 +11,7 @@ const RESULTS: Record<StageName, RegExp> = {
   states: /All 1 published state counts match, with 34 states/,
   seeds: /All [1-9]\d* expectations are met with seeds 1 to 50/,
   answers: /None of [1-9]\d* impossible outcomes occurs with seeds 1 to 50/,
-  edits: /No unexplained violation in \d+ edited runs of 1 variant\. .* hold in 20 of them/,
+  edits: /No unexplained violation in \d+ runs of 1 variant\. .* hold in 20 of them/,
   orders: /All [1-9][\d,]* interleavings/,
   walks: /The steppers agree on [1-9][\d,]* steps of [1-9]/,
   runs: /No failures in 20 random runs, with [1-9]/,

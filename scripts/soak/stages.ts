@@ -122,7 +122,7 @@ export function editStage(lessons: readonly Scenario[], seed: number, total: num
     return { wrong: formatFailure(`${scenario.lesson.id}, ${id}`, [...byClaim.values()]) };
   });
   const sentence =
-    'No unexplained violation in {edited} edited runs of {variants} variants. Some claim had to ' +
+    'No unexplained violation in {edited} runs of {variants} variants. Some claim had to ' +
     'hold in {runs} of them, and every claim in {whole}. {pairs} of the former had two edits.';
   return { ...createStage('edits', sentence, tasks), size: total };
 }
