@@ -100,7 +100,7 @@ test('a result follows the faults before it, and a race is told long after it', 
     'Hold A’s put to server',
     'B’s update car 2 succeeded',
     'Release A’s put to server',
-    'A’s put car 1 failed: alias_already_exists',
+    'A’s put car 1 failed: alias_already_exists (key exists)',
     'B’s update and A’s put overlapped on car, and B’s update arrived first.',
   ];
   expect(readOutput(player)).toEqual(lines);
