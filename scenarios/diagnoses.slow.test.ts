@@ -1,7 +1,7 @@
 /** Correct behaviour is no violation, and a diagnosis names only what its run broke. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { crash, heal, isolate, pause, resume } from '../sim-core/network/faults.ts';
+import { crash, heal, isolate, pause, restart, resume } from '../sim-core/network/faults.ts';
 import { SCENARIOS } from './all.ts';
 import { SCENARIOS as LIVE } from './live/scenarios.ts';
 import { runDiagnosed } from './testing/diagnosed-run.ts';
@@ -107,6 +107,12 @@ describe('a diagnosis', () => {
   it('does not call a lasting pause a crash', () => {
     const { diagnoses } = runEdits('kvs/unheard-write written', faultAt(10, pause('rank0')));
     expect(diagnoses).toMatchObject([{ sentence: expect.stringMatching(/^Progress assumes/) }]);
+  });
+
+  it('does not name an assumption that only a longer run breaks', () => {
+    const edits = [faultAt(7, crash('A')), faultAt(39, crash('N3')), faultAt(607, restart('A'))];
+    const [{ sentence }] = runEdits('store/ring-lookup one-join', ...edits).diagnoses;
+    expect(sentence).toMatch(/^Progress assumes that each fault ends before the run does/);
   });
 
   it('gives its evidence as a field', () => {

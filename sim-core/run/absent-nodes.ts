@@ -15,7 +15,7 @@ import type { SystemView } from '../kernel/system-view.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { Reachability } from '../trace/faults/reachability.ts';
-import { isRepair } from './early-end.ts';
+import { isRepair, listDueFaults } from './early-end.ts';
 import { findSteps } from './steps.ts';
 
 interface JudgedRun {
@@ -50,8 +50,7 @@ export function excuseAbsentNodes(
       if (event.kind === 'fact' && event.type === 'committed') stores.add(event.node);
     },
   });
-  for (const edit of spec.interventions)
-    if (edit.do === 'fault' && edit.at > ends && isRepair(edit)) end.add(edit.fault);
+  for (const { fault } of listDueFaults({ spec, ends }).filter(isRepair)) end.add(fault);
   // The crash of a store would also erase the writes that other nodes still wait for.
   const names = nodes.map(({ name }) => name).filter((name) => !stores.has(name));
   return verdicts.map((verdict) => {

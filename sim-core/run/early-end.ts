@@ -83,6 +83,15 @@ export function listEffectiveEdits({
   return spec.interventions.filter((edit) => !notApplied.includes(edit) || isRepair(edit));
 }
 
+/** A restart or a heal may be due after the end of the run. */
+export function listDueFaults({
+  spec,
+  ends,
+}: Pick<EndedRun, 'spec' | 'ends'>): Extract<Intervention, { do: 'fault' }>[] {
+  const timed = spec.interventions.filter((one) => one.do === 'fault');
+  return timed.filter(({ at }) => at > ends).toSorted((a, b) => a.at - b.at);
+}
+
 export function isRepair(edit: Intervention): boolean {
   return 'fault' in edit && !getDescriptor(edit.fault).interrupts;
 }

@@ -17,14 +17,25 @@ export function citeEvent(
   return event ? `At ${formatRoundedTime(event.at)}, ${describe(event)}.` : null;
 }
 
-/** Prefers an event of a node that the violation is about, and the last one before it. */
+/** Prefers the nodes and requests that the violation is about, and the last event before it. */
 function chooseEvent(
   { events, violation }: ObservedRun,
   all: readonly TraceEvent[],
 ): TraceEvent | undefined {
   const { witness = [], subjects = [] } = violation ?? {};
   const select = (nodes: readonly unknown[]) => all.filter(({ node }) => nodes.includes(node));
-  const groups = [select(subjects), select(witness.map((index) => events[index]?.node)), all];
+  const witnessed = witness.flatMap((index) => events[index] ?? []);
+  const requests = witnessed
+    .map(({ request, data }) => String(getFields(data)['request'] ?? request))
+    .filter((request) => request !== '');
+  const groups = [
+    select(subjects),
+    all.filter(({ request }) => requests.includes(request)),
+    // A request's id starts with its client: `A#2`.
+    select(requests.map((request) => request.split('#')[0])),
+    select(witnessed.map(({ node }) => node)),
+    all,
+  ];
   const best = groups.find(({ length }) => length > 0) ?? [];
   return best.findLast(({ index }) => index <= (witness.at(-1) ?? -1)) ?? best[0];
 }

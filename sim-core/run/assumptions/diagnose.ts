@@ -3,6 +3,7 @@
  * violation needs it, so a harmless edit outside the fault model cannot excuse a bug.
  */
 import { formatList } from '../../base/format.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import type { ViolationKeys } from '../../checkers/same-violation.ts';
 import { OURS, toAssumptionInfo, type Assumption } from '../../lesson/fault-model.ts';
@@ -22,7 +23,7 @@ import {
   type Edits,
   type Replayer,
 } from './trials.ts';
-import type { UserFault } from './user-faults.ts';
+import { isStillActive, type UserFault } from './user-faults.ts';
 
 export interface Diagnosis {
   readonly cause: 'assumption' | 'parameters' | 'unexplained';
@@ -63,7 +64,7 @@ export function diagnose(prepared: PreparedRun, result: RunResult): Diagnosis[] 
           maxTrials: MAX_TRIALS,
         });
     const [breach, ...others] = confirmSlowness(
-      causes.length > 0 ? causes : findLaterCauses(tolerance, verdict, prepared, result),
+      causes.length > 0 ? causes : findUnfinishedFaults(tolerance, verdict, prepared, result),
       (edits) => canRecover(prepared, result, verdict.claim, edits),
     );
     const finding = breach ? describeBreach(breach, others) : describeNoBreach(prepared);
@@ -98,27 +99,27 @@ function findCauses(
     );
   const isViolated = (edits: Edits) => findViolation(edits) !== undefined;
   if (listBreaches(reduce(all, isViolated)).length === 0) return [];
+  // The evidence must come from the user's run, not from a trial.
+  const listConfirmed = (edits: Edits): Breach[] =>
+    listBreaches(edits).flatMap(({ assumption, faults }) => {
+      const actual = listBreaches(all).find((one) => one.assumption === assumption);
+      return actual ? { ...actual, faults } : [];
+    });
   const keeps = (key: keyof ViolationKeys) => (edits: Edits) =>
     isViolated(edits) &&
     findViolation(edits)?.[key] === findViolation(all)?.[key] &&
+    (listBreaches(edits).length === 0 || listConfirmed(edits).length > 0) &&
     !hasLostRepair(replay(edits).faults, replay(all).faults);
   // Fewer edits may violate the claim in another way, which would not explain this run. The edits
   // without any effect on the violation go first, so that none can stand in for the real cause.
   const fewest = reduce(reduce(all, keeps('exact')), keeps('similar'));
-  const needed = listBreaches(fewest);
-  // The evidence must come from the user's run, not from a trial.
-  const confirmed = needed.flatMap(({ assumption, faults }) => {
-    const actual = listBreaches(all).find((one) => one.assumption === assumption);
-    return actual ? { ...actual, faults } : [];
-  });
-  const breaches = confirmed.length > 0 || needed.length === 0 ? confirmed : listBreaches(all);
   const guarantee = tolerance.claims.safety.includes(claim) ? 'safety' : 'progress';
   const rank = ({ assumption, faults }: Breach) =>
     // Every list of steps ignores time, so a fault of a node or a link says more.
     4 * Number(faults.some((one) => one.node ?? one.links)) +
     2 * Number(assumption.claims !== undefined) +
     (assumption === FAULTS_END ? 0 : Number(assumption.neededFor === guarantee));
-  return omitCrashRules(breaches)
+  return omitCrashRules(listConfirmed(fewest))
     .toSorted((a, b) => rank(b) - rank(a))
     .map((breach) => ({ ...breach, edits: fewest }));
 }
@@ -144,8 +145,19 @@ function findLiveCauses(
   });
 }
 
-/** A lesson may end during a fault, before the breach from which the claim never recovers. */
-function findLaterCauses(
+const FAULTS_END_IN_TIME: Assumption = {
+  sentence: 'Progress assumes that each fault ends before the run does.',
+  source: OURS,
+  neededFor: 'progress',
+  faults: [...FAULTS_END.faults, 'restart'],
+  lesson: FAULTS_END.lesson,
+};
+
+/**
+ * A lesson may end during a fault. That explains a stall only if a longer run has an explanation
+ * too, because the protocol might otherwise never recover.
+ */
+function findUnfinishedFaults(
   tolerance: Tolerance,
   verdict: Verdict,
   prepared: PreparedRun,
@@ -154,10 +166,15 @@ function findLaterCauses(
   const longer = extendRun(prepared, result);
   if (!longer || isLiveSpec(prepared.spec) || !tolerance.claims.progress.includes(verdict.claim))
     return [];
-  const trials = { replay: createReplayer(longer, result, tolerance), maxTrials: MAX_TRIALS };
-  return findCauses(tolerance, verdict, listEffectiveEdits(result), trials).map((breach) => {
-    return { ...breach, evidence: 'The run breaks the assumption if it continues.' };
+  const edits = listEffectiveEdits(result);
+  const replay = createReplayer(prepared, result, tolerance);
+  const faults = replay(edits).faults.filter((fault) => {
+    return fault.lasts !== Infinity && isStillActive(fault, result.ends);
   });
+  const trials = { replay: createReplayer(longer, result, tolerance), maxTrials: MAX_TRIALS };
+  if (faults.length === 0 || findCauses(tolerance, verdict, edits, trials).length === 0) return [];
+  const evidence = `The run ended at ${formatRoundedTime(result.ends)}, during that fault.`;
+  return [{ assumption: FAULTS_END_IN_TIME, faults, evidence, edits }];
 }
 
 /** A slow or lossy network, or a slow disk, explains only a stall that would end with it. */
@@ -204,7 +221,11 @@ function describeBreach(
   { assumption, faults, evidence }: Breach,
   further: readonly Breach[],
 ): Finding {
-  const actions = [...new Set(faults.map(({ action }) => action))];
+  // A crash between two sends is also a loss, but it is one action.
+  const byEdit = faults.filter(({ edit }, index) => {
+    return edit.do !== 'crashAfter' || faults[index - 1]?.edit !== edit;
+  });
+  const actions = [...new Set(byEdit.map(({ action }) => action))];
   const listed =
     actions.length > MAX_ACTIONS ? [...actions.slice(0, MAX_ACTIONS), 'more'] : actions;
   const shown = evidence === undefined ? '' : ` ${evidence}`;

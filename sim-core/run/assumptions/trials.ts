@@ -6,11 +6,10 @@ import { identifyViolation, type ViolationKeys } from '../../checkers/same-viola
 import { isBound } from '../../kernel/run-world.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { buildGuide } from '../../lesson/build-guide.ts';
-import { describeTimer } from '../../lesson/describe-fault.ts';
 import type { Tolerance } from '../../lesson/tolerance.ts';
 import type { Fault, Intervention } from '../../spec/spec.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { nameEditedMessage } from '../../trace/words/messages.ts';
+import { nameEditedMessage, nameEditedTimer } from '../../trace/words/messages.ts';
 import { openGuidedTrace } from '../describe-steps.ts';
 import { findLatestEnd } from '../early-end.ts';
 import type { PreparedRun } from '../prepare.ts';
@@ -52,7 +51,7 @@ export function createReplayer(
   const simulate: Replayer = (interventions) => {
     const recorder = recordFaults({
       nameMessage: (message) => nameEditedMessage(getTrace(), message),
-      nameTimer: (timer) => describeTimer(timer, buildGuide(scenario).words),
+      nameTimer: (timer) => nameEditedTimer(timer, buildGuide(scenario).words),
     });
     const edited = { ...spec, interventions };
     const result = runCluster({ ...cluster, bounds }, edited, { ...options, recorder });

@@ -22,6 +22,7 @@ import { readDrawing } from '../../trace/drawings.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
 import { getRuleHarm, type Harm, type Link } from '../../trace/faults/harm.ts';
 import { Reachability } from '../../trace/faults/reachability.ts';
+import { isRepair, listDueFaults } from '../early-end.ts';
 import type { RunResult } from '../run.ts';
 
 export interface UserFault extends Omit<Harm, 'affects' | 'lastsUntilEnd'> {
@@ -101,19 +102,12 @@ export function listUserFaults(
 
 export function observeRun(result: RunResult, { nodes, events, faults }: FaultLog): ObservedRun {
   const end = new Reachability();
-  const repairs = listDueFaults(result).filter(({ fault }) => !getDescriptor(fault).interrupts);
-  for (const { fault } of [...faults, ...repairs]) end.add(fault);
+  for (const { fault } of [...faults, ...listDueFaults(result).filter(isRepair)]) end.add(fault);
   return { nodes, events, end };
 }
 
-/** A restart or a heal may be due after the end of the run. */
-function listDueFaults({ spec, ends }: Pick<RunResult, 'spec' | 'ends'>): TimedFault[] {
-  const timed = spec.interventions.filter((one) => one.do === 'fault');
-  return timed.filter(({ at }) => at > ends).toSorted((a, b) => a.at - b.at);
-}
-
-/** A run that is cut off does not reach the end of such a fault. */
-function isStillActive({ edit, lasts = 0 }: UserFault, ends: Micros): boolean {
+/** True if the run does not reach the end of the fault. */
+export function isStillActive({ edit, lasts = 0 }: UserFault, ends: Micros): boolean {
   return 'until' in edit ? edit.until > ends : 'at' in edit && edit.at + lasts > ends;
 }
 
@@ -170,14 +164,12 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
       ];
     }
     case 'hurry':
-    case 'collide':
-      return (edit.do === 'hurry' ? [edit] : edit.timers).map((timer) => {
-        return {
-          kinds: ['clock'],
-          node: timer.node,
-          action: `fired ${log.names.nameTimer(timer)} early`,
-        };
-      });
+    case 'collide': {
+      const timers = edit.do === 'hurry' ? [edit] : edit.timers;
+      const names = timers.map((timer) => log.names.nameTimer(timer)).join(' and ');
+      const action = `fired ${names} ${edit.do === 'hurry' ? 'early' : 'together'}`;
+      return timers.map(({ node }) => ({ kinds: ['clock'], node, action }));
+    }
     case 'loseReplies': {
       const links = selectLinks(log, ({ to }) => to === (edit.to ?? to));
       return [

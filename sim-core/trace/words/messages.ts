@@ -1,9 +1,11 @@
-/** Message names. A sentence calls a message what its arrow in the diagram says. */
+/** Names of messages and timers. A sentence calls them what the diagram does. */
 import { getFields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { formatWithFields } from '../../base/packed.ts';
+import type { TimerName } from '../../kernel/interventions.ts';
 import { describeMessage, type MessageName } from '../../network/interventions.ts';
-import { displayValues } from '../display-message.ts';
+import { displayTimer, displayValues } from '../display-message.ts';
+import type { DisplayNames } from '../guide.ts';
 import type { DisplayEvent, Trace } from '../trace.ts';
 import { explainErrorLabel } from './errors.ts';
 import { fillTemplates } from './label-templates.ts';
@@ -25,14 +27,20 @@ export function nameMessage(trace: Trace, event: DisplayEvent): string {
 
 /** Names the message of an edit, with its route. Without an arrow, it has its type and number. */
 export function nameEditedMessage(trace: Trace, name: MessageName): string {
-  const { from, to, type, n } = name;
+  const { from, to, type, n, copy } = name;
   for (let index = 0; index < trace.length; index++) {
     if (trace.kind(index) !== 'send' || trace.type(index) !== type) continue;
     const send = trace.event(index);
-    if (send.node === from && send.peer === to && send.n === n)
-      return `${nameMessage(trace, send)} from ${from} to ${to}`;
+    if (send.node !== from || send.peer !== to || send.n !== n) continue;
+    const label = nameMessage(trace, send).replace(/^reply$/, 'a reply');
+    return `${copy > 0 ? 'a duplicate of ' : ''}${label} from ${from} to ${to}`;
   }
   return describeMessage(name);
+}
+
+/** "S2’s “election timeout” timer" */
+export function nameEditedTimer({ node, timer }: TimerName, words?: DisplayNames): string {
+  return `${node}’s “${displayTimer(timer, words)}” timer`;
 }
 
 /** For a sentence that lists the fields: the type, and the label if that has another name. */
