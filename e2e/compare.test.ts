@@ -133,7 +133,7 @@ test('a run can be compared with itself without an edit', async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=7&selected=15&at=15');
   await page.keyboard.press('Delete');
   await waitForIdle(page);
-  await compareWith(page, /^“Drop update 1 .* \(connection reset\)/);
+  await compareWith(page, /^Drop “update .* \(connection reset\)/);
   await expect(half(page, 'Above')).toContainText('1 change');
   await expect(sentence(page)).toContainText(/1 change”: B.s request B#1 was never executed/);
   await expect(sentence(page)).toContainText('“unchanged run”: A silent conflict occurred');

@@ -86,7 +86,7 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
 const MAX_ACTIONS = 12;
 
 /** Offers the same run without all of its edits, or without one of them. */
-function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
+function WithoutEdits({ run: { spec, links, trace }, onChoose }: ChoiceProps) {
   const { interventions, variant } = spec;
   if (interventions.length === 0) return null;
   const renderChoice = (words: string, remaining: typeof interventions, key: string) => (
@@ -102,9 +102,9 @@ function WithoutEdits({ run: { spec, links }, onChoose }: ChoiceProps) {
     <Group title="The same run, without">
       {interventions.length > 1 && renderChoice(`All ${interventions.length} changes`, [], 'all')}
       {interventions.slice(isLiveSpec(spec) ? -MAX_ACTIONS : 0).map((one, index) => {
-        const words = formatIntervention(one, links);
+        const words = formatIntervention(one, links, trace);
         const remaining = interventions.filter((other) => other !== one);
-        return renderChoice(`“${words}”`, remaining, `${index} ${words}`);
+        return renderChoice(words, remaining, `${index} ${words}`);
       })}
     </Group>
   );

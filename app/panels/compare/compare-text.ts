@@ -12,8 +12,8 @@ export function describeRun({ variant, spec }: OpenRun): string {
 }
 
 /** Lists the edits of a run. */
-export function describeEdits({ spec, links }: OpenRun): string {
-  return spec.interventions.map((one) => formatIntervention(one, links)).join('; ');
+export function describeEdits({ spec, links, trace }: OpenRun): string {
+  return spec.interventions.map((one) => formatIntervention(one, links, trace)).join('; ');
 }
 
 /** Names a run by what tells it from the other: "both put", "seed 3" or "with 1 change". */

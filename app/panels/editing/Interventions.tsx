@@ -75,7 +75,7 @@ interface RowProps {
 
 function Row({ run, intervention, index }: RowProps) {
   const [isEditing, setEditing] = useState(false);
-  const words = formatIntervention(intervention, run.links, run.trace.data.guide?.words, run.trace);
+  const words = formatIntervention(intervention, run.links, run.trace);
   const numbers = getNumberFields(intervention);
   return (
     <li>

@@ -1,7 +1,7 @@
 /** Screen reader announcements of an edit and its effect on the run. */
 import { interventionKey } from '../../../sim-core/spec/intervention-key.ts';
 import type { LinkKind } from '../../../sim-core/spec/spec.ts';
-import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Interventions } from '../../session/undo/history.ts';
 import { describeSolution, describeVerdict } from '../../model/text/claim-text.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
@@ -9,15 +9,15 @@ import { findChangedVerdicts } from './previous-run.ts';
 import { formatIntervention } from './offers/format-intervention.ts';
 
 /**
- * Describes an edit and its effect: "Added: Drop put 1 from A to server. Now: The store is not
- * linearizable."
+ * Describes an edit and its effect: "Added: Drop “put car=sedan” from A to server. Now: The
+ * store is not linearizable."
  */
 export function describeEdit(before: OpenRun, now: OpenRun): string {
   const listChange = describeListChange(
     before.spec.interventions,
     now.spec.interventions,
     now.links,
-    now.trace.data.guide?.words,
+    now.trace,
   );
   const solved = before.solved === null ? describeSolution(now) : null;
   return [listChange, describeRunChange(before, now), solved].filter(Boolean).join(' ');
@@ -28,13 +28,13 @@ export function describeListChange(
   before: Interventions,
   now: Interventions,
   links: LinkKind,
-  words?: DisplayNames,
+  trace?: Trace,
 ): string {
   const added = missingFrom(before, now).map((intervention) =>
-    formatIntervention(intervention, links, words),
+    formatIntervention(intervention, links, trace),
   );
   const removed = missingFrom(now, before).map((intervention) =>
-    formatIntervention(intervention, links, words),
+    formatIntervention(intervention, links, trace),
   );
   if (added.length > 0) return `Added: ${added.join('; ')}.`;
   return removed.length > 0 ? `Removed: ${removed.join('; ')}.` : '';

@@ -6,6 +6,7 @@ import { formatTime } from '../../../sim-core/base/time.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import { formatUserCall } from '../../../sim-core/trace/user-events.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { nameError } from '../../../sim-core/trace/words/errors.ts';
 import { Timestamp } from '../../ui/controls/Timestamp.tsx';
 import {
   formatResult,
@@ -174,7 +175,9 @@ function formatCells(operation: Operation | undefined, trace: Trace): readonly s
   return [
     ...start,
     isLiteral ? formatUserCall(name, trace.event(begun).data) : `${name} ${formatArguments(args)}`,
-    describeOutcome(shown, isLiteral ? getFormatter(trace) : formatResult),
+    isLiteral
+      ? describeOutcome(shown, getFormatter(trace))
+      : describeOutcome({ ...shown, error: nameError(shown.error) }, formatResult),
   ];
 }
 

@@ -1,7 +1,6 @@
 /** Intervention titles. This file keeps the descriptions of faults out of the first load. */
 import type { LinkKind } from '../../../../sim-core/spec/spec.ts';
 import { stateIntervention } from '../../../../sim-core/lesson/describe-fault.ts';
-import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { nameEditedMessage } from '../../../../sim-core/trace/words/messages.ts';
 import type { Intervention } from '../../../session/undo/history.ts';
@@ -13,12 +12,11 @@ import type { Intervention } from '../../../session/undo/history.ts';
 export function formatIntervention(
   intervention: Intervention,
   links: LinkKind,
-  words?: DisplayNames,
   trace?: Trace,
 ): string {
   const text = stateIntervention(
     intervention,
-    words,
+    trace?.data.guide?.words,
     trace && ((name) => nameEditedMessage(trace, name)),
   );
   return links === 'ordered' && intervention.do === 'drop' ? `${text} (connection reset)` : text;

@@ -3,9 +3,10 @@
  * opportunity.
  */
 import { formatTime, type Micros } from '../../../../sim-core/base/time.ts';
-import type { MessageName, TimerName } from '../../../../sim-core/spec/spec.ts';
+import type { TimerName } from '../../../../sim-core/spec/spec.ts';
 import type { DisplayNames } from '../../../../sim-core/trace/guide.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
+import { nameEditedMessage } from '../../../../sim-core/trace/words/messages.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { getTraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { edit, FAULT_DURATION, type Edit, type EditGroup } from './edit.ts';
@@ -39,7 +40,8 @@ function deliverLastEdits({ run, at }: EditContext): readonly Edit[] {
   const next = findNextArrival(run, at, (span) => hasConcurrentMessage(run, span), MAX_DELIVERIES);
   const name = next && messageAt(run.trace, next.until);
   if (!name) return [];
-  return [edit('last', `Deliver last: ${describeMessage(name)}`, { do: 'last', ...name })];
+  const title = `Deliver last: ${nameEditedMessage(run.trace, name)}`;
+  return [edit('last', title, { do: 'last', ...name }, title)];
 }
 
 /** Maximum number of deliveries to search. A long run has too many to search them all. */
@@ -70,10 +72,6 @@ function hasConcurrentMessage({ trace, momentAt }: OpenRun, { until }: MessageSp
   return momentAt(until).inFlight.some(({ sent }) => trace.peerLane(sent) === lane);
 }
 
-function describeMessage({ type, n, from, to }: MessageName): string {
-  return `${type} ${n + 1}, ${from} → ${to}`;
-}
-
 /** Maximum number of timer pairs, to keep the menu short. */
 const MAX_PAIRS = 6;
 
@@ -86,7 +84,7 @@ function collisionEdits(context: EditContext): readonly Edit[] {
   const sorted = pairs.sort((a, b) => Number(haveSameName(b)) - Number(haveSameName(a)));
   return sorted.slice(0, MAX_PAIRS).map((timers) => {
     const collide = { do: 'collide', timers } as const;
-    const title = formatIntervention(collide, context.run.links, words);
+    const title = formatIntervention(collide, context.run.links, context.run.trace);
     return edit('collide', describeCollision(timers, words), collide, title);
   });
 }

@@ -1,6 +1,9 @@
 /** Edits of one message. */
+import { getItem } from '../../../../sim-core/base/checked.ts';
 import { ms, formatTime } from '../../../../sim-core/base/time.ts';
 import type { LinkKind, MessageName } from '../../../../sim-core/spec/spec.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { nameMessage } from '../../../../sim-core/trace/words/messages.ts';
 import { edit, type Edit, type EditGroup } from './edit.ts';
 import { DELAY, getDelay, isForMessage } from './interventions.ts';
 import { formatIntervention } from './format-intervention.ts';
@@ -9,13 +12,25 @@ import type { TargetMessage, EditContext } from './edit-context.ts';
 export function messageGroup(context: EditContext): EditGroup | null {
   const { message } = context;
   if (!message) return null;
-  const { type, n, copy, from, to } = message.name;
-  const ordinal = copy === 0 ? `${n + 1}` : `${n + 1}, copy ${copy}`;
+  const { links, trace } = context.run;
+  const addTitle = (one: Edit): Edit => ({
+    ...one,
+    title: formatIntervention(getItem(one.interventions, 0), links, trace),
+  });
+  const sections = [commonEdits(context, message), timeEdits(context, message)];
   return {
     about: 'message',
-    name: `${type} ${ordinal}, ${from} → ${to}`,
-    sections: [commonEdits(context, message), timeEdits(context, message)],
+    name: nameGroup(trace, message),
+    sections: sections.map((edits) => edits.map(addTitle)),
   };
+}
+
+/** "“msg 20”, P → B", or "reply 1, server → A" if the arrow has no label of its own. */
+function nameGroup(trace: Trace, { name, span }: TargetMessage): string {
+  const { type, n, copy, from, to } = name;
+  const label = span ? nameMessage(trace, trace.event(span.sent)) : type;
+  const title = label.startsWith('“') ? label : `${type} ${n + 1}`;
+  return `${title}${copy === 0 ? '' : `, copy ${copy}`}, ${from} → ${to}`;
 }
 
 function commonEdits({ run, at }: EditContext, { name, span }: TargetMessage): readonly Edit[] {
@@ -25,7 +40,7 @@ function commonEdits({ run, at }: EditContext, { name, span }: TargetMessage): r
   const dropped = span?.fate === 'lost' && span.why === 'you';
   const hasDrop = spec.interventions.some((one) => one.do === 'drop' && isForMessage(one, name));
   const short = ordered ? 'Drop (resets the connection)' : 'Drop';
-  const drops = edit('drop', short, drop, formatIntervention(drop, links));
+  const drops = edit('drop', short, drop);
   const canDrop = !hasDrop && !dropped && (ordered || span?.fate !== 'lost');
   return [...(canDrop ? [drops] : []), delayEdit({ run, at }, name), duplicateEdit(name, links)];
 }

@@ -36,7 +36,7 @@ function timerEdits(context: EditContext, lane: number): readonly Edit[] {
   const words = context.run.trace.data.guide?.words;
   return armedTimers(context, lane).map((timer) => {
     const hurry = { do: 'hurry', at: context.at, ...timer } as const;
-    const title = formatIntervention(hurry, context.run.links, words);
+    const title = formatIntervention(hurry, context.run.links, context.run.trace);
     return edit('hurry', `Fire ${formatTimer(timer, words)} now`, hurry, title);
   });
 }
