@@ -1,6 +1,14 @@
 /** Edited runs whose stories were once misleading or mechanical. */
 import { expect, it } from 'vitest';
-import { crash, heal, isolate, oneWay, partition, pause } from '../sim-core/network/faults.ts';
+import {
+  crash,
+  heal,
+  isolate,
+  oneWay,
+  partition,
+  pause,
+  restart,
+} from '../sim-core/network/faults.ts';
 import { runForDisplay } from '../sim-core/run/display-run.ts';
 import { SCENARIOS } from './all.ts';
 import { drop, faultAt } from './testing/run-edited.ts';
@@ -28,7 +36,7 @@ it('lets a message wait at a paused node, and names the node that never decides'
 it('does not call a stalled ring cured, or tell its locks', () => {
   const story = tell('ring/stale-ack any-answer 6077', faultAt(392.076, isolate('B')));
   expect(story).toContain('Master’s “SYNC 1: stop” to B is dropped by the partition');
-  expect(story).toContain('C is stopped for a resize, and that never changes');
+  expect(story).toContain('The claim “the ring resumes” is violated');
   expect(story).not.toMatch(/With your edit|acquires/);
 });
 
@@ -90,6 +98,41 @@ it('tells a write that overtakes another, but not a small delay', () => {
     'sedan for B before server stores car = roadster for A; without',
   );
   expect(delayBy(349)).not.toContain('later than');
+});
+
+it('tells a repeated call as a retry, and no other later call', () => {
+  const lost = (n) => drop('server', 'A', 'reply', n);
+  expect(tell('store/aba versioned 9355', lost(0))).toContain(
+    'A tries again, and its get of car returns',
+  );
+  const story = tell('store/client-order sequential 2', lost(0));
+  expect(story).toContain('A’s first update of stock3 ends with an unknown outcome');
+  expect(story).not.toMatch(/tries again|second update/);
+});
+
+it('says that a swap succeeds, not which old value it returns', () => {
+  const late = { ...drop('B', 'server', 'compare_and_swap'), do: 'delay', by: 50_012 };
+  expect(tell('store/aba versioned 8508', late)).toMatchInlineSnapshot(`
+    "You delay B’s “CAS car: roadster 1→sedan 2” to server by 50 ms.
+    B’s compare_and_swap of car fails: unmatched_content (no match); without your edit it succeeds.
+    C’s compare_and_swap of car fails: unmatched_content (no match); without your edit it succeeds."
+  `);
+});
+
+it('tells a second execution once, in the verdict', () => {
+  const twice = { ...drop('A', 'server', 'compare_and_swap'), do: 'duplicate' };
+  expect(tell('store/counter compare-and-swap 7', twice).match(/A#2/g)).toHaveLength(1);
+});
+
+it('says why a broker exits', () => {
+  const edits = [faultAt(5, crash('rank1')), faultAt(10, restart('rank1'))];
+  expect(tell('kvs/global-notification event 1', ...edits)).toMatchInlineSnapshot(`
+    "You crash rank1.
+    You restart rank1.
+    rank4 exits after it receives “unknown child: disconnect” from rank1; rank3 exits too.
+    rank4 restarts.
+    The claim “every recipient is notified” is violated: rank3 and rank4 never learned of the announcement; without your edits, the claim holds."
+  `);
 });
 
 it.each([partition, oneWay])('says that a side of a partition is empty', (split) => {

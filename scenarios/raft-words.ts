@@ -14,9 +14,13 @@ export const RAFT_SAYS: Names = {
   RemoveServer: 'remove {command.oldServer}',
 };
 
+const REPORT_RESULTS = ['{result.accepted=yes}is accepted', '{result.accepted=no}is rejected'];
+
 export const RAFT_STEPS: NonNullable<Guide['steps']> = {
   sends: { 'vote: yes': 'votes for {peer}', 'vote: no': 'denies {peer} its vote' },
   gets: { 'vote: yes': 'receives {peer}’s vote', 'vote: no': 'is denied {peer}’s vote' },
+  calls: { finish: 'report of a finished job', progress: 'progress report' },
+  results: { finish: REPORT_RESULTS, progress: REPORT_RESULTS },
 };
 
 export const RAFT_TIMERS: Names = { patience: 'timeout' };

@@ -76,7 +76,7 @@ export const FAMILY: Family = {
         'marked delete': 'deletes x',
         'marked keeps': 'keeps edit {value}',
         'marked discards': 'discards edit {value}',
-        'marked balance': 'has a balance of {value}',
+        'marked balance': 'changes its balance to {value}',
         'marked report': 'reports {value} for the snapshot',
         'marked yes': 'votes yes',
         'marked no': 'votes no',

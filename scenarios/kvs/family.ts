@@ -18,6 +18,15 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['kvs', 'flux', 'program'],
   guide: {
+    steps: {
+      results: {
+        get_version: ['returns version {result}'],
+        wait_version: ['returns version {result}'],
+        publish: ['completes'],
+        submit: ['completes'],
+        drain: ['completes'],
+      },
+    },
     words: {
       of: ['msg', 'rootref'],
       // Routing fields and redundant fields are hidden.

@@ -17,6 +17,10 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['locks', 'lease', 'redis', 'program'],
   guide: {
+    steps: {
+      calls: { move: 'transfer' },
+      results: { read: ['returns the lines “{result}”'] },
+    },
     unfolds: ['processes'],
     // Timers for a thread's local work between two calls.
     transport: ['rest', 'line', 'work', 'think', 'change', 'between', 'again', 'wakes'],

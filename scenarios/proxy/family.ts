@@ -35,6 +35,11 @@ export const FAMILY: Family = {
   protocols: ['maro', 'zeromq', 'redis', 'program'],
   guide: {
     ...SOCKETS,
+    steps: {
+      routine: ['on_update', 'on_rollout'],
+      calls: { Proxy: 'discovery', work: 'task' },
+      results: { Proxy: ['finds its peers'], close: ['completes'] },
+    },
     keeps: [
       { shape: 'conditions', part: 'table', title: 'Conditions', nouns: ['update'] },
       ...SOCKETS.keeps,

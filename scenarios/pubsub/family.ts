@@ -18,6 +18,7 @@ export const FAMILY: Family = {
   protocols: ['pubsub', 'zeromq', 'program'],
   guide: {
     ...SOCKETS,
+    steps: { routine: ['receive'] },
     labels: LABELS,
     words: {
       ...ZEROMQ_WORDS,

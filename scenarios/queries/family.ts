@@ -30,7 +30,17 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['flowkit', 'postgres', 'redis', 'locks', 'zeromq', 'program'],
   guide: {
-    steps: { callers: ['T1', 'T2', 'T3', 'T4'] },
+    steps: {
+      callers: ['T1', 'T2', 'T3', 'T4'],
+      calls: { look: 'lookup', store: 'submission' },
+      results: {
+        get: [
+          '{result=computed}computes the result',
+          '{result=from its table}reads the result from its table',
+          '{result=a result}returns a result',
+        ],
+      },
+    },
     keeps: [
       {
         shape: 'states',

@@ -36,7 +36,10 @@ export const FAMILY: Family = {
       },
       ...SOCKETS.keeps,
     ],
-    steps: RAFT_STEPS,
+    steps: {
+      ...RAFT_STEPS,
+      results: { call: ['{result=W1}is answered by W1', '{result=W2}is answered by W2'] },
+    },
     labels: LABELS,
     words: {
       ...ZEROMQ_WORDS,

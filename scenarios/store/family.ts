@@ -18,7 +18,7 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['store', 'program', 'locks'],
   guide: {
-    steps: { callers: ['T1', 'T2'] },
+    steps: { callers: ['T1', 'T2'], results: { compare_and_swap: ['succeeds'] } },
     words: {
       of: [],
       states: {

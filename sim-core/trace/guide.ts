@@ -56,6 +56,12 @@ interface StepPhrases {
    * name `itself` stands for the node that reports the fact.
    */
   readonly facts?: Names;
+  /** For results that say little by themselves: `{ get_version: ['returns version {result}'] }`. */
+  readonly results?: LabelTemplates;
+  /** Nouns for operations whose names are none: `{ Proxy: 'discovery' }`. */
+  readonly calls?: Names;
+  /** Operations in a loop, whose nth call in two runs need not be the same one. */
+  readonly routine?: readonly string[];
   /** Parts that are threads of a client. An operation is named after the one that calls it. */
   readonly callers?: readonly string[];
 }

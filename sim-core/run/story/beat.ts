@@ -73,13 +73,14 @@ export function addClause(beat: LocatedBeat, clause: string): LocatedBeat {
 /** A node's name keeps its capital, so only these words are known to lose theirs. */
 const ORDINARY_WORDS: ReadonlySet<string> = new Set([
   ...'The An At All Both Each Every No Nobody Nothing It Its There One Two When After'.split(' '),
-  ...'Then Not Job Jobs Task Tasks Messages Entry Version'.split(' '),
+  ...'Then Not Job Jobs Task Tasks Messages Entry Version Fewer Only Some'.split(' '),
 ]);
 
 /** Returns a sentence as the continuation of another. */
 export function toClause(sentence: string): string {
   return sentence
     .replace(/^\w+(?= )/, (word) => (ORDINARY_WORDS.has(word) ? word.toLowerCase() : word))
+    .replace(/^A partition/, 'a partition')
     .replace(/\.$/, '');
 }
 

@@ -36,6 +36,7 @@ export function tellVerdicts(telling: EditedTelling, isConcluded: boolean): void
   const standing = worst?.outcome === 'holds' ? undefined : worst;
   for (const now of new Set([standing, ...findings])) {
     if (!now || isAuthored(matched, now)) continue;
+    if (now.outcome === 'holds' && draft.hasEvent(now.witness.at(-1) ?? -1)) continue;
     if (now !== worst && draft.length >= MAX_STEPS - 1) continue;
     if (now.headline !== undefined && !isAboutProgress(now)) tellEvidence(telling, now);
     // A difference cannot be told before the edit that causes it.
@@ -55,6 +56,11 @@ export function findStall(telling: EditedTelling): TonedVerdict | undefined {
   return telling.verdicts.find((now) => {
     return isAboutProgress(now) && now.outcome !== 'holds' && hasTurned(telling, now);
   });
+}
+
+/** The most severe first. */
+export function listNewViolations(telling: EditedTelling): TonedVerdict[] {
+  return telling.verdicts.filter((now) => now.tone === 'violated' && hasTurned(telling, now));
 }
 
 export function hasSameVerdicts(telling: EditedTelling): boolean {
@@ -104,10 +110,11 @@ function fitToStory({ isLesson }: Telling, verdict: TonedVerdict): TonedVerdict 
     : brief;
 }
 
-/** A run that stalls before a violation has not cured it. */
+/** A run that stalls before a violation, or fails in another way, has not cured it. */
 function findCure(telling: EditedTelling): TonedVerdict | undefined {
   const { verdicts, former, runs } = telling;
-  if (findStall(telling) || hasAbandonedCall(runs)) return undefined;
+  const isBroken = verdicts.some(({ tone }) => tone === 'violated');
+  if (isBroken || findStall(telling) || hasAbandonedCall(runs)) return undefined;
   return former.find((was) => {
     const now = verdicts.find(({ claim }) => claim === was.claim);
     if (was.outcome !== 'violated' || !isNotable(was)) return false;

@@ -1,6 +1,7 @@
 /** An edited run beside its unedited run, with the milestones of both. */
 import { getFields } from '../../base/fields.ts';
 import type { Trace } from '../../trace/trace.ts';
+import { phraseFact } from '../../trace/words/facts.ts';
 import { locateEdits, type LocatedEdit } from './edits.ts';
 import { listMilestones, type Milestone } from './milestones.ts';
 import type { Telling } from './telling.ts';
@@ -61,8 +62,14 @@ const OUTCOME_FACTS: readonly string[] = ['committed', 'believes', 'executed', '
 function listOutcomes(trace: Trace): Milestone[] {
   // Every replica executes each entry of a log, and does so again after a restart.
   const hasLog = trace.data.types.includes('applied');
-  return listMilestones(trace).filter(({ kind, event: { type, data } }) => {
+  const { guide } = trace.data;
+  return listMilestones(trace).filter(({ kind, event }) => {
+    const { type, data } = event;
+    if (kind === 'result') return !guide?.steps?.routine?.includes(type);
     if (kind === 'fact') return OUTCOME_FACTS.includes(type) && !(hasLog && type === 'executed');
-    return type !== 'drawn' || getFields(data)['shape'] === 'flag';
+    if (type !== 'drawn') return true;
+    // If the guide has phrases, it has one for each flag that a story needs.
+    const isWorded = !guide?.steps?.facts || phraseFact(event, guide).byGuide === 'named';
+    return getFields(data)['shape'] === 'flag' && isWorded;
   });
 }

@@ -24,10 +24,10 @@ export interface Absence {
 }
 
 /** Returns the most significant first. Values and delays count only if nothing else differs. */
-export function listConsequences(runs: Comparison): Consequence[] {
+export function listConsequences(runs: Comparison, hasNewViolation: boolean): Consequence[] {
   const major = [...tellResults(runs), ...tellLeader(runs), ...tellMark(runs)];
   const all = [...major, ...tellRepeat(runs), ...tellOvertaking(runs)];
-  if (all.length > 0) return all;
+  if (all.length > 0 || hasNewViolation) return all;
   const values = tellFinalValue(runs);
   return values.length > 0 ? values : tellDelay(runs);
 }
@@ -46,6 +46,10 @@ export function findAbsence(runs: Comparison, told: readonly Consequence[]): Abs
   const was = absent.find(({ kind }) => kind !== 'fact') ?? absent[0];
   if (!was) return null;
   const { operation, event } = was;
+  if (event.type === 'leads') {
+    const election = describeEvent(unedited, event.index)?.sentence;
+    return { was, text: `No further leader is elected; without ${yours} ${election}.` };
+  }
   const { actor, action } = operation
     ? { actor: operation.actor, action: `starts its ${formatCall(operation)}` }
     : phraseFact(event, unedited.data.guide);
@@ -73,7 +77,10 @@ const MAX_RESULTS = 2;
 function tellResults(runs: Comparison): Consequence[] {
   const results = runs.pairs.filter(({ now }) => now.kind === 'result');
   const known = new Set(runs.former.map(({ series }) => series));
-  const changed = results.filter((pair) => hasOtherResult(runs, pair));
+  const others = results.filter((pair) => hasOtherResult(runs, pair));
+  // Once a call fails, the other values that follow from that are no news.
+  const turned = others.filter(({ now, was }) => now.event.why !== was?.event.why);
+  const changed = turned.length > 0 ? turned : others;
   const added = results.find(({ now }) => !known.has(now.series) && !isLeftOpen(now.event));
   if (changed.length === 0 && added)
     return [tell(runs, added, `; without ${runs.yours} that call is never made`)];
@@ -81,16 +88,32 @@ function tellResults(runs: Comparison): Consequence[] {
   const firsts = changed.filter((_, place) => actors.indexOf(actors[place]) === place);
   return firsts.slice(0, MAX_RESULTS).flatMap((pair) => {
     const { now, was = now } = pair;
+    if (getFields(now.event.data)['error'] === 'crashed') return tell(runs, pair);
     const told = tell(
       runs,
       pair,
       `; without ${runs.yours} it ${describeOutcome(runs.unedited, was.event)}`,
     );
-    const retry = results.find(({ now: { series, nth, event } }) => {
-      return series === now.series && nth > now.nth && event.why === 'ok';
-    });
-    return now.event.why !== 'ok' && retry ? [told, tell(runs, retry)] : [told];
+    return [told, ...tellRepeatedCall(runs, now)];
   });
+}
+
+/** Tells the success of a failed call that its client repeats before it makes any other call. */
+function tellRepeatedCall(
+  runs: Comparison,
+  { operation, event, series }: Milestone,
+): Consequence[] {
+  if (!operation || event.why === 'ok') return [];
+  for (const pair of runs.pairs) {
+    const { now } = pair;
+    if (now.event.index <= event.index || now.operation?.actor !== operation.actor) continue;
+    if (now.series !== series || now.operation.input !== operation.input) break;
+    if (now.event.why !== 'ok') continue;
+    const outcome = describeOutcome(runs.trace, now.event);
+    const text = `${operation.actor} tries again, and its ${operation.call} ${outcome}.`;
+    return [{ ...pair, beat: { ...tell(runs, pair).beat, text } }];
+  }
+  return [];
 }
 
 /** Tells the first leader that differs from the unedited succession, or one that steps down. */
@@ -135,7 +158,7 @@ function tellMark(runs: Comparison): Consequence[] {
   const place = pairs.filter((one) => isAlike(one.now)).indexOf(pair);
   const was = former.filter(isAlike)[place];
   if (was && missing.includes(was)) return [tellInstead(runs, now, was)];
-  return [tell(runs, pair, `; without ${yours} that does not happen`)];
+  return [tell(runs, pair, `, which does not happen without ${yours}`)];
 }
 
 /** Tells an extra execution of a request. */

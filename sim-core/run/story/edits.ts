@@ -1,18 +1,16 @@
 /** Edits in a story: the event at which each one took effect, and a sentence that says so. */
-import { formatList } from '../../base/format.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime } from '../../base/time.ts';
 import type { Intervention, TimerName } from '../../kernel/interventions.ts';
 import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../../network/faults.ts';
 import type { MessageName } from '../../network/interventions.ts';
-import { displayTimer } from '../../trace/display-message.ts';
 import { isInTransit, readCrash, type TraceEvent } from '../../trace/event.ts';
 import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { toBeat, toClause, type LocatedBeat, type Wording } from './beat.ts';
 import { describeRoute, describeEvent } from './event-sentences.ts';
-import { describeFaultEdit, listSimultaneous } from './fault-sentences.ts';
+import { describeFaultEdit } from './fault-sentences.ts';
 import { isSameEvent } from './unchanged.ts';
-import { findSend, nameMessage } from '../../trace/words/messages.ts';
+import { findSend, nameEditedTimer, nameMessage } from '../../trace/words/messages.ts';
 
 export interface LocatedEdit {
   readonly edit: Intervention;
@@ -162,19 +160,21 @@ function isRandomFault(event: TraceEvent): boolean {
 }
 
 function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Wording {
-  const nameTimer = ({ node, timer }: TimerName): string =>
-    `${node}’s “${displayTimer(timer, trace.data.guide?.words)}” timer`;
+  const nameTimer = (timer: TimerName): string => nameEditedTimer(timer, trace.data.guide?.words);
   switch (edit.do) {
     case 'hurry':
       return {
-        sentence: `You set ${nameTimer(edit)} to fire at ${formatTime(edit.at)}`,
+        sentence: `You set ${nameTimer(edit)} to fire at ${formatRoundedTime(edit.at)}`,
         label: 'You fire the timer',
       };
-    case 'collide':
+    case 'collide': {
+      const [first, second] = edit.timers.map(nameTimer);
+      const timers = first === second ? `two of ${first}s` : `${first} and ${second}`;
       return {
-        sentence: `You set ${edit.timers.map(nameTimer).join(' and ')} to fire at the same time`,
+        sentence: `You set ${timers} to fire at the same time`,
         label: 'You align two timers',
       };
+    }
     case 'fault':
     case 'when':
       return describeFaultEdit(trace, event, edit.fault);
@@ -186,12 +186,10 @@ function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Word
     }
     case 'swarm':
     case 'steps': {
-      const first = isRandomFault(event) ? describeEvent(trace, event.index) : null;
-      const nodes = new Set(listSimultaneous(trace, event).map(({ node }) => node));
-      const others = [...nodes].filter((node) => node !== event.node);
-      const isShared = others.length > 0 && !isInTransit(event.kind) && event.kind !== 'linkDown';
-      const rest = isShared ? ` (the same kind of fault affects ${formatList(others)})` : '';
-      const details = first ? `, and the first occurs: ${toClause(first.sentence)}${rest}` : '';
+      // A slow disk or a wrong clock says little by itself.
+      const isTelling = isRandomFault(event) && !['slowSync', 'clock'].includes(event.kind);
+      const first = isTelling ? describeEvent(trace, event.index) : null;
+      const details = first ? `, and the first occurs: ${toClause(first.sentence)}` : '';
       const sentence = `You add random faults${details}`;
       return { sentence, label: 'You add random faults' };
     }
@@ -222,13 +220,13 @@ function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent)
     case 'release':
       return say(edit.do);
     case 'delay':
-      return say('delay', ` by ${formatTime(edit.by)}`);
+      return say('delay', ` by ${formatRoundedTime(edit.by)}`);
     case 'duplicate':
       return say('duplicate');
     case 'deliver':
       return event.kind === 'lose'
         ? say('hurry', ', but it is lost')
-        : say('deliver', ` at ${formatTime(edit.at)}`);
+        : say('deliver', ` at ${formatRoundedTime(edit.at)}`);
     case 'last':
       return event.kind === 'delay'
         ? say('hold', ` behind the messages that are already on their way to ${send.peer}`)
@@ -236,7 +234,7 @@ function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent)
     case 'loseReplies': {
       const replies = `every reply${edit.to === undefined ? '' : ` to ${edit.to}`}`;
       return {
-        sentence: `You drop ${replies} until ${formatTime(edit.until)}, first ${message}${broken}`,
+        sentence: `You drop ${replies} until ${formatRoundedTime(edit.until)}, first ${message}${broken}`,
         label: 'You drop the replies',
       };
     }

@@ -5,7 +5,8 @@
 import { formatList } from '../../base/format.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import { readCrash } from '../../trace/event.ts';
-import type { Trace } from '../../trace/trace.ts';
+import type { DisplayEvent, Trace } from '../../trace/trace.ts';
+import { nameMessage } from '../../trace/words/messages.ts';
 import { toBeat, toClause, type LocatedBeat } from './beat.ts';
 import type { Comparison } from './comparison.ts';
 import { MAX_STEPS, type StoryDraft } from './draft.ts';
@@ -49,8 +50,17 @@ export function addFaultContext(
   for (const beat of told) tellEnd(runs, draft, beat);
 }
 
+/** With random faults, lists the last one before each step that is not an edit. */
+export function listRandomFaults({ trace, edits }: Comparison, draft: StoryDraft): number[] {
+  if (!edits.some(({ edit }) => edit.do === 'swarm')) return [];
+  const events = Array.from({ length: trace.length }, (_, event) => event);
+  const faults = events.filter((event) => SPANS.some(({ start }) => start === trace.kind(event)));
+  const steps = draft.list().filter(({ isEdit }) => !isEdit);
+  return steps.flatMap(({ event }) => faults.findLast((fault) => fault < event) ?? []);
+}
+
 /** Tells the first process that exits only in the edited run. */
-export function tellNewExit({ trace, unedited, yours }: Comparison): LocatedBeat | null {
+export function tellNewExit({ trace, unedited }: Comparison): LocatedBeat | null {
   const listExits = (run: Trace) =>
     Array.from({ length: run.length }, (_, event) => event)
       .filter((event) => isExit(run, event))
@@ -60,17 +70,21 @@ export function tellNewExit({ trace, unedited, yours }: Comparison): LocatedBeat
   const [first] = exits;
   if (!first) return null;
   const others = [...new Set(exits.map(({ node }) => node))].slice(1);
-  const rest = others.length > 0 ? `, followed by ${formatList(others)}` : '';
-  let input = first;
-  while (
-    input.kind !== 'linkDown' &&
-    input.cause >= 0 &&
-    trace.lane(input.cause) === trace.lane(first.index)
-  )
-    input = trace.event(input.cause);
-  const reason = input.kind === 'linkDown' ? ` after it loses its connection to ${input.peer}` : '';
-  const sentence = `${first.node} exits${reason}${rest}; without ${yours} it does not`;
+  const rest =
+    others.length > 0 ? `; ${formatList(others)} ${others.length > 1 ? 'exit' : 'exits'} too` : '';
+  const sentence = `${first.node} exits${explainExit(trace, first)}${rest}`;
   return toBeat(first.index, { sentence, label: 'Exits' });
+}
+
+function explainExit(trace: Trace, { index }: DisplayEvent): string {
+  for (let one = index; one >= 0 && trace.lane(one) === trace.lane(index); one = trace.cause(one)) {
+    const event = trace.event(one);
+    if (event.kind === 'linkDown') return ` after it loses its connection to ${event.peer}`;
+    if (event.kind === 'deliver' && event.peer !== event.node)
+      return ` after it receives ${nameMessage(trace, event)} from ${event.peer}`;
+    if (event.kind === 'timerFired') break;
+  }
+  return '';
 }
 
 /** An author may tell a fault at another event of the same moment. */

@@ -48,7 +48,7 @@ function describeCuts(trace: Trace, event: TraceEvent): string | null {
 }
 
 /** Returns the event, with the adjacent events of its kind at the same time. */
-export function listSimultaneous(trace: Trace, { index, kind, at }: TraceEvent): TraceEvent[] {
+function listSimultaneous(trace: Trace, { index, kind, at }: TraceEvent): TraceEvent[] {
   const isAlike = (one: number): boolean =>
     one >= 0 && one < trace.length && trace.kind(one) === kind && trace.at(one) === at;
   const events: TraceEvent[] = [];

@@ -66,7 +66,11 @@ export function tellStoppedMessage(
   outcomes: readonly number[],
 ): LocatedBeat | null {
   const { trace, unedited } = runs;
-  const stopped = listStopped(runs, fault);
+  // The step of an edited message tells its loss.
+  const edited = runs.edits.map(({ event }) => getMessageKey(trace, event));
+  const stopped = listStopped(runs, fault).filter((one) => {
+    return trace.kind(one) !== 'lose' || !edited.includes(getMessageKey(trace, one));
+  });
   const needed = new Set<string | null>();
   for (const outcome of outcomes)
     for (let one = outcome; one >= 0; one = unedited.cause(one))

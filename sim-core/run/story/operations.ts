@@ -2,7 +2,7 @@
  * Operations in a story. The name of an operation, such as "A’s second get of car", counts calls in
  * one run, so the same name can be looked up in another run.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields, getOwn } from '../../base/fields.ts';
 import { formatOrdinal } from '../../lesson/describe-pattern.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
@@ -17,6 +17,8 @@ export interface NamedOperation {
   readonly call: string;
   /** " on A" if the actor is a thread of A that has no lane of its own, and otherwise ''. */
   readonly place: string;
+  /** The arguments, as text. */
+  readonly input: string;
   /** The position among the actor's calls of this kind, from 1. */
   readonly nth: number;
   /** True if the actor makes several such calls. */
@@ -39,11 +41,12 @@ export function nameOperations(trace: Trace): ReadonlyMap<number, NamedOperation
     if (kind === 'begin') {
       const caller = findCaller(trace, event);
       const [actor, place] = caller ? [caller, ` on ${event.node}`] : [getActor(event), ''];
-      const call = nameCall(event);
+      const call = nameCall(trace, event);
       const before = latest.get(`${actor} ${call}${place}`);
       if (before) before.isRepeated = true;
       const nth = (before?.nth ?? 0) + 1;
-      const named = { actor, call, place, nth, isRepeated: before !== undefined };
+      const input = JSON.stringify(getFields(event.data)['args'] ?? null);
+      const named = { actor, call, place, input, nth, isRepeated: before !== undefined };
       latest.set(`${actor} ${call}${place}`, named);
       byNumber.set(number, named);
     }
@@ -100,10 +103,11 @@ export function formatCall({ call, place, nth, isRepeated }: NamedOperation): st
 }
 
 /** Names the key if the caller gave it as an argument, and otherwise a single `value`. */
-function nameCall({ type, data, said }: DisplayEvent): string {
+function nameCall(trace: Trace, { type, data, said }: DisplayEvent): string {
+  const name = getOwn(trace.data.guide?.steps?.calls ?? {}, type) ?? type;
   const { key = '', args = null } = getFields(data);
   const fields = getFields(args);
   const isArgument = said?.isLiteral || Object.values(fields).includes(key);
   const object = formatWords(isArgument && key !== '' ? key : (fields['key'] ?? fields['value']));
-  return object === '' ? type : `${type} of ${object}`;
+  return object === '' ? name : `${name} of ${object}`;
 }

@@ -4,6 +4,7 @@ import { addClause } from './beat.ts';
 import {
   findStall,
   hasSameVerdicts,
+  listNewViolations,
   tellVerdicts,
   type EditedTelling,
 } from './changed-verdicts.ts';
@@ -11,7 +12,7 @@ import { compareRuns, type Comparison } from './comparison.ts';
 import { findAbsence, listConsequences } from './consequences.ts';
 import { MAX_STEPS } from './draft.ts';
 import { tellEdit } from './edits.ts';
-import { addFaultContext, tellNewExit } from './fault-context.ts';
+import { addFaultContext, listRandomFaults, tellNewExit } from './fault-context.ts';
 import {
   describeDuplicate,
   describeFormerFate,
@@ -54,14 +55,17 @@ export function tellEditedRun(source: Telling): void {
   addFaultContext(
     runs,
     draft,
-    matched.map(({ place }) => place.event).filter((event) => event < last),
+    [...listRandomFaults(runs, draft), ...matched.map(({ place }) => place.event)].filter(
+      (event) => event < last,
+    ),
   );
 }
 
 /** Tells the consequences, and the messages that explain them. Returns false if there are none. */
 function tellChanges(telling: EditedTelling): boolean {
   const { runs, draft, trace } = telling;
-  const consequences = listConsequences(runs);
+  const violations = listNewViolations(telling);
+  const consequences = listConsequences(runs, violations.length > 0);
   const absence = findAbsence(runs, consequences);
   const exit = tellNewExit(runs);
   const outcomes = [...consequences, absence].flatMap((one) => one?.was?.event.index ?? []);
@@ -72,7 +76,12 @@ function tellChanges(telling: EditedTelling): boolean {
     return tellStoppedMessage(runs, event, outcomes) ?? tellFreedMessage(runs, event) ?? [];
   });
   const retries = [...runs.edits, ...messages].map(({ event }) => tellRetry(trace, event));
-  const [first, ...others] = consequences.map(({ beat }) => beat);
+  // The verdict on a repeated execution tells it already.
+  const [first, ...others] = consequences
+    .filter(({ now: { event } }) => {
+      return event.type !== 'executed' || !violations[0]?.witness.includes(event.index);
+    })
+    .map(({ beat }) => beat);
   if (first) draft.add(first);
   for (const beat of [exit, ...messages, ...others, ...retries]) {
     if (!beat || draft.length >= MAX_CHANGE_STEPS) continue;
@@ -81,7 +90,7 @@ function tellChanges(telling: EditedTelling): boolean {
   // A verdict that has a sentence of its own says what is missing.
   const stall = findStall(telling);
   if (absence && (!stall || stall.headline !== undefined)) draft.close({ text: absence.text });
-  return first !== undefined || absence !== null || exit !== null;
+  return consequences.length > 0 || absence !== null || exit !== null;
 }
 
 /** Says that the verdicts are unchanged, and why, if the reason is plain. */

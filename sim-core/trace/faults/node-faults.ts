@@ -3,7 +3,7 @@ import { getFields } from '../../base/fields.ts';
 import { formatList } from '../../base/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { formatTime } from '../../base/time.ts';
+import { formatRoundedTime, formatTime } from '../../base/time.ts';
 import { readCrash } from '../../kernel/event.ts';
 import { formatRange } from '../../network/describe-rule.ts';
 import { FROZEN_CLOCK_PPM, type Fault, type FaultOfType } from '../../network/faults.ts';
@@ -117,7 +117,7 @@ export const NODE_FAULTS = {
     },
     describeAction: ({ node, by, timers }) => ({
       action: `move ${node}’s clock${timers ? ' and timers' : ''}`,
-      details: ` ${by < 0 ? 'back' : 'forward'} by ${formatTime(Math.abs(by))}`,
+      details: ` ${by < 0 ? 'back' : 'forward'} by ${formatRoundedTime(Math.abs(by))}`,
     }),
     listHarms: listClockHarms,
     listNodes: listOwnNode,
@@ -136,7 +136,7 @@ export const NODE_FAULTS = {
       if (ppm === FROZEN_CLOCK_PPM) return { action: `stop ${clock}` };
       if (ppm === 0) return { action: `end the drift of ${clock}` };
       const action = `${ppm < 0 ? 'slow down' : 'speed up'} ${clock}`;
-      return { action, details: ` by ${Math.abs(ppm) / 10_000}%` };
+      return { action, details: ` by ${Number((Math.abs(ppm) / 10_000).toPrecision(3))}%` };
     },
     listHarms: listClockHarms,
     listNodes: listOwnNode,

@@ -29,14 +29,20 @@ const MEANINGS: Names & Readonly<Record<keyof typeof ERRNO, string>> = {
   // The store
   alias_already_exists: 'key exists',
   alias_not_found: 'no such key',
+  no_memory: 'out of memory',
   unmatched_content: 'no match',
   unstable_hive: 'ring unstable',
   wrong_peer: 'wrong node',
+  // FlowKit
+  FileNotFoundError: 'no such query',
+  FlowclientConnectionError: 'request failed',
+  // MARO
+  InformationUncompletedError: 'peers not found',
 };
 
-/** "ENODATA (end of stream)". Any other text stays as it is. */
+/** "ENODATA (end of stream)". The name may come with a number. Any other text stays as it is. */
 export function nameError(error: string): string {
-  const meaning = getOwn(MEANINGS, error);
+  const meaning = getOwn(MEANINGS, error.replace(/^\d+ | \d+$/, ''));
   return meaning === undefined ? error : `${error} (${meaning})`;
 }
 

@@ -154,6 +154,12 @@ function phraseEntry(
   return [`${verb} ${name} at index ${index}`, ` (${details.filter(Boolean).join(', ')})`];
 }
 
+/** A list of names needs no brackets, but a vector of numbers keeps them. */
+function formatMarkValue(data: Json): string {
+  const isNames = Array.isArray(data) && typeof data[0] === 'string';
+  return isNames ? data.join(', ') : formatShortData(data);
+}
+
 function formatMarkData(data: Json = null): string {
   return data === null ? '' : ` with ${formatShortData(data)}`;
 }
@@ -168,7 +174,7 @@ function findGuidePhrase(
   if (!phrases) return undefined;
   const { about, label, text, data = null } = fields;
   const name = formatWords(about ?? label ?? fields['name'] ?? text);
-  const value = data === null ? formatWords(fields['value']) || 'nothing' : formatShortData(data);
+  const value = data === null ? formatWords(fields['value']) || 'nothing' : formatMarkValue(data);
   const names = name === node ? [name, 'itself'] : [name];
   const keys = [...names.flatMap((one) => [`${type} ${one} ${value}`, `${type} ${one}`]), type];
   const phrase = keys.map((key) => getOwn(phrases, key)).find((one) => one !== undefined);

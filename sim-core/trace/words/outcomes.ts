@@ -26,6 +26,8 @@ export function describeOutcome(
     const reason = name === words ? words && ` (${words})` : `: ${name}`;
     return `${end.why === 'fail' ? 'fails' : unknown}${reason}`;
   }
+  const [phrase] = fillTemplates(trace.data.guide?.steps?.results, end.type, [{ result: value }]);
+  if (phrase !== undefined) return phrase;
   if (value === null) return ['read', 'get'].includes(end.type) ? 'returns nothing' : 'succeeds';
   if (end.said?.isLiteral) return `returns ${formatShortData(value)}`;
   return describeValue(trace, end, value);
