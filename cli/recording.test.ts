@@ -29,3 +29,8 @@ test('run and replay print the same recording', () => {
   const printed = run([...args, '--recording'], SCENARIOS, terminal);
   expect(replayLink([link, '--recording'], SCENARIOS, terminal)).toEqual(printed);
 });
+
+test('a transcript words a fact as the page does', () => {
+  const { out } = run(['classics/byzantine-generals', '--transcript'], SCENARIOS, terminal);
+  expect(out).toMatch(/L2 +: decides to attack/);
+});

@@ -27,6 +27,7 @@ import { diagnose, type Diagnosis } from '../sim-core/run/assumptions/diagnose.t
 import { summarizeRun } from '../sim-core/run/example.ts';
 import { type PreparedRun } from '../sim-core/run/prepare.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
+import type { Guide } from '../sim-core/trace/guide.ts';
 import { openTrace, type Trace } from '../sim-core/trace/trace.ts';
 import { transcript } from '../sim-core/trace/transcript.ts';
 import { toJson, inputError, type CommandResult } from './command-result.ts';
@@ -48,6 +49,8 @@ export interface ReportedRun {
   readonly lesson: Lesson;
   readonly links: LinkKind;
   readonly diagnoses?: readonly Diagnosis[];
+  /** The guide of the lesson's family. */
+  readonly guide?: Guide | undefined;
 }
 
 /** Records a trace only if the format needs one. */
@@ -55,7 +58,8 @@ export function runForReport(prepared: PreparedRun, format: OutputFormat): Repor
   const { scenario, cluster, spec } = prepared;
   const result = runCluster(cluster, spec, { record: format !== 'text' && format !== 'json' });
   const diagnoses = diagnose(prepared, result);
-  return { result, lesson: scenario.lesson, links: cluster.network.links, diagnoses };
+  const { lesson, family } = scenario;
+  return { result, lesson, links: cluster.network.links, diagnoses, guide: family?.guide };
 }
 
 /** @param replay the comparison with the link's fingerprint, if the run came from a link */
@@ -113,7 +117,7 @@ const FORMATTERS: Readonly<Record<Exclude<OutputFormat, ExportFormat>, Formatter
       link: writeRunLink(result),
       ...(replay && { same: replay.same, replay: replay.sentence }),
     }),
-  transcript: ({ result }) => transcript(openRunTrace(result)),
+  transcript: ({ result, guide }) => transcript(openRunTrace(result, guide)),
   history: ({ result }) =>
     writeHistory(listOperationEvents(openRunTrace(result)), result.historyModel),
   text: formatText,
@@ -188,9 +192,9 @@ function describeSettings(
   });
 }
 
-function openRunTrace({ trace }: RunResult): Trace {
+function openRunTrace({ trace }: RunResult, guide?: Guide): Trace {
   assert(trace !== null, 'the run was recorded, because its trace is needed');
-  return openTrace(trace);
+  return openTrace({ ...trace, ...(guide && { guide }) });
 }
 
 function listOperationEvents(trace: Trace): TraceEvent[] {
