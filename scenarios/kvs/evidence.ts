@@ -49,12 +49,14 @@ export function findLateSubscription(notifications: readonly string[]): Evidence
 /** Finds a lost announcement that no other follows, or another message that was lost with it. */
 export function findUnnoticedLoss(run: FaultyRun): string | null {
   const last = selectEvents(run, { kind: 'send', type: SETROOT }).at(-1);
-  const loss = selectEvents(run, { kind: 'lose' }).find(
-    ({ type, n }) => type !== SETROOT || n === last?.n,
+  const times = selectEvents(run, { kind: 'lose', type: SETROOT }).map(({ at }) => at);
+  const loss = selectEvents(run, { kind: 'lose' }).find(({ type, n, at }) =>
+    type === SETROOT ? n === last?.n : times.includes(at),
   );
-  return citeEvent(
-    loss,
-    ({ type }) => `${type === SETROOT ? 'the last announcement' : 'another message'} was lost`,
+  return citeEvent(loss, ({ type }) =>
+    type === SETROOT
+      ? 'the last announcement was lost'
+      : 'another message was lost with the announcement',
   );
 }
 
@@ -75,4 +77,11 @@ export function findRestartDuringPause(run: FaultyRun): string | null {
   return isPending
     ? citeEvent(restart, () => 'the clerk restarted while a commit was pending')
     : null;
+}
+
+/** A restart before the first commit loses nothing. */
+export function findLostCommit(run: FaultyRun): string | null {
+  const [commit] = selectEvents(run, { kind: 'fact', type: 'committed' });
+  const crash = selectEvents(run, { kind: 'crash', node: 'rank0' }).at(-1);
+  return commit && crash && commit.index < crash.index ? '' : null;
 }

@@ -10,6 +10,7 @@ import {
 import { prose } from '../vocabulary.ts';
 import {
   findLateSubscription,
+  findLostCommit,
   findMissedVersion,
   findRestartDuringPause,
   findUnnoticedLoss,
@@ -54,6 +55,7 @@ export const FAULT_MODEL: FaultModel = {
       neededFor: 'safety',
       faults: ['restart'],
       nodes: ['rank0'],
+      findEvidence: findLostCommit,
       except: ['kvs/slow-handler', 'kvs/blocked-reactor', 'kvs/global-notification event'],
       lesson: 'store/reply-means-done',
     },

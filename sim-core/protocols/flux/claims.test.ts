@@ -35,7 +35,7 @@ describe('clients of services', () => {
 
   it('all get responses, or the waiting client is reported', () => {
     expect(judgeEvents(both, completed)).toMatchObject({ outcome: 'holds', witness: [2, 3] });
-    const sentence = 'B had a call that never succeeded.';
+    const sentence = 'B did not complete every planned call successfully.';
     expect(judgeEvents(both, completed.slice(0, 3))).toMatchObject({
       outcome: 'violated',
       sentence,

@@ -49,7 +49,7 @@ export function allAnswered(info: ClaimInfo, times: Readonly<Record<NodeId, numb
       },
       state: () => completed,
       fine: () => `${count(sum(completed.values()), 'call')}, each completed.`,
-      otherwise: (who) => `${who} had a call that never succeeded.`,
+      otherwise: (who) => `${who} did not complete every planned call successfully.`,
     };
   });
 }

@@ -133,11 +133,17 @@ function appendStreamIsAPrefix(): Claim {
         );
         // A commit that replaced the key's directory does not record the key's value.
         if (last?.key !== key || String(last.value).startsWith(all)) return 'fine';
-        const sentence = `${watcher} received ${all}, but ${key} was ${String(last.value)}.`;
+        const [got, stored] = [all, String(last.value)].map(formatLines);
+        const sentence = `${watcher} received ${got}, but ${key} was ${stored}.`;
         return violated(sentence, [last.event, event.index]);
       },
     };
   });
+}
+
+/** Fits the lines of a log into a sentence. */
+function formatLines(text: string): string {
+  return text.includes('\n') ? `“${text.trimEnd().replaceAll('\n', ', ')}”` : text;
 }
 
 /**

@@ -4,7 +4,7 @@
  * notification mechanism.
  */
 import type { Json } from '../../base/json.ts';
-import { count } from '../../base/format.ts';
+import { count, formatAlternatives } from '../../base/format.ts';
 import {
   holds,
   violated,
@@ -64,7 +64,7 @@ export function statesMissed(followed: FollowedJob): Claim {
         ...missed.map(({ event }) => event),
         ...(next ? [next.event] : []),
       ]);
-      const sentence = `${follower} never saw that ${about} was ${subjects.join(', ')}.`;
+      const sentence = `${follower} never saw that ${about} was ${formatAlternatives(subjects)}.`;
       return judgeMissingEvent(sentence, run, { witness, subjects, premises: written.length });
     }),
   );
@@ -112,7 +112,9 @@ export function reachesTheEnd(followed: FollowedJob): Claim {
     if (written.length === states.length) {
       return holds(`${about} went through ${count(written.length, 'state')}.`, 1, witness);
     }
-    return judgeMissingEvent(`Not every state of ${about} was acknowledged.`, run, {
+    const reached = count(written.length, 'acknowledged state');
+    const sentence = `${about} went through ${reached} instead of ${states.length}.`;
+    return judgeMissingEvent(sentence, run, {
       premises: 1,
       witness,
     });

@@ -24,7 +24,7 @@ export function eachRequestWritten(requests: readonly WrittenRequest[]): Claim {
   return eachEventually(EACH_REQUEST_WRITTEN, clients, () => ({
     shows: ({ name, outcome }) => name === 'commit' && outcome === 'ok',
     fine: () => `${count(clients.length, 'request')} written.`,
-    otherwise: (who) => `${who} never got an ack for writing its request.`,
+    otherwise: (who) => `${who} never got an ack for writing a request.`,
   }));
 }
 
@@ -33,7 +33,11 @@ export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
     onRequests(REQUEST_FORGOTTEN, requests, (statuses, run) => {
       const written = statuses.filter(({ writtenAt }) => writtenAt >= 0);
       const unserved = written.filter(({ servedAt }) => servedAt.length === 0);
-      if (unserved.length === 0) return holds('Every request was served.', written.length);
+      if (unserved.length === 0)
+        return holds(
+          written.length > 0 ? 'Every request was served.' : 'The store has no request.',
+          written.length,
+        );
       const subjects = unserved.map(({ client }) => client);
       const witness = toWitness(unserved.map(({ writtenAt }) => writtenAt));
       const sentence = `No response was stored for ${subjects.join(' and ')}.`;

@@ -2,7 +2,7 @@
  * Claims about a key used as a stream of values. A writer reports a `believes` fact when its value
  * is acknowledged, and the watcher reports one for each notification.
  */
-import { count } from '../../base/format.ts';
+import { count, formatAlternatives } from '../../base/format.ts';
 import {
   holds,
   type Claim,
@@ -69,7 +69,7 @@ function describeMissed(
 }
 
 function listValues(values: readonly ValueReport[]): string {
-  return values.map(({ value }) => value).join(' or ');
+  return formatAlternatives([...new Set(values.map(({ value }) => String(value)))]);
 }
 
 /** @param incrementsByOne true if the watcher can infer a 4 between 3 and 5 */
