@@ -1,7 +1,8 @@
 /** Tests of Raft's assumptions on a run. */
 import { getFields } from '../../sim-core/base/fields.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
-import { citeEvent, selectEvents } from '../../sim-core/lesson/evidence/events.ts';
+import { ms } from '../../sim-core/base/time.ts';
+import { citeEvent, findLateMessage, selectEvents } from '../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun, ObservedRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import {
   findMissingMajority,
@@ -100,7 +101,21 @@ export function findWrongRate(run: FaultyRun): string | null {
   return run.faults.length > changes.length ? '' : null;
 }
 
+/** Finds a late message, other than one to a server that was down. */
+export function findSlowServer(run: FaultyRun): string | null {
+  const changes = run.events.filter(({ kind }) => kind === 'crash' || kind === 'restart');
+  const sends = run.sends.filter(({ peer, at }) => {
+    const last = changes.findLast((one) => one.node === peer && one.at <= at + PROMPTLY);
+    return last?.kind !== 'crash';
+  });
+  return findLateMessage(PROMPTLY)({ ...run, sends });
+}
+
+const PROMPTLY = ms(10);
+
+/** A missing majority would explain the lack of a leader by itself. */
 export function findNoLeader(run: FaultyRun): string | null {
+  if (findMissingVoters(run) !== null) return null;
   const isLeader = (server: NodeId): boolean => {
     const last = run.events.findLast(({ node, kind, type }) => {
       return node === server && (kind === 'crash' || type === 'leads' || type === 'resigns');

@@ -8,6 +8,7 @@ import {
   findMissingVoters,
   findNoLeader,
   findReusedNumber,
+  findSlowServer,
   findUntimelyServer,
   findWrongRate,
   hasUndisturbedMajority,
@@ -137,17 +138,14 @@ const FOR_ONE_LESSON: readonly Assumption[] = [
     lesson: 'raft/duplicate-command',
   },
   {
-    sentence: 'A transfer avoids an election timeout only if the servers respond promptly.',
+    sentence: 'The cluster avoids an election timeout only if the servers respond promptly.',
     source: `${THESIS}, section 3.10`,
     neededFor: 'progress',
     claims: ['no-leader-for-long'],
     faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'crash'],
     nodes: SERVERS,
     links: ['S*>S*'],
-    findEvidence: anyOf(
-      findNodeFault('restart', 'crash', 'pause', 'delay'),
-      findLateMessage(ms(10)),
-    ),
+    findEvidence: anyOf(findNodeFault('restart', 'crash', 'pause', 'delay'), findSlowServer),
     lesson: 'raft/handing-over',
   },
   {

@@ -219,7 +219,7 @@ export function minorityClientNotAcked(client: NodeId, sides?: Sides): Claim {
           const { calls, ok } = tracker;
           if (ok) return violated(`${client} got an ack during the partition.`, ok, calls);
           const sent = `${client} sent ${count(calls, 'command')} during the partition`;
-          return holds(`${sent} and got no ack before it healed.`, calls);
+          return holds(`${sent} and got no ack while it lasted.`, calls);
         },
       };
     },
@@ -244,7 +244,7 @@ export function minorityClientGetsNoReply(client: NodeId, sides?: Sides, grace: 
           const noReplyText = `${client} sent a command, and got no reply to it while partitioned.`;
           if (calls > 0 && !replied)
             return violated(noReplyText, [begun, until].filter(isEvent), calls);
-          const sentence = `${client} got a reply before the partition healed.`;
+          const sentence = `${client} got a reply during the partition.`;
           return holds(
             replied ? sentence : `${client} sent nothing during the partition.`,
             calls,

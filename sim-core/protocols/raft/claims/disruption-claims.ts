@@ -145,7 +145,10 @@ class NoLeaderLasts implements Monitor {
     if (!this.hasCampaigned) return holds('No server started an election.', 0);
     if (lasting) return holds(`${lasting} stayed leader for long enough.`, 1);
     const leaders = count(this.elected.length, 'new leader');
-    const sentence = `${leaders} since the links broke, and none led for long enough.`;
+    const sentence =
+      this.elected.length === 0
+        ? 'No leader was elected after the last link broke.'
+        : `${leaders} since the links broke, and none led for long enough.`;
     // Three elections are enough to show the pattern.
     return violated(sentence, [this.broke, ...this.elected.slice(0, 3)]);
   }
