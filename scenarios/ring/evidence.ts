@@ -75,28 +75,47 @@ export function findSlowRenewal(run: FaultyRun): string | null {
 const RECENT_LEASES = 20;
 
 export function findPauseInJob(run: FaultyRun): string | null {
-  const pause = selectEvents(run, { kind: 'pause' }).find(({ node, index }) => {
+  const pauses = selectEvents(run, { kind: 'pause' }).filter(({ node, index }) => {
     const own = run.events.slice(0, index).filter((event) => event.node === node);
     const timer = own.findLast(({ type }) => type === 'work');
     const list = own.findLast(({ type }) => type === 'holds' || type === 'releases');
     return timer?.kind === 'timerSet' || list?.type === 'holds';
   });
-  return citeEvent(pause, ({ node }) => `${node} was paused in a job`);
+  const [pause] = sortByRelevance(run, pauses.map(toIncident));
+  return citeEvent(pause?.event, ({ node }) => `${node} was paused in a job`);
 }
 
-interface Drop {
+/** Something that happened to a member, such as a pause or being dropped. */
+interface Incident {
   readonly member: NodeId;
   readonly event: TraceEvent;
 }
 
-function listDrops(run: ObservedRun): Drop[] {
+function toIncident(event: TraceEvent): Incident {
+  return { member: event.node, event };
+}
+
+function listWitness({ events, violation }: ObservedRun): TraceEvent[] {
+  return violation?.witness.flatMap((index) => events[index] ?? []) ?? [];
+}
+
+/** Prefers the incidents before the violation, then those of its members, then the latest. */
+function sortByRelevance(run: ObservedRun, incidents: readonly Incident[]): Incident[] {
+  const witness = listWitness(run);
+  const rank = ({ member, event }: Incident): number =>
+    2 * Number(witness.some(({ index }) => event.index <= index)) +
+    Number(witness.some((one) => one.node === member || one === event));
+  return incidents.toReversed().toSorted((a, b) => rank(b) - rank(a));
+}
+
+function listDrops(run: ObservedRun): Incident[] {
   return selectEvents(run, { kind: 'fact', data: { about: 'silence' } }).map((event) => {
     return { member: String(getFields(event.data)['value']), event };
   });
 }
 
-function listLiveDrops(run: ObservedRun): Drop[] {
-  return listDrops(run).filter(({ member, event }) => {
+function listLiveDrops(run: ObservedRun): Incident[] {
+  return sortByRelevance(run, listDrops(run)).filter(({ member, event }) => {
     const last = run.events.findLast(({ node, kind, index }) => {
       return node === member && index < event.index && (kind === 'crash' || kind === 'restart');
     });
@@ -105,7 +124,7 @@ function listLiveDrops(run: ObservedRun): Drop[] {
 }
 
 export function findLiveDrop(run: FaultyRun): string | null {
-  const drop = listLiveDrops(run).at(-1);
+  const [drop] = listLiveDrops(run);
   return citeEvent(drop?.event, ({ node }) => `${node} dropped ${drop?.member}, which was alive`);
 }
 
@@ -126,16 +145,9 @@ export function findUnansweredChecks(run: FaultyRun): string | null {
 /** Finds a job whose result was not on record when its member was dropped or restarted. */
 export function findUnrecordedJob(run: FaultyRun): string | null {
   const results = selectEvents(run, { kind: 'fact', data: { store: 'results' } });
-  const restarts = selectEvents(run, { kind: 'restart' }).map((event) => ({
-    member: event.node,
-    event,
-  }));
+  const restarts = selectEvents(run, { kind: 'restart' }).map(toIncident);
   const drops = [...listDrops(run), ...restarts];
-  for (const { node, index, data } of selectEvents(run, {
-    kind: 'fact',
-    type: 'executed',
-    part: 'member',
-  })) {
+  for (const { node, index, data } of listSuspectJobs(run)) {
     const job = String(getFields(data)['request']);
     const recorded = results.find((one) => getFields(one.data)['key'] === job)?.index ?? Infinity;
     const drop = drops.find(
@@ -148,4 +160,17 @@ export function findUnrecordedJob(run: FaultyRun): string | null {
       });
   }
   return null;
+}
+
+/** Only the crash of the member that ran a job first can make that job run again. */
+export function findCrashedRunner(run: FaultyRun): string | null {
+  const runners = listSuspectJobs(run).map(({ node }) => node);
+  return run.faults.some(({ node }) => node === undefined || runners.includes(node)) ? '' : null;
+}
+
+/** Returns the first execution in the witness, or all executions if the witness has none. */
+function listSuspectJobs(run: ObservedRun): TraceEvent[] {
+  const all = selectEvents(run, { kind: 'fact', type: 'executed', part: 'member' });
+  const first = listWitness(run).find((event) => all.includes(event));
+  return first ? [first] : all;
 }

@@ -10,6 +10,7 @@ import {
 } from '../../sim-core/lesson/fault-model.ts';
 import { DOCUMENT } from './document.ts';
 import {
+  findCrashedRunner,
   findLiveDrop,
   findNoListedMember,
   findPauseInJob,
@@ -144,6 +145,7 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     claims: RUNS_ONCE,
     faults: ['restart', 'crash'],
     nodes: MEMBERS,
+    findEvidence: findCrashedRunner,
     lesson: 'ring/jobs',
     except: WITHOUT_RUNS_ONCE,
   },

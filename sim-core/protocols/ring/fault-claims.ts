@@ -64,7 +64,8 @@ export function resultRecordedTwice(record: StateMachine | null): Claim {
           if (!known) first.set(job, { member, event: event.index });
           if (!known) return 'fine';
           const one = `${known.member}’s result for ${jobName(job)} was recorded`;
-          const sentence = `${one}, and then ${member}’s.`;
+          const sentence =
+            known.member === member ? `${one} twice.` : `${one}, and then ${member}’s.`;
           return violated(sentence, [known.event, event.index]);
         },
       };
