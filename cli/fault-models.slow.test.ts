@@ -94,11 +94,11 @@ describe('the named assumption', () => {
   it('is not about a permanent crash if a trigger restarts the node', () => {
     const node = 'server';
     const edits = [
-      { do: 'when', when: { kind: 'deliver', node, type: 'get' }, fault: crash(node) },
+      { do: 'when', when: { kind: 'deliver', node, peer: 'B' }, fault: crash(node) },
       { do: 'when', when: { kind: 'crash', node }, after: ms(10), fault: restart(node) },
     ];
-    const { diagnoses } = replayEdited('store/thread-safe mutex', edits);
-    const diagnosis = diagnoses.find(({ claims }) => claims.includes('every-thread-adds-one'));
+    const { diagnoses } = replayEdited('store/aba versioned', edits);
+    const diagnosis = diagnoses.find(({ claims }) => claims.includes('everybody-is-answered'));
     expect(diagnosis.sentence).toMatch(/You restarted server\./);
   });
 

@@ -64,15 +64,15 @@ describe('shrinking', () => {
   });
 
   it('removes faults for an end-of-run claim, but keeps their recovery', () => {
-    const [scenario, baseSpec] = getFailingRun('store/put-versus-update');
-    const lost = { do: 'drop', from: 'server', to: 'A', type: 'reply', n: 0, copy: 0 } as const;
-    const faultOnB = (type: 'pause' | 'resume', at: number) =>
-      ({ do: 'fault', at, fault: { type, node: 'B' } }) as const;
+    const [scenario, baseSpec] = getFailingRun('store/aba');
+    const lost = { do: 'drop', from: 'server', to: 'B', type: 'reply', n: 0, copy: 0 } as const;
+    const faultOnA = (type: 'pause' | 'resume', at: number) =>
+      ({ do: 'fault', at, fault: { type, node: 'A' } }) as const;
     const long = {
       ...baseSpec,
-      interventions: [lost, faultOnB('pause', 1), faultOnB('resume', 2)],
+      interventions: [lost, faultOnA('pause', 1), faultOnA('resume', 2)],
     };
-    const claim = 'both-clients-read-back';
+    const claim = 'everybody-is-answered';
     const { steps } = shrinkRun([scenario, long], { claim, seeds: 1 });
     expect(steps.filter((step) => 'fault' in step)).toEqual([]);
     expect(steps.filter((step) => 'fate' in step)).toHaveLength(1);

@@ -19,6 +19,7 @@ import type {
   MinimalModel,
 } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
+import { excuseInterruptions } from '../interruptions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -89,7 +90,7 @@ function buildCluster(
     claims: selectClaims(lesson, variant, [
       overtaken(),
       programOrder(),
-      everybodyReads(prices),
+      excuseInterruptions(everybodyReads(prices)),
       storeIsLinearizable({}),
       callsAreExactlyOnce(),
     ]),

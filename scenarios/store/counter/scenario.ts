@@ -21,6 +21,7 @@ import {
 } from '../../../sim-core/protocols/store/update-claims.ts';
 import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
+import { excuseInterruptions } from '../interruptions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -56,8 +57,8 @@ function build(variant: string, parameters: Parameters): Cluster {
       lostSilently(),
       everyLossIsNoticed(),
       conflictRefused(),
-      casLoopEnds(clients),
-      everybodyCounts(clients),
+      excuseInterruptions(casLoopEnds(clients)),
+      excuseInterruptions(everybodyCounts(clients)),
       storeIsLinearizable(contents),
       sessionGuaranteesHold(),
       callsAreExactlyOnce(),

@@ -13,6 +13,7 @@ import {
 import { storeServer, writingClient, type Write } from '../../../sim-core/protocols/store/index.ts';
 import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, drop, lookUp } from '../../vocabulary.ts';
+import { excuseInterruptions } from '../interruptions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -70,9 +71,9 @@ function build(variant: string, parameters: Parameters): Cluster {
       sessionGuaranteesHold(),
       callsAreExactlyOnce(),
       oneSuccessfulPutPerAlias(),
-      conflictRefused(),
+      excuseInterruptions(conflictRefused(), ['put', 'compare_and_swap']),
       overwritesOnlyWhatItSaw(),
-      bothClientsReadBack(['A', 'B']),
+      excuseInterruptions(bothClientsReadBack(['A', 'B'])),
     ]),
   };
 }

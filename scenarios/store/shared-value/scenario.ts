@@ -11,6 +11,7 @@ import {
 import { storeServer, writingClient, type Write } from '../../../sim-core/protocols/store/index.ts';
 import type { Cluster, Parameters, Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims } from '../../vocabulary.ts';
+import { excuseInterruptions } from '../interruptions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -41,7 +42,7 @@ function build(variant: string, parameters: Parameters): Cluster {
       storeIsLinearizable({}),
       sessionGuaranteesHold(),
       callsAreExactlyOnce(),
-      bothClientsReadBack(['A', 'B']),
+      excuseInterruptions(bothClientsReadBack(['A', 'B'])),
     ]),
   };
 }

@@ -23,6 +23,7 @@ import type {
   MinimalModel,
 } from '../../../sim-core/lesson/scenario.ts';
 import { reliableNetwork, selectClaims, lookUp } from '../../vocabulary.ts';
+import { excuseInterruptions } from '../interruptions.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -75,7 +76,7 @@ function buildCluster(variant: string, threads: readonly string[], think: Micros
     claims: selectClaims(lesson, variant, [
       incrementLost(Number(contents.counter)),
       conflictRefused(),
-      everyThreadAddsOne(threads.length * processes.length),
+      excuseInterruptions(everyThreadAddsOne(threads.length * processes.length, processes)),
       storeIsLinearizable(contents),
       callsAreExactlyOnce(),
     ]),

@@ -19,4 +19,27 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
     claims: ['every-resize-finishes'],
     sentence: 'The ring may now leave out a member that is paused or cut off from the Master.',
   },
+  {
+    after: '0.3.0',
+    lessons: [
+      'store/put-versus-update',
+      'store/shared-value',
+      'store/client-order',
+      'store/counter',
+      'store/thread-safe',
+    ],
+    isEdited: true,
+    claims: [
+      'both-clients-read-back',
+      'conflict-refused',
+      'everybody-looks',
+      'everybody-counts',
+      'cas-loop-ends',
+      'every-thread-adds-one',
+    ],
+    isUnexercised: true,
+    sentence:
+      'A claim that needs the clients to finish is now not exercised if a lost message, a broken ' +
+      'connection or a crash interrupted their calls.',
+  },
 ];

@@ -193,7 +193,7 @@ export function conflictRefused(): Claim {
       ? holds(`${node}'s ${name} of ${key} was rejected: ${nameError(error)}.`, 1, [ended])
       : null,
   );
-  return eventually(CONFLICT_REFUSED, evidence, 'No call was rejected because of a conflict.');
+  return eventually(CONFLICT_REFUSED, evidence, 'No call returned a conflict error.');
 }
 
 export function overwritesOnlyWhatItSaw(): Claim {

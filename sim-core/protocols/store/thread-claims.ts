@@ -1,9 +1,10 @@
 /** Claims about threads that share a handle and increment one counter. */
-import { count } from '../../base/format.ts';
+import { count, formatList } from '../../base/format.ts';
 import { sum } from '../../base/lists.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
+import { createHistoryRecorder } from '../../checkers/history.ts';
 import { projectMap, stateUntilDecided } from '../../checkers/monitor-state.ts';
-import { eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
+import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { getSession } from './authors.ts';
 import { isFact, getValue, getVersion } from './claims.ts';
 import { EVERY_THREAD_ADDS_ONE, INCREMENT_LOST } from './thread-claim-words.ts';
@@ -57,26 +58,40 @@ interface CounterWrite {
   readonly request: string;
 }
 
-/** @param threads total number of threads in all processes */
-export function everyThreadAddsOne(threads: number): Claim {
-  const evidence = () => {
-    /** The increments of each process. After a restart, the same threads count again. */
-    const counts = new Map<string, { session: string; increments: number }>();
-    const observer = onOperationEnd(({ name, outcome, ended, node, request }) => {
-      if (name === 'get' || outcome !== 'ok') return null;
-      const [session, last] = [getSession({ node, request }), counts.get(node)];
-      counts.set(node, {
-        session,
-        increments: last?.session === session ? last.increments + 1 : 1,
-      });
-      const added = sum([...counts.values()].map(({ increments }) => increments));
-      return added < threads ? null : holds(`${count(added, 'thread')} added one.`, added, [ended]);
-    })();
-    return { ...observer, state: () => [observer.state(), counts] };
+/**
+ * @param threads the number of threads in all processes
+ * @param processes the nodes among which the threads are divided equally
+ */
+export function everyThreadAddsOne(threads: number, processes: readonly string[] = []): Claim {
+  return {
+    ...EVERY_THREAD_ADDS_ONE,
+    memory: { eventKinds: ['begin', 'end'] },
+    monitor() {
+      const history = createHistoryRecorder();
+      /** The increments of each process. After a restart, the same threads count again. */
+      const counts = new Map<string, { session: string; increments: number }>();
+      const isBehind = (node: string) =>
+        (counts.get(node)?.increments ?? 0) * processes.length < threads;
+      let found: Judgement | null = null;
+      return {
+        see(event) {
+          const call = history.see(event);
+          if (call?.outcome !== 'ok' || call.name === 'get') return;
+          const [session, last] = [getSession(call), counts.get(call.node)];
+          const increments = last?.session === session ? last.increments + 1 : 1;
+          counts.set(call.node, { session, increments });
+          const added = sum([...counts.values()].map((one) => one.increments));
+          if (added >= threads)
+            found ??= holds(`${count(added, 'thread')} added one.`, added, [call.ended]);
+        },
+        state: () => stateUntilDecided(found, [history, counts]),
+        verdict(run) {
+          const subjects = processes.filter(isBehind);
+          const where = subjects.length > 0 ? ` of ${formatList(subjects)}` : '';
+          const sentence = `Not every thread${where} had an increment acknowledged.`;
+          return found ?? judgeMissingEvent(sentence, run, subjects.length > 0 ? { subjects } : {});
+        },
+      };
+    },
   };
-  return eventually(
-    EVERY_THREAD_ADDS_ONE,
-    evidence,
-    'Not every thread had an increment acknowledged.',
-  );
 }
