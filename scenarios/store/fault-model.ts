@@ -1,15 +1,13 @@
 /** The fault model of the store: what wrpme and the fixes of its clients assume. */
 import { ms, seconds } from '../../sim-core/base/time.ts';
-import type { TraceEvent } from '../../sim-core/kernel/event.ts';
 import {
-  citeEvent,
   findAbortedCall,
   findEarlyEvent,
   findFailedCall,
   findLateMessage,
   findTimedOutCall,
 } from '../../sim-core/lesson/evidence/events.ts';
-import { anyOf, findNodeFault, type FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
+import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import {
   OURS,
   TCP_NEVER_DUPLICATES,
@@ -17,6 +15,14 @@ import {
   type FaultKind,
   type FaultModel,
 } from '../../sim-core/lesson/fault-model.ts';
+import {
+  findCrashWithLock,
+  findLostReply,
+  findTimedOutRead,
+  findUnacknowledgedWrite,
+  findUnsyncedWrite,
+  findWitnessedFailure,
+} from './evidence.ts';
 
 const PROTOCOL = 'wrpme manual, Network protocol';
 const DISTRIBUTION = 'wrpme manual, Distribution';
@@ -32,9 +38,9 @@ const ONE_ATTEMPT = [
   'store/client-order',
   'store/counter',
   'store/thread-safe',
-  'store/aba',
-  'store/update-delay',
 ];
+/** Lessons with the same timeout, in which A repeats its get. */
+const REREADING = ['store/aba', 'store/update-delay'];
 const ATOMIC_TAKE = ['store/take-all get-update', 'store/take-all get-remove'];
 const MIGRATING = ['store/ring-lookup', 'store/migration-hole'];
 const FAILING_OVER = ['store/one-copy', 'store/replica-read'];
@@ -63,6 +69,16 @@ const EVERY_STORE: readonly Assumption[] = [
   },
 ];
 
+const NO_RETRY: Assumption = {
+  sentence: 'These clients do not repeat a call that a crash or a broken connection interrupts.',
+  source: OURS,
+  neededFor: 'progress',
+  faults: ['loss', 'restart'],
+  findEvidence: findAbortedCall,
+  lesson: 'store/lost-reply',
+  only: ONE_ATTEMPT,
+};
+
 const CALLS: readonly Assumption[] = [
   {
     sentence:
@@ -74,14 +90,12 @@ const CALLS: readonly Assumption[] = [
     faults: LOST,
     lesson: 'store/lost-reply',
   },
+  NO_RETRY,
+  { ...NO_RETRY, findEvidence: findTimedOutRead, only: ['store/reply-means-done'] },
   {
-    sentence: 'These clients do not repeat a call that a crash or a broken connection interrupts.',
-    source: OURS,
-    neededFor: 'progress',
-    faults: ['loss', 'restart'],
-    findEvidence: findAbortedCall,
-    lesson: 'store/lost-reply',
-    only: [...ONE_ATTEMPT, 'store/reply-means-done'],
+    ...NO_RETRY,
+    sentence: 'A client that calls only once needs its connection and the server to stay up.',
+    only: REREADING,
   },
   {
     sentence: 'A call needs its reply before the timeout of one minute.',
@@ -91,7 +105,7 @@ const CALLS: readonly Assumption[] = [
     longerThan: seconds(59),
     findEvidence: findTimedOutCall(seconds(60)),
     lesson: 'store/lost-reply',
-    only: [...ONE_ATTEMPT, 'store/migration-hole'],
+    only: [...ONE_ATTEMPT, ...REREADING, 'store/migration-hole'],
   },
   {
     sentence: 'These clients read once, and need the reply before their timeout of 60 ms.',
@@ -99,7 +113,7 @@ const CALLS: readonly Assumption[] = [
     neededFor: 'progress',
     faults: LATE,
     longerThan: ms(20),
-    findEvidence: findTimedOutCall(ms(60)),
+    findEvidence: findTimedOutRead,
     lesson: 'store/lost-reply',
     only: ['store/reply-means-done'],
   },
@@ -172,7 +186,7 @@ const TECHNIQUES: readonly Assumption[] = [
     faults: ['loss', 'restart'],
     nodes: ['server'],
     links: ['server>*'],
-    findEvidence: findAbortedCall,
+    findEvidence: findLostReply,
     lesson: 'store/lost-reply',
     only: ['store/put-as-lock put-and-remove'],
   },
@@ -183,7 +197,7 @@ const TECHNIQUES: readonly Assumption[] = [
     claims: ['two-holders', 'removed-anothers-lock', 'lock-never-free'],
     faults: LATE,
     longerThan: ms(29),
-    findEvidence: findTimedOutCall(ms(50)),
+    findEvidence: anyOf(findUnacknowledgedWrite, findTimedOutCall(ms(50))),
     lesson: 'store/lost-reply',
     only: ['store/put-as-lock put-and-remove'],
   },
@@ -233,11 +247,11 @@ const RINGS: readonly Assumption[] = [
     only: ['store/one-copy replica-down', 'store/replica-read'],
   },
   {
-    sentence: 'These clients do not repeat a call that a crash or a broken connection interrupts.',
+    sentence: 'A call is sure to succeed only if the nodes and connections that it needs stay up.',
     source: OURS,
     neededFor: 'progress',
     faults: LOST,
-    findEvidence: anyOf(findAbortedCall, findFailedCall),
+    findEvidence: anyOf(findWitnessedFailure, findAbortedCall, findFailedCall),
     lesson: 'store/lost-reply',
     only: HIVES,
   },
@@ -251,7 +265,7 @@ const RINGS: readonly Assumption[] = [
     only: HIVES,
   },
   {
-    sentence: 'A call must succeed before the client library runs out of time or attempts.',
+    sentence: 'A call must succeed before the client library gives up or the lesson ends.',
     source: PROTOCOL,
     neededFor: 'progress',
     faults: LATE,
@@ -290,42 +304,3 @@ export const FAULT_MODEL: FaultModel = {
   progressClaims: ['lock-never-free', 'three-strikes', 'writes-do-not-wait'],
   safetyClaims: ['every-change-arrives'],
 };
-
-function findUnsyncedWrite(run: FaultyRun): string | null {
-  const crash = findCrashAfter(
-    run,
-    ({ kind }) => kind === 'persist',
-    ({ kind }) => kind === 'synced',
-  );
-  return citeEvent(crash, ({ node }) => `${node} crashed before its disk had a write`);
-}
-
-function findCrashWithLock(run: FaultyRun): string | null {
-  const isUnlock = ({ kind, type, why }: TraceEvent) =>
-    kind === 'end' && why === 'ok' && type.startsWith('remove');
-  const crash = findCrashAfter(
-    run,
-    ({ kind, type }) => kind === 'begin' && type === 'put',
-    isUnlock,
-  );
-  return citeEvent(
-    crash,
-    ({ node }) => `${node} stopped between asking for the lock and releasing it`,
-  );
-}
-
-type EventTest = (event: TraceEvent) => boolean;
-
-/** Finds a faulty node that stopped between the start and the end of some work. */
-function findCrashAfter(
-  { events, faults }: FaultyRun,
-  starts: EventTest,
-  ends: EventTest,
-): TraceEvent | undefined {
-  return events.find(({ kind, node, index }) => {
-    if ((kind !== 'crash' && kind !== 'pause') || !faults.some((one) => one.node === node))
-      return false;
-    const own = events.slice(0, index).filter((one) => one.node === node);
-    return own.findLastIndex(starts) > own.findLastIndex(ends);
-  });
-}
