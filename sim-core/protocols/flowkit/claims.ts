@@ -88,7 +88,9 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
         state: () => (open ? 'left open' : serializeState(toKeySet(begun))),
         verdict({ cut }) {
           const completedText = `${formatEach(asked, 'request', 'completed')}.`;
-          if (!open) return holds(asked === 0 ? 'There was no request.' : completedText, asked);
+          const noneText =
+            begun.size === 0 ? 'There was no request.' : 'A crash ended every request.';
+          if (!open) return holds(asked === 0 ? noneText : completedText, asked);
           const request = `${getUserName(open)}’s request`;
           const sentence = `${request} has been open since ${formatRoundedTime(open.at)}.`;
           return cut ? unknown(sentence, [open.index]) : violated(sentence, [open.index], asked);

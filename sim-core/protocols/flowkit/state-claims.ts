@@ -57,6 +57,8 @@ export function oldOwnerEndsNewRun(): Claim {
 }
 
 function describeSingleOwner(times: number): string {
+  // The same table is created again after a rollback, so a count would mislead.
+  if (times > 1) return 'Each table was created by one process at a time.';
   return `${formatEach(times, 'table', 'created by one process at a time')}.`;
 }
 

@@ -200,7 +200,8 @@ export function tokenGrows(): Claim {
             ? [conflict.who, current.who]
             : [current.who, conflict.who];
         const which = conflict.number === number ? 'same' : 'lower';
-        const sentence = `${later} got the lock after ${earlier}, but has the ${which} token.`;
+        const when = later === earlier ? 'again' : `after ${earlier}`;
+        const sentence = `${later} got the lock ${when}, but has the ${which} token.`;
         return violated(
           sentence,
           [current.acquired, conflict.acquired, event.index].toSorted((a, b) => a - b),

@@ -76,11 +76,13 @@ export function everyThreadEnds(): Claim {
       /** Index of the crash event, by process. A crash ends all threads of the process. */
       const crashes = new Map<string, number>();
       let done = 0;
+      let interrupted = 0;
       return {
         see({ kind, node, part, index, why }) {
           if (kind === 'crash') crashes.set(node, index);
           if (kind === 'restart') crashes.delete(node);
           if (kind === 'begin') open.set(`${node}/${part}`, index);
+          if (kind === 'end' && why === 'info') interrupted++;
           if (kind !== 'end' || why !== 'ok') return;
           open.delete(`${node}/${part}`);
           done++;
@@ -89,7 +91,9 @@ export function everyThreadEnds(): Claim {
         verdict(run) {
           const [[thread = '', begun = -1] = []] = open;
           if (done + open.size === 0) return holds('No thread started.', 0);
-          if (open.size === 0) return holds(`${count(done, 'turn')}, all finished.`, done);
+          const fate =
+            interrupted === 0 ? ', all finished' : ` finished, and ${interrupted} ended in a crash`;
+          if (open.size === 0) return holds(`${count(done, 'turn')}${fate}.`, done);
           const [node = '', name = thread] = thread.split('/');
           const crash = crashes.get(node);
           const witness = [begun, ...(crash === undefined ? [] : [crash])];

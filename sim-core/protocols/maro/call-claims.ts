@@ -74,16 +74,20 @@ export function checkCalls(
 export function waitsForever(claim: ClaimInfo = words.WAITS_FOREVER): Claim {
   return checkedAtEnd(
     checkCalls(claim, ({ calls, run }) => {
-      const { length } = calls.all.filter(({ name }) => BLOCKING_CALLS.has(name));
+      const blocking = calls.all.filter(({ name }) => BLOCKING_CALLS.has(name));
+      const { length } = blocking;
       const [first] = calls.waiting;
-      if (!first) return holds(describeReturned(length), length);
+      if (!first) return holds(describeReturned(blocking), length);
       const sentence = `${describeCall(first)} has waited since ${formatRoundedTime(first.at)}.`;
       return run.cut ? unknown(sentence, [first.begun]) : violated(sentence, [first.begun], length);
     }),
   );
 }
 
-function describeReturned(waited: number): string {
+function describeReturned(calls: readonly CallRecord[]): string {
+  const waited = calls.length;
+  const crashed = calls.filter(({ outcome }) => outcome === 'info').length;
+  if (crashed > 0) return `${count(crashed, 'call')} ended in a crash, and none is still waiting.`;
   if (waited === 0) return 'No call had to wait for a reply.';
   return waited === 1
     ? 'One call waited, and it returned.'
@@ -167,7 +171,7 @@ export function arrivedAndNeverHandled(): Claim {
   return checkEachEvent(
     words.ARRIVED_AND_NEVER_HANDLED,
     observer,
-    'Every message that arrived was handled.',
+    'No message was stranded in a proxy’s cache.',
   );
 }
 

@@ -117,7 +117,7 @@ export function allAreRegistered(nodes: readonly NodeId[]): Claim {
           const missing = nodes.filter((name) => !seen.has(name));
           const witness = toWitness(nodes.flatMap((name) => seen.get(name) ?? []));
           if (missing.length === 0)
-            return holds('All processes are registered in Redis.', nodes.length, witness);
+            return holds('All processes have registered in Redis.', nodes.length, witness);
           return judgeMissingEvent(`${formatList(missing)} never registered in Redis.`, run, {
             witness,
           });
@@ -274,5 +274,9 @@ export function listsTheDead(master: NodeId): Claim {
       },
     };
   };
-  return checkEachEvent(words.LISTS_THE_DEAD, observer, 'All listed workers are alive.');
+  return checkEachEvent(
+    words.LISTS_THE_DEAD,
+    observer,
+    `${master} listed no worker that had already died.`,
+  );
 }

@@ -216,7 +216,8 @@ export function workersWaitForever(pool: Pool): Claim {
         state: () => serializeState([dead, restart && [received.length > 0, given > 0]]),
         verdict() {
           const [first] = received;
-          if (!restart || !first) return holds('The queue received no request after a restart.', 0);
+          const when = restart ? 'its last restart' : 'a restart';
+          if (!restart || !first) return holds(`The queue received no request after ${when}.`, 0);
           if (pool.workers.every((worker) => dead.has(worker)))
             return holds('No worker is alive.', 0);
           const since = `${pool.queue} restarted at ${formatRoundedTime(restart.at)}`;

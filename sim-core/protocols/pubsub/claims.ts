@@ -109,7 +109,9 @@ export function lastIsHeard(subscribers: readonly NodeId[]): Claim {
         premises,
       });
     }
-    if (premises === 0) return holds(`No subscriber was listening for ${lastNumberText}.`, 0);
+    if ([...received.values()].flat().length === 0) return holds('No number was received.', 0);
+    if (premises === 0)
+      return holds(`No earlier recipient was listening for ${lastNumberText}.`, 0);
     return holds(`${formatList(reached)} got ${lastNumberText}.`, premises, witness);
   });
 }

@@ -21,6 +21,7 @@ export function heartbeatNotSent(node: NodeId): Claim {
       /** The node's pending call. */
       let call: TraceEvent | null = null;
       let isDown = false;
+      let isPaused = false;
       let heartbeats = 0;
       /** Index of the send event of the last heartbeat, or null once it has arrived. */
       let inFlight: number | null = null;
@@ -31,6 +32,8 @@ export function heartbeatNotSent(node: NodeId): Claim {
             const hasExited = event.kind === 'send' && event.type === 'stopped';
             if (event.kind === 'crash' || hasExited) isDown = true;
             if (event.kind === 'restart') isDown = false;
+            if (['pause', 'resume', 'crash'].includes(event.kind))
+              isPaused = event.kind === 'pause';
             if (event.kind === 'begin') call = event;
             if (event.kind === 'end') call = null;
           }
@@ -42,7 +45,7 @@ export function heartbeatNotSent(node: NodeId): Claim {
           const believed = readFact(event, 'believes');
           if (believed?.about !== node || believed.value !== 'dead') return;
           if (isDown || inFlight !== null) return;
-          violation ??= violated(describeFalseAlarm(event, node, call), [
+          violation ??= violated(describeFalseAlarm(event, node, call, isPaused), [
             ...(call ? [call.index] : []),
             event.index,
           ]);
@@ -61,7 +64,9 @@ function describeFalseAlarm(
   { node: by }: TraceEvent,
   node: NodeId,
   call: TraceEvent | null,
+  isPaused: boolean,
 ): string {
+  if (isPaused) return `${by} declared ${node} dead, but it was only paused.`;
   const since = call ? ` and blocked in ${call.type} since ${formatRoundedTime(call.at)}` : '';
   return `${by} declared ${node} dead, but it was alive${since}.`;
 }
@@ -79,20 +84,31 @@ export function shutdownHangs(node: NodeId): Claim {
     monitor() {
       let stopRequest: number | null = null;
       let hasStopped = false;
+      let hasExited = false;
+      let hasCrashed = false;
+      /** True while a process that started after the first request has a request of its own. */
+      let isAskedAgain = false;
       /** Index of the event in which the monitor gave up waiting. */
       let givenUp: number[] = [];
       return {
         see({ kind, type, node: where, index, why }) {
-          if (kind === 'deliver' && type === 'stop' && where === node) stopRequest ??= index;
-          if (kind === 'send' && type === 'stopped' && where === node) hasStopped = true;
+          if (kind === 'deliver' && type === 'stop' && where === node) {
+            stopRequest ??= index;
+            isAskedAgain = hasCrashed;
+          }
+          if (kind === 'send' && type === 'stopped' && where === node)
+            [hasStopped, hasExited, hasCrashed, isAskedAgain] = [true, true, false, false];
           if (stopRequest === null) return;
+          if (kind === 'crash' && where === node) hasCrashed = true;
           if (kind === 'crash' && givenUp.length === 0 && where === node) hasStopped = true;
           if (kind === 'end' && type === 'stop' && why === 'fail') givenUp = [index];
         },
         state: () => [stopRequest !== null, hasStopped, givenUp.length > 0],
         verdict() {
           if (stopRequest === null) return holds(`${node} never received a request to stop.`, 0);
-          if (hasStopped) return holds(`${node} was asked to stop, and did.`, 1);
+          const outcome = `${node} was asked to stop, and ${hasExited ? 'did' : 'then crashed'}.`;
+          const later = isAskedAgain ? ' After its restart, it did not obey another request.' : '';
+          if (hasStopped) return holds(outcome + later, 1);
           return violated(`${node} was asked to stop, but did not.`, [stopRequest, ...givenUp]);
         },
       };

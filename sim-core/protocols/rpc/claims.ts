@@ -42,6 +42,8 @@ const STRETCHING_EVENTS: ReadonlySet<string> = new Set(['pause', 'clock', 'dupli
 class Calls {
   readonly open = new Map<string, TraceEvent>();
   made = 0;
+  /** The verdict's sentence if no call counts. */
+  noneText = 'There was no request.';
 
   /** If a client ends a call with this event, returns that call's begin event. */
   see(event: TraceEvent): TraceEvent | null {
@@ -56,6 +58,7 @@ class Calls {
     this.open.delete(call);
     if (getError(event) !== CRASHED) return begun;
     this.made--;
+    this.noneText = 'A crash ended every request.';
     return null;
   }
 
@@ -95,7 +98,7 @@ export function waitsForever(): Claim {
         state: () => calls.state(),
         verdict({ lastEventAt = last }) {
           const [waiting] = calls.open.values();
-          if (!waiting) return holds(describeCompleted(calls.made), calls.made);
+          if (!waiting) return holds(describeCompleted(calls), calls.made);
           const start = formatRoundedTime(waiting.at, lastEventAt);
           const since = `${waiting.node}’s call began at ${start}`;
           const end = formatRoundedTime(lastEventAt, waiting.at);
@@ -109,8 +112,8 @@ export function waitsForever(): Claim {
   };
 }
 
-function describeCompleted(made: number): string {
-  if (made === 0) return 'There was no request.';
+function describeCompleted({ made, noneText }: Calls): string {
+  if (made === 0) return noneText;
   return made === 1
     ? 'The request completed or was abandoned.'
     : `${made} requests, each completed or abandoned.`;
@@ -160,7 +163,8 @@ export function answeredOrGivenUp(within: Micros): Claim {
           }
           const ended = calls.made - calls.open.size;
           if (ended === 0) return holds('No request has completed or been abandoned yet.', 0);
-          return holds(`The longest wait for a reply was ${formatRoundedTime(longest)}.`, ended);
+          const wait = calls.open.size === 0 ? 'wait for a reply' : 'wait that has ended';
+          return holds(`The longest ${wait} was ${formatRoundedTime(longest)}.`, ended);
         },
       };
     },
@@ -187,7 +191,7 @@ export function clientGivesUp(): Claim {
             const sentence = `${portion} abandoned, ${by}.`;
             return violated(sentence, [first.index], calls.made);
           }
-          const sentence = calls.made === 0 ? 'There was no request.' : 'No request was abandoned.';
+          const sentence = calls.made === 0 ? calls.noneText : 'No request was abandoned.';
           return holds(sentence, calls.made);
         },
       };
@@ -285,7 +289,7 @@ export function someAreAnswered(): Claim {
         state: () =>
           served.length > 0 ? 'holds' : serializeState([calls, calls.made > calls.open.size]),
         verdict(run) {
-          if (calls.made === 0) return holds('There was no request.', 0);
+          if (calls.made === 0) return holds(calls.noneText, 0);
           const sentence = `${describeFraction(served.length, calls.made)} answered in time.`;
           return served.length > 0
             ? holds(sentence, calls.made, served.slice(-1))

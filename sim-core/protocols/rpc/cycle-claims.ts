@@ -33,7 +33,7 @@ export function bothCall(services: readonly NodeId[]): Claim {
       },
     };
   };
-  return eventually(BOTH_ASK, createObserver, 'One service never sent its call to the other.');
+  return eventually(BOTH_ASK, createObserver, 'At least one service never sent its call.');
 }
 
 /** @deprecated Former name, kept for third-party code. @public */

@@ -27,7 +27,7 @@ import {
 import type { ClaimMemory } from '../../checkers/memory.ts';
 import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import {
   DONE_TOO_LATE,
   EXECUTED_IF_ACKNOWLEDGED,
@@ -178,7 +178,8 @@ function afterGivingUp(
           stateUntilDecided(violation, [history, projectMap(abandoned, ({ node }) => node)]),
         verdict() {
           if (violation) return { ...violation, premises: abandoned.size };
-          const sentence = `${count(abandoned.size, 'request')} abandoned. None ${violationText}.`;
+          const fate = [...abandoned.values()].some(isLeftOpen) ? 'got no reply' : 'abandoned';
+          const sentence = `${count(abandoned.size, 'request')} ${fate}. None ${violationText}.`;
           return holds(
             abandoned.size === 0 ? 'No request was abandoned.' : sentence,
             abandoned.size,
