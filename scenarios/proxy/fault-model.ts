@@ -1,6 +1,7 @@
 /** Fault model of MARO's proxy, which has no acknowledgements, retries or default timeouts. */
 import { getFields } from '../../sim-core/base/fields.ts';
 import { ms, seconds } from '../../sim-core/base/time.ts';
+import type { TraceEvent } from '../../sim-core/kernel/event.ts';
 import {
   citeEvent,
   findEvent,
@@ -31,15 +32,8 @@ const NO_CRASH = {
 
 const DELIVERY: readonly Assumption[] = [
   {
-    sentence: 'MARO never resends a message, so it assumes that no connection breaks.',
-    source: 'MARO v0.3, zmq_driver.py, send',
-    neededFor: 'progress',
-    faults: ['loss'],
-    lesson: 'rpc/blocked-forever',
-  },
-  {
     sentence:
-      'MARO assumes that no process restarts, which erases its memory and changes its port.',
+      'MARO assumes that no process restarts, which erases its memory and changes a proxy’s port.',
     source: `${PROXY}, _rejoin`,
     neededFor: 'progress',
     faults: ['restart'],
@@ -56,6 +50,14 @@ const DELIVERY: readonly Assumption[] = [
     nodes: ['master'],
     lesson: 'ring/master-dies',
     only: QUORUMS,
+  },
+  // A crash between two sends also counts as a loss, but the rules above describe it better.
+  {
+    sentence: 'MARO never resends a message, so it assumes that no connection breaks.',
+    source: 'MARO v0.3, zmq_driver.py, send',
+    neededFor: 'progress',
+    faults: ['loss'],
+    lesson: 'rpc/blocked-forever',
   },
   {
     ...NO_CRASH,
@@ -125,10 +127,7 @@ const MEMBERSHIP: readonly Assumption[] = [
     sentence: 'An expired entry cannot be renewed, so Redis must get every heartbeat on time.',
     faults: [...STALLS, 'clock'],
     longerThan: ms(500),
-    findEvidence: findEvent(
-      { kind: 'timerFired', type: 'expiry', nth: 2 },
-      () => 'a second entry expired',
-    ),
+    findEvidence: findExpiredEntry,
   },
   {
     ...REJOIN,
@@ -137,6 +136,15 @@ const MEMBERSHIP: readonly Assumption[] = [
     longerThan: seconds(1),
     findEvidence: findStaleList,
     lesson: 'proxy/dead-peer',
+  },
+  {
+    ...REJOIN,
+    sentence: 'The master must read its first list before the lesson stops worker_1.',
+    source: OURS,
+    faults: [...STALLS, 'clock'],
+    longerThan: seconds(1),
+    findEvidence: findMissingWorker,
+    lesson: 'proxy/discovery',
   },
   {
     ...REJOIN,
@@ -179,6 +187,28 @@ function findLateSubscriber(run: FaultyRun): string | null {
     : null;
 }
 
+function findMissingWorker(run: FaultyRun): string | null {
+  const [start] = selectEvents(run, { kind: 'end', node: 'master', type: 'Proxy', why: 'ok' });
+  const listed = getFields(start?.data ?? null)['value'];
+  return Array.isArray(listed) && !listed.includes('worker_1')
+    ? citeEvent(start, () => 'the master started without worker_1')
+    : null;
+}
+
+/** Finds an entry that expired although its process had not crashed. */
+function findExpiredEntry(run: FaultyRun): string | null {
+  const writes = selectEvents(run, { kind: 'fact', type: 'committed' });
+  // Only an expiry changes a key without a request.
+  for (const expiry of writes.filter(({ request }) => request === '')) {
+    const owner = String(getFields(expiry.data)['key']).split(':').at(-1);
+    const change = run.events
+      .slice(0, expiry.index)
+      .findLast(({ kind, node }) => node === owner && (kind === 'crash' || kind === 'restart'));
+    if (change?.kind !== 'crash') return citeEvent(expiry, () => `${owner}’s entry expired`);
+  }
+  return null;
+}
+
 /** Finds the master's last task, if it was addressed to a process that has ended. */
 function findStaleList(run: FaultyRun): string | null {
   const task = selectEvents(run, { kind: 'fact', type: 'awaits', node: 'master' }).at(-1);
@@ -186,7 +216,17 @@ function findStaleList(run: FaultyRun): string | null {
   const hasEnded = selectEvents(run, { kind: 'crash', node }).length > 0;
   const isStuck =
     run.nodes.some((one) => run.end.isPaused(one)) || !run.end.isConnected('master', node);
-  return hasEnded && !isStuck
-    ? citeEvent(task, () => `the master sent a task that no process of ${node} answered`)
+  if (!task || !hasEnded || isStuck) return null;
+  const later = run.events.slice(task.index).filter((event) => event.node === 'master');
+  if (!later.some(({ type }) => type === 'resumes'))
+    return citeEvent(task, () => `the master sent a task that no process of ${node} answered`);
+  // A send that only buffers its task returns without waiting for a reply.
+  const [before, last] = [later.find(isSendEnd), later.findLast(isSendEnd)];
+  return last !== before && last?.why === 'ok'
+    ? citeEvent(last, () => `the master buffered its last task, because its list lacked ${node}`)
     : null;
+}
+
+function isSendEnd({ kind, type }: TraceEvent): boolean {
+  return kind === 'end' && type === 'send';
 }

@@ -2,14 +2,8 @@
  * Fault model of FlowKit. Its query states have no owner and no expiry, and it passes an exception
  * on instead of retrying. Each fix removes one weakness, and keeps the others.
  */
-import { getFields } from '../../sim-core/base/fields.ts';
-import {
-  citeEvent,
-  findEarlyEvent,
-  findEvent,
-  selectEvents,
-} from '../../sim-core/lesson/evidence/events.ts';
-import { anyOf, findNodeFault, type FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
+import { findEarlyEvent, findEvent } from '../../sim-core/lesson/evidence/events.ts';
+import { anyOf, findNodeFault } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import {
   OURS,
   TCP_NEVER_DUPLICATES,
@@ -17,6 +11,12 @@ import {
   type FaultModel,
 } from '../../sim-core/lesson/fault-model.ts';
 import { DECISION, FLOWKIT } from './documents.ts';
+import {
+  findFailedStatement,
+  findLostRequest,
+  findRollback,
+  findUnmarkedQuery,
+} from './evidence.ts';
 
 const SERVERS = ['Redis', 'FlowDB'];
 const FAILURES = ['loss', 'restart', 'crash'] as const;
@@ -63,7 +63,7 @@ const FOR_SAFETY: readonly Assumption[] = [
     faults: FAILURES,
     findEvidence: findRollback,
     lesson: 'queries/ask-the-database',
-    only: WITHOUT_REDIS,
+    only: SELF_CLEANING,
   },
   {
     sentence: 'The latest run decides the query’s state, so it must keep its connection to FlowDB.',
@@ -81,8 +81,18 @@ const FOR_SAFETY: readonly Assumption[] = [
     neededFor: 'safety',
     claims: ['paid-twice'],
     faults: [...FAILURES, ...TIMING],
-    findEvidence: findExpiredLease,
+    findEvidence: findUnmarkedQuery,
     lesson: 'locks/lease',
+    only: [LEASE],
+  },
+  {
+    sentence: 'A lease saves work only if its owner’s calls to Redis and FlowDB succeed.',
+    source: STORING,
+    neededFor: 'safety',
+    claims: ['paid-twice'],
+    faults: [...FAILURES, ...TIMING],
+    findEvidence: findFailedStatement,
+    lesson: 'queries/error-is-for-ever',
     only: [LEASE],
   },
   {
@@ -154,11 +164,21 @@ const FOR_PROGRESS: readonly Assumption[] = [
     only: SELF_CLEANING,
   },
   {
+    sentence: 'No node takes over from C or FlowAPI, so each must restart after a crash.',
+    source: DECISION,
+    neededFor: 'progress',
+    faults: ['crash'],
+    nodes: ['C', 'FlowAPI'],
+    lesson: 'queries/lost-request',
+    only: OVER_HTTP,
+  },
+  {
     sentence: 'Nothing resends a request that is lost between the client and FlowMachine.',
     source: DECISION,
     neededFor: 'progress',
-    faults: FAILURES,
+    faults: ['loss', 'restart'],
     nodes: ['C', 'FlowAPI'],
+    findEvidence: findLostRequest,
     lesson: 'queries/lost-request',
     only: OVER_HTTP,
     except: ['queries/lost-request time-out', 'queries/lost-request broker'],
@@ -170,6 +190,9 @@ const FOR_PROGRESS: readonly Assumption[] = [
     faults: FAILURES,
     nodes: ['C', 'FlowAPI', 'Broker'],
     links: ['C>*', '*>C', 'FlowAPI>Broker', 'Broker>FlowAPI'],
+    findEvidence: anyOf(findLostRequest, ({ faults }) =>
+      faults.some(({ node }) => node === 'Broker') ? '' : null,
+    ),
     lesson: 'queries/lost-request',
     only: ['queries/lost-request time-out', 'queries/lost-request broker'],
   },
@@ -219,9 +242,9 @@ const FOR_PROGRESS: readonly Assumption[] = [
     nodes: ['A', 'B'],
     links: ['A>Redis', 'Redis>A'],
     findEvidence: findEarlyEvent(
-      { kind: 'begin', node: 'B', type: 'rerun' },
+      { kind: 'deliver', node: 'Redis', peer: 'B' },
       { kind: 'send', node: 'A', type: 'CREATE TABLE' },
-      'B ran Q again before A had started it',
+      'B tried to cancel Q before A had started it',
     ),
     lesson: 'queries/error-is-for-ever',
     only: ['queries/cancel-and-rerun'],
@@ -250,24 +273,3 @@ export const FAULT_MODEL: FaultModel = {
   progressClaims: ['waits-for-ever', 'accepted-and-never-run', 'never-run-again'],
   assumptions: [...FOR_SAFETY, ...FOR_PROGRESS],
 };
-
-function findExpiredLease(run: FaultyRun): string | null {
-  const expiry = selectEvents(run, { kind: 'timerFired', type: 'expiry' }).at(-1);
-  return citeEvent(expiry, () => 'a lease expired');
-}
-
-/** Finds a computation that no commit followed before the next one. */
-function findRollback(run: FaultyRun): string | null {
-  const [first, second] = selectEvents(run, { kind: 'fact', type: 'executed' });
-  const between = run.events.slice(first?.index, second?.index);
-  const isCommitted = between.some(({ kind, type }) => kind === 'step' && type === 'COMMIT');
-  return isCommitted
-    ? null
-    : citeEvent(first, () => 'FlowDB computed a result that was not committed');
-}
-
-/** A client library passes the error to the thread that made the call. */
-function findFailedStatement(run: FaultyRun): string | null {
-  const failed = selectEvents(run, { kind: 'call' }).filter(({ data }) => getFields(data)['error']);
-  return citeEvent(failed[0], ({ node }) => `a call of ${node} failed`);
-}

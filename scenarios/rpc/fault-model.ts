@@ -1,19 +1,13 @@
 /** Fault model of request-reply over ZeroMQ, and of the Pirate patterns. */
 import { ms, seconds } from '../../sim-core/base/time.ts';
+import { readFact } from '../../sim-core/checkers/stated.ts';
 import {
-  citeEvent,
   findAbortedCall,
   findEarlyEvent,
   findEvent,
   findLateMessage,
-  selectEvents,
 } from '../../sim-core/lesson/evidence/events.ts';
-import {
-  anyOf,
-  findNodeFault,
-  matchesName,
-  type FaultyRun,
-} from '../../sim-core/lesson/evidence/faulty-run.ts';
+import { anyOf, findNodeFault, type FaultyRun } from '../../sim-core/lesson/evidence/faulty-run.ts';
 import { findMissingMajority, selectNodes } from '../../sim-core/lesson/evidence/quorum.ts';
 import {
   OURS,
@@ -269,10 +263,14 @@ export const FAULT_MODEL: FaultModel = {
   progressClaims: ['waits-for-ever', 'never-executed', 'client-gives-up', 'short-requests-wait'],
 };
 
+/** Looks only at the worker to which the queue gave the job. */
 function findReplacedSocket(run: FaultyRun): string | null {
-  const closed = selectEvents(run, { kind: 'timerFired', part: 'worker', type: 'sleep' });
-  const [first] = selectEvents(run, { kind: 'send', type: 'tcp.fin' }).filter(({ node }) =>
-    matchesName('W*', node),
-  );
-  return citeEvent(first ?? closed[0], ({ node }) => `${node} replaced its socket`);
+  const job = run.events[run.violation?.witness[0] ?? -1];
+  if (!job) return null;
+  const node = readFact(job, 'dropped')?.to ?? job.peer;
+  const describe = () => `${node} replaced its socket`;
+  return anyOf(
+    findEvent({ kind: 'send', type: 'tcp.fin', node }, describe),
+    findEvent({ kind: 'timerFired', type: 'sleep', node }, describe),
+  )(run);
 }

@@ -1,6 +1,7 @@
 /** Fault model: Chain replication. */
+import { formatList } from '../../../sim-core/base/format.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { citeEvent, selectEvents } from '../../../sim-core/lesson/evidence/events.ts';
+import { citeEvent, mapHandlers, selectEvents } from '../../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import { selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
 import { OURS, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
@@ -80,22 +81,28 @@ function hasCrashed(run: FaultyRun, node: string, before = Infinity): boolean {
   return selectEvents(run, { kind: 'crash', node }).some(({ index }) => index < before);
 }
 
-/** The master removes each server that has not answered its ping when the timeout fires. */
+/** At a timeout, the master removes each server whose answer it has not handled. */
 function findRemovedServer(run: FaultyRun): string | null {
-  for (const timeout of selectEvents(run, { kind: 'timerFired', node: 'master' })) {
-    const live = selectNodes(run, 'S*').find((server) => {
-      const own = run.events
-        .slice(0, timeout.index)
-        .filter(({ node, peer }) => node === 'master' && peer === server);
-      const ping = own.findLast(({ kind, type }) => kind === 'send' && type === 'ping');
-      const isAnswered = own.some(
-        ({ kind, request }) => kind === 'deliver' && request === ping?.request,
+  const handlers = mapHandlers(run);
+  const pings = selectEvents(run, { kind: 'send', type: 'ping' });
+  const pongs = selectEvents(run, { kind: 'send', type: 'pong' });
+  for (const timeout of selectEvents(run, { kind: 'step', node: 'master', type: 'wait timeout' })) {
+    const round = pings.findLast(({ index }) => index < timeout.index)?.request;
+    const answered = pongs
+      .filter(
+        ({ request, index }) =>
+          request === round && (handlers.get(index)?.index ?? Infinity) < timeout.index,
+      )
+      .map(({ node }) => node);
+    const live = pings
+      .filter(({ request }) => request === round)
+      .map(({ peer }) => peer)
+      .filter((server) => !answered.includes(server) && !hasCrashed(run, server, timeout.index));
+    if (live.length > 0)
+      return citeEvent(
+        timeout,
+        () => `the master removed ${formatList(live)}, which had not crashed`,
       );
-      const isMasterFaulty = run.faults.some(({ node }) => node === 'master');
-      return ping && (!isAnswered || isMasterFaulty) && !hasCrashed(run, server, timeout.index);
-    });
-    if (live)
-      return citeEvent(timeout, () => 'the master gave up on a server that had not crashed');
   }
   return null;
 }

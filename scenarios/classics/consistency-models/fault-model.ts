@@ -1,6 +1,10 @@
 /** Fault model: Consistency models and CAP. */
 import { findLateMessage } from '../../../sim-core/lesson/evidence/events.ts';
-import { anyOf, findNodeFault } from '../../../sim-core/lesson/evidence/faulty-run.ts';
+import {
+  anyOf,
+  findNodeFault,
+  type FaultyRun,
+} from '../../../sim-core/lesson/evidence/faulty-run.ts';
 import { OURS, type FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -37,7 +41,11 @@ export const faultModel: FaultModel = {
       neededFor: 'progress',
       faults: ['loss', 'partition', 'crash', 'restart'],
       nodes: ['leader'],
-      findEvidence: anyOf(findLateMessage(Infinity), findNodeFault('crash', 'restart')),
+      findEvidence: anyOf(
+        findMissedMessage,
+        findLateMessage(Infinity),
+        findNodeFault('crash', 'restart'),
+      ),
       only: [...LINEARIZABLE, SEQUENTIAL],
       lesson: 'rpc/blocked-forever',
     },
@@ -61,3 +69,10 @@ export const faultModel: FaultModel = {
     },
   ],
 };
+
+/** Looks at a process that is left waiting. P2 comes last, because a variant cuts it off. */
+function findMissedMessage(run: FaultyRun): string | null {
+  const waiting = run.violation?.subjects?.find((node) => node !== 'P2') ?? 'P2';
+  const sends = run.sends.filter(({ node, peer }) => node === waiting || peer === waiting);
+  return findLateMessage(Infinity)({ ...run, sends });
+}
