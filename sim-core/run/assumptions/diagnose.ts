@@ -105,10 +105,13 @@ function findCauses(
       const actual = listBreaches(all).find((one) => one.assumption === assumption);
       return actual ? { ...actual, faults } : [];
     });
+  const hasOtherCause = (edits: Edits): boolean =>
+    listConfirmed(edits).length < listBreaches(edits).length &&
+    listConfirmed(edits).every(isSlowness);
   const keeps = (key: keyof ViolationKeys) => (edits: Edits) =>
     isViolated(edits) &&
     findViolation(edits)?.[key] === findViolation(all)?.[key] &&
-    (listBreaches(edits).length === 0 || listConfirmed(edits).length > 0) &&
+    !hasOtherCause(edits) &&
     !hasLostRepair(replay(edits).faults, replay(all).faults);
   // Fewer edits may violate the claim in another way, which would not explain this run. The edits
   // without any effect on the violation go first, so that none can stand in for the real cause.
@@ -182,11 +185,12 @@ function confirmSlowness(
   breaches: readonly Cause[],
   recovers: (edits: Edits) => boolean,
 ): readonly Breach[] {
-  const others = breaches.filter(
-    ({ assumption, faults }) => !assumption.isLasting || faults.some(isOutage),
-  );
-  const slow = breaches.find((one) => !others.includes(one));
-  return !slow || recovers(slow.edits) ? breaches : others;
+  const slow = breaches.find(isSlowness);
+  return !slow || recovers(slow.edits) ? breaches : breaches.filter((one) => !isSlowness(one));
+}
+
+function isSlowness({ assumption, faults }: Breach): boolean {
+  return assumption.isLasting === true && !faults.some(isOutage);
 }
 
 /** A lasting pause counts as a crash, but a rule that pauses must end describes it better. */

@@ -119,6 +119,9 @@ function nameOwnAction(fault: UserFault, { interventions }: RunSpec): string {
       'fault' in one && one.fault.type === 'restart' && [node, THAT_NODE].includes(one.fault.node)
     );
   });
+  // A trigger may have planned a repair that the run did not reach.
+  if (fault.lasts === Infinity && interventions.some((one) => one.do === 'when' && isRepair(one)))
+    return action.replace(/for good$/, 'for the rest of the run');
   const isOwn = hasRestart || edit.do === 'swarm' || edit.do === 'steps';
   return kinds.includes('restart') && !isOwn ? `crashed ${node}` : action;
 }
