@@ -87,10 +87,14 @@ export function Announcer() {
   );
 }
 
+/** A message may carry a whole record, which is too much to read aloud. */
+const LONG_FIELDS = / \(.{60,}\)/;
+
 /** Events follow each other too fast to be read while the run plays. */
 function describePresent({ run, view, isPlaying }: LiveState): string {
   if (!run || !view || isPlaying) return 'Playing.';
   const event = findVisibleEvent(run.trace, Infinity);
-  const last = event < 0 ? '' : ` Last event: ${describeTimedEvent(run.trace, event)}`;
+  const sentence = event < 0 ? '' : describeTimedEvent(run.trace, event);
+  const last = sentence && ` Last event: ${sentence.replace(LONG_FIELDS, '')}`;
   return `Paused at ${formatTime(view.at)}.${last}`;
 }
