@@ -273,7 +273,9 @@ describe('a violation', () => {
 
 describe('a generated sentence', () => {
   it('states a verdict apart from the result that causes it', () => {
-    expect(show(STORE, drop('server', 'B', 'reply', 1)).texts.slice(-2)).toEqual([
+    expect(
+      show(STORE, { ...drop('server', 'B', 'reply', 1), do: 'delay', by: 70e6 }).texts.slice(-2),
+    ).toEqual([
       'B’s update of counter ends with an unknown outcome (timeout); ' +
         'without your edit it succeeds.',
       'The claim “everybody counts” is violated: B never had an increment acknowledged; ' +

@@ -133,7 +133,7 @@ export const FAMILY: Family = {
       'batch-mixes-rounds': 'No batch mixed replies from two rounds',
       'acknowledgement-taken-for-the-result': 'No acknowledgement was mistaken for the result',
       'worker-exits': 'No worker’s process exited',
-      'arrived-and-never-handled': 'Every message that arrived was handled',
+      'arrived-and-never-handled': 'No message was stranded in a proxy’s cache',
       'works-after-stop': 'No worker started a task after the stop message',
       'task-lost': 'No task was lost',
       'out-of-order': 'No task started out of order',

@@ -97,7 +97,7 @@ function describeViolation({ guarantee, earlier, later }: SessionViolation): str
 
 /** Formats a version: "version 3 of car". */
 function formatVersion({ version, key }: VersionAccess): string {
-  return `version ${version} of ${key}`;
+  return `version ${version} of ${key === '.' ? 'the root' : key}`;
 }
 
 const MESSAGES: Readonly<Record<SessionGuarantee, SuccessMessages>> = {

@@ -232,9 +232,10 @@ function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent)
         ? say('hold', ` behind the messages that are already on their way to ${send.peer}`)
         : say('reorder', ', but no other message can overtake it');
     case 'loseReplies': {
+      const until = formatRoundedTime(edit.until);
       const replies = `every reply${edit.to === undefined ? '' : ` to ${edit.to}`}`;
       return {
-        sentence: `You drop ${replies} until ${formatRoundedTime(edit.until)}, first ${message}${broken}`,
+        sentence: `You drop ${replies} until ${until}, first ${message}${broken}`,
         label: 'You drop the replies',
       };
     }

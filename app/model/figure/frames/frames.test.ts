@@ -99,14 +99,14 @@ it('keeps the picture for a step that adds no event', () => {
 });
 
 it('marks a violation at the step that states it, and not at an earlier witness', () => {
-  const drop = { do: 'drop', from: 'B', to: 'server', type: 'update', n: 0, copy: 0 };
-  const run = open('store/put-versus-update', 'both-update', 19, [drop]);
+  const drop = { do: 'drop', from: 'B', to: 'server', type: 'compare_and_swap', n: 0, copy: 0 };
+  const run = open('store/aba', 'versioned', 1, [drop]);
   const marked = getStorySteps(run).filter(({ isViolation }) => isViolation);
-  expect(marked.map(({ claim }) => claim)).toEqual(['exactly-once', 'both-clients-read-back']);
+  expect(marked.map(({ claim }) => claim)).toEqual(['everybody-is-answered']);
   const listShown = (step) =>
     openFrame(run, findFrame(run, step)).verdicts.map(({ claim }) => claim);
-  expect(listShown(marked[1].number - 2)).not.toContain('both-clients-read-back');
-  expect(listShown(marked[1].number)).toContain('both-clients-read-back');
+  expect(listShown(marked[0].number - 2)).not.toContain('everybody-is-answered');
+  expect(listShown(marked[0].number)).toContain('everybody-is-answered');
 });
 
 it('a frame whose step takes one instant shows where its incoming arrow starts', () => {
