@@ -132,6 +132,12 @@ test('an older link with the same run gets a line, and a new link gets nothing',
   await expect(line).toHaveCount(0);
 });
 
+test('a live link that differs keeps its banner after a reload', async ({ page }) => {
+  await open(page, '#/live/store?seed=2&run.until=100000&fp=0123456789abcdef&v=4002');
+  await reload(page);
+  await expect(page.getByText(/differs from the one in the link/)).toBeVisible();
+});
+
 async function reload(page: Page): Promise<void> {
   await waitForIdle(page);
   await page.reload();

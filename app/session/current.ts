@@ -49,6 +49,8 @@ export interface OutdatedLink {
   readonly link: Link;
   /** The run that the link gives today, without the skipped edits. */
   readonly spec: RunSpec;
+  /** For a live run: its fingerprint when the link opened it. */
+  readonly fingerprint?: string;
 }
 
 export interface SessionState {

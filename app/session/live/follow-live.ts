@@ -7,7 +7,7 @@ import { reportPageError } from '../../ui/failures/page-error.ts';
 import { prefersReducedMotion } from '../../ui/page/motion.ts';
 import { onLiveAddress, replaceAddress } from '../address.ts';
 import { requestCorrection } from '../client.ts';
-import { current, enterPage, showProblem } from '../current.ts';
+import { current, enterPage, showProblem, type OutdatedLink } from '../current.ts';
 import { toPageProblem } from '../page-problem.ts';
 import { player, START } from '../player.ts';
 import { present } from '../presenting.ts';
@@ -38,11 +38,12 @@ document.addEventListener('visibilitychange', () => {
   if (document.hidden && live.getState().isPlaying) void pauseLive();
 });
 
-/** Keeps the stamp of an older link while its notice shows, so that a reload shows it again. */
+/** Keeps an older or mismatched link while its notice shows, so that a reload shows it again. */
 function buildAddress(): string | null {
   const { outdated, replay } = current.getState();
-  const isUnchanged = outdated?.link.fingerprint === live.getState().view?.fingerprint;
-  if (!outdated || !replay?.correction || !isUnchanged) return buildLiveHash();
+  const isUnchanged = outdated?.fingerprint === live.getState().view?.fingerprint;
+  const hasNotice = replay?.same === false || replay?.correction;
+  if (!outdated || !hasNotice || !isUnchanged) return buildLiveHash();
   return writeLink({ ...outdated.link, view: getLiveFields() });
 }
 
@@ -66,7 +67,8 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     const problem = toPageProblem(view.error, location.hash);
     return current.setState(showProblem({ ...problem, line: view.line, file: view.file }));
   }
-  const replay = compareReplay(link, view.value.fingerprint);
+  const { fingerprint } = view.value;
+  const [replay, outdated] = [compareReplay(link, fingerprint), { link, spec, fingerprint }];
   player.setState({ ...START, show: 'topology', at: view.value.at });
   present(fields.present === true);
   theme.setState(fixTheme(fields.embed ? fields.theme : undefined));
@@ -75,7 +77,7 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     run: null,
     against: null,
     comparedSpec: null,
-    outdated: null,
+    outdated: replay.same === false ? outdated : null,
     replay: replay.same === null ? null : replay,
     notices: describeNotApplied(view.value),
     embed: fields.embed === true,
@@ -90,14 +92,13 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     ...recallHistory(spec),
   });
   if (replay.same !== null && spec.code === undefined && mayBeOutdated(link))
-    addCorrection(link, replay);
+    addCorrection(outdated, replay);
 }
 
 /** An action or another visit replaces `replay`, and the answer is then ignored. */
-function addCorrection(link: LiveLink['link'], replay: Replay): void {
-  requestCorrection(link).answer.then((response) => {
+function addCorrection(outdated: OutdatedLink, replay: Replay): void {
+  requestCorrection(outdated.link).answer.then((response) => {
     if (!response.ok || !response.value || current.getState().replay !== replay) return;
-    const outdated = { link, spec: link.spec };
     current.setState({ outdated, replay: { ...replay, correction: response.value } });
     replaceAddress();
   }, reportPageError);
