@@ -131,6 +131,29 @@ it('says why a broker exits', () => {
   );
 });
 
+it('says that the Master drops a paused member, and compares no beliefs', () => {
+  const story = tell('ring/jobs on-raft 11', faultAt(1400, pause('A')));
+  expect(story).toContain('Master declares A dead');
+  expect(story).not.toMatch(/believes|regards/);
+});
+
+it('says why a claim is no longer exercised', () => {
+  const story = tell('pubsub/slow-joiner subscriptions 11', faultAt(262, pause('A')));
+  expect(story).toContain('is not exercised: A is paused');
+});
+
+it('does not call a run cured while a node stays cut off', () => {
+  const edits = [faultAt(730.428, isolate('S4')), faultAt(1960.627, restart('S3'))];
+  expect(tell('raft/new-voter a-voter-at-once 8762', ...edits)).not.toContain('With your edits');
+});
+
+it('compares a node’s last screen with its last screen', () => {
+  const lost = drop('Alice', 'sequencer', 'submit', 1);
+  expect(tell('classics/causal-broadcast sequencer-with-fifo-links 14', lost)).toContain(
+    'shows the posts Q1, A1; without your edit it shows the posts Q1, Q2, A1.',
+  );
+});
+
 it.each([partition, oneWay])('says that a side of a partition is empty', (split) => {
   expect(describeFault(split(['A', 'B', 'server'], []))).toBe(
     'a partition with nobody on one side',

@@ -120,7 +120,7 @@ describe('the consequences', () => {
     const run = { scenario: announcement, variant: 'watches', seed: 1 };
     const { texts } = show(run, drop('rank6', 'rank2', 'kvs.load'));
     expect(texts.slice(-2)).toEqual([
-      'rank6 exits; without your edit it does not.',
+      'rank6 exits after it receives “control disconnect” from rank2.',
       'rank6 restarts.',
     ]);
     expect(texts.join(' ')).not.toContain('the same');
@@ -130,8 +130,10 @@ describe('the consequences', () => {
     const run = { scenario: announcement, variant: 'event', seed: 710 };
     const edits = [faultAt(28.686, crash('rank2')), faultAt(29.686, restart('rank2'))];
     const text = show(run, ...edits).texts.join(' ');
-    expect(text).toMatch(/rank\d exits.*, followed by rank\d/);
-    expect(text).toMatch(/first publish .* unknown outcome.*second publish of tonight returns/);
+    expect(text).toMatch(/rank\d exits.*; rank\d exits too/);
+    expect(text).toMatch(
+      /first publish .* unknown outcome.*tries again, and its publish of tonight returns/,
+    );
   });
 
   it('include a restart that the author only announces', () => {

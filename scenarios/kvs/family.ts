@@ -19,6 +19,7 @@ export const FAMILY: Family = {
   protocols: ['kvs', 'flux', 'program'],
   guide: {
     steps: {
+      calls: { getroot: 'request for the version' },
       results: {
         get_version: ['returns version {result}'],
         wait_version: ['returns version {result}'],

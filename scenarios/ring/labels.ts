@@ -9,7 +9,7 @@ const RESUME = '{phase=3}{data.ack=}';
 
 const OTHER_SYNCS: readonly string[] = [
   '{phase=0}{said=}health check',
-  '{phase=0}{said=}ping',
+  '{phase=0}{said=}check',
   '{phase=0}{data.jobs=}alive',
   `${STOP}SYNC 1: stop, epoch {epoch}`,
   `${STOP}stop, epoch {epoch}`,

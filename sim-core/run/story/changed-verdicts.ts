@@ -1,5 +1,8 @@
 /** The verdicts of an edited run's story: those that the edits change, and the worst one. */
 import { isExercised } from '../../checkers/claim.ts';
+import { isFaultEvent } from '../../trace/faults/descriptors.ts';
+import { Reachability } from '../../trace/faults/reachability.ts';
+import type { Trace } from '../../trace/trace.ts';
 import type { MatchedBeat } from './authored.ts';
 import type { Comparison } from './comparison.ts';
 import { MAX_STEPS } from './draft.ts';
@@ -7,6 +10,7 @@ import { findWorst, isAuthored, tellVerdict, type Telling } from './telling.ts';
 import {
   nameFinding,
   describeCure,
+  describeExcuse,
   describeTurn,
   isNotable,
   omitValues,
@@ -48,6 +52,8 @@ export function tellVerdicts(telling: EditedTelling, isConcluded: boolean): void
       since,
     );
   }
+  const excused = verdicts.find(({ code }) => code === 'node-absent');
+  if (excused && !standing) draft.close({ text: describeExcuse(trace, excused) });
   if (cured) draft.close({ text: describeCure(trace, cured, runs.yours) });
 }
 
@@ -70,11 +76,12 @@ export function hasSameVerdicts(telling: EditedTelling): boolean {
 
 /** A lesson leaves out the values that a claim read, and tells the last marks of its witness. */
 function tellEvidence(
-  { trace, runs, draft, isLesson }: EditedTelling,
+  { trace, runs, draft, isLesson, matched }: EditedTelling,
   { witness }: TonedVerdict,
 ): void {
   if (!isLesson) return;
   const handlers = new Set(witness.map((event) => findTrigger(trace, event)));
+  for (const { told } of matched) if (told) handlers.delete(findTrigger(trace, told.event));
   const events = runs.pairs.map(({ now }) => now.event.index);
   const byHandler = new Map(events.toReversed().map((event) => [findTrigger(trace, event), event]));
   const evidence = [...handlers].flatMap((handler) => byHandler.get(handler) ?? []);
@@ -114,12 +121,25 @@ function fitToStory({ isLesson }: Telling, verdict: TonedVerdict): TonedVerdict 
 function findCure(telling: EditedTelling): TonedVerdict | undefined {
   const { verdicts, former, runs } = telling;
   const isBroken = verdicts.some(({ tone }) => tone === 'violated');
-  if (isBroken || findStall(telling) || hasAbandonedCall(runs)) return undefined;
+  if (isBroken || findStall(telling) || hasAbandonedCall(runs) || hasNewOutage(runs))
+    return undefined;
   return former.find((was) => {
     const now = verdicts.find(({ claim }) => claim === was.claim);
     if (was.outcome !== 'violated' || !isNotable(was)) return false;
     return now?.outcome === 'holds' && isExercised(now);
   });
+}
+
+/** True if only the edited run ends with some crash, pause or partition. */
+function hasNewOutage({ trace, unedited }: Comparison): boolean {
+  const listOutages = (run: Trace): string[] => {
+    const end = new Reachability();
+    for (let event = 0; event < run.length; event++)
+      if (isFaultEvent(run.kind(event))) end.see(run.event(event));
+    return end.standing.map((fault) => JSON.stringify(fault));
+  };
+  const former = listOutages(unedited);
+  return listOutages(trace).some((fault) => !former.includes(fault));
 }
 
 /** True if a call fails or now gets no answer, and its client makes no later one. */

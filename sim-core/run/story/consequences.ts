@@ -36,10 +36,16 @@ export function listConsequences(runs: Comparison, hasNewViolation: boolean): Co
 export function findAbsence(runs: Comparison, told: readonly Consequence[]): Absence | null {
   const { pairs, unedited, since, yours } = runs;
   const later = pairs.map(({ now }) => now).filter(({ event }) => event.at >= since);
+  const executed = pairs.flatMap(({ now: { event } }) => {
+    return event.type === 'executed' ? [getFields(event.data)['request']] : [];
+  });
   const absent = runs.missing.filter(({ kind, event, series, topic }) => {
     if (event.at < since || told.some(({ now }) => now.kind === kind || kind === 'fact'))
       return false;
     if (kind === 'result' ? event.why !== 'ok' : PASSING.includes(`${kind} ${event.type}`))
+      return false;
+    // Another node may have done the same work.
+    if (event.type === 'executed' && executed.includes(getFields(event.data)['request']))
       return false;
     return !later.some((one) => one.series === series || (kind === 'fact' && one.topic === topic));
   });
@@ -66,9 +72,17 @@ const PASSING: readonly string[] = ['role stands', 'role resigns', 'fact believe
 /** True if a reader would see another result. Two unknown outcomes count as the same. */
 function hasOtherResult({ trace, unedited }: Comparison, { now, was }: Pair): boolean {
   if (!was || now.kind !== 'result') return false;
+  if (hasJustBegun(now, was) || hasJustBegun(was, now)) return false;
   const { why, text } = now.event;
   if (why === was.event.why && (why === 'info' || text === was.event.text)) return false;
   return describeOutcome(trace, now.event) !== describeOutcome(unedited, was.event);
+}
+
+/** True if one of a client's many calls is open only because it began just before the end. */
+function hasJustBegun(own: Milestone, other: Milestone): boolean {
+  const measure = ({ event, operation }: Milestone) => event.at - (operation?.begunAt ?? 0);
+  const isLater = (own.operation?.begunAt ?? 0) > other.event.at;
+  return isLeftOpen(own.event) && own.nth > 1 && isLater && measure(own) < 2 * measure(other);
 }
 
 const MAX_RESULTS = 2;
@@ -155,8 +169,10 @@ function tellMark(runs: Comparison): Consequence[] {
   const isKnown = former.some(({ series }) => series === now.series);
   const isAlike = (one: Milestone): boolean =>
     isKnown ? one.series === now.series : one.topic === now.topic;
-  const place = pairs.filter((one) => isAlike(one.now)).indexOf(pair);
-  const was = former.filter(isAlike)[place];
+  const alike = pairs.filter((one) => isAlike(one.now));
+  // A node's last value is compared with its last value.
+  const isLast = isKnown && alike.at(-1) === pair;
+  const was = former.filter(isAlike).at(isLast ? -1 : alike.indexOf(pair));
   if (was && missing.includes(was)) return [tellInstead(runs, now, was)];
   return [tell(runs, pair, `, which does not happen without ${yours}`)];
 }
@@ -192,13 +208,13 @@ function tellOvertaking(runs: Comparison): Consequence[] {
   return [];
 }
 
-/** Tells a belief, or a key such as a lock, with which only one of the runs ends. */
+/** Tells a key, such as a lock, with which only one of the runs ends. */
 function tellFinalValue(runs: Comparison): Consequence[] {
   const finals = new Map(runs.pairs.map(({ now }) => [now.topic, now]));
   const formerFinals = new Map(runs.former.map((was) => [was.topic, was]));
   for (const now of finals.values()) {
     const was = formerFinals.get(now.topic);
-    const isTelling = now.event.type === 'believes' || isRemoval(now) || (was && isRemoval(was));
+    const isTelling = isRemoval(now) || (was && isRemoval(was));
     if (!isTelling || now.event.at < runs.since) continue;
     if (was && was.series !== now.series)
       return [tellInstead(runs, now, was, ', and that never changes')];

@@ -50,13 +50,15 @@ export function addFaultContext(
   for (const beat of told) tellEnd(runs, draft, beat);
 }
 
-/** With random faults, lists the last one before each step that is not an edit. */
-export function listRandomFaults({ trace, edits }: Comparison, draft: StoryDraft): number[] {
-  if (!edits.some(({ edit }) => edit.do === 'swarm')) return [];
+/** Lists the last fault before each election and, with random faults, before every step. */
+export function listPrecedingFaults({ trace, edits }: Comparison, draft: StoryDraft): number[] {
+  const isRandom = edits.some(({ edit }) => edit.do === 'swarm');
   const events = Array.from({ length: trace.length }, (_, event) => event);
   const faults = events.filter((event) => SPANS.some(({ start }) => start === trace.kind(event)));
-  const steps = draft.list().filter(({ isEdit }) => !isEdit);
-  return steps.flatMap(({ event }) => faults.findLast((fault) => fault < event) ?? []);
+  return draft
+    .list()
+    .filter(({ isEdit, event }) => !isEdit && (isRandom || trace.type(event) === 'stands'))
+    .flatMap(({ event }) => faults.findLast((fault) => fault < event) ?? []);
 }
 
 /** Tells the first process that exits only in the edited run. */

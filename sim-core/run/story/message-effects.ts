@@ -3,7 +3,7 @@ import { isInTransit, type EventKind, type Reason } from '../../trace/event.ts';
 import { getDescriptor, isFaultEvent, readFault } from '../../trace/faults/descriptors.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { findSend, nameMessage } from '../../trace/words/messages.ts';
-import { toBeat, toWording, type LocatedBeat } from './beat.ts';
+import { addClause, toBeat, toWording, type LocatedBeat } from './beat.ts';
 import type { Comparison } from './comparison.ts';
 import type { LocatedEdit } from './edits.ts';
 import { describeEvent, describeFate, describeRoute } from './event-sentences.ts';
@@ -83,7 +83,8 @@ export function tellStoppedMessage(
     );
   const wording = event === undefined ? null : describeEvent(trace, event);
   if (event === undefined || !wording) return null;
-  return toBeat(event, wording);
+  const isLostLater = trace.kind(event) === 'delay' && findFinalKind(trace, event) === 'lose';
+  return addClause(toBeat(event, wording), isLostLater ? ', and is later lost' : '');
 }
 
 /** Tells the first message that arrives only because of a heal or a restart. */
@@ -114,20 +115,25 @@ export function tellFreedMessage(
   return null;
 }
 
-/** Tells how the sender of a lost message sends the same message again, if that one arrives. */
+/** Tells the sender's next attempt, if it repeats the lost message and arrives. */
 export function tellRetry(trace: Trace, loss: number): LocatedBeat | null {
   const lost = trace.event(findSend(trace, loss));
   if (trace.kind(loss) !== 'lose' || lost.request === '') return null;
   for (let index = loss; index < trace.length; index++) {
-    if (trace.kind(index) !== 'deliver' || trace.type(index) !== lost.type) continue;
-    const sent = trace.event(findSend(trace, index));
-    const isSame = (['node', 'peer', 'request', 'text'] as const).every(
-      (field) => sent[field] === lost[field],
-    );
-    if (isSame && sent.index > loss)
-      return toBeat(sent.index, toWording(sent.node, `sends ${nameMessage(trace, sent)} again`));
+    if (trace.kind(index) !== 'send' || trace.type(index) !== lost.type) continue;
+    const sent = trace.event(index);
+    if (sent.node !== lost.node || sent.request !== lost.request) continue;
+    if (sent.peer !== lost.peer || sent.text !== lost.text) return null;
+    if (findFinalKind(trace, index) !== 'deliver') return null;
+    return toBeat(index, toWording(sent.node, `sends ${nameMessage(trace, sent)} again`));
   }
   return null;
+}
+
+/** Returns `deliver` or `lose` for an event's message, or null if it stays in flight. */
+function findFinalKind(trace: Trace, event: number): EventKind | null {
+  const end = listEnds(trace).get(getMessageKey(trace, event) ?? '');
+  return end === undefined ? null : trace.kind(end);
 }
 
 /** The ways in which each fault stops a message. A pause stops it after its delivery. */

@@ -57,7 +57,7 @@ export function listMilestones(trace: Trace, from = 0): Milestone[] {
     const event = trace.event(index);
     const phrase = phraseToldFact(trace, event);
     const isRole = phrase?.byGuide === 'named' && event.type === 'believes';
-    const kind = isRole ? 'role' : classify(event);
+    const kind = isRole ? 'role' : classify(event, phrase?.byGuide === 'named');
     if (!kind || !phrase) continue;
     const sentence = `${phrase.actor} ${phrase.action}`;
     // A node may report again the role that it already has.
@@ -73,7 +73,8 @@ export function listMilestones(trace: Trace, from = 0): Milestone[] {
   return milestones;
 }
 
-function classify({ type, data }: DisplayEvent): MilestoneKind | null {
+function classify({ type, data }: DisplayEvent, hasPhrase: boolean): MilestoneKind | null {
+  if (type === 'noticed' && hasPhrase) return 'mark';
   if (type === 'drawn') return DRAWN_MARKS.includes(getFields(data)['shape']) ? 'mark' : null;
   if (type === 'marked' || type === 'failed') return 'mark';
   return ROLES.includes(type) ? 'role' : 'fact';

@@ -3,6 +3,7 @@
  * one run, so the same name can be looked up in another run.
  */
 import { getFields, getOwn } from '../../base/fields.ts';
+import type { Micros } from '../../base/time.ts';
 import { formatOrdinal } from '../../lesson/describe-pattern.ts';
 import { isLeftOpen } from '../../trace/event.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
@@ -19,6 +20,7 @@ export interface NamedOperation {
   readonly place: string;
   /** The arguments, as text. */
   readonly input: string;
+  readonly begunAt: Micros;
   /** The position among the actor's calls of this kind, from 1. */
   readonly nth: number;
   /** True if the actor makes several such calls. */
@@ -46,7 +48,7 @@ export function nameOperations(trace: Trace): ReadonlyMap<number, NamedOperation
       if (before) before.isRepeated = true;
       const nth = (before?.nth ?? 0) + 1;
       const input = JSON.stringify(getFields(event.data)['args'] ?? null);
-      const named = { actor, call, place, input, nth, isRepeated: before !== undefined };
+      const named = { actor, call, place, input, begunAt: event.at, nth, isRepeated: nth > 1 };
       latest.set(`${actor} ${call}${place}`, named);
       byNumber.set(number, named);
     }

@@ -12,7 +12,7 @@ import { compareRuns, type Comparison } from './comparison.ts';
 import { findAbsence, listConsequences } from './consequences.ts';
 import { MAX_STEPS } from './draft.ts';
 import { tellEdit } from './edits.ts';
-import { addFaultContext, listRandomFaults, tellNewExit } from './fault-context.ts';
+import { addFaultContext, listPrecedingFaults, tellNewExit } from './fault-context.ts';
 import {
   describeDuplicate,
   describeFormerFate,
@@ -55,7 +55,7 @@ export function tellEditedRun(source: Telling): void {
   addFaultContext(
     runs,
     draft,
-    [...listRandomFaults(runs, draft), ...matched.map(({ place }) => place.event)].filter(
+    [...listPrecedingFaults(runs, draft), ...matched.map(({ place }) => place.event)].filter(
       (event) => event < last,
     ),
   );
@@ -87,10 +87,15 @@ function tellChanges(telling: EditedTelling): boolean {
     if (!beat || draft.length >= MAX_CHANGE_STEPS) continue;
     if (!draft.hasEvent(beat.event) && !draft.hasText(beat.text)) draft.add(beat);
   }
+  // A missing belief only shows which message mattered.
+  const isDetail =
+    absence?.was.event.type === 'believes' ||
+    (absence?.was.kind === 'fact' && violations.length > 0);
+  const isMissing = absence !== null && !isDetail;
   // A verdict that has a sentence of its own says what is missing.
   const stall = findStall(telling);
-  if (absence && (!stall || stall.headline !== undefined)) draft.close({ text: absence.text });
-  return consequences.length > 0 || absence !== null || exit !== null;
+  if (isMissing && (!stall || stall.headline !== undefined)) draft.close({ text: absence.text });
+  return consequences.length > 0 || isMissing || exit !== null;
 }
 
 /** Says that the verdicts are unchanged, and why, if the reason is plain. */

@@ -93,6 +93,10 @@ export function describeCure(trace: Trace, { claim, kind }: Verdict, yours: stri
     : `With ${yours}, the claim “${nameClaim(trace, claim)}” is no longer violated.`;
 }
 
+export function describeExcuse(trace: Trace, { claim, sentence }: Verdict): string {
+  return `The claim “${nameProperty(trace, claim)}” is not exercised: ${sentence}`;
+}
+
 /** A caption that says what happened, or else names the claim. */
 export function labelVerdict(trace: Trace, verdict: TonedVerdict): string {
   const { claim, kind, outcome } = verdict;
