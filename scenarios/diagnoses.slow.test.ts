@@ -58,6 +58,12 @@ describe('correct behaviour', () => {
     expect(runEdits(name, faultAt(at, fault)).violated).toContain(claim);
   });
 
+  it('does not count a lost request as queued', () => {
+    const interventions = [faultAt(1040.723, { type: 'reset', between: ['W1', 'S'] })];
+    const run = { scenario: 'rpc/one-at-a-time', variant: 'ready-list', seed: 724262 };
+    expect(runDiagnosed(ALL, { ...run, interventions }).violated).toEqual([]);
+  });
+
   it('does not count a node as absent if it resumes after the end', () => {
     const edits = [faultAt(720, pause('A')), faultAt(7000, resume('A'))];
     const { verdicts } = runEdits('ring/resize repaired-lossy', ...edits);
@@ -115,6 +121,26 @@ describe('a diagnosis', () => {
     expect(sentence).toMatch(/^Progress assumes that each fault ends before the run does/);
   });
 
+  it('does not call an edit beyond the limit of simulated time a bug', () => {
+    const [name, late] = ['store/update-delay compare-and-swap', faultAt(4e6, heal())];
+    expect(runEdits(name, late).diagnoses).toEqual([]);
+    const { diagnoses } = runEdits(name, faultAt(0, isolate('A')), late);
+    expect(new Set(diagnoses.map(({ cause }) => cause))).toEqual(new Set(['assumption']));
+  });
+
+  it('names the crash that lost a message, and not only the restart', () => {
+    const edits = [faultAt(20, crash('server')), faultAt(200, restart('server'))];
+    const [{ sentence }] = runEdits('store/aba versioned', ...edits).diagnoses;
+    expect(sentence).toContain('You crashed and restarted server.');
+  });
+
+  it('blames a partition that only prevents a reconnection', () => {
+    const interventions = [faultAt(1334, isolate('FlowDB')), faultAt(3799, heal())];
+    const run = { scenario: 'queries/error-is-for-ever', variant: 'like-cancelled', seed: 243020 };
+    const { diagnoses } = runDiagnosed(ALL, { ...run, interventions });
+    expect(diagnoses).toMatchObject([{ cause: 'assumption' }]);
+  });
+
   it('gives its evidence as a field', () => {
     const [{ evidence }] = runEdits(
       'raft/snapshot state-and-sessions',
@@ -131,4 +157,9 @@ describe('a diagnosis', () => {
     ).diagnoses;
     expect(sentence).toContain('You dropped “msg 5” from P to A.');
   });
+});
+
+it('names the participant that never decides', () => {
+  const run = runEdits('classics/two-phase-commit log-and-resend', faultAt(0, isolate('P3')));
+  expect(run.verdicts['all-decide'].sentence).toContain('P3 recorded nothing');
 });

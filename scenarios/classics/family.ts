@@ -76,7 +76,7 @@ export const FAMILY: Family = {
         'marked delete': 'deletes x',
         'marked keeps': 'keeps edit {value}',
         'marked discards': 'discards edit {value}',
-        'marked balance': 'changes its balance to {value}',
+        'marked balance': '',
         'marked report': 'reports {value} for the snapshot',
         'marked yes': 'votes yes',
         'marked no': 'votes no',
@@ -95,6 +95,12 @@ export const FAMILY: Family = {
       },
     },
     claims: Object.fromEntries(CLAIM_NAMES),
+    guarantees: {
+      agreement: 'At most one value is chosen',
+      'external-consistency':
+        'A transaction that starts after another commits has a later timestamp',
+      'causal-q1-before-its-answer': 'The first question appears before the posts that follow it',
+    },
     happened: {
       linearizable: 'The history is not linearizable',
       'sequentially-consistent': 'The history is not sequentially consistent',

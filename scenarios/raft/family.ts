@@ -70,7 +70,7 @@ export const FAMILY: Family = {
         'A client got an ack for a command that had not been executed',
       'read-older-than-acknowledged': 'A client read a stale value',
       'committed-on-both-sides': 'Both sides of the partition committed commands',
-      'nothing-commits-meanwhile': 'Commits stalled while a server was joining',
+      'nothing-commits-meanwhile': 'Commits had to wait for the new server',
     },
     didNotHappen: {
       'split-vote': 'No vote was split',

@@ -260,6 +260,7 @@ export const FAULT_MODEL: FaultModel = {
     ...QUEUES,
     ...RAFT,
   ],
+  mainClaims: ['executed-twice'],
   progressClaims: ['waits-for-ever', 'never-executed', 'client-gives-up', 'short-requests-wait'],
 };
 

@@ -364,7 +364,7 @@ function createCutOffVerdict(
     events: `it reached the limit of ${bounds.events} events`,
     bytes: `its event data reached the limit of ${bounds.bytes} bytes`,
     instances: `it reached the limit of ${bounds.instances} open instances`,
-    repeats: `its last ${bounds.repeats} replies were repeats, and nothing else was in progress`,
+    repeats: `its last ${bounds.repeats} results were repeats, and nothing else was in progress`,
   };
   const sentence = `The run was cut off after ${formatRoundedTime(at)}: ${limits[exceeded]}.`;
   return { claim: 'run-is-bounded', kind: 'always', ...violated(sentence, [bound]) };

@@ -34,6 +34,8 @@ export interface Guide {
    * executed exactly once`. For a _never_ claim, `happened` takes precedence.
    */
   readonly claims?: Names;
+  /** Plain words for a claim whose sentence is only a term, for the summary of a fault model. */
+  readonly guarantees?: Names;
   /**
    * One-sentence definitions of terms that a newcomer may not know. The page shows them where the
    * terms appear.

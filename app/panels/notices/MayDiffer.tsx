@@ -3,11 +3,16 @@ import type { CorrectionReport } from '../../../sim-core/run/explain-correction.
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './banners.module.css';
 
-export function MayDiffer({ correction }: { readonly correction: CorrectionReport }) {
+interface MayDifferProps {
+  readonly correction: CorrectionReport;
+  readonly subject?: string;
+}
+
+export function MayDiffer({ correction, subject = 'A verdict' }: MayDifferProps) {
   const { sentence, advice, claims, offer } = correction;
   return (
     <details className={styles['quiet']}>
-      <summary>{`${claims ? 'A verdict' : 'The run'} may differ from an earlier release`}</summary>
+      <summary>{`${claims ? subject : 'The run'} may differ from an earlier release`}</summary>
       <p>
         <SafeText text={`${sentence} ${advice}`} />{' '}
         {offer && <a href={offer.link}>{`Open seed ${offer.seed}`}</a>}

@@ -56,7 +56,7 @@ export function LessonLink({ run, about }: { readonly run: OpenRun; readonly abo
 function Guarantees({ run, tolerance }: { readonly run: OpenRun; readonly tolerance: Tolerance }) {
   const describeClaim = (claim: string): string => {
     const info = run.lesson.claims.find(({ name }) => name === claim);
-    const sentence = info?.sentence ?? claim;
+    const sentence = run.trace.data.guide?.guarantees?.[claim] ?? info?.sentence ?? claim;
     if (info?.kind !== 'never') return sentence;
     const absence = run.trace.data.guide?.didNotHappen?.[claim];
     return absence ?? `Never: ${sentence}`;

@@ -65,7 +65,7 @@ export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): 
     ...(evaluation.pair ?? []).map(([node, index], n) =>
       describeMark(run, 'ab'.charAt(n), node, index),
     ),
-    ...(evaluation.pair ? [] : describeOthers(answer, run)),
+    ...(evaluation.pair ? [] : describeOthers(claim, answer, run)),
   ];
   const shown = selectDetails(details);
   const texts = [
@@ -154,6 +154,7 @@ function describeMark({ history }: RunSoFar, name: string, node: string, index: 
 }
 
 function describeOthers(
+  claim: UserClaim,
   { reads, readsMessages }: Answer,
   { subject, history }: RunSoFar,
 ): Detail[] {
@@ -167,7 +168,7 @@ function describeOthers(
   }
   if (history && reads.includes(HISTORY)) {
     const records = describeRecords(history);
-    if (records.length > 0) return [...details, ...records];
+    if (records.length > 0) return [...details, ...records, ...describeSilentNodes(claim, history)];
     const { operations, marks } = history.data;
     const sizes = Object.entries({ operation: operations, mark: marks })
       .map(([noun, byNode]) => ({
@@ -201,6 +202,16 @@ function describeRecords({ data: { marks }, markEvents }: HistoryRecorder): Deta
       };
     })
     .sort((a, b) => a.event - b.event);
+}
+
+/** At the end of a run, the culprit is often a node that, unlike its peers, has no record. */
+function describeSilentNodes({ kind, build }: UserClaim, history: HistoryRecorder): Detail[] {
+  if (kind !== 'atEnd') return [];
+  const countMarks = (node: string): number => history.data.marks[node]?.length ?? 0;
+  const silent = build.declaration.roles
+    .filter(({ nodes }) => nodes.some((node) => countMarks(node) > 0))
+    .flatMap(({ nodes }) => nodes.filter((node) => countMarks(node) === 0));
+  return silent.length > 0 ? [{ text: `${formatList(silent)} recorded nothing`, event: -1 }] : [];
 }
 
 function formatBriefly(value: Json): string {

@@ -42,4 +42,12 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
       'A claim that needs the clients to finish is now not exercised if a lost message, a broken ' +
       'connection or a crash interrupted their calls.',
   },
+  {
+    after: '0.3.0',
+    lessons: ['rpc/one-at-a-time'],
+    isEdited: true,
+    events: [{ kind: 'lose' }, { kind: 'fact', type: 'dropped' }],
+    claims: ['short-requests-wait'],
+    sentence: 'A request that was lost no longer counts as waiting behind another request.',
+  },
 ];

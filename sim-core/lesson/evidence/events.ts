@@ -150,7 +150,8 @@ export function findFailedCall(run: FaultyRun): string | null {
   const failed = selectEvents(run, { kind: 'end' }).filter(
     (one) => one.why !== 'ok' && !isLeftOpen(one),
   );
-  return citeEvent(chooseEvent(run, failed), ({ node }) => `a call of ${node} failed`);
+  const answered = failed.filter(({ data }) => getFields(data)['error'] !== 'crashed');
+  return citeEvent(chooseEvent(run, answered), ({ node }) => `a call of ${node} failed`);
 }
 
 function findBegin({ events }: ObservedRun, end: TraceEvent): TraceEvent | undefined {

@@ -184,7 +184,7 @@ export function isAccepted(operation = 'store'): Claim {
     if (event.kind !== 'end' || event.type !== operation || event.why !== 'ok') return null;
     return holds(`${getUserName(event)}’s query was accepted.`, 1, [event.index]);
   });
-  return eventually(IS_ACCEPTED, observer, 'No query was accepted.');
+  return eventually(IS_ACCEPTED, observer, 'No submission was acknowledged.');
 }
 
 /** Measures the total time that the database spends on queries. @param node the database */

@@ -96,12 +96,13 @@ export function everyStateInOrder(followed: FollowedJob): Claim {
 export function hearsTheEnd(followed: FollowedJob): Claim {
   const { follower, about, states } = followed;
   const last = states.at(-1) ?? '';
-  return onStateHistory(HEARS_THE_END, followed, ({ seen }, run) => {
+  return onStateHistory(HEARS_THE_END, followed, ({ seen, written }, run) => {
     const found = seen.find(({ value }) => value === last);
     if (found) return holds(`${follower} knows that ${about} is ${last}.`, 1, [found.event]);
-    return judgeMissingEvent(`${follower} never saw that ${about} is ${last}.`, run, {
-      premises: 1,
-    });
+    const sentence = written.some(({ value }) => value === last)
+      ? `${follower} never saw that ${about} is ${last}.`
+      : `${follower} never saw the state “${last}”, and no write of it was acknowledged.`;
+    return judgeMissingEvent(sentence, run, { premises: 1 });
   });
 }
 

@@ -28,7 +28,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
        */
       const others = new Map<string, string>();
       let blocker = '';
-      /** The time at which the call's latest attempt reached the server. */
+      /** The time at which the call's latest attempt reached the server, unless it is lost. */
       let arrived: number | null = null;
       let ended = 0;
       let violation: Judgement | null = null;
@@ -44,6 +44,8 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
           }
           if (event.kind === 'deliver' && event.peer === client && event.request === begun?.request)
             arrived = event.at;
+          const isLost = event.kind === 'lose' ? event.peer !== client : readFact(event, 'dropped');
+          if (isLost && event.request === begun?.request) arrived = null;
           if (event.kind === 'crash') others.clear();
           if (event.node !== client) return;
           if (event.kind === 'begin') {

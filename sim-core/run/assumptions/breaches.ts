@@ -98,7 +98,8 @@ function isOnLinks({ nodes, links }: Assumption, { from, to }: Link): boolean {
 const EFFECTS: Partial<Record<FaultKind, (event: TraceEvent) => boolean>> = {
   loss: ({ kind, why }) => kind === 'linkDown' || (kind === 'lose' && why !== 'partition'),
   duplication: ({ kind }) => kind === 'duplicate',
-  partition: ({ why }) => why === 'partition' || why === 'reset',
+  // A partition also keeps a broken connection from coming back.
+  partition: ({ kind, why }) => kind === 'linkDown' || why === 'partition' || why === 'reset',
 };
 
 /** A fault of whole links counts only if it hit a message that the assumption is about. */

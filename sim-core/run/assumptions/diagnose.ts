@@ -55,14 +55,16 @@ export function diagnose(prepared: PreparedRun, result: RunResult): Diagnosis[] 
   if (tolerance === null) return [];
   const guaranteed = [...Object.values(tolerance.claims).flat(), RUN_IS_BOUNDED];
   const replay = createReplayer(prepared, result, tolerance);
+  // An edit beyond the limit of simulated time would keep every trial going until that limit.
+  const reached = listEffectiveEdits(result).filter((edit) => {
+    return result.ended !== 'time' || !('at' in edit) || edit.at <= result.ends;
+  });
   const bySentence = new Map<string, Diagnosis>();
   for (const verdict of listViolations(result).filter(({ claim }) => guaranteed.includes(claim))) {
+    if (result.ended === 'time' && !replay(reached).violations.has(verdict.claim)) continue;
     const causes = isLiveSpec(prepared.spec)
       ? findLiveCauses(tolerance, verdict, result, replay)
-      : findCauses(tolerance, verdict, listEffectiveEdits(result), {
-          replay,
-          maxTrials: MAX_TRIALS,
-        });
+      : findCauses(tolerance, verdict, reached, { replay, maxTrials: MAX_TRIALS });
     const [breach, ...others] = confirmSlowness(
       causes.length > 0 ? causes : findUnfinishedFaults(tolerance, verdict, prepared, result),
       (edits) => canRecover(prepared, result, verdict.claim, edits),
@@ -229,12 +231,12 @@ function describeBreach(
   const byEdit = faults.filter(({ edit }, index) => {
     return edit.do !== 'crashAfter' || faults[index - 1]?.edit !== edit;
   });
-  const actions = [...new Set(byEdit.map(({ action }) => action))];
+  const actions = [...new Set(byEdit.map((fault) => nameAction(assumption, fault)))];
   const listed =
     actions.length > MAX_ACTIONS ? [...actions.slice(0, MAX_ACTIONS), 'more'] : actions;
   const shown = evidence === undefined ? '' : ` ${evidence}`;
   const ours = assumption.source === OURS ? ' This assumption is Lightcone’s own.' : '';
-  const sentence = `${assumption.sentence} You ${formatList(listed)}.${shown}${ours}`;
+  const sentence = `${assumption.sentence}${ours} You ${formatList(listed)}.${shown}`;
   const others = new Map(
     further.map((one) => [one.assumption.sentence, toAssumptionInfo(one.assumption)]),
   );
@@ -248,6 +250,13 @@ function describeBreach(
     ...(evidence && { evidence }),
   } as const;
   return others.size === 0 ? finding : { ...finding, others: [...others.values()] };
+}
+
+/** If the assumption is about lost messages, the crash matters more than the restart. */
+function nameAction({ faults }: Assumption, { edit, action }: UserFault): string {
+  const isCrash = edit.do === 'crashAfter' || ('fault' in edit && edit.fault.type === 'crash');
+  const isNamed = isCrash && faults.includes('loss') && action.startsWith('restarted');
+  return isNamed ? `crashed and ${action}` : action;
 }
 
 function describeNoBreach({ scenario, spec }: PreparedRun): Finding | null {

@@ -25,7 +25,7 @@ export function OutdatedRun({ link }: { readonly link: string }) {
   if (!correction) return null;
   const { advice, offer, claims } = correction;
   // The same fingerprint does not show whether the link is older than a corrected claim.
-  if (claims) return <MayDiffer correction={correction} />;
+  if (claims) return <MayDiffer correction={correction} subject="A verdict of the added step" />;
   return (
     <p role="status" className={styles['notice']}>
       {`The step was added, but its lesson was corrected after the link was made. ${advice} `}

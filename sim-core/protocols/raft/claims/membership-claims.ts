@@ -171,7 +171,7 @@ class NothingCommitsMeanwhile implements Monitor {
     if (!crash) return holds('No server crashed while a new one lacked the log.', 0);
     if (this.broken) return this.broken;
     const words = count(without, 'command');
-    const done = `With ${crash.node} down, ${words} committed without ${this.newServer ?? ''}.`;
+    const done = `After ${crash.node} crashed, ${words} committed without ${this.newServer ?? ''}.`;
     if (!this.votesEarly || this.hasCommittedSinceCrash || open.size === 0)
       return holds(done, without);
     const sentence = `No command was committed after ${crash.node} crashed.`;
