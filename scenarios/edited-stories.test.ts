@@ -154,6 +154,12 @@ it('compares a node’s last screen with its last screen', () => {
   );
 });
 
+it('does not take another edit for a random fault', () => {
+  const swarm = { do: 'swarm', on: { num: 1, of: 1 }, until: 636_915, kinds: ['slowness'] };
+  const story = tell('proxy/sixty-percent all 2683', swarm, faultAt(84.904, isolate('worker_3')));
+  expect(story.match(/worker_3 from all other nodes/g)).toHaveLength(1);
+});
+
 it.each([partition, oneWay])('says that a side of a partition is empty', (split) => {
   expect(describeFault(split(['A', 'B', 'server'], []))).toBe(
     'a partition with nobody on one side',

@@ -158,10 +158,10 @@ describe('the consequences', () => {
     );
   });
 
-  it('include a ring member’s change of state', () => {
+  it('include a ring member that the Master drops', () => {
     const run = { scenario: { ...suspicion, family: ring }, variant: 'lease', seed: 812 };
     const text = show(run, faultAt(500, pause('D'))).texts.join(' ');
-    expect(text).toContain('D is never stopped for a resize');
+    expect(text).toContain('Master declares D dead');
     expect(text).not.toContain('sync_to');
   });
 
@@ -280,7 +280,7 @@ describe('a generated sentence', () => {
     ).toEqual([
       'B’s update of counter ends with an unknown outcome (timeout); ' +
         'without your edit it succeeds.',
-      'The claim “everybody counts” is violated: B never had an increment acknowledged; ' +
+      'The claim “everybody counts” is violated: B never had an increment acknowledged in time; ' +
         'without your edit, the claim holds.',
     ]);
   });

@@ -44,7 +44,9 @@ export function locateEdits(
     }
     return true;
   };
-  const located = edits.map((edit) => {
+  // Random faults would otherwise claim the event of another edit.
+  const ordered = edits.toSorted((a, b) => Number(a.do === 'swarm') - Number(b.do === 'swarm'));
+  const located = ordered.map((edit) => {
     const since = 'at' in edit ? edit.at : 0;
     const tests = listTests(trace, edit, isNew);
     const event = tests.reduce<number | undefined>((found, test) => {
@@ -189,7 +191,7 @@ function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Word
       // A slow disk or a wrong clock says little by itself.
       const isTelling = isRandomFault(event) && !['slowSync', 'clock'].includes(event.kind);
       const first = isTelling ? describeEvent(trace, event.index) : null;
-      const details = first ? `, and the first occurs: ${toClause(first.sentence)}` : '';
+      const details = first ? `, such as this one: ${toClause(first.sentence)}` : '';
       const sentence = `You add random faults${details}`;
       return { sentence, label: 'You add random faults' };
     }

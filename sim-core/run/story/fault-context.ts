@@ -45,7 +45,8 @@ export function addFaultContext(
     if (isEdit && span.start === 'crash') offer(findOnLane(trace, event, 'crash', 1));
   }
   for (const event of causes)
-    if (SPANS.some(({ start }) => start === trace.kind(event))) offer(event);
+    if (SPANS.some(({ start }) => start === trace.kind(event)) && !isExit(trace, event))
+      offer(event);
   const told = draft.list().filter(({ claim }) => claim === undefined);
   for (const beat of told) tellEnd(runs, draft, beat);
 }

@@ -91,7 +91,7 @@ export function describeResult(trace: Trace, end: number): Wording | null {
   const brief = isLeftOpen(event)
     ? 'is still open'
     : describeOutcome(trace, event, 'is unresolved');
-  const label = `${event.type} ${brief}`;
+  const label = `${nameType(trace, event.type)} ${brief}`;
   return { sentence: `${formatOperation(operation)} ${outcome}`, label };
 }
 
@@ -106,10 +106,14 @@ export function formatCall({ call, place, nth, isRepeated }: NamedOperation): st
 
 /** Names the key if the caller gave it as an argument, and otherwise a single `value`. */
 function nameCall(trace: Trace, { type, data, said }: DisplayEvent): string {
-  const name = getOwn(trace.data.guide?.steps?.calls ?? {}, type) ?? type;
+  const name = nameType(trace, type);
   const { key = '', args = null } = getFields(data);
   const fields = getFields(args);
   const isArgument = said?.isLiteral || Object.values(fields).includes(key);
   const object = formatWords(isArgument && key !== '' ? key : (fields['key'] ?? fields['value']));
   return object === '' ? name : `${name} of ${object}`;
+}
+
+function nameType(trace: Trace, type: string): string {
+  return getOwn(trace.data.guide?.steps?.calls ?? {}, type) ?? type;
 }
