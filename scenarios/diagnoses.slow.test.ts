@@ -141,6 +141,13 @@ describe('a diagnosis', () => {
     expect(diagnoses).toMatchObject([{ cause: 'assumption' }]);
   });
 
+  it('blames the slow disk that keeps a member from reporting its job', () => {
+    const slow = { type: 'slowSync', node: 'A', range: { low: 7e6, high: 7e6 } };
+    const run = { scenario: 'ring/false-suspicion', variant: 'lease', seed: 246979 };
+    const { diagnoses } = runDiagnosed(ALL, { ...run, interventions: [faultAt(0, slow)] });
+    expect(diagnoses[0].sentence).toMatch(/no slow disk.* A was dropped before job 2/);
+  });
+
   it('gives its evidence as a field', () => {
     const [{ evidence }] = runEdits(
       'raft/snapshot state-and-sessions',

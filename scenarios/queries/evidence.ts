@@ -51,7 +51,10 @@ export function findFailedStatement(run: FaultyRun): string | null {
   );
   const query = findViolatedQuery(run);
   const jobs = failed.filter((call) => call.index < givenUp && getJobQuery(call) !== undefined);
-  const chosen = jobs.find((call) => getJobQuery(call) === query) ?? jobs.at(-1) ?? failed[0];
+  // A job's later failures, such as that of its rollback, follow from its first.
+  const job = jobs.at(-1);
+  const latest = jobs.find(({ node, peerPart }) => node === job?.node && peerPart === job.peerPart);
+  const chosen = jobs.find((call) => getJobQuery(call) === query) ?? latest ?? failed[0];
   return citeEvent(chosen, (call) => {
     const purpose = jobs.includes(call) ? ` for ${getJobQuery(call)}` : '';
     return `${call.node}’s call to ${SERVERS[call.part]}${purpose} failed`;

@@ -136,7 +136,7 @@ export function findUnansweredChecks(run: FaultyRun): string | null {
     const answer = exchange.findLastIndex(({ kind }) => kind === 'deliver');
     const check = exchange.slice(answer + 1).find(({ kind }) => kind === 'send');
     if (!check) continue;
-    const time = formatRoundedTime(event.at - check.at);
+    const time = formatRoundedTime(event.at - (exchange[answer] ?? check).at);
     return `${event.node} had no answer from ${member} for ${time}.`;
   }
   return null;

@@ -160,6 +160,17 @@ const REPAIRED_RING: readonly Omit<Assumption, 'source'>[] = [
     except: WITHOUT_RUNS_ONCE,
   },
   {
+    sentence: 'Running a job only once assumes that no slow disk holds up its report.',
+    neededFor: 'safety',
+    claims: RUNS_ONCE,
+    faults: ['delay'],
+    nodes: MEMBERS,
+    links: [],
+    findEvidence: findUnrecordedJob,
+    lesson: 'ring/jobs',
+    except: WITHOUT_RUNS_ONCE,
+  },
+  {
     sentence: 'The failure detector assumes that a live member answers its health checks in time.',
     neededFor: 'safety',
     claims: ['living-member-dropped'],

@@ -14,7 +14,7 @@ const DEFAULT_SKEW = ms(40);
 export const faultModel: FaultModel = {
   assumptions: [
     {
-      sentence: 'A hybrid logical clock assumes that a replica never forgets its timestamps.',
+      sentence: 'A hybrid logical clock assumes that a replica never forgets what it has done.',
       source: 'Kulkarni et al., Logical Physical Clocks (2014)',
       neededFor: 'safety',
       faults: ['restart'],

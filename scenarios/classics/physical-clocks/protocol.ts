@@ -169,7 +169,7 @@ export default protocol<Messages>('Clock skew and hybrid logical clocks', (sim) 
   sim.step('R2 has seen edit 1, and makes edit 2.', {
     send: 'write',
     node: 'R2',
-    label: 'R2 replaces it',
+    label: 'R2 edits it',
   });
   sim.step('R3 has seen edit 2, and makes edit 3.', {
     send: 'write',

@@ -91,11 +91,13 @@ export function eachEventually(
       const observer = test();
       const history = createHistoryRecorder();
       const done = new Map<NodeId, number>();
+      const timedOut = new Set<NodeId>();
       return {
         eventKinds: HISTORY_EVENTS,
         see(event) {
           const ended = history.see(event);
           if (ended && observer.shows(ended)) done.set(ended.node, event.index);
+          if (ended?.error === 'timeout') timedOut.add(ended.node);
         },
         state: () =>
           clients.every((client) => done.has(client))
@@ -105,7 +107,10 @@ export function eachEventually(
           const witness = toWitness(done.values());
           const others = clients.filter((client) => !done.has(client));
           if (others.length === 0) return holds(observer.fine(), clients.length, witness);
-          return judgeMissingEvent(observer.otherwise(others.join(' and ')), run, {
+          // A reply may still have arrived after its timeout.
+          const ending = others.some((client) => timedOut.has(client)) ? ' in time.' : '.';
+          const sentence = observer.otherwise(others.join(' and ')).replace(/\.$/, ending);
+          return judgeMissingEvent(sentence, run, {
             witness,
             subjects: others,
           });

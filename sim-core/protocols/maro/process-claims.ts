@@ -232,7 +232,7 @@ export function broadcastIsMissed(workers: readonly NodeId[], task: string): Cla
   return checkedAtEnd(
     checkCalls(words.BROADCAST_IS_MISSED, ({ calls, dead }) => {
       const broadcast = calls.all.find(({ name }) => name === 'broadcast');
-      if (!broadcast) return holds('Nothing was broadcast.', 0);
+      if (!broadcast) return holds('No blocking broadcast was made.', 0);
       const recipients = findWork(calls, task).map(({ node }) => node);
       // A worker that was still starting has missed the broadcast, even if it crashes later.
       const starting = calls.all.filter(

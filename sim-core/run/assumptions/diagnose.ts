@@ -2,12 +2,11 @@
  * Diagnosis of a fixed or correct variant that violates a claim. An edit is blamed only if the
  * violation needs it, so a harmless edit outside the fault model cannot excuse a bug.
  */
-import { formatList } from '../../base/format.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import type { ViolationKeys } from '../../checkers/same-violation.ts';
-import { OURS, toAssumptionInfo, type Assumption } from '../../lesson/fault-model.ts';
-import { isLiveId, isLiveSpec } from '../../lesson/live.ts';
+import { OURS, type Assumption } from '../../lesson/fault-model.ts';
+import { isLiveSpec } from '../../lesson/live.ts';
 import { findTolerance, RUN_IS_BOUNDED, type Tolerance } from '../../lesson/tolerance.ts';
 import { restart } from '../../network/faults.ts';
 import type { Intervention } from '../../spec/spec.ts';
@@ -15,6 +14,7 @@ import { listEffectiveEdits } from '../early-end.ts';
 import type { PreparedRun } from '../prepare.ts';
 import type { RunResult } from '../run.ts';
 import { FAULTS_END, isOutage, type Breach } from './breaches.ts';
+import { describeBreach, describeNoBreach, type Finding } from './findings.ts';
 import {
   canRecover,
   createReplayer,
@@ -25,27 +25,16 @@ import {
 } from './trials.ts';
 import { isStillActive, type UserFault } from './user-faults.ts';
 
-export interface Diagnosis {
-  readonly cause: 'assumption' | 'parameters' | 'unexplained';
+export interface Diagnosis extends Finding {
   /** The violated claims that have this cause. */
   readonly claims: readonly string[];
-  /** "Fencing assumes that Redis keeps its counter. You restarted Redis." */
-  readonly sentence: string;
-  readonly assumption?: Assumption;
-  /** The part of the sentence that shows how the run broke the assumption, if it has one. */
-  readonly evidence?: string;
-  /** Further assumptions of these claims that the blamed edits break. Omitted if there are none. */
-  readonly others?: readonly Assumption[];
 }
 
 /** A breach, and the edits that are left once those that the violation does not need are gone. */
 type Cause = Breach & { readonly edits: Edits };
 
-type Finding = Omit<Diagnosis, 'claims'>;
-
 /** Each trial is a run. Beyond this number, the remaining edits are blamed untested. */
 const MAX_TRIALS = 12;
-const MAX_ACTIONS = 3;
 /** The events of all trials for one claim of a live run. */
 const LIVE_EVENTS = 100_000;
 
@@ -221,57 +210,4 @@ function hasLostRepair(trial: readonly UserFault[], original: readonly UserFault
 function keepDisk(edit: Intervention): Intervention {
   const isRestart = 'fault' in edit && edit.fault.type === 'restart';
   return isRestart && 'node' in edit.fault ? { ...edit, fault: restart(edit.fault.node) } : edit;
-}
-
-function describeBreach(
-  { assumption, faults, evidence }: Breach,
-  further: readonly Breach[],
-): Finding {
-  // A crash between two sends is also a loss, but it is one action.
-  const byEdit = faults.filter(({ edit }, index) => {
-    return edit.do !== 'crashAfter' || faults[index - 1]?.edit !== edit;
-  });
-  const actions = [...new Set(byEdit.map((fault) => nameAction(assumption, fault)))];
-  const listed =
-    actions.length > MAX_ACTIONS ? [...actions.slice(0, MAX_ACTIONS), 'more'] : actions;
-  const shown = evidence === undefined ? '' : ` ${evidence}`;
-  const ours = assumption.source === OURS ? ' This assumption is Lightcone’s own.' : '';
-  const sentence = `${assumption.sentence}${ours} You ${formatList(listed)}.${shown}`;
-  const others = new Map(
-    further.map((one) => [one.assumption.sentence, toAssumptionInfo(one.assumption)]),
-  );
-  others.delete(assumption.sentence);
-  // A more specific assumption has said which faults must end.
-  if (assumption.isLasting) others.delete(FAULTS_END.sentence);
-  const finding = {
-    cause: 'assumption',
-    sentence,
-    assumption: toAssumptionInfo(assumption),
-    ...(evidence && { evidence }),
-  } as const;
-  return others.size === 0 ? finding : { ...finding, others: [...others.values()] };
-}
-
-/** If the assumption is about lost messages, the crash matters more than the restart. */
-function nameAction({ faults }: Assumption, { edit, action }: UserFault): string {
-  const isCrash = edit.do === 'crashAfter' || ('fault' in edit && edit.fault.type === 'crash');
-  const isNamed = isCrash && faults.includes('loss') && action.startsWith('restarted');
-  return isNamed ? `crashed and ${action}` : action;
-}
-
-function describeNoBreach({ scenario, spec }: PreparedRun): Finding | null {
-  // A list of steps may leave out anything, and may run another configuration.
-  if (spec.interventions.some((one) => one.do === 'steps')) return null;
-  const changed = scenario.lesson.parameters
-    .filter(({ name, usual }) => (spec.parameters[name] ?? usual) !== usual)
-    .map(({ title }) => `“${title}”`);
-  // A live cluster has its guarantees at every size.
-  if (changed.length > 0 && !isLiveId(spec.scenario)) {
-    const lead = 'The lesson states its guarantees for the default parameters.';
-    return { cause: 'parameters', sentence: `${lead} You changed ${formatList(changed)}.` };
-  }
-  const sentence =
-    'No assumption of this variant explains the violation, so you may have found a bug in ' +
-    'Lightcone. Please report it with the link to this run.';
-  return { cause: 'unexplained', sentence };
 }

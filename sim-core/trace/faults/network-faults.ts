@@ -73,7 +73,7 @@ export const NETWORK_FAULTS = {
     listHarms: (links) => [
       {
         kinds: ['delay'],
-        action: 'held messages',
+        action: `held ${describeLinks(links)}`,
         affects: (link) => matchesLink(links, link),
         lastsUntilEnd: true,
       },
