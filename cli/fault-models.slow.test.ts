@@ -56,7 +56,7 @@ describe('the named assumption', () => {
   it('is not about the disk if any restart violates the claim', () => {
     const wipe = [faultAt(6.958, crash('server')), faultAt(156.958, restart('server', 'empty'))];
     const [first] = replayEdited('store/shared-value newest', wipe).diagnoses;
-    expect(first.sentence).toMatch(/never resends.* You restarted server\.$/);
+    expect(first.sentence).toMatch(/never resends.* You crashed and restarted server\.$/);
   });
 
   it('is about the disk if an ordinary restart is harmless', () => {
@@ -99,7 +99,7 @@ describe('the named assumption', () => {
     ];
     const { diagnoses } = replayEdited('store/aba versioned', edits);
     const diagnosis = diagnoses.find(({ claims }) => claims.includes('everybody-is-answered'));
-    expect(diagnosis.sentence).toMatch(/You restarted server\./);
+    expect(diagnosis.sentence).toMatch(/You crashed and restarted server\./);
   });
 
   it('names the edits that leave each client waiting', () => {

@@ -34,3 +34,8 @@ test('a transcript words a fact as the page does', () => {
   const { out } = run(['classics/byzantine-generals', '--transcript'], SCENARIOS, terminal);
   expect(out).toMatch(/L2 +: decides to attack/);
 });
+
+test('a transcript gives a guide’s own reason for a dropped message', () => {
+  const line = ['proxy/who-matches', '--variant', 'type', '--transcript'];
+  expect(run(line, SCENARIOS, terminal).out).toContain('(no condition matches)');
+});

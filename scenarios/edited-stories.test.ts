@@ -160,6 +160,11 @@ it('does not take another edit for a random fault', () => {
   expect(story.match(/worker_3 from all other nodes/g)).toHaveLength(1);
 });
 
+it('names the worker that answers a call', () => {
+  const story = tell('rpc/paranoid-pirate heartbeats-renew 7142', faultAt(0, isolate('B')));
+  expect(story).toMatch(/without your edit it is answered by W\d/);
+});
+
 it.each([partition, oneWay])('says that a side of a partition is empty', (split) => {
   expect(describeFault(split(['A', 'B', 'server'], []))).toBe(
     'a partition with nobody on one side',

@@ -46,9 +46,11 @@ export function findRollback(run: FaultyRun): string | null {
 export function findFailedStatement(run: FaultyRun): string | null {
   const last = selectEvents(run, { kind: 'end', node: 'C' }).at(-1);
   const givenUp = last?.why === 'fail' ? last.index : Infinity;
-  const failed = selectEvents(run, { kind: 'call' }).filter(
+  const all = selectEvents(run, { kind: 'call' }).filter(
     ({ part, data }) => part in SERVERS && getFields(data)['error'],
   );
+  const own = all.filter(({ part }) => run.faults.some(({ node }) => node === SERVERS[part]));
+  const failed = own.length > 0 ? own : all;
   const query = findViolatedQuery(run);
   const jobs = failed.filter((call) => call.index < givenUp && getJobQuery(call) !== undefined);
   // A job's later failures, such as that of its rollback, follow from its first.

@@ -38,7 +38,9 @@ export const FAMILY: Family = {
     ],
     steps: {
       ...RAFT_STEPS,
-      results: { call: ['{result=W1}is answered by W1', '{result=W2}is answered by W2'] },
+      results: {
+        call: ['{result.result=W1}is answered by W1', '{result.result=W2}is answered by W2'],
+      },
     },
     labels: LABELS,
     words: {

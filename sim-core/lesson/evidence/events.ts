@@ -96,12 +96,16 @@ export function findLateMessage(limit: Micros): EvidenceFinder {
           : [];
       }),
     );
-    const missed = run.sends.find((one) => {
+    const missed = run.sends.filter((one) => {
       const isOverdue = lost.has(one) || ends - one.at > limit || run.end.isPaused(one.peer);
       return isOverdue && !handlers.has(one.index);
     });
+    // The lesson's own crash also loses messages, which says nothing about the edits.
+    const crashed = selectEvents(run, { kind: 'crash' })
+      .map(({ node }) => node)
+      .filter((node) => !run.faults.some((fault) => fault.node === node));
     return citeEvent(
-      missed,
+      missed.find(({ peer }) => !crashed.includes(peer)) ?? missed[0],
       ({ node, peer }) => `${node} sent a message that ${peer} never handled`,
     );
   };

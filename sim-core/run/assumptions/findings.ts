@@ -49,10 +49,11 @@ export function describeBreach(
   return others.size === 0 ? finding : { ...finding, others: [...others.values()] };
 }
 
-/** If the assumption is about lost messages, the crash matters more than the restart. */
+/** If the assumption is about crashes or losses, the crash matters more than the restart. */
 function nameAction({ faults }: Assumption, { edit, action }: UserFault): string {
   const isCrash = edit.do === 'crashAfter' || ('fault' in edit && edit.fault.type === 'crash');
-  const isNamed = isCrash && faults.includes('loss') && action.startsWith('restarted');
+  const isHarmful = faults.includes('loss') || faults.includes('crash');
+  const isNamed = isCrash && isHarmful && action.startsWith('restarted');
   return isNamed ? `crashed and ${action}` : action;
 }
 

@@ -46,7 +46,9 @@ export function stateVerdict(trace: Trace, verdict: TonedVerdict, contrast = '')
   const isLong = headline !== null && `${headline}${whole}${contrast}`.length > MAX_SENTENCE;
   const details = (isLong && FIRST_CLAUSE.exec(whole)?.[0]) || whole;
   const joint = details.includes(': ') ? ';' : ':';
-  const statement = headline === null ? details : `${headline}${joint} ${toClause(details)}`;
+  // “Q was accepted but never computed” needs no headline that ends in the same words.
+  const isRepeat = headline === null || details.endsWith(headline.split(' ').slice(-4).join(' '));
+  const statement = isRepeat ? details : `${headline}${joint} ${toClause(details)}`;
   return `${statement}${contrast && `; ${contrast}`}.`;
 }
 

@@ -31,7 +31,7 @@ export const NODE_FAULTS = {
     describe: ({ node, unsynced }) => `${describeNode(node)} crashes${describeUnsynced(unsynced)}`,
     describeAction: ({ node, unsynced }) => ({
       action: `crash ${node}`,
-      details: unsynced === 'torn' ? ', tearing unsynced writes' : '',
+      details: unsynced === 'torn' ? ', tearing any unsynced writes' : '',
       namesRole: true,
     }),
     describeStanding: ({ node }) => `${node} is down`,

@@ -86,7 +86,9 @@ const PHRASES: {
   truncated: ({ index }) => `truncates its log from index ${index}`,
   installed: ({ index, term }) => [`installs a snapshot up to index ${index}`, ` (term ${term})`],
   became: ({ index, state }, { show }) => `holds ${show(state)} after index ${index}`,
-  dropped: ({ to, why }) => `drops a message${to === '' ? '' : ` for ${to}`} (${DROPS[why]})`,
+  // A guide may have replaced the reason with its own words.
+  dropped: ({ to, why }) =>
+    `drops a message${to === '' ? '' : ` for ${to}`} (${getOwn(DROPS, why) ?? why})`,
   wants: (access) => `requests ${nameAccess(access)}`,
   holds: (access) => `acquires ${nameAccess(access)}`,
   // The party may only be withdrawing its request.
