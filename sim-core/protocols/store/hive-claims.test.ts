@@ -250,7 +250,7 @@ it('does not count a timeout as a reply', () => {
   const story = [...updatesSedan, ...completedCall('A#2', 'get car', '?')];
   expect(judgeEvents(everyoneIsAnswered({ A: 2, B: 1 }), story)).toMatchObject({
     outcome: 'violated',
-    sentence: 'Not every planned call of A and B got a reply.',
+    sentence: 'Not every planned call of A and B got a reply in time.',
   });
 });
 

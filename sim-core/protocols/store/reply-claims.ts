@@ -237,7 +237,7 @@ export function everybodyIsAnswered(clients: readonly string[]): Claim {
     let calls = 0;
     return {
       shows({ outcome }) {
-        if (outcome !== 'info') calls++;
+        calls++;
         return outcome !== 'info';
       },
       fine: () => `Every client got a reply (${count(calls, 'call')}).`,
