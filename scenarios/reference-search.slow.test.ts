@@ -9,7 +9,7 @@ describe('the search agrees with its reference', () => {
   it('on all states of the store with a crash and a loss', () => {
     const config = model('store/put-versus-update', 'both-put');
     const report = expectSameAsReference(config, { crashes: 1, losses: 1 }, Infinity);
-    expect(report).toMatchObject({ reach: 'all', states: 8883 });
+    expect(report).toMatchObject({ reach: 'all', states: 9995 });
   });
 
   it('on the store with a partition', () => {
