@@ -57,23 +57,23 @@ test('by mouse: crash a node, partition the network, and undo both', async ({ pa
     .click();
   await expect(menu).toBeHidden();
   await expect(edits(page).getByRole('listitem')).toHaveCount(2);
-  await expect(edits(page)).toContainText('A partition between A and server, B at');
+  await expect(edits(page)).toContainText('A partition between A and {server, B} at');
 
   const partition = edits(page).getByRole('button', { name: /^Change: A partition/ });
   await partition.click();
   await edits(page).getByRole('textbox', { name: 'at' }).fill('5');
   await page.keyboard.press('Enter');
-  await expect(edits(page)).toContainText('A partition between A and server, B at 5 ms');
+  await expect(edits(page)).toContainText('A partition between A and {server, B} at 5 ms');
   await edits(page)
     .getByRole('button', { name: /^A partition between/ })
     .click();
-  await expect(inspector(page)).toContainText('a partition starts between A and server, B');
+  await expect(inspector(page)).toContainText('a partition starts between A and {server, B}');
 
   await page.keyboard.press('h');
   await expect(previousRunNote(page)).toBeHidden();
   // Undo restores the earlier run, without a previous-run overlay.
   await edits(page).getByRole('button', { name: 'Undo' }).click();
-  await expect(edits(page)).not.toContainText('A partition between A and server, B at 5 ms');
+  await expect(edits(page)).not.toContainText('A partition between A and {server, B} at 5 ms');
   await expect(previousRunNote(page)).toBeHidden();
   await edits(page).getByRole('button', { name: 'Undo' }).click();
   await expectFingerprint(page, crashed);

@@ -15,6 +15,7 @@ import { acknowledgedWriteLost } from '../../sim-core/protocols/store/durability
 import { library, storeServer } from '../../sim-core/protocols/store/index.ts';
 import { invoke } from '../../sim-core/protocols/store/programs/calls.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
+import { nameError } from '../../sim-core/trace/words/errors.ts';
 import { FAMILY } from '../store/family.ts';
 import { KEEPS_ITS_DISK } from '../store/fault-model.ts';
 import { prose, within } from '../vocabulary.ts';
@@ -229,7 +230,7 @@ function conflictRefused(): Claim {
   } as const;
   const check = onOperationEnd<EventCheck>(({ error, node, name, key, ended }) => {
     if (error === 'alias_already_exists' || error === 'unmatched_content')
-      return violated(`${node}’s ${name} of ${key} was rejected: ${error}.`, [ended]);
+      return violated(`${node}’s ${name} of ${key} was rejected: ${nameError(error)}.`, [ended]);
     return name === 'put' || name === 'compare_and_swap' ? 'fine' : null;
   });
   return { ...firstBreach(info, () => 'No put or swap was rejected.', check), isFinal: true };

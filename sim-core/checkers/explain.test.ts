@@ -23,7 +23,7 @@ const swap = { content: 'from D, from B', comparand: 'from D' };
 
 it.each<[string, string, Partial<HistoryOperation>]>([
   ['A got roadster', 'get of roadster', { value: 'roadster' }],
-  ["A's get found nothing (alias_not_found)", 'get (alias_not_found)', missing],
+  ["A's get found nothing (alias_not_found)", 'get (alias_not_found: no such key)', missing],
   ["A's get failed (timeout)", 'get (timeout)', { outcome: 'fail', error: 'timeout' }],
   [
     'A called get_remove (outcome unknown)',

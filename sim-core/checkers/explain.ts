@@ -2,6 +2,7 @@
  * Descriptions of operations, and evidence for orders of them, used in verdicts about histories.
  */
 import type { Json } from '../base/json.ts';
+import { findMeaning } from '../trace/words/errors.ts';
 import type { Judgement } from './claim.ts';
 import type { EvidenceOrder, PlacedOperation } from './evidence.ts';
 import type { HistoryOperation } from './history.ts';
@@ -12,7 +13,7 @@ import { toWitness } from './stated.ts';
 
 /**
  * Describes an operation in the past tense: "B read 1", "B's put of sedan failed
- * (alias_already_exists)", "A's get found nothing (alias_not_found)".
+ * (alias_already_exists: key exists)", "A's get found nothing (alias_not_found)".
  */
 export function describePast(model: AnyModel, operation: HistoryOperation): string {
   const { name, outcome, error } = operation;
@@ -23,7 +24,7 @@ export function describePast(model: AnyModel, operation: HistoryOperation): stri
   if (outcome === 'fail') {
     if (hasNoResult && refusals.includes(error))
       return `${node}'s ${noun} found nothing (${error})`;
-    return `${node}'s ${noun} failed (${error})`;
+    return `${node}'s ${noun} failed${formatError(model, operation)}`;
   }
   const description = hasNoResult
     ? `${node} called ${name}`
@@ -36,11 +37,19 @@ export function describeWithClient(model: AnyModel, operation: HistoryOperation)
   return `${formatClient(operation.node)}'s ${describeOperation(model, operation)}`;
 }
 
-/** Describes an operation as a noun: "write of 2", "put of sedan (alias_already_exists)". */
+/** Describes an operation as a noun: "write of 2", "put of sedan (outcome unknown)". */
 export function describeOperation(model: AnyModel, operation: HistoryOperation): string {
-  const { outcome, error } = operation;
-  const ending = outcome === 'info' ? ' (outcome unknown)' : error === '' ? '' : ` (${error})`;
+  const ending =
+    operation.outcome === 'info' ? ' (outcome unknown)' : formatError(model, operation);
   return `${formatNoun(model, operation)}${ending}`;
+}
+
+/** Explains only the model's own errors. In another history, a name may mean something else. */
+function formatError(model: AnyModel, { name, error }: HistoryOperation): string {
+  if (error === '') return '';
+  const { refusals = [] } = getOperationModel(model, name);
+  const meaning = refusals.includes(error) ? findMeaning(error) : undefined;
+  return meaning === undefined ? ` (${error})` : ` (${error}: ${meaning})`;
 }
 
 /** Prefixes a numeric client name with "process", because a bare number would read like a value. */

@@ -35,7 +35,7 @@ test.each<readonly [string, Fault]>([
   ['S1 restarts with an empty disk', restart('S1', 'empty')],
   ['S1 is paused', pause('S1')],
   ['S1 resumes', resume('S1')],
-  ['a partition between S1, S2 and S3, S4, S5', partition(['S1', 'S2'], ['S3', 'S4', 'S5'])],
+  ['a partition between {S1, S2} and {S3, S4, S5}', partition(['S1', 'S2'], ['S3', 'S4', 'S5'])],
   ['a one-way partition from S1 to S2, S3', oneWay(['S1'], ['S2', 'S3'])],
   ['a partition around S1', isolate('S1')],
   [

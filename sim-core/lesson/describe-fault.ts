@@ -18,7 +18,7 @@ import { displayTimer } from '../trace/display-message.ts';
 import { describePattern } from './describe-pattern.ts';
 import { formatRatio } from '../network/describe-rule.ts';
 
-/** "S1 crashes", "a partition between S1, S2 and S3, S4, S5" */
+/** "S1 crashes", "a partition between {S1, S2} and {S3, S4, S5}" */
 export function describeFault(fault: Fault): string {
   return getDescriptor(fault).describe(fault);
 }

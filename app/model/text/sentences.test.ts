@@ -205,7 +205,7 @@ it.each<[string, Partial<DisplayEvent>]>([
     { kind: 'fact', type: 'applied', data: { index: 1, term: 3, command: null } },
   ],
   [
-    'a partition starts between A and B, C',
+    'a partition starts between A and {B, C}',
     { kind: 'partition', data: { type: 'groups', groups: [['A'], ['B', 'C']] } },
   ],
   ['a partition starts around A', { kind: 'partition', data: { type: 'isolate', node: 'A' } }],

@@ -317,7 +317,7 @@ describe('a claim about watches', () => {
     expect(getVerdict(facts, 'unique')).toMatchObject({
       outcome: 'holds',
       premises: 2,
-      sentence: '2 changes received, none of them twice.',
+      sentence: '2 watch events, none of them twice.',
     });
     expect(getVerdict(facts, 'bookmarkable').premises).toBe(1);
     expect(getVerdict(facts, 'resumable').premises).toBe(1);

@@ -33,20 +33,21 @@ const MEMORY: ClaimMemory = { eventKinds: ['committed', 'watches', 'observed', '
 /** A commit that is reported later cannot undo a violation of these guarantees. */
 const FINAL_GUARANTEES: readonly WatchGuarantee[] = ['ordered', 'unique', 'filter'];
 
-/** The counted noun and the rest of the verdict: "3 changes received, none of them twice". */
+/** The counted noun and the rest of the verdict: "3 watch events, none of them twice". */
 interface SuccessMessage {
   readonly noun: string;
   readonly suffix: string;
 }
 
+/** Either end of a watch may report an event, so these say neither "sent" nor "received". */
 const MESSAGES: Readonly<Record<WatchGuarantee, SuccessMessage>> = {
-  ordered: { noun: 'change', suffix: ' received, never an older one after a newer one' },
-  unique: { noun: 'change', suffix: ' received, none of them twice' },
-  reliable: { noun: 'event', suffix: ' received, with no gaps' },
-  atomic: { noun: 'change', suffix: ' received, each with its whole transaction' },
+  ordered: { noun: 'watch event', suffix: ', never an older one after a newer one' },
+  unique: { noun: 'watch event', suffix: ', none of them twice' },
+  reliable: { noun: 'watch event', suffix: ', with no gaps' },
+  atomic: { noun: 'watch event', suffix: ', each with its whole transaction' },
   resumable: { noun: 'start', suffix: ' of a watch, always at the requested version' },
-  bookmarkable: { noun: 'bookmark', suffix: ' received, with no earlier change outstanding' },
-  filter: { noun: 'change', suffix: ' received, all matching the watch' },
-  'previous value': { noun: 'change', suffix: ' received with the correct previous value' },
-  'is create': { noun: 'change', suffix: ' received with the correct create flag' },
+  bookmarkable: { noun: 'bookmark', suffix: ', with no earlier change outstanding' },
+  filter: { noun: 'watch event', suffix: ', all matching the watch' },
+  'previous value': { noun: 'watch event', suffix: ' with the correct previous value' },
+  'is create': { noun: 'watch event', suffix: ' with the correct create flag' },
 };

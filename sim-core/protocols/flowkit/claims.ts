@@ -10,6 +10,7 @@ import { eventually } from '../../checkers/progress/eventually.ts';
 import { readFact } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { LEFT_OPEN, type TraceEvent } from '../../trace/event.ts';
+import { nameError } from '../../trace/words/errors.ts';
 import {
   COMPUTED,
   ANOTHER_ASKS,
@@ -155,7 +156,8 @@ export function errorForAResult(): Claim {
     if (kind !== 'end' || (type !== 'get' && type !== 'run')) return null;
     if (why !== 'fail') return type === 'get' && why === 'ok' ? 'fine' : null;
     const { error = '' } = data as { readonly error?: string };
-    return violated(`${getUserName(event)} got the error “${error.replace(/\.$/, '')}”.`, [index]);
+    const name = nameError(error.replace(/\.$/, ''));
+    return violated(`${getUserName(event)} got the error “${name}”.`, [index]);
   });
   return firstBreach(AN_ERROR_FOR_A_RESULT, 'A user got the result', observer);
 }

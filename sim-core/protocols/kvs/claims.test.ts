@@ -173,7 +173,7 @@ describe('append-stream-is-a-prefix', () => {
   it('is violated by other chunks, even in a version that wrote another key', () => {
     const duplicated = [...log, watchStart(true), notification(4, 'a'), notification(4, 'a')];
     expect(check(name, duplicated)).toMatchObject(violatedAt([1, 5]));
-    expect(check(name, duplicated).sentence).toBe('A.1 received aa, but log was ab.');
+    expect(check(name, duplicated).sentence).toBe('A.1 was sent aa, but log was ab.');
   });
 
   it('compares with the value in the reported version', () => {

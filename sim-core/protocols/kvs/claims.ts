@@ -111,7 +111,7 @@ function waitVersionNeverEarly(): Claim {
  * version.
  */
 function appendStreamIsAPrefix(): Claim {
-  return firstBreach(APPEND_STREAM_IS_A_PREFIX, 'A watcher received appended data', () => {
+  return firstBreach(APPEND_STREAM_IS_A_PREFIX, 'A broker sent appended data', () => {
     const commits: (FactFields<'committed'> & { readonly event: number })[] = [];
     const received = new Map<string, string>();
     return {
@@ -134,7 +134,7 @@ function appendStreamIsAPrefix(): Claim {
         // A commit that replaced the key's directory does not record the key's value.
         if (last?.key !== key || String(last.value).startsWith(all)) return 'fine';
         const [got, stored] = [all, String(last.value)].map(formatLines);
-        const sentence = `${watcher} received ${got}, but ${key} was ${stored}.`;
+        const sentence = `${watcher} was sent ${got}, but ${key} was ${stored}.`;
         return violated(sentence, [last.event, event.index]);
       },
     };
@@ -213,8 +213,7 @@ function eachCommitAnsweredOnce(): Claim {
               witness: getWitness(pending),
               premises,
             });
-          const all = `${count(premises, 'commit')}, each with exactly one response.`;
-          return holds(premises === 0 ? 'There was no commit.' : all, premises);
+          return holds(summarizeResponses(commits), premises);
         },
       };
     },
@@ -238,4 +237,15 @@ function describeResponses(commit: RequestRecord): string {
   const subject = operation ? `${operation.name} of ${operation.key}` : 'commit';
   const times = findResponses(commit).length;
   return `${client}'s ${subject} got ${times === 0 ? 'no response' : `${times} responses`}.`;
+}
+
+function summarizeResponses(commits: readonly RequestRecord[]): string {
+  if (commits.length === 0) return 'There was no commit.';
+  const unanswered = commits.filter((commit) => findResponses(commit).length === 0).length;
+  if (unanswered === 0)
+    return `${count(commits.length, 'commit')}, each with exactly one response.`;
+  return (
+    `No commit got two responses. ${count(unanswered, 'commit')} got none, ` +
+    'but the client crashed or lost a connection.'
+  );
 }

@@ -5,6 +5,7 @@ import { holds, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
 import { serializeState } from '../../checkers/monitor-state.ts';
 import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
+import { nameError } from '../../trace/words/errors.ts';
 import { trackLostWrites, describeLostWrite, WRITE_EVENTS } from './lost-writes.ts';
 import { VALUE_CHANGES } from './unheard-claim-words.ts';
 
@@ -42,7 +43,7 @@ export function changeMissed(info: ClaimInfo, watcher: NodeId, change: KeyChange
           if (lost.key() !== null) return holds(describeLostWrite(key), 0);
           const { value: received, event } = last;
           if (!isOld(received, value))
-            return holds(`${watcher} received ${String(received)}.`, 1, [event]);
+            return holds(`${watcher} received ${nameError(String(received))}.`, 1, [event]);
           const sentence = `${watcher} believes ${key} is ${String(received)}, but it is ${value}.`;
           return judgeMissingEvent(sentence, run, {
             witness: toWitness([event, written]),

@@ -97,7 +97,7 @@ export function presentEntryNotFound(contents: Contents): Claim {
     if (!existing) return null;
     if (call.error !== 'alias_not_found') return 'fine';
     const description = `${call.node} got “not found” for ${call.key}`;
-    const sentence = `${description}, which held ${existing.value} and had not been removed.`;
+    const sentence = `${description}, although it existed and had not been removed.`;
     return { sentence, witness: getWitness(existing) };
   });
 }

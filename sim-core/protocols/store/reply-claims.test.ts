@@ -134,7 +134,7 @@ describe('a missing reply', () => {
     const again = [...story, calls('A#2', 'put', 'car'), ends('A#2', EXISTS)];
     expect(judgeEvents(everybodyIsAnswered(['A']), again)).toMatchObject({
       outcome: 'holds',
-      sentence: 'Every client got a reply (2 calls).',
+      sentence: 'Every client got at least one reply.',
     });
   });
 });

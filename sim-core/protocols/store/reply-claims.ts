@@ -233,15 +233,9 @@ function monitorByRequest(): Monitor {
 
 /** @param clients the nodes that must get a reply to a write */
 export function everybodyIsAnswered(clients: readonly string[]): Claim {
-  return eachEventually(EVERYBODY_IS_ANSWERED, clients, () => {
-    let calls = 0;
-    return {
-      shows({ outcome }) {
-        calls++;
-        return outcome !== 'info';
-      },
-      fine: () => `Every client got a reply (${count(calls, 'call')}).`,
-      otherwise: (who) => `${who} never got a reply.`,
-    };
-  });
+  return eachEventually(EVERYBODY_IS_ANSWERED, clients, () => ({
+    shows: ({ outcome }) => outcome !== 'info',
+    fine: () => 'Every client got at least one reply.',
+    otherwise: (who) => `${who} never got a reply.`,
+  }));
 }

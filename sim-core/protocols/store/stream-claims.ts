@@ -76,7 +76,8 @@ export function mixedContentWouldBeSeen(): Claim {
       const sentence = `${read} when it found that the entry had changed.`;
       return violated(sentence, toWitness([changed, call.ended]));
     },
-    fine: ({ pieces }) => holds(`${count(pieces, 'chunk')} read, none after a change.`, pieces),
+    fine: ({ pieces }) =>
+      holds(`${count(pieces, 'chunk')} read. No stream failed halfway with a conflict.`, pieces),
   });
 }
 

@@ -64,7 +64,11 @@ export function describeSeparation(wall: Partition | RandomPartition): string | 
 function describeSides(sides: readonly (readonly NodeId[])[], noun: string): string {
   const occupied = sides.filter((side) => side.length > 0);
   if (occupied.length < 2) return `a ${noun} with nobody on one side`;
-  return `a ${noun} between ${occupied.map(joinNodes).join(' and ')}`;
+  return `a ${noun} between ${formatList(occupied.map(describeSide))}`;
+}
+
+function describeSide(nodes: readonly NodeId[]): string {
+  return nodes.length === 1 ? joinNodes(nodes) : `{${joinNodes(nodes)}}`;
 }
 
 function describeRandomPartition({ shape, of, node = '' }: RandomPartition, noun: string): string {

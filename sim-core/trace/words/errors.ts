@@ -40,9 +40,14 @@ const MEANINGS: Names & Readonly<Record<keyof typeof ERRNO, string>> = {
   InformationUncompletedError: 'peers not found',
 };
 
-/** "ENODATA (end of stream)". The name may come with a number. Any other text stays as it is. */
+/** The name may come with a number. */
+export function findMeaning(error: string): string | undefined {
+  return getOwn(MEANINGS, error.replace(/^\d+ | \d+$/, ''));
+}
+
+/** "ENODATA (end of stream)". Any other text stays as it is. */
 export function nameError(error: string): string {
-  const meaning = getOwn(MEANINGS, error.replace(/^\d+ | \d+$/, ''));
+  const meaning = findMeaning(error);
   return meaning === undefined ? error : `${error} (${meaning})`;
 }
 
