@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { crash, heal, isolate, pause, restart, resume } from '../sim-core/network/faults.ts';
 import { SCENARIOS } from './all.ts';
 import { SCENARIOS as LIVE } from './live/scenarios.ts';
-import { runDiagnosed } from './testing/diagnosed-run.ts';
+import { runDiagnosed, runEdits } from './testing/diagnosed-run.ts';
 import { drop, faultAt } from './testing/run-edited.ts';
 
 const ALL = [...SCENARIOS, ...LIVE];
@@ -13,11 +13,6 @@ const UNEXERCISED = { outcome: 'holds', premises: 0 };
 function runFile(name, changes = {}) {
   const file = new URL(`testdata/diagnoses/${name}.json`, import.meta.url);
   return runDiagnosed(ALL, { ...JSON.parse(readFileSync(file, 'utf8')).spec, ...changes });
-}
-
-function runEdits(name, ...interventions) {
-  const [scenario, variant] = name.split(' ');
-  return runDiagnosed(ALL, { scenario, variant, interventions });
 }
 
 describe('correct behaviour', () => {

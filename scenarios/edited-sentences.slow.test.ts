@@ -2,20 +2,8 @@
 import { expect, it } from 'vitest';
 import { ms } from '../sim-core/base/time.ts';
 import { crash, isolate, pause } from '../sim-core/network/faults.ts';
-import { SCENARIOS } from './all.ts';
-import { runDiagnosed } from './testing/diagnosed-run.ts';
+import { runEdits } from './testing/diagnosed-run.ts';
 import { drop, faultAt, reboot } from './testing/run-edited.ts';
-
-/** @param name a lesson, a variant and perhaps a seed */
-function runEdits(name, interventions) {
-  const [scenario, variant, seed] = name.split(' ');
-  return runDiagnosed(SCENARIOS, {
-    scenario,
-    variant,
-    interventions,
-    ...(seed && { seed: +seed }),
-  });
-}
 
 function delay(message, time) {
   return { ...drop(...message), do: 'delay', by: ms(time) };
@@ -60,7 +48,7 @@ it.each([
     'P3 sent a message',
   ],
 ])('cites the cause of the violation: %s, case %#', (name, edits, text) => {
-  expect(runEdits(name, edits).diagnoses[0]?.sentence).toContain(text);
+  expect(runEdits(name, ...edits).diagnoses[0]?.sentence).toContain(text);
 });
 
 it.each([
@@ -103,5 +91,5 @@ it.each([
   ],
   ['locks/readers-writer fair', reboot('process', 68), 'every-thread-ends', 'ended in a crash'],
 ])('describes what an edit left unfinished: %s, case %#', (name, edits, claim, text) => {
-  expect(runEdits(name, edits).verdicts[claim].sentence).toContain(text);
+  expect(runEdits(name, ...edits).verdicts[claim].sentence).toContain(text);
 });

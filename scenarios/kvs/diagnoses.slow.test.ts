@@ -1,25 +1,17 @@
 /** Verdicts and diagnoses describe the edited run that they belong to. */
 import { expect, it } from 'vitest';
-import { isolate, pause } from '../../sim-core/network/faults.ts';
-import { runDiagnosed } from '../testing/diagnosed-run.ts';
+import { crash, isolate, pause } from '../../sim-core/network/faults.ts';
+import { explainEdits } from '../testing/diagnosed-run.ts';
 import { drop, faultAt, reboot } from '../testing/run-edited.ts';
-import { SCENARIOS } from './scenarios.ts';
-
-function replay(name, ...interventions) {
-  const [id, variant, seed] = name.split(' ');
-  const spec = { scenario: `kvs/${id}`, variant, seed: Number(seed), interventions };
-  const { verdicts, diagnoses } = runDiagnosed(SCENARIOS, spec);
-  return [...Object.values(verdicts), ...diagnoses].map(({ sentence }) => sentence).join('\n');
-}
 
 it('cites the message that was lost with the announcement', () => {
-  const text = replay('lost-setroot resend 4', ...reboot('rank0', 0.361, 106));
+  const text = explainEdits('kvs/lost-setroot resend 4', ...reboot('rank0', 0.361, 106));
   expect(text).toContain('At 142 ms, another message was lost');
 });
 
 it('does not blame a restart before the first commit', () => {
-  const text = replay(
-    'request-response touch-point 300116',
+  const text = explainEdits(
+    'kvs/request-response touch-point 300116',
     ...reboot('rank0', 27.5, 200),
     faultAt(62, isolate('rank1')),
   );
@@ -28,7 +20,7 @@ it('does not blame a restart before the first commit', () => {
 });
 
 it('shows a log on one line', () => {
-  const text = replay('centralised-triggers grouped-append 538259', {
+  const text = explainEdits('kvs/centralised-triggers grouped-append 538259', {
     ...drop('A', 'rank1', 'kvs-watch.lookup'),
     do: 'duplicate',
   });
@@ -36,14 +28,19 @@ it('shows a log on one line', () => {
 });
 
 it('lists the missed values', () => {
-  const text = replay(
-    'replacement-updates counter-by-one 472812',
+  const text = explainEdits(
+    'kvs/replacement-updates counter-by-one 472812',
     faultAt(85.4, isolate('scheduler')),
   );
   expect(text).toContain('3, 4, 5 or 6.');
 });
 
 it('does not say that a client that never called had a call', () => {
-  const text = replay('blocked-reactor coroutine 1', faultAt(0.1, pause('A')));
+  const text = explainEdits('kvs/blocked-reactor coroutine 1', faultAt(0.1, pause('A')));
   expect(text).toContain('A did not complete every planned call');
+});
+
+it('does not say that a commit got a response if its client crashed first', () => {
+  const text = explainEdits('kvs/stale-follower pinned-root 1296', faultAt(15, crash('A')));
+  expect(text).toContain('1 commit got none, but the client crashed');
 });

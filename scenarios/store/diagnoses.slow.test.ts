@@ -1,40 +1,38 @@
 /** Verdicts and diagnoses describe the edited run that they belong to. */
 import { expect, it } from 'vitest';
 import { heal, isolate, pause } from '../../sim-core/network/faults.ts';
-import { runDiagnosed } from '../testing/diagnosed-run.ts';
+import { explainEdits } from '../testing/diagnosed-run.ts';
 import { drop, faultAt } from '../testing/run-edited.ts';
-import { SCENARIOS } from './scenarios.ts';
-
-function replay(name, ...interventions) {
-  const [id, variant, seed] = name.split(' ');
-  const spec = { scenario: `store/${id}`, variant, seed: Number(seed), interventions };
-  const { verdicts, diagnoses } = runDiagnosed(SCENARIOS, spec);
-  return [...Object.values(verdicts), ...diagnoses].map(({ sentence }) => sentence).join('\n');
-}
 
 it('does not blame a timeout that the unedited lesson has too', () => {
-  const text = replay('reply-means-done process-dies 22173', faultAt(74.511, pause('A')));
+  const text = explainEdits(
+    'store/reply-means-done process-dies 22173',
+    faultAt(74.511, pause('A')),
+  );
   expect(text).toContain('Progress assumes');
 });
 
 it('cites the read that got no reply', () => {
-  const text = replay('reply-means-done sync 14', drop('A', 'server', 'get'));
+  const text = explainEdits('store/reply-means-done sync 14', drop('A', 'server', 'get'));
   expect(text).toContain('At 208 ms, A’s get timed out.');
 });
 
 it('does not say that a client that repeats its get never retries', () => {
-  const text = replay('aba versioned 3', drop('server', 'B', 'reply'));
+  const text = explainEdits('store/aba versioned 3', drop('server', 'B', 'reply'));
   expect(text).toContain('A client that calls only once');
 });
 
 it('cites the call that took the lock', () => {
-  const text = replay('put-as-lock put-and-remove 604080', drop('server', 'A', 'reply'));
+  const text = explainEdits(
+    'store/put-as-lock put-and-remove 604080',
+    drop('server', 'A', 'reply'),
+  );
   expect(text).toContain('A began a put that took effect but got no reply');
 });
 
 it('cites the timed-out call that took the lock', () => {
-  const text = replay(
-    'put-as-lock put-and-remove 604080',
+  const text = explainEdits(
+    'store/put-as-lock put-and-remove 604080',
     faultAt(20, isolate('A')),
     faultAt(200, heal()),
   );
@@ -42,6 +40,6 @@ it('cites the timed-out call that took the lock', () => {
 });
 
 it('names the process whose thread did not finish', () => {
-  const text = replay('thread-safe compare-and-swap 8', faultAt(0.1, isolate('B')));
+  const text = explainEdits('store/thread-safe compare-and-swap 8', faultAt(0.1, isolate('B')));
   expect(text).toContain('Not every thread of B');
 });
