@@ -1,6 +1,6 @@
 /** Verdicts and diagnoses describe the edited run that they belong to. */
 import { expect, it } from 'vitest';
-import { crash, isolate, pause } from '../../sim-core/network/faults.ts';
+import { isolate, pause } from '../../sim-core/network/faults.ts';
 import { explainEdits } from '../testing/diagnosed-run.ts';
 import { drop, faultAt, reboot } from '../testing/run-edited.ts';
 
@@ -40,7 +40,7 @@ it('does not say that a client that never called had a call', () => {
   expect(text).toContain('A did not complete every planned call');
 });
 
-it('does not say that a commit got a response if its client crashed first', () => {
-  const text = explainEdits('kvs/stale-follower pinned-root 1296', faultAt(15, crash('A')));
-  expect(text).toContain('1 commit got none, but the client crashed');
+it('does not say that a lost commit got a response', () => {
+  const text = explainEdits('kvs/out-of-band-trigger in-band', drop('A', 'rank1', 'kvs.commit'));
+  expect(text).toContain('1 commit got none');
 });
