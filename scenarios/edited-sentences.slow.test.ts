@@ -1,7 +1,7 @@
-/** Verdicts and evidence stay true after edits of the messaging, query and lock lessons. */
+/** Verdicts and evidence stay true after a user’s edits of a lesson. */
 import { expect, it } from 'vitest';
 import { ms } from '../sim-core/base/time.ts';
-import { crash, isolate, pause } from '../sim-core/network/faults.ts';
+import { crash, isolate, pause, resume } from '../sim-core/network/faults.ts';
 import { runEdits } from './testing/diagnosed-run.ts';
 import { drop, faultAt, reboot } from './testing/run-edited.ts';
 
@@ -92,4 +92,141 @@ it.each([
   ['locks/readers-writer fair', reboot('process', 68), 'every-thread-ends', 'ended in a crash'],
 ])('describes what an edit left unfinished: %s, case %#', (name, edits, claim, text) => {
   expect(runEdits(name, ...edits).verdicts[claim].sentence).toContain(text);
+});
+
+it.each([
+  ['queries/ask-the-database row', reboot('A', 90), 'waits-for-ever', 'none is still open'],
+  [
+    'kvs/slow-handler asynchronous',
+    [delay(['B', 'rank1', 'jobs.count', 1], 300)],
+    'short-requests-wait',
+    'none held up',
+  ],
+  [
+    'kvs/slow-handler asynchronous',
+    [faultAt(150, pause('rank1')), faultAt(900, resume('rank1'))],
+    'heartbeat-heard-late',
+    'none held up',
+  ],
+  ['kvs/slow-handler asynchronous', reboot('rank1', 169), 'all-is-done', '3 planned calls'],
+  ['kvs/lost-setroot resend', reboot('rank0', 105), 'ranks-catch-up', 'known to be behind'],
+  ['kvs/notify-and-persist waitcreate', [faultAt(32, crash('A'))], 'everybody-knows', 'learned'],
+  [
+    'kvs/watch-chaining handshake',
+    [faultAt(134, pause('rank1'))],
+    'states-missed',
+    '3 acknowledged states',
+  ],
+  [
+    'kvs/broker-dies leaf',
+    [faultAt(60, pause('rank0'))],
+    'others-are-cut-off',
+    'No other client was cut off',
+  ],
+  [
+    'kvs/request-response touch-point',
+    [faultAt(24, isolate('rank1'))],
+    'request-forgotten',
+    'stored request',
+  ],
+  [
+    'kvs/replacement-updates counter-by-one',
+    [faultAt(40, isolate('rank0'))],
+    'value-never-seen',
+    '2 acknowledged values',
+  ],
+  [
+    'kvs/replacement-updates counter-by-one',
+    [delay(['A', 'rank0', 'kvs.commit', 1], 3000)],
+    'history-inferred',
+    'seen or inferred',
+  ],
+  [
+    'kvs/unheard-write written',
+    [faultAt(37, crash('WATCH'))],
+    'unheard-by-watch',
+    'never received',
+  ],
+  [
+    'proxy/notification ibroadcast',
+    [faultAt(9, crash('worker_1'))],
+    'goes-on-at-once',
+    'without waiting',
+  ],
+  [
+    'pubsub/slow-subscriber credit',
+    [faultAt(90, crash('A'))],
+    'fast-reader-has-gaps',
+    'while it ran',
+  ],
+  ['raft/election five', [faultAt(1204, isolate('S1'))], 'leader-completeness', 'later term'],
+  ['raft/handing-over restart', [faultAt(587, crash('A'))], 'still-answers', 'stayed up'],
+  [
+    'raft/expired-session by-the-log',
+    [faultAt(1244, crash('S2'))],
+    'applied-twice',
+    'without a restart',
+  ],
+  [
+    'ring/resize repaired-lossy',
+    [faultAt(4000, crash('A'))],
+    'master-believes-all-is-well',
+    'waits to resume',
+  ],
+  [
+    'rpc/one-at-a-time ready-list',
+    [faultAt(282, pause('S'))],
+    'answer-for-another',
+    'No reply reached a client',
+  ],
+  [
+    'rpc/reconnect fresh-socket',
+    [faultAt(44, pause('C'))],
+    'late-reply-taken-for-the-new-one',
+    'No client accepted a reply',
+  ],
+  [
+    'rpc/reconnect correlated',
+    [faultAt(4198, crash('C'))],
+    'response-after-reconnect',
+    'stayed up',
+  ],
+  [
+    'rpc/should-you-use-this raft-with-sessions',
+    reboot('C1', 1936),
+    'waits-for-ever',
+    'none is still open',
+  ],
+  [
+    'store/replica-read after-restabilisation',
+    [drop('A', 'N1', 'update', 0)],
+    'reads-the-newest',
+    'acknowledged write',
+  ],
+  ['store/put-versus-update both-put', [faultAt(67, pause('A'))], 'silent-conflict', 'its own'],
+  [
+    'store/migration-hole try-again',
+    [faultAt(60, pause('A'))],
+    'present-entry-not-found',
+    'none got “not found”',
+  ],
+  ['store/one-copy replica-down', reboot('A', 114), 'writes-do-not-wait', '1 write completed'],
+  [
+    'store/unless-otherwise-noted one-entry',
+    [faultAt(110, crash('N3'))],
+    'everyone-is-answered',
+    'call of A got',
+  ],
+  ['store/put-as-lock put-and-remove', [faultAt(76, isolate('B'))], 'lock-never-free', 'abandoned'],
+  [
+    'store/streaming stops',
+    [faultAt(42, pause('server'))],
+    'conflict-is-reported',
+    'No stream got a conflict',
+  ],
+  ['store/replica-read after-restabilisation', [drop('A', 'N1', 'update')], 'found', 'B read'],
+])('says no more than the claim checked: %s, case %#', (name, edits, claim, text) => {
+  const { outcome, sentence } = runEdits(name, ...edits).verdicts[claim];
+  expect(outcome).toBe('holds');
+  expect(sentence).toContain(text);
 });

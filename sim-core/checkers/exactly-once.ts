@@ -153,7 +153,8 @@ function summarizeExecutions(where: ExecutionScope) {
   return (requests: RequestLedger): Judgement => {
     const times = requests.all.reduce((sum, { executed }) => sum + executed.length, 0);
     if (times === 0) return holds('No request was executed.', 0);
-    if (where !== 'anywhere') return holds('No server executed a request twice.', times);
+    if (where !== 'anywhere')
+      return holds('No server executed a request twice without a restart in between.', times);
     const many = `${times} requests were executed, each once.`;
     return holds(times === 1 ? 'The request was executed once.' : many, times);
   };

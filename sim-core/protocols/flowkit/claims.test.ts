@@ -26,7 +26,9 @@ describe('a user', () => {
     });
     const crashed = [gets('colleague'), crashes('A'), ends('colleague', 'info', 'crashed')];
     expect(judgeEvents(waitsForEver(), crashed)).toMatchObject({ outcome: 'holds', premises: 0 });
-    expect(verdictText(waitsForEver(), gets('C'), ends('C', 'ok'))).toBe('1 request, completed.');
+    expect(verdictText(waitsForEver(), gets('C'), ends('C', 'ok'))).toBe(
+      '1 request completed, and none is still open.',
+    );
   });
 
   it('has its error quoted in the verdict', () => {

@@ -1,5 +1,5 @@
 /** Claims about queries and their cache. The monitors read only facts and operations. */
-import { formatEach } from '../../base/format.ts';
+import { count, formatEach } from '../../base/format.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { firstBreach, type EventCheck } from '../../checkers/first-breach.ts';
@@ -88,7 +88,7 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
         },
         state: () => (open ? 'left open' : serializeState(toKeySet(begun))),
         verdict({ cut }) {
-          const completedText = `${formatEach(asked, 'request', 'completed')}.`;
+          const completedText = `${count(asked, 'request')} completed, and none is still open.`;
           const noneText =
             begun.size === 0 ? 'There was no request.' : 'A crash ended every request.';
           if (!open) return holds(asked === 0 ? noneText : completedText, asked);

@@ -108,7 +108,11 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
           violation ??= violated(sentence, [sample.begun, sample.ended]);
         },
         verdict: () =>
-          violation ?? holds(`${count(completed, operation)}, each served promptly.`, completed),
+          violation ??
+          holds(
+            `${count(completed, operation)} completed, none held up by a busy service.`,
+            completed,
+          ),
       };
     },
   };
@@ -169,7 +173,8 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
           );
         },
         verdict: () =>
-          violation ?? holds(`${count(handled, 'heartbeat')}, each handled in time.`, handled),
+          violation ??
+          holds(`${count(handled, 'heartbeat')} handled, none held up by a busy service.`, handled),
       };
     },
   };

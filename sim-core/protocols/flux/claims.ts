@@ -48,7 +48,7 @@ export function allAnswered(info: ClaimInfo, times: Readonly<Record<NodeId, numb
         return completed.get(node) === times[node];
       },
       state: () => completed,
-      fine: () => `${count(sum(completed.values()), 'call')}, each completed.`,
+      fine: () => `${count(sum(completed.values()), 'planned call')} completed.`,
       otherwise: (who) => `${who} did not complete every planned call successfully.`,
     };
   });

@@ -65,8 +65,8 @@ export function ranksCatchUp(ranks: number): Claim {
           const latest = Math.max(0, ...rankVersions);
           const laggingCount =
             rankVersions.filter((version) => version < latest).length + ranks - rankVersions.length;
-          if (latest === 0 || laggingCount === 0)
-            return holds(`All ranks have version ${latest}.`, ranks);
+          if (latest === 0) return holds('No rank is known to be behind.', ranks);
+          if (laggingCount === 0) return holds(`All ranks have version ${latest}.`, ranks);
           return judgeMissingEvent(
             `At the end, version ${latest} is not confirmed on ${count(laggingCount, 'rank')}.`,
             run,

@@ -75,7 +75,7 @@ export function everybodyKnows(recipients: readonly NodeId[]): Claim {
           const uninformed = recipients.filter((node) => !knowing.has(node));
           const witness = toWitness(knowing.values());
           if (uninformed.length === 0)
-            return holds('All recipients know.', recipients.length, witness);
+            return holds('All recipients learned of the announcement.', recipients.length, witness);
           const sentence = `${formatList(uninformed)} never learned of the announcement.`;
           return judgeMissingEvent(sentence, run, {
             witness,

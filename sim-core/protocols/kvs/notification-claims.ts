@@ -57,7 +57,10 @@ export function statesMissed(followed: FollowedJob): Claim {
       const missed = written.filter(({ value }) => !seen.some((report) => report.value === value));
       const [first] = missed;
       if (!first)
-        return holds(`${follower} saw ${count(written.length, 'state')}.`, written.length);
+        return holds(
+          `${follower} saw ${count(written.length, 'acknowledged state')}.`,
+          written.length,
+        );
       const subjects = missed.map(({ value }) => String(value));
       const next = seen.find(({ event }) => event > first.event);
       const witness = toWitness([
@@ -167,7 +170,8 @@ export function watchEnded(): Claim {
           ended ??= violated(sentence, [event.index]);
         },
         state: () => stateUntilDecided(ended, null),
-        verdict: () => ended ?? holds(`No watch ended (${watches} started).`, watches),
+        verdict: () =>
+          ended ?? holds(`No watch ended with an error (${watches} started).`, watches),
       };
     },
   };

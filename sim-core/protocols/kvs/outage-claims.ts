@@ -1,6 +1,5 @@
 /** Claims about broker crashes: which clients are cut off, and which errors they get. */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/format.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
 import { createHistoryRecorder } from '../../checkers/history.ts';
 import { serializeState, stateUntilDecided, toKeySet } from '../../checkers/monitor-state.ts';
@@ -59,7 +58,7 @@ function cutOffMonitor({ failed, clients }: Outage, failures: FailureTracker): M
     },
     state: () => stateUntilDecided(violation, failures),
     verdict: () =>
-      violation ?? holds(`${count(calls, 'call')} of other clients completed normally.`, calls),
+      violation ?? holds(`No other client was cut off by a failure of ${failed}.`, calls),
   };
 }
 

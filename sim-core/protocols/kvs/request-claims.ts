@@ -35,7 +35,7 @@ export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
       const unserved = written.filter(({ servedAt }) => servedAt.length === 0);
       if (unserved.length === 0)
         return holds(
-          written.length > 0 ? 'Every request was served.' : 'The store has no request.',
+          written.length > 0 ? 'Every stored request was served.' : 'The store has no request.',
           written.length,
         );
       const subjects = unserved.map(({ client }) => client);

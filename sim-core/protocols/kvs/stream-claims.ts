@@ -41,6 +41,7 @@ interface Values {
  */
 export function valueNeverSeen(stream: Stream): Claim {
   return onMissing(VALUE_NEVER_SEEN, stream, {
+    fate: 'seen',
     sentence: (left, values) => describeMissed(stream.watcher, left, values),
     missing({ written, seen }) {
       const left = seen.map(({ value }) => value);
@@ -75,6 +76,7 @@ function listValues(values: readonly ValueReport[]): string {
 /** @param incrementsByOne true if the watcher can infer a 4 between 3 and 5 */
 export function historyInferred(stream: Stream, incrementsByOne: boolean): Claim {
   return onMissing(HISTORY_INFERRED, stream, {
+    fate: 'seen or inferred',
     sentence: (left) =>
       `${stream.watcher} cannot infer whether the value was ever ${listValues(left)}.`,
     missing({ written, seen }) {
@@ -89,16 +91,22 @@ export function historyInferred(stream: Stream, incrementsByOne: boolean): Claim
 }
 
 interface MissingCheck {
+  /** Describes a value that is not missing. */
+  readonly fate: string;
   missing(values: Values): readonly ValueReport[];
   sentence(left: readonly ValueReport[], values: Values): string;
 }
 
-function onMissing(info: ClaimInfo, stream: Stream, { missing, sentence }: MissingCheck): Claim {
+function onMissing(
+  info: ClaimInfo,
+  stream: Stream,
+  { fate, missing, sentence }: MissingCheck,
+): Claim {
   return onStream(info, stream, (values, run) => {
     const premises = values.written.length;
     const left = missing(values);
     if (left.length === 0) {
-      return holds(`${count(premises, 'value')}, none missed.`, premises);
+      return holds(`${count(premises, 'acknowledged value')}, each ${fate}.`, premises);
     }
     const witness = toWitness(left.map(({ event }) => event));
     return judgeMissingEvent(sentence(left, values), run, { witness, premises });

@@ -39,7 +39,8 @@ export function changeMissed(info: ClaimInfo, watcher: NodeId, change: KeyChange
         },
         state: () => serializeState([last && [last.value], written >= 0, lost]),
         verdict(run) {
-          if (last === null || written < 0) return holds(`${watcher} had no change to observe.`, 0);
+          if (last === null) return holds(`${watcher} never received a value.`, 0);
+          if (written < 0) return holds(`${writer} got no ack for the change.`, 0);
           if (lost.key() !== null) return holds(describeLostWrite(key), 0);
           const { value: received, event } = last;
           if (!isOld(received, value))

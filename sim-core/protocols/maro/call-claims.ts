@@ -246,7 +246,7 @@ export function goesOnAtOnce(master: NodeId): Claim {
         1,
       );
     }
-    return holds(`${master} started its own work while its message was in flight.`, 1, [
+    return holds(`${master} started its own work without waiting for its message to be read.`, 1, [
       masterWork.begun,
     ]);
   };

@@ -43,7 +43,7 @@ export function hasGaps(words: ClaimInfo, reader: NodeId): Claim {
       if (!first) {
         if (got.length === 0) return holds(`${reader} crashed before it got a number.`, 0);
         return holds(
-          `${reader} got ${count(numbers.size, 'number')}, and missed none.`,
+          `${reader} got ${count(numbers.size, 'number')}, and missed none while it ran.`,
           got.length,
         );
       }

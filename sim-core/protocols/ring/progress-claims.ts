@@ -70,7 +70,7 @@ export function memberStoppedForever(): Claim {
           const stopped = ring.findBelievers(RING_STOPPED);
           const [first] = stopped;
           if (!first) {
-            const sentence = 'Every member that stopped later resumed.';
+            const sentence = 'No member is stopped at the end.';
             return holds(stops === 0 ? NONE_STOPPED : sentence, stops);
           }
           const subjects = stopped.map(({ node }) => node);
@@ -166,7 +166,11 @@ export function masterBelievesAllIsWell(): Claim {
           const [stopped] = ring.findBelievers(RING_STOPPED);
           if (master?.value !== 'is at work')
             return holds('The Master does not believe that the ring is running.', 0);
-          if (!stopped) return holds('The ring is running, as the Master believes.', 1);
+          if (!stopped)
+            return holds(
+              'The Master believes that the ring is running, and no member waits to resume.',
+              1,
+            );
           const belief = 'The Master believes that the ring is running';
           const sentence = `${belief}, but ${stopped.node} is stopped.`;
           const witness = toWitness([stopped.index, master.event.index]);

@@ -105,7 +105,7 @@ export function replyForAnother(): Claim {
         verdict() {
           if (violation) return { ...violation, premises: replies };
           const sentence = `${count(replies, 'reply')}, each to the right client.`;
-          return holds(replies === 0 ? 'There was no reply.' : sentence, replies);
+          return holds(replies === 0 ? 'No reply reached a client.' : sentence, replies);
         },
       };
     },

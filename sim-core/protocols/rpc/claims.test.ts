@@ -45,9 +45,11 @@ describe('a verdict about clients', () => {
     ];
     const describeVerdict = (claim, ...events) => judgeEvents(claim, events).sentence;
     expect(describeVerdict(waitsForever())).toBe('There was no request.');
-    expect(describeVerdict(waitsForever(), ...one)).toBe('The request completed or was abandoned.');
+    expect(describeVerdict(waitsForever(), ...one)).toBe(
+      '1 request completed or abandoned, and none is still open.',
+    );
     expect(describeVerdict(waitsForever(), ...one, ...two)).toBe(
-      '2 requests, each completed or abandoned.',
+      '2 requests completed or abandoned, and none is still open.',
     );
     expect(describeVerdict(clientGivesUp(), ...one, ...two)).toBe(
       '1 of 2 requests was abandoned, by B.',

@@ -1,7 +1,7 @@
 /** Claims about whether clients get replies to their calls. The monitors read only operations. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { formatTimes } from '../../base/format.ts';
+import { count, formatTimes } from '../../base/format.ts';
 import { formatTime, formatRoundedTime, type Micros } from '../../base/time.ts';
 import {
   holds,
@@ -114,9 +114,7 @@ export function waitsForever(): Claim {
 
 function describeCompleted({ made, noneText }: Calls): string {
   if (made === 0) return noneText;
-  return made === 1
-    ? 'The request completed or was abandoned.'
-    : `${made} requests, each completed or abandoned.`;
+  return `${count(made, 'request')} completed or abandoned, and none is still open.`;
 }
 
 /**

@@ -65,7 +65,7 @@ export function lateReplyTaken(): Claim {
         verdict() {
           if (violation) return { ...violation, premises: replies };
           const sentence = `${count(replies, 'reply')}, each matching its request.`;
-          return holds(replies === 0 ? 'There was no reply.' : sentence, replies);
+          return holds(replies === 0 ? 'No client accepted a reply.' : sentence, replies);
         },
       };
     },
@@ -111,7 +111,8 @@ export function responseAfterReconnect(): Claim {
         verdict(run) {
           if (success) return success;
           const [waiting] = asked;
-          if (!waiting) return holds('No client waited for a reply on a new connection.', 0);
+          if (!waiting)
+            return holds('No client waited for a reply on a new connection and stayed up.', 0);
           const [client, witness] = waiting;
           return judgeMissingEvent(`No call of ${client} succeeded after it reconnected.`, run, {
             witness,

@@ -146,7 +146,7 @@ export function silentConflict(): Claim {
 
 function describeReads(reads: number): string {
   return reads === 0
-    ? 'No client read the entry after a successful write.'
+    ? 'No client read the entry after its own successful write.'
     : `${count(reads, 'read')} returned the value that the client expected.`;
 }
 
@@ -270,7 +270,11 @@ class NewestMonitor implements Monitor {
 
   verdict(): Judgement {
     return (
-      this.broken ?? holds(`${count(this.reads, 'get')} returned the newest value.`, this.reads)
+      this.broken ??
+      holds(
+        `${count(this.reads, 'get')} returned a value, and none missed an acknowledged write.`,
+        this.reads,
+      )
     );
   }
 

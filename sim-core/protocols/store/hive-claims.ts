@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/format.ts';
+import { count, formatList } from '../../base/format.ts';
 import { ms, formatRoundedTime } from '../../base/time.ts';
 import { historyClaim } from '../../checkers/history-claim.ts';
 import {
@@ -81,7 +81,7 @@ function unlessMultiEntry(monitor: Monitor): Monitor {
 }
 
 export function getGivesUp(contents: Contents): Claim {
-  const words = { fine: 'none failed while its entry existed', none: NONE_EXISTED };
+  const words = { fine: 'none failed because the ring changed', none: NONE_EXISTED };
   return checkEachCall(GET_GIVES_UP, words, (call, before) => {
     if (!findEarlierWrite(call, before, contents)) return null;
     if (!RING_ERRORS.includes(call.error)) return 'fine';
@@ -91,7 +91,7 @@ export function getGivesUp(contents: Contents): Claim {
 }
 
 export function presentEntryNotFound(contents: Contents): Claim {
-  const words = { fine: 'every existing entry was found', none: NONE_EXISTED };
+  const words = { fine: 'none got “not found” for an existing entry', none: NONE_EXISTED };
   return checkEachCall(PRESENT_ENTRY_NOT_FOUND, words, (call, before) => {
     const existing = findEarlierWrite(call, before, contents);
     if (!existing) return null;
@@ -248,7 +248,7 @@ export function writesDoNotWait(): Claim {
           violation ??= violated(sentence, [start.index, event.index]);
         },
         verdict: () =>
-          violation ?? holds(`${count(writes, 'write')}, each with a prompt reply.`, writes),
+          violation ?? holds(`${count(writes, 'write')} completed, and none waited long.`, writes),
       };
     },
   };
@@ -265,7 +265,7 @@ export function aPutSucceeds(): Claim {
 export function found(clients: readonly NodeId[]): Claim {
   return eachEventually(FOUND, clients, () => ({
     shows: ({ name, outcome }) => name === 'get' && outcome === 'ok',
-    fine: () => 'Every client read the entry.',
+    fine: () => `${formatList(clients)} read the entry.`,
     otherwise: (who) => `${who} never got the entry’s value.`,
   }));
 }
@@ -283,7 +283,7 @@ export function everyoneIsAnswered(calls: Readonly<Record<NodeId, number>>): Cla
         return replies.get(session) === calls[node];
       },
       state: () => replies,
-      fine: () => 'Every call of every client got a reply.',
+      fine: () => `Every planned call of ${formatList(Object.keys(calls))} got a reply.`,
       otherwise: (who) => `Not every planned call of ${who} got a reply.`,
     };
   });

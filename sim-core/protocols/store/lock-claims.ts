@@ -79,7 +79,7 @@ export function lockNeverFree(): Claim {
             ({ resource }) => graph.holdersOf(resource).length === 0 && !removed.has(resource),
           );
           if (!waiting) {
-            const sentence = `${count(requests, 'request')} for a lock, none stuck.`;
+            const sentence = `${count(requests, 'request')}, none stuck on an abandoned lock.`;
             return holds(requests === 0 ? 'No lock was requested.' : sentence, requests);
           }
           const { by, resource, at, event } = waiting;

@@ -94,7 +94,10 @@ export function conflictIsReported(): Claim {
     fine({ conflicts }) {
       const summary =
         `${count(conflicts, 'stream')} got a conflict on ` + 'the next call after a change.';
-      return holds(conflicts === 0 ? 'No entry changed while being read.' : summary, conflicts);
+      return holds(
+        conflicts === 0 ? 'No stream got a conflict or a chunk of another version.' : summary,
+        conflicts,
+      );
     },
   });
 }

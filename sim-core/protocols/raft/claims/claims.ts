@@ -235,7 +235,10 @@ class LeaderCompleteness implements Monitor {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const entries = count(this.compared, 'committed entry');
     const sentence = `Later leaders were checked for ${entries} and had them all.`;
-    return holds(this.compared ? sentence : 'There was no leader after a commit.', this.compared);
+    return holds(
+      this.compared ? sentence : 'No commit was followed by a leader of a later term.',
+      this.compared,
+    );
   }
 
   private win(event: TraceEvent): void {

@@ -81,7 +81,8 @@ class StillAnswers implements Monitor {
     if (!this.lastCrash) return holds('No server crashed.', 0);
     const { node, event } = this.lastCrash;
     if (this.found) return this.found;
-    if (this.sent.size === 0) return holds(`No command was sent after ${node} crashed.`, 0);
+    if (this.sent.size === 0)
+      return holds(`After ${node} crashed, no client sent a command and stayed up.`, 0);
     const sentence = `No new command succeeded after ${node} crashed.`;
     return judgeMissingEvent(sentence, run, { witness: [event], premises: this.sent.size });
   }
