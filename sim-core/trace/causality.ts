@@ -19,6 +19,7 @@
 import { getItem } from '../base/checked.ts';
 import { getContent } from './annotations.ts';
 import { isInTransit } from './event.ts';
+import { findHeldInputs, type HeldInputs } from './held-inputs.ts';
 import { findOwningSpan, listSpanSources, mapSpanTargets } from './relatives.ts';
 import type { Trace } from './trace.ts';
 
@@ -29,6 +30,7 @@ export interface LightCone {
   readonly future: readonly number[];
   /** For spans: the ancestors and descendants, by their `begin`. The frontiers are then empty. */
   readonly relatives?: ReadonlyMap<number, 'past' | 'future'>;
+  readonly held?: HeldInputs;
 }
 
 /** False for a network-wide event, and in a history, which has no causality between lanes. */
@@ -36,12 +38,23 @@ export function hasLightCone(trace: Trace, event: number): boolean {
   return trace.lane(event) >= 0 && getContent(trace.data) !== 'history';
 }
 
-/** Computes the causal past and future of an event. O(events). */
-export function lightCone(trace: Trace, event: number): LightCone {
+/**
+ * Computes the causal past and future of an event. O(events).
+ * @param held inputs that take effect when their node handles them, instead of when they arrive
+ */
+export function lightCone(trace: Trace, event: number, held?: HeldInputs): LightCone {
   if (getContent(trace.data) === 'spans') {
     return { past: [], future: [], relatives: findRelatives(trace, findOwningSpan(trace, event)) };
   }
-  return { past: computePast(trace, event), future: computeFuture(trace, event) };
+  const [past, future] = [computePast(trace, event, held), computeFuture(trace, event, held)];
+  return { past, future, ...(held && { held }) };
+}
+
+/** The cone that a vector clock measures: a paused process learns nothing until it resumes. */
+export function computeProcessCone(trace: Trace, event: number): LightCone {
+  const held = findHeldInputs(trace);
+  held.delete(event);
+  return lightCone(trace, event, held.size > 0 ? held : undefined);
 }
 
 /**
@@ -79,9 +92,11 @@ export function relation(trace: Trace, cone: LightCone, event: number, other: nu
   }
   const lane = trace.lane(other);
   if (lane < 0) return 'concurrent';
-  if (isInTransit(trace.kind(other))) {
+  const handled = cone.held?.get(other);
+  if (handled !== undefined && handled < trace.length) return relation(trace, cone, event, handled);
+  if (handled !== undefined || isInTransit(trace.kind(other))) {
     const sent = trace.cause(other);
-    return sent === event || isAfter(trace, cone, sent) ? 'future' : 'concurrent';
+    return sent === event || (sent >= 0 && isAfter(trace, cone, sent)) ? 'future' : 'concurrent';
   }
   if (other <= (cone.past[lane] ?? -1)) return 'past';
   return isAfter(trace, cone, other) ? 'future' : 'concurrent';
@@ -106,7 +121,7 @@ function isAfter(trace: Trace, cone: LightCone, other: number): boolean {
   return other >= (cone.future[trace.lane(other)] ?? trace.length);
 }
 
-function computePast(trace: Trace, event: number): number[] {
+function computePast(trace: Trace, event: number, held?: HeldInputs): number[] {
   const frontier = trace.nodes.map(() => -1);
   const reach = (index: number): void => {
     const lane = trace.lane(index);
@@ -116,13 +131,13 @@ function computePast(trace: Trace, event: number): number[] {
   else reach(event);
   for (let index = event; index >= 0; index--) {
     const lane = trace.lane(index);
-    const reached = lane >= 0 && index <= getItem(frontier, lane);
+    const reached = lane >= 0 && (held?.get(index) ?? index) <= getItem(frontier, lane);
     if (reached && isReceipt(trace, index)) reach(getSource(trace, index));
   }
   return frontier;
 }
 
-function computeFuture(trace: Trace, event: number): number[] {
+function computeFuture(trace: Trace, event: number, held?: HeldInputs): number[] {
   const frontier = trace.nodes.map(() => trace.length);
   const lane = trace.lane(event);
   if (lane < 0 || isInTransit(trace.kind(event))) return frontier;
@@ -132,7 +147,8 @@ function computeFuture(trace: Trace, event: number): number[] {
     const sent = getSource(trace, index);
     const here = trace.lane(index);
     const affected = sent >= (frontier[trace.lane(sent)] ?? trace.length);
-    if (affected && index < (frontier[here] ?? trace.length)) frontier[here] = index;
+    const handled = held?.get(index) ?? index;
+    if (affected && handled < (frontier[here] ?? trace.length)) frontier[here] = handled;
   }
   return frontier;
 }

@@ -3,7 +3,11 @@
  * light cone.
  */
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
-import { hasLightCone, lightCone, type LightCone } from '../../../sim-core/trace/causality.ts';
+import {
+  computeProcessCone,
+  hasLightCone,
+  type LightCone,
+} from '../../../sim-core/trace/causality.ts';
 import type { OpenRun } from './open-run.ts';
 import type { Tone } from '../text/tone.ts';
 
@@ -38,7 +42,7 @@ export function computeHighlights(
   const isAtVerdict = selected === (openVerdict?.culprit ?? (path ? witness.at(-1) : undefined));
   const wantsCone = cone && !isAtVerdict;
   const hasCone = wantsCone && selected !== null && hasLightCone(trace, selected);
-  return { witness, tone, order: path, cone: hasCone ? lightCone(trace, selected) : null };
+  return { witness, tone, order: path, cone: hasCone ? computeProcessCone(trace, selected) : null };
 }
 
 const NO_EVENTS: readonly number[] = [];

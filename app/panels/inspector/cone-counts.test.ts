@@ -1,21 +1,23 @@
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/classics/scenarios.ts';
+import { faultAt } from '../../../scenarios/testing/run-edited.ts';
 import { readRecording } from '../../../sim-core/formats/exchange/recording/read.ts';
 import { toRecording } from '../../../sim-core/formats/exchange/recording/from-run.ts';
 import { writeRecording } from '../../../sim-core/formats/exchange/recording/write.ts';
+import { crash, isolate, pause, resume } from '../../../sim-core/network/faults.ts';
 import { runForDisplay } from '../../../sim-core/run/display-run.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { countCone } from './cone-counts.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 
-function runClocks(seed: number) {
+function runClocks(seed: number, interventions = []) {
   const spec = {
     scenario: 'classics/vector-clocks',
     variant: 'entrywise-max',
     seed,
     parameters: {},
-    interventions: [],
+    interventions,
   };
   return runForDisplay(SCENARIOS, spec, { asks: false, isFrozen: false }).value;
 }
@@ -50,6 +52,28 @@ it.each([1, 2, 3, 9075])('agrees with every vector of seed %i, and of its record
         future,
         concurrent: 11 - past - future,
       });
+    }
+  }
+});
+
+it.each([
+  ['a pause', [faultAt(1, pause('P1')), faultAt(90, resume('P1'))]],
+  ['a short pause', [faultAt(12, pause('P2')), faultAt(30, resume('P2'))]],
+  ['a lasting pause', [faultAt(12, pause('P2'))]],
+  ['a crash', [faultAt(20, crash('P2'))]],
+  ['a partition', [faultAt(15, isolate('P3'))]],
+])('agrees with every vector after %s', (_, edits) => {
+  for (const seed of [1, 2, 3, 9075]) {
+    const index = indexRun(runClocks(seed, edits));
+    const events = Array.from({ length: index.trace.length }, (__, n) => index.trace.event(n));
+    const marks = events.filter(({ type }) => type === 'marked');
+    const vectors = marks.map(({ data }) => data.data);
+    expect(marks.length).toBeGreaterThan(3);
+    for (const { index: event, data } of marks) {
+      const past = vectors.filter((other) => isLess(other, data.data)).length;
+      const future = vectors.filter((other) => isLess(data.data, other)).length;
+      const concurrent = marks.length - 1 - past - future;
+      expect(countCone(index, event)).toEqual({ past, future, concurrent });
     }
   }
 });

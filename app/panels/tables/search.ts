@@ -5,7 +5,7 @@
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import { parseLocation } from '../../../sim-core/trace/locations.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
-import { hasLightCone, lightCone, relation } from '../../../sim-core/trace/causality.ts';
+import { computeProcessCone, hasLightCone, relation } from '../../../sim-core/trace/causality.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import type { NarrowArray } from '../../../sim-core/trace/columns.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -218,7 +218,7 @@ function coneTest(trace: Trace, term: Term & { by: 'cone' }, selected: number | 
   const event = term.of ?? selected;
   if (event === null || validateCone(term, trace, selected) !== null) return () => false;
   if (event >= trace.length || !hasLightCone(trace, event)) return () => false;
-  const cone = lightCone(trace, event);
+  const cone = computeProcessCone(trace, event);
   return negateIf((other) => relation(trace, cone, event, other) === side, not);
 }
 
