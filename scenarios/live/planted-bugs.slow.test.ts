@@ -45,6 +45,8 @@ it.each([
   ['ring', 'no-detector', ['crash A', 'X batch 4']],
   ['ring', 'no-detector', ['pause A', 'X batch 4']],
   ['ring', 'no-detector', ['partition A', 'X batch 4']],
+  ['ring', 'no-detector', ['partition A | Master', 'X batch 4']],
+  ['ring', 'no-detector', ['partition A | B C Master Deputy Record', 'X batch 4']],
 ])('does not excuse the %s bug %s after %j', (system, bug, lines) => {
   const session = new Session(SCENARIOS.find(({ lesson }) => lesson.id === `live/${system}`));
   for (const line of lines) session.do(line, 100);

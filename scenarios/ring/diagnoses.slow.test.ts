@@ -1,6 +1,6 @@
 /** Verdicts and diagnoses describe the edited run that they belong to. */
 import { expect, it } from 'vitest';
-import { isolate } from '../../sim-core/network/faults.ts';
+import { crash, isolate, partition } from '../../sim-core/network/faults.ts';
 import { explainEdits } from '../testing/diagnosed-run.ts';
 import { drop, faultAt, reboot } from '../testing/run-edited.ts';
 
@@ -24,4 +24,18 @@ it('names the member of a duplicated result once', () => {
     do: 'duplicate',
   });
   expect(text).toContain('A’s result for job 12 was recorded twice.');
+});
+
+it('does not count on a member that is leaving the ring', () => {
+  const wanted = ['A', 'B', 'C'];
+  const name = 'ring/stale-ack two-rounds 127';
+  const split = faultAt(3069, partition(wanted, ['D', 'Master', 'Record']));
+  expect(explainEdits(name, split)).toContain('Progress assumes');
+  const crashes = wanted.map((member) => faultAt(3069, crash(member)));
+  expect(explainEdits(name, ...crashes)).toContain('The ring wants only A, B and C.');
+});
+
+it('blames a partition between a member and Record', () => {
+  const text = explainEdits('ring/resize repaired', faultAt(313, partition(['C'], ['Record'])));
+  expect(text).toContain('Progress assumes');
 });

@@ -24,18 +24,27 @@ export function findNoListedMember(run: ObservedRun): string | null {
   return listed.some((node) => run.end.isRunning(node)) ? null : 'No listed member is running.';
 }
 
-/** True if Record, a Master and a wanted member are together, and nothing disturbs them. */
+/**
+ * True if Record, a Master and a wanted member are together, and no other Master disturbs them.
+ * A Master drops a member that it cannot reach, but keeps one that only lacks Record.
+ */
 export function hasWorkingCore(run: ObservedRun): boolean {
   const { nodes, end } = run;
-  const wanted = listWanted(run);
-  const servers = nodes.filter((node) =>
-    ['Record', ...MASTERS, ...listMembers(run)].includes(node),
-  );
-  const group = servers.filter((node) => end.isRunning(node) && end.isConnected(node, 'Record'));
-  const roles = [['Record'], MASTERS, wanted];
+  const servers = nodes.filter((node) => ['Record', ...MASTERS].includes(node));
+  const core = servers.filter((node) => end.isRunning(node) && end.isConnected(node, 'Record'));
+  const masters = core.filter((node) => node !== 'Record');
+  const kept = listMembers(run).filter((member) => {
+    return end.isRunning(member) && masters.some((master) => end.isConnected(member, master));
+  });
+  const canWork = (member: NodeId): boolean =>
+    kept.includes(member) && masters.every((master) => end.isConnected(member, master));
+  const rivals = servers.filter((node) => end.isRunning(node) && !core.includes(node));
+  const isLeftAlone = (member: NodeId) => rivals.every((rival) => end.isBlocked(rival, member));
   return (
-    roles.every((role) => role.some((node) => group.includes(node))) &&
-    isUndisturbed(run, group, servers)
+    core.includes('Record') &&
+    kept.every((member) => end.isConnected(member, 'Record')) &&
+    listWanted(run).some((member) => canWork(member) && isLeftAlone(member)) &&
+    isUndisturbed(run, core, servers)
   );
 }
 
@@ -43,10 +52,13 @@ function listMembers(run: ObservedRun): NodeId[] {
   return [...new Set(selectEvents(run, { kind: 'step', part: 'member' }).map(({ node }) => node))];
 }
 
-/** Until a client changes the list, the Master wants the members that it checks. */
+/** Until a client or the Master records a list, the Master wants the members that it checks. */
 function listWanted(run: ObservedRun): NodeId[] {
   const change = selectEvents(run, { kind: 'fact', data: { store: 'ring' } }).at(-1);
-  const wanted = getFields(change?.data ?? null)['value'];
+  const recorded = selectEvents(run, { kind: 'send', type: 'ClientRequest' })
+    .map(({ data }) => getFields(getFields(data)['command'] ?? null)['wanted'])
+    .findLast(Array.isArray);
+  const wanted = getFields(change?.data ?? null)['value'] ?? recorded;
   if (Array.isArray(wanted)) return wanted.map(String);
   const checks = selectEvents(run, { kind: 'send', part: 'master', type: 'SYNC' });
   return [...new Set(checks.map(({ peer }) => peer))];

@@ -23,7 +23,7 @@ export function findMissingMajority(
 
 /**
  * True if the other servers look crashed to a group, and every waiting client reaches all of it.
- * A server with only some working links can disrupt the group.
+ * A server that can still send to the group can disrupt it, such as by starting elections.
  */
 export function isUndisturbed(
   { end, events }: ObservedRun,
@@ -34,7 +34,7 @@ export function isUndisturbed(
   const waiting = events.filter(isLeftOpen).map(({ node }) => node);
   const clients = waiting.filter((node) => !servers.includes(node));
   return group.every((member) => {
-    const isSilent = (node: NodeId) => end.isBlocked(node, member) && end.isBlocked(member, node);
+    const isSilent = (node: NodeId) => end.isBlocked(node, member);
     const isServed = (node: NodeId) => end.isRunning(node) && end.isConnected(node, member);
     return others.every(isSilent) && [...group, ...clients].every(isServed);
   });
