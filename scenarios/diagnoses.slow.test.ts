@@ -15,6 +15,29 @@ function runFile(name, changes = {}) {
   return runDiagnosed(ALL, { ...JSON.parse(readFileSync(file, 'utf8')).spec, ...changes });
 }
 
+describe('a pause', () => {
+  it('stops a ring member’s work until the member resumes', () => {
+    const paused = faultAt(300, pause('A'));
+    expect(runEdits('ring/resize repaired', paused).violated).toEqual([]);
+    const { verdicts } = runEdits('ring/resize repaired', paused, faultAt(3000, resume('A')));
+    for (const claim of ['stopped-before-phase-2', 'two-member-lists-at-work'])
+      expect(verdicts[claim].sentence).toContain('A resumed work with the list A B C after');
+  });
+
+  it('keeps the minority’s client from reading its reply', () => {
+    const run = runEdits('raft/leader-in-the-minority steps-down', faultAt(450, pause('A')));
+    expect(run.violated).toEqual([]);
+    expect(run.verdicts['its-client-is-told-nothing']).toMatchObject(UNEXERCISED);
+  });
+
+  it.each([
+    ['locks/reentrant lock 1', 'others-wait-for-ever', 52, 'process'],
+    ['queries/lost-request after-taking-it 1', 'waits-for-ever', 2523, 'C'],
+  ])('does not excuse a node that was stuck already: %s', (name, claim, at, node) => {
+    expect(runEdits(name, faultAt(at, pause(node))).violated).toContain(claim);
+  });
+});
+
 describe('correct behaviour', () => {
   it.each(['ring-paused', 'ring-isolated'])('drops a silent member: %s', (name) => {
     for (const size of [2, 3, 4]) {
@@ -38,6 +61,7 @@ describe('correct behaviour', () => {
     ['ring/resize repaired-lossy', 'member-stands-for-ever', 720, pause('A')],
     ['ring/resize repaired-lossy', 'member-stands-for-ever', 720, isolate('A')],
     ['proxy/master-worker isend', 'work-is-done', 12, isolate('worker_1')],
+    ['raft/snapshot state-and-sessions', 'still-answers', 1590, pause('A')],
     ['rpc/paranoid-pirate keys', 'answered-or-given-up', 2280, pause('A')],
     ['classics/causal-broadcast causal', 'every-post-is-delivered', 4, pause('Alice')],
   ])('expects nothing of an absent node: %s, %s', (name, claim, at, fault) => {

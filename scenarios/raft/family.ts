@@ -75,7 +75,7 @@ export const FAMILY: Family = {
     didNotHappen: {
       'split-vote': 'No vote was split',
       'committed-entry-lost': 'No committed entry was lost',
-      'its-client-is-told-nothing': 'The minority’s client was not left without a reply',
+      'its-client-is-told-nothing': 'The minority’s client got a reply',
       'committed-while-walled-off': 'No entry was committed without a majority',
       'two-leaders-in-a-term': 'No term had two leaders',
       'refused-by-own-lock': 'No request was denied a lock that it had taken',

@@ -61,7 +61,7 @@ export const FAMILY: Family = {
       },
       messages: { ...ZEROMQ_WORDS.messages, answer: 'reply' },
       timers: { patience: 'timeout', think: 'think time', again: 'retry', rest: 'pause' },
-      values: { 'no answer': 'no reply', 'the server does not know': 'outcome unknown' },
+      values: { 'no answer': 'no reply', 'the server does not know': 'reply without a result' },
       fields: { ...ZEROMQ_WORDS.fields, body: '', luck: 'random', expiry: 'expires at' },
       moments: ['expiry'],
       reads: { number: 'body.number', result: 'body.result' },

@@ -103,7 +103,7 @@ const RETRIES: readonly Assumption[] = [
   },
   {
     ...FEW_ATTEMPTS,
-    sentence: 'The clients assume that the server answers one of their three attempts in time.',
+    sentence: 'The clients assume that the server completes one of their three attempts in time.',
     claims: ['client-gives-up', 'some-are-answered'],
     faults: [...FAILURES, ...STALLS, 'clock'],
     findEvidence: findAbortedCall,

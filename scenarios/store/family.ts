@@ -71,7 +71,7 @@ export const FAMILY: Family = {
       'everybody-is-answered': 'every client gets a reply',
       'mismatch-noticed': 'a client notices a mismatch',
       'reader-gets-a-pair': 'every reader accepts a pair',
-      'everyone-is-answered': 'every planned call gets a reply',
+      'everyone-is-answered': 'the main calls get replies',
       'conflict-is-reported': 'a stream fails if its entry has changed',
       'reopen-completes': 'a reopened stream is read to the end',
       'stream-ends': 'every stream ends',
@@ -82,7 +82,7 @@ export const FAMILY: Family = {
       'right-node-or-error': 'a call reaches the right node or fails',
       'every-letter-is-posted': 'every letter is acknowledged',
       'every-thread-adds-one': 'every thread’s increment is acknowledged',
-      found: 'every client reads the entry',
+      found: 'the reader gets the entry',
       'never-two-successful-puts': 'no put succeeds while the entry exists',
     },
     happened: {

@@ -54,8 +54,8 @@ export interface Claim {
   readonly isFinal?: boolean;
   /** The claim treats a node that a user has cut off from this one as crashed. */
   readonly coordinator?: string;
-  /** True if a crash is the claim's premise, so that a paused node cannot count as crashed. */
-  readonly isAboutCrashes?: boolean;
+  /** The nodes that count as crashed if they stay paused or cut off. By default, all do. */
+  readonly mayBeAbsent?: readonly string[];
 }
 
 export interface HistoryModel {
@@ -68,13 +68,7 @@ export interface HistoryModel {
 /** A claim without its monitor, as a catalogue lists it. @public */
 export type ClaimInfo = Omit<
   Claim,
-  | 'monitor'
-  | 'memory'
-  | 'predicate'
-  | 'allowsRecovery'
-  | 'isFinal'
-  | 'coordinator'
-  | 'isAboutCrashes'
+  'monitor' | 'memory' | 'predicate' | 'allowsRecovery' | 'isFinal' | 'coordinator' | 'mayBeAbsent'
 >;
 
 /**

@@ -57,7 +57,7 @@ describe('a script', () => {
       [at(ms(2), pause('S1')), at(ms(1), pause('S1'))],
     ],
     [
-      'S1 cannot resume at 3 ms: it is not paused.',
+      'S1 cannot resume at 3 ms: it already resumes at 2 ms.',
       [at(ms(1), pause('S1')), at(ms(2), resume('S1')), at(ms(3), resume('S1'))],
     ],
     [

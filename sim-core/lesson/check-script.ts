@@ -296,6 +296,8 @@ function describeConflict(
   const sinceNote = since === null ? '' : ` (since ${formatTime(since.at)})`;
   const cannot = `${node} cannot ${type} at ${formatTime(at)}:`;
   if (is === 'down') return type === 'restart' ? null : `${cannot} it is down${sinceNote}.`;
+  if (is === 'running' && since?.fault.type === type)
+    return `${cannot} it already ${type}s at ${formatTime(since.at)}.`;
   if (type === 'restart') return `${cannot} it has not crashed.`;
   if (type === 'resume') return is === 'paused' ? null : `${cannot} it is not paused.`;
   return type === 'pause' && is === 'paused' ? `${cannot} it is already paused${sinceNote}.` : null;

@@ -53,7 +53,7 @@ function describeEffect(rule: Rule): string {
     case 'capacity':
       return `at most ${rule.messages} messages in flight`;
     case 'connection':
-      return `reconnection after ${formatRange(rule.connect)}`;
+      return `a reconnection takes ${formatRange(rule.connect)}`;
     default:
       return unreachable(rule);
   }

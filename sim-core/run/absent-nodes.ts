@@ -13,6 +13,7 @@ import { isLeftOpen, type TraceEvent } from '../kernel/event.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import type { SystemView } from '../kernel/system-view.ts';
 import type { Cluster } from '../lesson/scenario.ts';
+import type { Fault } from '../network/faults.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { Reachability } from '../trace/faults/reachability.ts';
 import { isRepair, listDueFaults } from './early-end.ts';
@@ -24,8 +25,8 @@ interface JudgedRun {
   readonly ends: Micros;
 }
 
-/** Repeats the run with other claims. */
-type Judge = (claims: readonly Claim[], recorder?: Recorder) => readonly Verdict[];
+/** Runs the same cluster with other claims. */
+type Judge = (spec: RunSpec, claims: readonly Claim[], recorder?: Recorder) => readonly Verdict[];
 
 /** Changes a violation to "not exercised" if it only concerns absent nodes. */
 export function excuseAbsentNodes(
@@ -34,9 +35,9 @@ export function excuseAbsentNodes(
   judge: Judge,
 ): readonly Verdict[] {
   if (spec.interventions.length === 0 || findSteps(spec)) return verdicts;
-  const lasting = listLastingTypes(spec);
+  const faults = listLastingFaults(spec);
+  const lasting = faults.map(({ type }) => type);
   const suspects = claims.filter((claim, index) => {
-    if (claim.isAboutCrashes) return false;
     const mayCutOff = lasting.includes('partition') || lasting.includes('clog');
     const mayApply = lasting.includes('pause') || (mayCutOff && claim.coordinator !== undefined);
     return mayApply && verdicts[index]?.outcome === 'violated' && isJudgedAtEnd(claim);
@@ -44,7 +45,7 @@ export function excuseAbsentNodes(
   if (suspects.length === 0) return verdicts;
   const end = new Reachability();
   const stores = new Set<NodeId>();
-  judge([], {
+  judge(spec, [], {
     event(event) {
       end.see(event);
       if (event.kind === 'fact' && event.type === 'committed') stores.add(event.node);
@@ -55,10 +56,14 @@ export function excuseAbsentNodes(
   const names = nodes.map(({ name }) => name).filter((name) => !stores.has(name));
   return verdicts.map((verdict) => {
     const claim = suspects.find(({ name }) => name === verdict.claim);
-    const absent = claim ? listAbsent(claim, names, end) : [];
+    const absent = claim ? listAbsent(claim, claim.mayBeAbsent ?? names, end) : [];
     if (!claim || absent.length === 0) return verdict;
-    const [again] = judge([{ ...claim, monitor: () => showAsCrashed(claim.monitor(), absent) }]);
+    const monitor = () => showAsCrashed(claim.monitor(), absent);
+    const [again] = judge(spec, [{ ...claim, monitor }]);
     if (again?.outcome !== 'holds') return verdict;
+    // A node that is stuck already stays stuck if it is paused too.
+    const [anyway] = judge(omitOutages(spec, faults), [claim]);
+    if (anyway?.outcome === 'violated' && anyway.sentence === verdict.sentence) return verdict;
     const states = absent.map((node) => {
       return `${node} is ${end.isPaused(node) ? 'paused' : `cut off from ${claim.coordinator}`}`;
     });
@@ -67,13 +72,21 @@ export function excuseAbsentNodes(
   });
 }
 
-/** Lists the types of the user's faults that no timed edit ends. */
-function listLastingTypes({ interventions }: RunSpec): string[] {
+/** Lists the user's faults that no timed edit ends. */
+function listLastingFaults({ interventions }: RunSpec): readonly Fault[] {
   const planned = new Reachability();
   const timed = interventions.filter((one) => one.do === 'fault').toSorted((a, b) => a.at - b.at);
   const triggered = interventions.filter((one) => one.do === 'when');
   for (const { fault } of [...triggered, ...timed]) planned.add(fault);
-  return planned.standing.map(({ type }) => type);
+  return planned.standing;
+}
+
+function omitOutages(spec: RunSpec, lasting: readonly Fault[]): RunSpec {
+  const outages = lasting.filter(({ type }) => ['pause', 'partition', 'clog'].includes(type));
+  const interventions = spec.interventions.filter((one) => {
+    return !('fault' in one && outages.includes(one.fault));
+  });
+  return { ...spec, interventions };
 }
 
 function listAbsent({ coordinator }: Claim, nodes: readonly NodeId[], end: Reachability): NodeId[] {

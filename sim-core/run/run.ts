@@ -166,9 +166,9 @@ export function runCluster(built: Cluster, spec: RunSpec, options: RunOptions = 
   const { stepper, fuzzySteps = false } = options;
   const again = { skipFingerprint: true, fuzzySteps, ...(stepper && { stepper }) };
   const withoutAbsent = (other: Cluster, judged: RunResult): RunResult => {
-    const verdicts = excuseAbsentNodes(judged, other, (claims, recorder) => {
+    const verdicts = excuseAbsentNodes(judged, other, (edited, claims, recorder) => {
       const watched = { ...again, ...(recorder && { recorder }) };
-      return simulate({ ...other, claims }, judged.spec, watched).verdicts;
+      return simulate({ ...other, claims }, edited, watched).verdicts;
     });
     return { ...judged, verdicts };
   };

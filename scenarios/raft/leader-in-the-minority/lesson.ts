@@ -90,7 +90,7 @@ const stepsDown: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A', after: partitioned },
   unless: healed,
   text: prose`S1 heard from no majority for an election timeout, so it has stepped down; its reply
-    sends A elsewhere, and cannot say whether 2 will be written.`,
+    tells A so, but cannot say whether 2 will be written.`,
   label: 'S1 stepped down, tells A',
 };
 

@@ -9,7 +9,7 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
     isUnexercised: true,
     sentence:
       'S1 must delete its entry only if another leader commits first, and A can expect a reply ' +
-      'only if the partition lasts. Otherwise these claims are now not exercised.',
+      'only if it runs and the partition lasts. Otherwise these claims are now not exercised.',
   },
   {
     after: '0.3.0',
@@ -18,6 +18,21 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
     events: [{ kind: 'pause' }, { kind: 'partition' }, { kind: 'clog' }],
     claims: ['every-resize-finishes'],
     sentence: 'The ring may now leave out a member that is paused or cut off from the Master.',
+  },
+  {
+    after: '0.3.0',
+    lessons: [
+      'live/ring',
+      'ring/false-suspicion',
+      'ring/master-dies',
+      'ring/member-dies',
+      'ring/resize',
+      'ring/stale-ack',
+    ],
+    isEdited: true,
+    events: [{ kind: 'pause' }],
+    claims: ['stopped-before-phase-2', 'two-member-lists-at-work'],
+    sentence: 'A member that is paused in a job now counts as working only once it resumes.',
   },
   {
     after: '0.3.0',

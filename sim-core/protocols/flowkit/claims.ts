@@ -147,7 +147,7 @@ export function aResultIsThere(): Claim {
     const request = readFact(event, 'executed')?.request;
     return request === undefined ? null : holds(`${request} was computed.`, 1, [event.index]);
   });
-  return eventually(A_RESULT_IS_THERE, observer, 'No query was computed.');
+  return eventually(A_RESULT_IS_THERE, observer, 'No query’s result was committed.');
 }
 
 export function errorForAResult(): Claim {

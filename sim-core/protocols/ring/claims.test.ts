@@ -50,7 +50,7 @@ describe('its members', () => {
     const claim = twoMemberListsAtWork();
     const both = [works('A', 'A B'), works('B', 'A B')];
     expect(judgeEvents(claim, both.slice(0, 1)).sentence).toBe(
-      'A member started work with the same list as the others.',
+      'A member started work once, and no two lists were in use together.',
     );
     expect(judgeEvents(claim, both).sentence).toBe(
       'Members started work twice, always with the same list as the others.',

@@ -7,9 +7,9 @@ import { formatTimes } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import { violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
-import { serializeState, projectMap, toKeySet } from '../../checkers/monitor-state.ts';
+import { toKeySet } from '../../checkers/monitor-state.ts';
 import { readFact } from '../../checkers/stated.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { ActiveMembers, WORK_EVENTS } from './active-members.ts';
 import {
   RESUMED_MEETS_UNSYNCHRONISED,
   STOPPED_BEFORE_PHASE_2,
@@ -20,29 +20,27 @@ import { isBelief, MasterTerms } from './beliefs.ts';
 import { RING_STOPPED, jobNumber } from './messages.ts';
 
 export function stoppedBeforePhase2(): Claim {
-  return firstBreach(
-    STOPPED_BEFORE_PHASE_2,
-    'Phase 2 started after all members had stopped',
-    () => {
-      const active = new ActiveMembers();
-      const masters = new MasterTerms();
-      return {
-        eventKinds: ['holds', 'releases', 'crash', 'believes', 'leads'],
-        ignoresOtherEvents: true,
-        state: () => [active, masters],
-        see(event) {
-          active.see(event);
-          masters.see(event);
-          if (masters.isReplaced(event.node)) return null;
-          if (!isBelief(event, 'the ring', 'has stopped')) return null;
-          const [working] = active.held;
-          if (!working) return 'fine';
-          const sentence = `The Master started phase 2 while ${working[0]} was still working.`;
-          return violated(sentence, [working[1].event, event.index]);
-        },
-      };
-    },
-  );
+  return firstBreach(STOPPED_BEFORE_PHASE_2, 'Phase 2 started while no member was working', () => {
+    const active = new ActiveMembers();
+    const masters = new MasterTerms();
+    return {
+      eventKinds: [...WORK_EVENTS, 'believes', 'leads'],
+      ignoresOtherEvents: true,
+      state: () => [active, masters],
+      see(event) {
+        active.see(event);
+        masters.see(event);
+        if (event.kind === 'resume')
+          return active.judgeResume(event, 'the Master had started phase 2');
+        if (masters.isReplaced(event.node)) return null;
+        if (!isBelief(event, 'the ring', 'has stopped')) return null;
+        const [working] = active.overtake(event);
+        if (!working) return 'fine';
+        const sentence = `The Master started phase 2 while ${working[0]} was still working.`;
+        return violated(sentence, [working[1].event, event.index]);
+      },
+    };
+  });
 }
 
 export function resumedMeetsUnsynchronised(): Claim {
@@ -82,21 +80,22 @@ export function resumedMeetsUnsynchronised(): Claim {
 }
 
 function describeSameList(times: number): string {
-  if (times === 1) return 'A member started work with the same list as the others.';
-  return `Members started work ${formatTimes(times)}, always with the same list as the others.`;
+  return `A member started work ${formatTimes(times)}, and no two lists were in use together.`;
 }
 
 export function twoMemberListsAtWork(): Claim {
   return firstBreach(TWO_MEMBER_LISTS_AT_WORK, describeSameList, () => {
     const active = new ActiveMembers();
     return {
-      eventKinds: ['holds', 'releases', 'crash'],
+      eventKinds: WORK_EVENTS,
       ignoresOtherEvents: true,
       state: () => active,
       see(event) {
         const started = active.see(event);
+        if (event.kind === 'resume')
+          return active.judgeResume(event, 'another member had started with a different list');
         if (!started) return null;
-        const other = [...active.held].find(([, { list }]) => list !== started.list);
+        const [other] = active.overtake(event, started.list);
         if (!other) return 'fine';
         const [node, { list, event: since }] = other;
         const lists = `${event.node} uses the list ${started.list}, but ${node} uses ${list}`;
@@ -132,29 +131,4 @@ export function syncToBelowDone(): Claim {
       },
     };
   });
-}
-
-interface ListUse {
-  /** The member names, separated by spaces. */
-  readonly list: string;
-  readonly event: number;
-}
-
-/** Tracks the working members and the list that each uses. */
-class ActiveMembers {
-  readonly held = new Map<NodeId, ListUse>();
-
-  /** Returns the member's entry if it starts work with this event. */
-  see(event: TraceEvent): ListUse | null {
-    if (event.kind === 'crash' || readFact(event, 'releases')) this.held.delete(event.node);
-    const taken = readFact(event, 'holds');
-    if (!taken) return null;
-    const entry = { list: taken.resource, event: event.index };
-    this.held.set(event.node, entry);
-    return entry;
-  }
-
-  state(): Json {
-    return serializeState(projectMap(this.held, ({ list }) => list));
-  }
 }

@@ -34,7 +34,7 @@ export function everyJobGetsAResult(): Claim {
         },
         state: () => serializeState([jobs, [...missing.keys()]]),
         verdict(run) {
-          if (jobs === 0) return holds('No job was submitted.', 0);
+          if (jobs === 0) return holds('No job was accepted.', 0);
           if (missing.size === 0)
             return holds(`${count(jobs, 'job')} got ${jobs === 1 ? 'a result' : 'results'}.`, jobs);
           const sentence = `${formatJobs([...missing.keys()])} accepted, but got no result.`;

@@ -42,6 +42,8 @@ const STRETCHING_EVENTS: ReadonlySet<string> = new Set(['pause', 'clock', 'dupli
 class Calls {
   readonly open = new Map<string, TraceEvent>();
   made = 0;
+  /** The calls that their client's crash ended, which `made` leaves out. */
+  crashed = 0;
   /** The verdict's sentence if no call counts. */
   noneText = 'There was no request.';
 
@@ -58,6 +60,7 @@ class Calls {
     this.open.delete(call);
     if (getError(event) !== CRASHED) return begun;
     this.made--;
+    this.crashed++;
     this.noneText = 'A crash ended every request.';
     return null;
   }
@@ -184,7 +187,7 @@ export function clientGivesUp(): Claim {
         verdict() {
           const [first] = lost;
           if (first) {
-            const portion = describeFraction(lost.length, calls.made);
+            const portion = describeFraction(lost.length, calls);
             const by = lost.length === 1 ? `by ${first.node}` : `the first by ${first.node}`;
             const sentence = `${portion} abandoned, ${by}.`;
             return violated(sentence, [first.index], calls.made);
@@ -267,7 +270,8 @@ export function givesUpAgain(): Claim {
 }
 
 /** Example: "2 of 6 requests were". */
-function describeFraction(portion: number, all: number): string {
+function describeFraction(portion: number, { made, crashed }: Calls): string {
+  const all = made + crashed;
   if (all === 1) return portion === 1 ? 'The request was' : 'The request was not';
   return `${portion} of ${all} requests ${portion === 1 ? 'was' : 'were'}`;
 }
@@ -288,7 +292,7 @@ export function someAreAnswered(): Claim {
           served.length > 0 ? 'holds' : serializeState([calls, calls.made > calls.open.size]),
         verdict(run) {
           if (calls.made === 0) return holds(calls.noneText, 0);
-          const sentence = `${describeFraction(served.length, calls.made)} answered in time.`;
+          const sentence = `${describeFraction(served.length, calls)} answered in time.`;
           return served.length > 0
             ? holds(sentence, calls.made, served.slice(-1))
             : judgeMissingEvent(sentence, run);

@@ -13,7 +13,7 @@ describe('a client that buys', () => {
     const story = [sees, another, commits('A#2', 'offer=sold at 501', 3)];
     expect(judgeEvents(actedOnAnOldPrice(), story)).toEqual({
       outcome: 'violated',
-      sentence: 'A bought at a stale price: the price changed after it was read.',
+      sentence: 'The price changed after A read it, and before it bought.',
       witness: [0, 1, 2],
       premises: 2,
     });

@@ -18,8 +18,7 @@ export function actedOnAnOldPrice(): Claim {
       ({ isAba, value, overwritten }) => !isAba && value !== formatSale(String(overwritten)),
     );
     if (!first) return holds(`${count(writes, 'write')}, none at a stale price.`, writes);
-    const since = 'the price changed after it was read';
-    const sentence = `${first.writer} bought at a stale price: ${since}.`;
+    const sentence = `The price changed after ${first.writer} read it, and before it bought.`;
     return violated(sentence, first.witness, writes);
   });
 }

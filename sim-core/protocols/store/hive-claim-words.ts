@@ -24,7 +24,7 @@ export const GET_GIVES_UP: ClaimInfo = {
 export const FOUND: ClaimInfo = {
   name: 'found',
   kind: 'eventually',
-  sentence: 'Every client eventually reads the entry.',
+  sentence: 'The reader eventually gets the entry.',
   source: `${PROTOCOL}: the client will search again for the valid node`,
 };
 
@@ -88,7 +88,7 @@ export const WRITES_DO_NOT_WAIT: ClaimInfo = {
 export const EVERYONE_IS_ANSWERED: ClaimInfo = {
   name: 'everyone-is-answered',
   kind: 'eventually',
-  sentence: 'Every call of every client gets a reply, either ok or an error.',
+  sentence: 'Each call that the lesson depends on gets a reply, either ok or an error.',
   source: 'guards against the other claims holding vacuously',
 };
 

@@ -35,7 +35,8 @@ import { count } from '../../../base/format.ts';
 import { describeEntry, getField, getNumber, isCommand, isFact } from './facts.ts';
 
 const PARTITION_EVENTS = ['partition', 'heal'] as const;
-const CLIENT_EVENTS = [...PARTITION_EVENTS, 'begin', 'end', 'noticed', 'crash'] as const;
+const PROCESS_EVENTS = ['crash', 'pause', 'resume'] as const;
+const CLIENT_EVENTS = [...PARTITION_EVENTS, ...PROCESS_EVENTS, 'begin', 'end', 'noticed'] as const;
 
 /** The groups of the partition that a claim is about. By default, it is about the first one. */
 type Sides = readonly (readonly NodeId[])[];
@@ -239,6 +240,8 @@ export function minorityClientGetsNoReply(client: NodeId, sides?: Sides, grace: 
         verdict() {
           const { calls, replied, begun, until, hasCrashed } = tracker;
           if (hasCrashed && !replied) return holds(`${client} crashed during the partition.`, 0);
+          if (calls > 0 && !replied && tracker.isPaused)
+            return holds(`${client} was paused, so it could not read a reply.`, 0);
           if (calls > 0 && !replied && tracker.waited < grace)
             return holds(`The partition healed before ${client} could expect a reply.`, 0);
           const noReplyText = `${client} sent a command, and got no reply to it while partitioned.`;
@@ -265,6 +268,8 @@ class MinorityClient {
   calls = 0;
   /** True if the client has crashed since its last call, and so no longer waits. */
   hasCrashed = false;
+  /** Keeps its value once the partition has healed. */
+  isPaused = false;
   /** The event at which the first call began. */
   begun = -1;
   /** The time from that call to the heal. */
@@ -290,6 +295,7 @@ class MinorityClient {
     if (!this.partition.isActive || event.node !== this.client) return;
     if (event.kind === 'begin') this.begin(event);
     if (event.kind === 'crash') this.hasCrashed = true;
+    if (PROCESS_EVENTS.some((kind) => kind === event.kind)) this.isPaused = event.kind === 'pause';
     if (this.calls > 0 && isFact(event, 'noticed')) this.replied ??= [this.begun, event.index];
     const begun = event.kind === 'end' ? this.open.get(event.request) : undefined;
     if (begun === undefined || event.why === 'info') return;
@@ -302,6 +308,7 @@ class MinorityClient {
       this.partition,
       this.calls > 0,
       this.hasCrashed,
+      this.isPaused,
       this.ok !== null,
       this.replied !== undefined,
       toKeySet(this.open),

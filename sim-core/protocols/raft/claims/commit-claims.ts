@@ -47,7 +47,8 @@ function commits(event: TraceEvent): Judgement | null {
 export function stillAnswers(clients: readonly NodeId[] = []): Claim {
   return {
     ...STILL_ANSWERS,
-    isAboutCrashes: true,
+    // A server's crash is the claim's premise.
+    mayBeAbsent: clients,
     memory: { eventKinds: ['crash', 'begin', 'end'] },
     monitor: () => new StillAnswers(new Set(clients)),
   };
