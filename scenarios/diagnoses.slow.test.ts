@@ -189,3 +189,15 @@ it('names the participant that never decides', () => {
   const run = runEdits('classics/two-phase-commit log-and-resend', faultAt(0, isolate('P3')));
   expect(run.verdicts['all-decide'].sentence).toContain('P3 recorded nothing');
 });
+
+it('blames a crash in the middle of a broadcast', () => {
+  const crashAfter = { node: 'R2', part: 'replica', effect: 'send', n: 0 };
+  const name = 'classics/physical-clocks hybrid-logical-clock 257237';
+  const { diagnoses } = runEdits(name, { do: 'crashAfter', crashAfter });
+  expect(diagnoses).toMatchObject([{ evidence: 'R2 sent its edit to only one replica.' }]);
+});
+
+it('ignores a drop that a partition has forestalled', () => {
+  const edits = [drop('master', 'worker_2', 'sum'), faultAt(9.224, isolate('worker_2'))];
+  expect(runEdits('proxy/master-worker scatter 999350', ...edits).diagnoses).toEqual([]);
+});

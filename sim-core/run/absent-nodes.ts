@@ -14,15 +14,16 @@ import type { Recorder } from '../kernel/recorder.ts';
 import type { SystemView } from '../kernel/system-view.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Fault } from '../network/faults.ts';
-import type { RunSpec } from '../spec/spec.ts';
+import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { Reachability } from '../trace/faults/reachability.ts';
-import { isRepair, listDueFaults } from './early-end.ts';
+import { isRepair, listDueFaults, listEffectiveEdits } from './early-end.ts';
 import { findSteps } from './steps.ts';
 
 interface JudgedRun {
   readonly spec: RunSpec;
   readonly verdicts: readonly Verdict[];
   readonly ends: Micros;
+  readonly notApplied: readonly Intervention[];
 }
 
 /** Runs the same cluster with other claims. */
@@ -30,10 +31,11 @@ type Judge = (spec: RunSpec, claims: readonly Claim[], recorder?: Recorder) => r
 
 /** Changes a violation to "not exercised" if it only concerns absent nodes. */
 export function excuseAbsentNodes(
-  { spec, verdicts, ends }: JudgedRun,
+  run: JudgedRun,
   { claims, nodes }: Cluster,
   judge: Judge,
 ): readonly Verdict[] {
+  const { spec, verdicts, ends } = run;
   if (spec.interventions.length === 0 || findSteps(spec)) return verdicts;
   const faults = listLastingFaults(spec);
   const lasting = faults.map(({ type }) => type);
@@ -62,7 +64,7 @@ export function excuseAbsentNodes(
     const [again] = judge(spec, [{ ...claim, monitor }]);
     if (again?.outcome !== 'holds') return verdict;
     // A node that is stuck already stays stuck if it is paused too.
-    const [anyway] = judge(omitOutages(spec, faults), [claim]);
+    const [anyway] = judge(omitOutages(run, faults), [claim]);
     if (anyway?.outcome === 'violated' && anyway.sentence === verdict.sentence) return verdict;
     const states = absent.map((node) => {
       return `${node} is ${end.isPaused(node) ? 'paused' : `cut off from ${claim.coordinator}`}`;
@@ -81,12 +83,12 @@ function listLastingFaults({ interventions }: RunSpec): readonly Fault[] {
   return planned.standing;
 }
 
-function omitOutages(spec: RunSpec, lasting: readonly Fault[]): RunSpec {
+function omitOutages(run: JudgedRun, lasting: readonly Fault[]): RunSpec {
   const outages = lasting.filter(({ type }) => ['pause', 'partition', 'clog'].includes(type));
-  const interventions = spec.interventions.filter((one) => {
+  const interventions = listEffectiveEdits(run).filter((one) => {
     return !('fault' in one && outages.includes(one.fault));
   });
-  return { ...spec, interventions };
+  return { ...run.spec, interventions };
 }
 
 function listAbsent({ coordinator }: Claim, nodes: readonly NodeId[], end: Reachability): NodeId[] {

@@ -38,7 +38,11 @@ export const faultModel: FaultModel = {
       neededFor: 'progress',
       claims: ['the-replicas-agree'],
       faults: ['loss', 'partition', 'restart'],
-      findEvidence: anyOf(findLateMessage(Infinity), findNodeFault('restart')),
+      findEvidence: anyOf(
+        findPartialBroadcast,
+        findLateMessage(Infinity),
+        findNodeFault('restart'),
+      ),
       lesson: 'classics/gossip',
     },
   ],
@@ -49,4 +53,10 @@ function findWideSkew(run: FaultyRun): string | null {
   const errors = listClockErrors(run).map(({ error }) => error);
   const skew = Math.max(...errors) - Math.min(...errors);
   return skew > DEFAULT_SKEW ? `The clocks differed by ${formatRoundedTime(skew)}.` : null;
+}
+
+function findPartialBroadcast({ nodes, sends }: FaultyRun): string | null {
+  const countSends = (node: string): number => sends.filter((send) => send.node === node).length;
+  const sender = nodes.find((node) => countSends(node) % (nodes.length - 1) !== 0);
+  return sender === undefined ? null : `${sender} sent its edit to only one replica.`;
 }
