@@ -201,3 +201,9 @@ it('ignores a drop that a partition has forestalled', () => {
   const edits = [drop('master', 'worker_2', 'sum'), faultAt(9.224, isolate('worker_2'))];
   expect(runEdits('proxy/master-worker scatter 999350', ...edits).diagnoses).toEqual([]);
 });
+
+it('blames a round that a stalled general misses altogether', () => {
+  const slow = { type: 'slowSync', node: 'L3', range: { low: 3_000_000, high: 3_000_000 } };
+  const run = runEdits('classics/byzantine-generals four-generals 190269', faultAt(0, slow));
+  expect(run.diagnoses[0].evidence).toContain('L2’s round ended without L3’s relay');
+});

@@ -66,11 +66,17 @@ function findMissedRound(run: FaultyRun): string | null {
   const traitors = selectEvents(run, { kind: 'fact', data: { shape: 'traitor' } }).map(
     ({ node }) => node,
   );
-  for (const { index, node, peer, type } of run.sends) {
-    if (traitors.includes(node) || traitors.includes(peer)) continue;
-    const ends = selectEvents(run, { kind: 'timerFired', node: peer })[type === 'order' ? 0 : 1];
-    if (ends && ends.index < (handlers.get(index)?.index ?? Infinity))
-      return citeEvent(ends, () => `${peer}’s round ended without ${node}’s ${type}`);
+  const loyal = run.nodes.filter((node) => !traitors.includes(node));
+  // A general who stalls for the whole run never sends his message.
+  for (const node of loyal) {
+    const type = node === 'C' ? 'order' : 'relay';
+    for (const peer of loyal.filter((other) => other !== node && other !== 'C')) {
+      const send = run.sends.find((one) => one.node === node && one.peer === peer);
+      const handled = (send && handlers.get(send.index)?.index) ?? Infinity;
+      const ends = selectEvents(run, { kind: 'timerFired', node: peer })[type === 'order' ? 0 : 1];
+      if (ends && ends.index < handled)
+        return citeEvent(ends, () => `${peer}’s round ended without ${node}’s ${type}`);
+    }
   }
   return null;
 }
