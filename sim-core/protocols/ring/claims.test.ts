@@ -50,10 +50,10 @@ describe('its members', () => {
     const claim = twoMemberListsAtWork();
     const both = [works('A', 'A B'), works('B', 'A B')];
     expect(judgeEvents(claim, both.slice(0, 1)).sentence).toBe(
-      'A member started work once, and no two lists were in use together.',
+      'Members started work once, and no two lists were in use together.',
     );
     expect(judgeEvents(claim, both).sentence).toBe(
-      'Members started work twice, always with the same list as the others.',
+      'Members started work twice, and no two lists were in use together.',
     );
     expect(judgeEvents(claim, [...both, works('C', 'A B C')]).sentence).toBe(
       'C uses the list A B C, but A uses A B.',

@@ -80,7 +80,7 @@ export function resumedMeetsUnsynchronised(): Claim {
 }
 
 function describeSameList(times: number): string {
-  return `A member started work ${formatTimes(times)}, and no two lists were in use together.`;
+  return `Members started work ${formatTimes(times)}, and no two lists were in use together.`;
 }
 
 export function twoMemberListsAtWork(): Claim {
