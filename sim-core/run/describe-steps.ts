@@ -12,16 +12,22 @@ import { capitalise, formatList, mergeVerbs } from '../base/format.ts';
 import { readCrash, type EventKind, type FactName, isLeftOpen } from '../trace/event.ts';
 import type { Names } from '../trace/guide.ts';
 import { displayTimer } from '../trace/display-message.ts';
+import { isHeldInput } from '../trace/held-inputs.ts';
 import { openTrace, type DisplayEvent, type Trace } from '../trace/trace.ts';
 import type { RunResult } from './run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { extractSteps, type TraceStep } from './extract-steps.ts';
-import { describeUserActions, describeUserMessage } from './describe-user-step.ts';
+import { describeUserActions } from './describe-user-step.ts';
 import { describeUserTimeout } from '../trace/user-events.ts';
 import { stateFault } from '../lesson/describe-fault.ts';
 import { describePartition } from '../trace/faults/phrases.ts';
 import { getActor, phraseFact, type FactPhrase } from '../trace/words/facts.ts';
-import { nameMessage } from '../trace/words/messages.ts';
+import {
+  describeHeldTimer,
+  describeUserMessage,
+  describeWait,
+  nameMessage,
+} from '../trace/words/messages.ts';
 import { describeOutcome } from '../trace/words/outcomes.ts';
 import { buildGuide } from '../lesson/build-guide.ts';
 
@@ -114,10 +120,12 @@ export function describeCause(trace: Trace, event: DisplayEvent): string {
   const describeRoute = (): string =>
     `${article} ${getMessageName(trace, event)} from ${peer} to ${node}`;
   const isLiteral = event.said?.isLiteral;
+  const isHeld = isHeldInput(trace, event.index);
   switch (kind) {
     case 'start':
       return `${node} starts`;
     case 'deliver': {
+      if (isHeld) return `${describeRoute()} ${describeWait(event.node)}`;
       if (event.threads?.other)
         return `${node} receives ${nameMessage(trace, event)} from ${event.threads.other}`;
       if (peer === node && !isLiteral)
@@ -130,6 +138,7 @@ export function describeCause(trace: Trace, event: DisplayEvent): string {
     case 'delay':
       return `${describeRoute()} is delayed`;
     case 'timerFired':
+      if (isHeld) return describeHeldTimer(event);
       if (isLiteral) return describeUserTimeout(event);
       return `${node}’s “${event.said?.type ?? displayTimer(type)}” timer fires`;
     case 'synced':

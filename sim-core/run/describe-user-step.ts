@@ -7,23 +7,18 @@
 import { getFields, isObject, type Fields } from '../base/fields.ts';
 import { formatList } from '../base/format.ts';
 import { canonical, type Json } from '../base/json.ts';
-import { formatData, formatShortData, formatWithFields } from '../base/packed.ts';
+import { formatData, formatShortData } from '../base/packed.ts';
 import { CLASS, formatKey, isAtomic, listOwnFields, MAP, SET, shorten } from '../base/packed.ts';
 import type { DisplayEvent, PartSnapshot, Trace } from '../trace/trace.ts';
 import { describeSkipped, formatUserCall } from '../trace/user-events.ts';
 import { listMailbox } from '../trace/user-script.ts';
 import { phraseFact } from '../trace/words/facts.ts';
-import { nameMessageType } from '../trace/words/messages.ts';
+import { describeUserMessage } from '../trace/words/messages.ts';
 
 const MAX_CHANGES = 5;
 const MAX_ACTIONS = 8;
 /** A longer value is described by the parts of it that changed. */
 const MAX_WHOLE_VALUE_LENGTH = 40;
-
-/** `decision (outcome: commit)` */
-export function describeUserMessage(trace: Trace, event: DisplayEvent): string {
-  return formatWithFields(nameMessageType(trace, event), getFields(event.said?.data ?? null));
-}
 
 /**
  * Returns what a node does in a step, such as `P1 sets outcome = "commit"`, or ''.

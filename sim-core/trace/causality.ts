@@ -52,8 +52,7 @@ export function lightCone(trace: Trace, event: number, held?: HeldInputs): Light
 
 /** The cone that a vector clock measures: a paused process learns nothing until it resumes. */
 export function computeProcessCone(trace: Trace, event: number): LightCone {
-  const held = findHeldInputs(trace);
-  held.delete(event);
+  const held = findHeldInputs(trace, event);
   return lightCone(trace, event, held.size > 0 ? held : undefined);
 }
 

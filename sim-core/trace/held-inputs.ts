@@ -7,7 +7,31 @@ export type HeldInputs = ReadonlyMap<number, number>;
 
 const INPUTS: readonly EventKind[] = ['deliver', 'timerFired', 'command', 'linkDown', 'linkUp'];
 
-export function findHeldInputs(trace: Trace): Map<number, number> {
+/** Leaves out `selected`, whose own light cone starts at its arrival. */
+export function findHeldInputs(trace: Trace, selected: number): HeldInputs {
+  const { held, hasSteps } = getInboxes(trace);
+  // A recording without steps does not say when an input was handled.
+  return new Map(hasSteps ? [...held].filter(([input]) => input !== selected) : []);
+}
+
+export function isHeldInput(trace: Trace, event: number): boolean {
+  return getInboxes(trace).held.has(event);
+}
+
+interface Inboxes {
+  readonly held: HeldInputs;
+  readonly hasSteps: boolean;
+}
+
+const cache = new WeakMap<Trace, Inboxes>();
+
+function getInboxes(trace: Trace): Inboxes {
+  const inboxes = cache.get(trace) ?? readInboxes(trace);
+  cache.set(trace, inboxes);
+  return inboxes;
+}
+
+function readInboxes(trace: Trace): Inboxes {
   const held = new Map<number, number>();
   const paused = new Set<number>();
   let hasSteps = false;
@@ -21,6 +45,5 @@ export function findHeldInputs(trace: Trace): Map<number, number> {
     } else if (paused.has(trace.lane(event)) && INPUTS.includes(kind))
       held.set(event, trace.length);
   }
-  // A recording without steps does not say when an input was handled.
-  return hasSteps ? held : new Map();
+  return { held, hasSteps };
 }

@@ -4,12 +4,18 @@
  */
 import { getFields, isObject, type Fields } from '../../../sim-core/base/fields.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { formatShortData, listOwnFields } from '../../../sim-core/base/packed.ts';
+import { formatShortData, listOwnFields, shorten } from '../../../sim-core/base/packed.ts';
 import { count } from '../../../sim-core/base/format.ts';
 import { LEFT_OPEN } from '../../../sim-core/trace/event.ts';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import { formatOwnValue } from '../../../sim-core/trace/value-intervals.ts';
+import {
+  formatIfPresent,
+  formatReply,
+  formatValue,
+  MAX_VALUE_LENGTH,
+} from '../../../sim-core/trace/words/label-values.ts';
 import {
   formatMembershipChange,
   displayOperation,
@@ -19,8 +25,6 @@ import {
 import { fillTemplates } from '../../../sim-core/trace/words/label-templates.ts';
 import { explainErrorLabel } from '../../../sim-core/trace/words/errors.ts';
 
-/** Longer values are truncated. The table and the inspector show them in full. */
-const MAX_VALUE_LENGTH = 22;
 const MAX_SUMMARY_LENGTH = 30;
 const MAX_LITERAL_LENGTH = 48;
 
@@ -55,7 +59,7 @@ export function getOperationLabels(raw: Operation, guide: Guide = {}): string[] 
  * @param short the message's summary, if the guide defines one
  */
 export function getMessageLabels(type: string, data: Json, short?: string): string[] {
-  if (short !== undefined) return [truncate(short, MAX_SUMMARY_LENGTH)];
+  if (short !== undefined) return [shorten(short, MAX_SUMMARY_LENGTH)];
   if (type === 'reply') return [formatReply(data)];
   if (isResponse(type)) return getResponseLabels(type, data);
   const fields = isObject(data) ? data : {};
@@ -84,7 +88,7 @@ export function getLiteralLabels(type: string, body: Json): string[] {
   const alone = fields.length === 1 && !/^(?:true|false|null)$/.test(fields[0]!.text);
   const forms = [fields.map(({ named }) => named), ...fewer, alone ? [fields[0]!.text] : [], []];
   return [
-    ...new Set(forms.map((words) => truncate([type, ...words].join(' '), MAX_LITERAL_LENGTH))),
+    ...new Set(forms.map((words) => shorten([type, ...words].join(' '), MAX_LITERAL_LENGTH))),
   ];
 }
 
@@ -95,7 +99,7 @@ function getLiteralCallLabels(type: string, body: Json): string[] {
   );
   const forms = [fields.map((pair) => pair.join('=')), fields.map(([, value]) => value), []];
   return [
-    ...new Set(forms.map((words) => truncate([type, ...words].join(' '), MAX_LITERAL_LENGTH))),
+    ...new Set(forms.map((words) => shorten([type, ...words].join(' '), MAX_LITERAL_LENGTH))),
   ];
 }
 
@@ -158,7 +162,7 @@ function formatEntryNames(entries: readonly Json[]): string | null {
   });
   if (names.length === 0) return null;
   const more = entries.length > MAX_NAMED ? [`+${entries.length - MAX_NAMED}`] : [];
-  return truncate([...names, ...more].join(' '), MAX_VALUE_LENGTH);
+  return shorten([...names, ...more].join(' '), MAX_VALUE_LENGTH);
 }
 
 function formatYesNo(yes: Json | undefined): string {
@@ -210,10 +214,6 @@ function isPlainWrite(args: Fields): boolean {
   return !isSwap(args) && formatIfPresent(args['content'] ?? args['value']) !== null;
 }
 
-function formatIfPresent(value: Json | undefined): string | null {
-  return value === undefined || value === null ? null : formatValue(value);
-}
-
 /**
  * Formats an operation's outcome. A swap shows only `ok`, because its label already has the old
  * value. A write shows the previous value, and a read shows the current one.
@@ -232,60 +232,6 @@ function formatOutcome({ name, outcome, error, value, args, ended }: Operation):
   if (isRecordList(value)) return `→ ${count(value.length, 'result')}`;
   const writes = formatIfPresent(args['content']) !== null;
   return writes ? `was ${formatValue(value)}` : `→ ${formatValue(value)}`;
-}
-
-/** Formats a reply's value, or its request number if requests are numbered. */
-function formatReply(data: Json): string {
-  const number = isObject(data) ? formatIfPresent(data['number']) : null;
-  return number === null ? formatReplyValue(data) : `reply ${number}`;
-}
-
-function formatReplyValue(data: Json): string {
-  if (!isObject(data)) return data === null ? 'ok' : formatValue(data);
-  const { error, content, value } = data;
-  if (error !== undefined && error !== null) return formatValue(error);
-  const answer = content ?? value;
-  return answer === undefined || answer === null ? 'ok' : formatValue(answer);
-}
-
-function formatValue(value: Json): string {
-  const text = isObject(value)
-    ? formatRecord(value)
-    : typeof value === 'string'
-      ? value
-      : isStringList(value)
-        ? value.join(' ')
-        : JSON.stringify(value);
-  return truncate(text, MAX_VALUE_LENGTH);
-}
-
-function truncate(text: string, maxLength: number): string {
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
-}
-
-/** True for a list of strings, which is shown without quotes: `queued accepted`. */
-function isStringList(value: Json): value is readonly string[] {
-  return Array.isArray(value) && value.length > 0 && typeof value[0] === 'string';
-}
-
-/** Formats the fields that fit: `granted true, owner A`. Long ones, such as hashes, are omitted. */
-function formatRecord(record: Fields): string {
-  const formatted = Object.entries(record).flatMap(([field, fieldValue]) =>
-    formatField(field, fieldValue),
-  );
-  let room = MAX_VALUE_LENGTH;
-  const fitting = new Set<string>();
-  for (const words of formatted.toSorted((a, b) => a.length - b.length)) {
-    if (fitting.size > 0 && words.length > room) break;
-    fitting.add(words);
-    room -= words.length + 2;
-  }
-  return formatted.filter((words) => fitting.has(words)).join(', ');
-}
-
-function formatField(field: string, fieldValue: Json): string[] {
-  const words = formatIfPresent(fieldValue);
-  return words === null ? [] : [`${field} ${words}`];
 }
 
 /** True for a list of records. They do not fit on the diagram, so they are only counted. */

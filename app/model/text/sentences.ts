@@ -3,7 +3,7 @@
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import { formatData, formatWithFields } from '../../../sim-core/base/packed.ts';
+import { formatData } from '../../../sim-core/base/packed.ts';
 import {
   FAULT_EVENTS,
   readFault,
@@ -11,6 +11,7 @@ import {
   type ByOtherKind,
 } from '../../../sim-core/trace/faults/descriptors.ts';
 import { describePartition } from '../../../sim-core/trace/faults/phrases.ts';
+import { isHeldInput } from '../../../sim-core/trace/held-inputs.ts';
 import { describeSkipped } from '../../../sim-core/trace/user-events.ts';
 import { describeUserTimeout, formatUserCall } from '../../../sim-core/trace/user-events.ts';
 import { formatRoundedTime, formatTime } from '../../../sim-core/base/time.ts';
@@ -29,7 +30,13 @@ import { toStep } from '../../../sim-core/trace/annotations.ts';
 import { describeReason } from './reasons.ts';
 import { describeRecordedEvent } from './recorded-sentences.ts';
 import { describeFact } from '../../../sim-core/trace/words/facts.ts';
-import { nameMessageType } from '../../../sim-core/trace/words/messages.ts';
+import {
+  describeHeldTimer,
+  describeUserMessage,
+  describeWait,
+  nameMessage,
+  nameMessageType,
+} from '../../../sim-core/trace/words/messages.ts';
 import { nameError } from '../../../sim-core/trace/words/errors.ts';
 
 /** Returns a sentence without a full stop: "put from A to server was lost: partition". */
@@ -41,6 +48,8 @@ export function describeEvent(trace: Trace, event: number): string {
 export function wordEvent(trace: Trace, event: DisplayEvent): string {
   const recorded = describeRecordedEvent(event);
   if (recorded !== null) return recorded;
+  const describeHeld = HELD_SENTENCES[event.kind];
+  if (describeHeld && isHeldInput(trace, event.index)) return describeHeld(event, trace);
   const describe = SENTENCES[event.kind] ?? describeFaultEvent;
   if (!event.said?.isLiteral) return describe(withThreadAsSubject(event), trace);
   // A node of a user's protocol has one part, which needs no name.
@@ -95,7 +104,8 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
   },
   take: (event, trace) => `${describePart(event)} starts processing ${nameInput(event, trace)}`,
   step: (event, trace) => `${describePart(event)} handles ${nameInput(event, trace)}`,
-  call: (event) => `${describePart(event)} passes ${event.type} to its ${event.peerPart}`,
+  call: (event, trace) =>
+    `${describePart(event)} passes ${nameWithoutFields(event, trace)} to its ${event.peerPart}`,
   send: (event, trace) => `${event.node} sent ${describeMessage(event, trace)} to ${event.peer}`,
   // A message between parts of one node has no remote sender to name.
   deliver: (event, trace) =>
@@ -130,6 +140,13 @@ const SENTENCES: ByOtherKind<Sentence> & Sentences = {
   bound: ({ why }) => `the run is cut off: it reached its limit on ${why}`,
 };
 
+/** A paused node handles its inputs when it resumes. */
+const HELD_SENTENCES: Sentences = {
+  deliver: (event, trace) =>
+    `${describeMessage(event, trace)} from ${event.peer} ${describeWait(event.node)}`,
+  timerFired: describeHeldTimer,
+};
+
 const USER_SENTENCES: Sentences = {
   crash: ({ node, data }) =>
     readCrash(data).exit !== undefined
@@ -146,7 +163,7 @@ function describePart({ node, part }: TraceEvent): string {
 
 /** "put from A to server" */
 function describeRoute(event: DisplayEvent, trace: Trace): string {
-  return `${nameCopy(event, trace)} from ${event.peer} to ${event.node}`;
+  return `${markCopy(event)}${nameWithoutFields(event, trace)} from ${event.peer} to ${event.node}`;
 }
 
 /** Describes a crash: its cause, its position in the step, and any torn write. */
@@ -172,20 +189,28 @@ function describePartitionEvent(event: TraceEvent, verb: 'starts' | 'heals'): st
 
 /** `put (alias car)`, `RequestVoteReply “vote denied” (term 3)` */
 function describeMessage(event: DisplayEvent, trace: Trace): string {
-  const name = nameCopy(event, trace);
-  if (event.said?.isLiteral) return formatWithFields(name, getFields(event.said.data));
+  if (event.said?.isLiteral) return `${markCopy(event)}${describeUserMessage(trace, event)}`;
   const fields = formatFields((event.said ?? event).data).replace(/^value /, 'value: ');
-  return fields === '' ? name : `${name} (${fields})`;
+  const name =
+    fields === ''
+      ? nameWithoutFields(event, trace)
+      : `${nameMessageType(trace, event)} (${fields})`;
+  return `${markCopy(event)}${name}`;
 }
 
-function nameCopy(event: DisplayEvent, trace: Trace): string {
-  const isCopy = event.copy > 0 && event.kind !== 'duplicate';
-  return `${isCopy ? 'a duplicate ' : ''}${nameMessageType(trace, event)}`;
+/** The arrow of a plain reply does not show its type. */
+function nameWithoutFields(event: DisplayEvent, trace: Trace): string {
+  const name = nameMessageType(trace, event);
+  return name === 'reply' ? nameMessage(trace, event) : name;
+}
+
+function markCopy({ copy, kind }: DisplayEvent): string {
+  return copy > 0 && kind !== 'duplicate' ? 'a duplicate ' : '';
 }
 
 function nameInput({ type, cause, said }: DisplayEvent, trace: Trace): string {
   const input = said && cause >= 0 && trace.type(cause) === type ? trace.event(cause) : null;
-  return input?.said?.type || type;
+  return input ? nameWithoutFields(input, trace) : type;
 }
 
 function nameTimer({ said, type }: DisplayEvent): string {

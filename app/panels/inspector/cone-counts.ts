@@ -43,8 +43,7 @@ export function countCone(index: TraceIndex, selected: number): ConeCounts {
  * process, and an input that waits for a paused process counts where it is handled.
  */
 function listDots({ trace, tracks }: TraceIndex, selected: number): number[] {
-  const held = findHeldInputs(trace);
-  held.delete(selected);
+  const held = findHeldInputs(trace, selected);
   const previous = new Map<number, number>();
   return tracks
     .flatMap(({ events }) => [...events].filter((event) => !UNCOUNTED.includes(trace.kind(event))))

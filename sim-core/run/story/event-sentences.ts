@@ -5,13 +5,14 @@ import { shorten } from '../../base/packed.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import { displayTimer } from '../../trace/display-message.ts';
 import type { Names } from '../../trace/guide.ts';
+import { isHeldInput } from '../../trace/held-inputs.ts';
 import type { DisplayEvent, Trace } from '../../trace/trace.ts';
 import { describeCause, findGuidePhrase } from '../describe-steps.ts';
 import { fitsLabel, toWording, type Wording } from './beat.ts';
 import { describeFaultEvent } from './fault-sentences.ts';
 import { describeCall, describeResult } from './operations.ts';
 import { getActor, phraseFact, type FactPhrase } from '../../trace/words/facts.ts';
-import { nameMessage } from '../../trace/words/messages.ts';
+import { describeWait, nameMessage } from '../../trace/words/messages.ts';
 import { readDrawing } from '../../trace/drawings.ts';
 import { isHoldReason, type FactName } from '../../trace/event.ts';
 
@@ -29,9 +30,7 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
       return describeResult(trace, index);
     case 'send':
     case 'deliver':
-      return isWaitingInInbox(trace, index)
-        ? wordFate(trace, event)
-        : describeTransfer(trace, event);
+      return isHeldInput(trace, index) ? wordFate(trace, event) : describeTransfer(trace, event);
     case 'lose':
     case 'delay':
     case 'duplicate':
@@ -99,17 +98,6 @@ export function describeRoute(trace: Trace, event: DisplayEvent): string {
   return `${name.startsWith(`“${from}’s `) ? '' : `${from}’s `}${name} to ${to}`;
 }
 
-/** True for a message that reaches a paused node. */
-function isWaitingInInbox(trace: Trace, event: number): boolean {
-  if (trace.kind(event) !== 'deliver') return false;
-  for (let earlier = event - 1; earlier >= 0; earlier--) {
-    if (trace.lane(earlier) !== trace.lane(event)) continue;
-    if (trace.kind(earlier) === 'pause') return true;
-    if (['resume', 'crash', 'step'].includes(trace.kind(earlier))) break;
-  }
-  return false;
-}
-
 function describeTransfer(trace: Trace, event: DisplayEvent): Wording {
   const { sends, gets } = trace.data.guide?.steps ?? {};
   const [actor, isSend] = [getActor(event), event.kind === 'send'];
@@ -130,7 +118,7 @@ function wordFate(trace: Trace, event: DisplayEvent): Wording {
 /** "is dropped by the partition". A delivery must be one that waits. */
 export function describeFate(event: DisplayEvent): string {
   const { kind, node, why } = event;
-  if (kind === 'deliver') return `waits, because ${node} is paused`;
+  if (kind === 'deliver') return describeWait(node);
   const reasons: Names = {
     partition: ' by the partition',
     clog: ' on the clogged link',

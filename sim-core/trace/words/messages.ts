@@ -7,8 +7,9 @@ import { describeMessage, type MessageName } from '../../network/interventions.t
 import { displayTimer, displayValues } from '../display-message.ts';
 import type { DisplayNames } from '../guide.ts';
 import type { DisplayEvent, Trace } from '../trace.ts';
-import { explainErrorLabel } from './errors.ts';
+import { explainErrorLabel, nameError } from './errors.ts';
 import { fillTemplates } from './label-templates.ts';
+import { formatReply } from './label-values.ts';
 import { joinLines } from './values.ts';
 
 /**
@@ -21,8 +22,14 @@ export function nameMessage(trace: Trace, event: DisplayEvent): string {
   const label = findLabel(trace, event);
   if (label !== '') return `“${label}”`;
   if (said?.isLiteral) return formatWithFields(type, getFields(said.data));
-  // The arrow of a plain reply has only its value.
-  return type === 'reply' ? type : `“${type}”`;
+  return type === 'reply' ? nameReply(trace, event) : `“${type}”`;
+}
+
+/** `reply “ok”`: the arrow of a plain reply has only its value. */
+function nameReply(trace: Trace, { index, said }: DisplayEvent): string {
+  if (!said) return 'reply';
+  const label = formatReply(trace.event(findSend(trace, index)).said?.data ?? null);
+  return label.startsWith('reply ') ? `“${label}”` : `reply “${nameError(joinLines(label))}”`;
 }
 
 /** Names the message of an edit, with its route. Without an arrow, it has its type and number. */
@@ -32,7 +39,7 @@ export function nameEditedMessage(trace: Trace, name: MessageName): string {
     if (trace.kind(index) !== 'send' || trace.type(index) !== type) continue;
     const send = trace.event(index);
     if (send.node !== from || send.peer !== to || send.n !== n) continue;
-    const label = nameMessage(trace, send).replace(/^reply$/, 'a reply');
+    const label = nameMessage(trace, send).replace(/^reply\b/, 'a reply');
     return `${copy > 0 ? 'a duplicate of ' : ''}${label} from ${from} to ${to}`;
   }
   return describeMessage(name);
@@ -47,12 +54,32 @@ export function nameEditedTimer({ node, timer }: TimerName, words?: DisplayNames
 export function nameMessageType(trace: Trace, event: DisplayEvent): string {
   const type = event.said?.type || event.type;
   const label = findLabel(trace, event);
-  // The label of a user's message may only repeat its fields.
-  const words = label.match(/\w+/g) ?? [];
-  if (event.said?.isLiteral && words.every((word) => event.text.includes(word))) return type;
   if (label !== '' && !label.startsWith(type)) return `${type} “${label}”`;
   // The fields of a summary are not listed.
   return (event.said?.short && label) || type;
+}
+
+/** `decision (outcome: commit)`, or `pay “$20”` if the label has the values of all fields. */
+export function describeUserMessage(trace: Trace, event: DisplayEvent): string {
+  const name = nameMessageType(trace, event);
+  const fields = getFields(event.said?.data ?? null);
+  const values = toWords(JSON.stringify(Object.values(fields)));
+  const isShown = values !== '' && toWords(name.slice(event.type.length)).endsWith(values);
+  return isShown ? name : formatWithFields(name, fields);
+}
+
+/** Removes the punctuation, and puts a space before each word or number. */
+function toWords(text: string): string {
+  return (text.match(/[\p{L}\d.-]+/gu) ?? []).map((word) => ` ${word}`).join('');
+}
+
+/** What a message does that reaches a paused node. */
+export function describeWait(node: string): string {
+  return `waits, because ${node} is paused`;
+}
+
+export function describeHeldTimer({ node, type, said }: DisplayEvent): string {
+  return `${node}’s “${said?.type ?? displayTimer(type)}” timer is due, but ${node} is paused`;
 }
 
 /** Returns the guide's labels for a `send` or a `call`, from longest to shortest. */
