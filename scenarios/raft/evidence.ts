@@ -124,3 +124,14 @@ export function findNoLeader(run: FaultyRun): string | null {
   };
   return selectNodes(run, 'S*').some(isLeader) ? null : 'No server is leader at the end.';
 }
+
+/** A client saves its command's number first. If it crashes then, it skips that command. */
+export function findUnsentCommand(run: FaultyRun): string | null {
+  const crash = selectEvents(run, { kind: 'crash' }).find(({ node, index }) => {
+    const last = run.events.findLast((one) => {
+      return one.index < index && one.node === node && ['persist', 'send'].includes(one.kind);
+    });
+    return last?.kind === 'persist' && last.part === 'client';
+  });
+  return citeEvent(crash, ({ node }) => `${node} crashed before it had sent its command`);
+}

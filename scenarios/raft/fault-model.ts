@@ -9,6 +9,7 @@ import {
   findNoLeader,
   findReusedNumber,
   findSlowServer,
+  findUnsentCommand,
   findUntimelyServer,
   findWrongRate,
   hasUndisturbedMajority,
@@ -106,7 +107,7 @@ const FOR_PROGRESS: readonly Assumption[] = [
     claims: ['a-command-commits', 'commits-with-broken-connections'],
     faults: ['crash', 'restart'],
     nodes: CLIENTS,
-    findEvidence: anyOf(findNodeFault('crash'), findAbortedCall),
+    findEvidence: anyOf(findNodeFault('crash'), findAbortedCall, findUnsentCommand),
     lesson: 'raft/duplicate-command',
   },
 ];

@@ -1,6 +1,6 @@
 /** Verdicts and diagnoses describe the edited run that they belong to. */
 import { expect, it } from 'vitest';
-import { crash, isolate, partition } from '../../sim-core/network/faults.ts';
+import { crash, isolate, partition, pause, resume } from '../../sim-core/network/faults.ts';
 import { explainEdits } from '../testing/diagnosed-run.ts';
 import { drop, faultAt, reboot } from '../testing/run-edited.ts';
 
@@ -38,4 +38,14 @@ it('does not count on a member that is leaving the ring', () => {
 it('blames a partition between a member and Record', () => {
   const text = explainEdits('ring/resize repaired', faultAt(313, partition(['C'], ['Record'])));
   expect(text).toContain('Progress assumes');
+});
+
+it('blames a pause in a job that a member runs to catch up', () => {
+  const paused = [faultAt(1437.769, pause('B')), faultAt(7509.336, resume('B'))];
+  const text = explainEdits(
+    'ring/master-dies on-raft 4',
+    ...paused,
+    ...reboot('R1', 4.362, 143.773),
+  );
+  expect(text).toContain('B was paused in a job');
 });

@@ -91,7 +91,8 @@ export function findPauseInJob(run: FaultyRun): string | null {
     const own = run.events.slice(0, index).filter((event) => event.node === node);
     const timer = own.findLast(({ type }) => type === 'work');
     const list = own.findLast(({ type }) => type === 'holds' || type === 'releases');
-    return timer?.kind === 'timerSet' || list?.type === 'holds';
+    // After a `take`, the member is busy with the job until its step.
+    return timer?.kind === 'timerSet' || timer?.kind === 'take' || list?.type === 'holds';
   });
   const [pause] = sortByRelevance(run, pauses.map(toIncident));
   return citeEvent(pause?.event, ({ node }) => `${node} was paused in a job`);

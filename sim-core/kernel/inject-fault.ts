@@ -39,20 +39,22 @@ export function endSwarm(world: World, rules: readonly Rule[]): void {
   rebuildRules(world);
 }
 
-/** Crashes the part's node if a mid-step crash is due after this effect. Returns true if it did. */
-export function crashIfDue(world: World, part: PartState, effect: string): boolean {
+/** Counts an effect of a part, and returns the mid-step crash that is due after it. */
+export function countEffect(world: World, part: PartState, effect: string): PendingCrash | null {
   let due: PendingCrash | null = null;
   for (const boundary of world.faultSchedule.boundaries) {
     const { node, part: partName, effect: kind, n } = boundary.script.crashAfter;
     if (node !== part.node.name || partName !== part.name || kind !== effect) continue;
     if (boundary.seen++ === n) due ??= boundary;
   }
-  if (due === null || world.core !== null) return false;
+  return world.core === null ? due : null;
+}
+
+export function crashInStep(world: World, part: PartState, due: PendingCrash): void {
   const { crashAfter, unsynced } = due.script;
-  const after = { part: part.name, effect, n: crashAfter.n };
+  const after = { part: part.name, effect: crashAfter.effect, n: crashAfter.n };
   const crashed = crash(world, part.node, { cause: -1, unsynced, after });
   if (crashed && due.by) world.faultSchedule.acted.add(due.by);
-  return crashed;
 }
 
 /** Applies a timed intervention, and marks it as applied if its target exists. */

@@ -13,14 +13,13 @@ import { compareNames } from '../base/names.ts';
 import type { Address } from '../base/names.ts';
 import type { Begin, Effect, End, Outgoing, PartCall, Payload, ReplyEffect } from './effects.ts';
 import { draftForStep, estimateBytes, record, setData, countEvent } from './emit.ts';
-import type { Fact, OnBehalf } from './facts.ts';
 import { listOutputs, passCrashPoint } from './decisions.ts';
 import { persist } from './disk.ts';
 import { closeInstance, crash, exit, openInstance } from './lifecycle.ts';
+import { recordFact, recordWriteFacts } from './record-fact.ts';
 import { callThread } from './thread-calls.ts';
-import { needsEvents } from './recorder.ts';
 import { noteResult } from './repeats.ts';
-import { crashIfDue } from './inject-fault.ts';
+import { countEffect, crashInStep } from './inject-fault.ts';
 import { isInputType } from './stepper.ts';
 import { clearTimer, setTimer } from './timers.ts';
 import { postMessage } from './transport.ts';
@@ -68,7 +67,10 @@ export function resumeEffects(
       const rest = { next: index + 1, within: 0, for: 'disk', freed: false } as const;
       awaitDisk(part.thread, { stepContext, effects, ...rest });
     }
-    if (world.faultSchedule.boundaries.length > 0 && crashIfDue(world, part, effect.type)) return;
+    const due = countEffect(world, part, effect.type);
+    if (due && effect.type === 'persist' && !blocked)
+      recordWriteFacts(world, stepContext, effects[index + 1]);
+    if (due) return crashInStep(world, part, due);
     if (blocked || crashAtPoint(world, stepContext, effects, index)) return;
   }
 }
@@ -202,8 +204,8 @@ function sendAll(
     if (outgoing === undefined) return null;
     const blocked = sendOne(world, stepContext, outgoing, { replyTo: null, reply: false });
     if (blocked) return { again: true, within: index };
-    if (world.faultSchedule.boundaries.length > 0 && crashIfDue(world, part, 'message'))
-      return null;
+    const due = countEffect(world, part, 'message');
+    if (due) crashInStep(world, part, due);
     if (node.lives !== lives) return null;
   }
   return null;
@@ -356,13 +358,4 @@ function endOperation(
   world.bytes += estimateBytes(data);
   record(world, setData(event, data));
   noteResult(world, event, key, value);
-}
-
-function recordFact(world: World, stepContext: StepContext, factEffect: Fact): void {
-  const { fact, for: request, ...fields } = factEffect as Fact & OnBehalf;
-  world.bytes += estimateBytes(fields);
-  if (!needsEvents(world.recorder, 'fact', fact)) return void countEvent(world);
-  const event = draftForStep(world, stepContext, 'fact', fact);
-  if (request !== undefined) event.request = request;
-  record(world, setData(event, fields));
 }

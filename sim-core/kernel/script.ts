@@ -35,7 +35,8 @@ export type EffectBoundary = Effect['type'] | 'message';
 
 /**
  * A mid-step crash just after the part's n-th effect of a kind (from 0). The step's remaining
- * effects never run. Writes that it already persisted may not have synced yet.
+ * effects never run, except for the facts that report a synced write (`recordWriteFacts`). Writes
+ * that it already persisted may not have synced yet.
  */
 export interface CrashAfter {
   readonly crashAfter: {

@@ -89,8 +89,9 @@ export const VERDICT_CORRECTIONS: readonly (Correction & { readonly code: string
 /** Finds the corrections that can apply to a spec. Checking their `events` requires a run. */
 export function findCorrections(spec: RunSpec): readonly Correction[] {
   const { scenario, variant, parameters } = spec;
-  return CORRECTIONS.filter(({ after, lessons, variants, above, isEdited }) => {
+  return CORRECTIONS.filter(({ after, lessons, variants, above, isEdited, edit }) => {
     if (isEdited && spec.interventions.length === 0) return false;
+    if (edit && !spec.interventions.some((one) => one.do === edit)) return false;
     if (!lessons.includes(scenario) || (variants && !variants.includes(variant))) return false;
     if (above && !(Number(parameters[above[0]]) > above[1])) return false;
     const lacks = RELEASES[after]?.lacks[scenario] ?? [];

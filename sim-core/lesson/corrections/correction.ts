@@ -1,7 +1,7 @@
 /** A correction of a rule or a claim, which changed released runs or their verdicts. */
 import type { Pattern } from '../../kernel/pattern.ts';
 import type { ScriptedFault } from '../../kernel/script.ts';
-import type { RunSpec } from '../../spec/spec.ts';
+import type { Intervention, RunSpec } from '../../spec/spec.ts';
 
 /** A correction applies to a run that meets all of its conditions. */
 export interface Correction {
@@ -14,6 +14,8 @@ export interface Correction {
   readonly above?: readonly [parameter: string, value: number];
   /** Only runs with an edit. Unlike `events`, this also recognises a delayed message. */
   readonly isEdited?: true;
+  /** Only runs with an edit of this kind. */
+  readonly edit?: Intervention['do'];
   /** Only runs that now contain one of these events. */
   readonly events?: readonly Pattern[];
   /** The claims whose verdicts can change although the run and its fingerprint stay the same. */

@@ -1,4 +1,4 @@
-/** Corrections after release 0.3.0, to claims that called correct behaviour a violation. */
+/** Corrections after release 0.3.0, to claims that misjudged an edited run. */
 import type { Correction } from './correction.ts';
 
 export const PREMISE_CORRECTIONS: readonly Correction[] = [
@@ -64,5 +64,34 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
     events: [{ kind: 'lose' }, { kind: 'fact', type: 'dropped' }],
     claims: ['short-requests-wait'],
     sentence: 'A request that was lost no longer counts as waiting behind another request.',
+  },
+  {
+    after: '0.3.0',
+    lessons: [
+      'live/ring',
+      'live/rpc',
+      'ring/false-suspicion',
+      'rpc/executed-twice',
+      'rpc/retry-storm',
+      'rpc/should-you-use-this',
+    ],
+    edit: 'crashAfter',
+    claims: [
+      'done-too-late',
+      'every-job-gets-a-result',
+      'every-resize-finishes',
+      'executed-twice',
+      'never-executed',
+      'result-recorded-twice',
+    ],
+    sentence: 'Work that a server has written to disk now counts, even if it crashes just after.',
+  },
+  {
+    after: '0.3.0',
+    lessons: ['proxy/sixty-percent'],
+    edit: 'crashAfter',
+    claims: ['never-fires', 'hides-what-stands-after-it'],
+    isUnexercised: true,
+    sentence: 'No handler is now expected of a master that crashes as it takes the last reply.',
   },
 ];

@@ -11,7 +11,7 @@ import {
 import { serializeState, stateUntilDecided } from '../../checkers/monitor-state.ts';
 import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { readCrash, type TraceEvent } from '../../trace/event.ts';
 import * as words from './batch-claim-words.ts';
 import { CallLog, listWork } from './call-log.ts';
 import { TABLE_ERROR } from './errors.ts';
@@ -141,11 +141,17 @@ function neverCalled(claim: ClaimInfo, workers: readonly NodeId[], why: string):
       const replied = new Set<NodeId>();
       const haveAllReplied = () => workers.every((name) => replied.has(name));
       let calls = 0;
+      let pushedAt = -1;
       return {
         see(event) {
           const isTableLost = event.kind === 'crash' && !workers.includes(event.node);
-          if (isTableLost && !haveAllReplied()) replied.clear();
-          if (event.kind === 'call' && event.type === 'push') replied.add(getSender(event));
+          // A crash in mid-step can come between the last reply and its handler.
+          const isCutShort = isTableLost && event.at === pushedAt && readCrash(event.data).after;
+          if (isTableLost && (isCutShort || !haveAllReplied())) replied.clear();
+          if (event.kind === 'call' && event.type === 'push') {
+            replied.add(getSender(event));
+            pushedAt = event.at;
+          }
           callLog.see(event);
           error.see(event);
           if (getHandlerCall(event)) calls++;
