@@ -170,3 +170,9 @@ it.each([partition, oneWay])('says that a side of a partition is empty', (split)
     'a partition with nobody on one side',
   );
 });
+
+it('does not count one timer as two', () => {
+  const timer = { node: 'S1', part: 'raft', timer: 'electionTimeout', key: '', n: 0 };
+  const story = tell('raft/election nearly-equal 1', { do: 'collide', timers: [timer, timer] });
+  expect(story).toContain('timer with itself');
+});

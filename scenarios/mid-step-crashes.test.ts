@@ -5,8 +5,9 @@ import { crashAfter, when } from '../sim-core/kernel/script.ts';
 import { findCorrections } from '../sim-core/lesson/corrections.ts';
 import { restart } from '../sim-core/network/faults.ts';
 import { run } from '../sim-core/run/run.ts';
+import { SCENARIOS as LIVE } from './live/scenarios.ts';
 import { scenario } from './rpc/executed-twice/scenario.ts';
-import { explainEdits, runEdits } from './testing/diagnosed-run.ts';
+import { explainEdits, runDiagnosed, runEdits } from './testing/diagnosed-run.ts';
 import { faultAt, reboot } from './testing/run-edited.ts';
 
 function rebootAfter(node, part, effect, n) {
@@ -62,4 +63,18 @@ it('explains a command that its client saved but never sent', () => {
   expect(explainEdits('raft/disruptive-server pre-vote 27', ...edits)).toContain(
     'A crashed before it had sent its command',
   );
+});
+
+it('explains a broadcast that reaches only one node', () => {
+  const edits = rebootAfter('Alice', 'user', 'message', 0);
+  const { diagnoses } = runEdits('classics/causal-broadcast causal 9397', ...edits);
+  expect(diagnoses.map(({ cause }) => cause)).toEqual(['assumption']);
+});
+
+it('explains a job that a live member ran but never reported', () => {
+  const batch = { do: 'command', at: ms(300), node: 'X', name: 'batch', args: ['4'] };
+  const [crash] = rebootAfter('C', 'client', 'persist', 1);
+  const spec = { scenario: 'live/ring', variant: 'correct', seed: 171, ends: ms(8000) };
+  const { diagnoses } = runDiagnosed(LIVE, { ...spec, interventions: [batch, crash] });
+  expect(diagnoses[0].evidence).toContain('C was dropped before job 4 was recorded');
 });

@@ -2,6 +2,7 @@
 import { ms } from '../../sim-core/base/time.ts';
 import { findEarlyEvent } from '../../sim-core/lesson/evidence/events.ts';
 import { OURS, TCP_NEVER_DUPLICATES, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_DISCARDS_NOTHING } from '../tcp-assumption.ts';
 
 const RELIABILITY = 'ZeroMQ guide, chapter 4, Designing Reliability';
 const FLOW_CONTROL = 'ZeroMQ guide, chapter 7, Transferring Files';
@@ -19,6 +20,7 @@ export const FAULT_MODEL: FaultModel = {
       lesson: 'kvs/lost-setroot',
       only: ['pubsub/slow-joiner'],
     },
+    { ...TCP_DISCARDS_NOTHING, claims: ['publishing-begins'], only: ['pubsub/slow-joiner'] },
     {
       sentence: 'P waits for both subscribers, so it assumes that neither stops for good.',
       source: 'ZeroMQ guide, chapter 2, Node Coordination',

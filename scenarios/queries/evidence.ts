@@ -50,7 +50,13 @@ export function findFailedStatement(run: FaultyRun): string | null {
     ({ part, data }) => part in SERVERS && getFields(data)['error'],
   );
   const own = all.filter(({ part }) => run.faults.some(({ node }) => node === SERVERS[part]));
-  const failed = own.length > 0 ? own : all;
+  const breaks = selectEvents(run, { kind: 'linkDown' }).filter(
+    ({ cause }) => run.events[cause]?.why === 'you',
+  );
+  const broken = all.filter((call) =>
+    breaks.some(({ node, at }) => node === call.node && at === call.at),
+  );
+  const failed = [own, broken].find(({ length }) => length > 0) ?? all;
   const query = findViolatedQuery(run);
   const jobs = failed.filter((call) => call.index < givenUp && getJobQuery(call) !== undefined);
   // A job's later failures, such as that of its rollback, follow from its first.

@@ -10,6 +10,7 @@ import {
   type Assumption,
   type FaultModel,
 } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_DISCARDS_NOTHING } from '../tcp-assumption.ts';
 import { DECISION, FLOWKIT } from './documents.ts';
 import {
   findFailedStatement,
@@ -136,6 +137,7 @@ const FOR_PROGRESS: readonly Assumption[] = [
     lesson: 'queries/error-is-for-ever',
     except: SELF_CLEANING,
   },
+  TCP_DISCARDS_NOTHING,
   {
     sentence: 'FlowKit assumes that its processes keep running: no other takes over their work.',
     source: `${FLOWKIT}, issue 4053`,

@@ -21,3 +21,9 @@ it('does not blame the logs if no majority is connected', () => {
   expect(text).toContain('No leader was elected after the last link broke.');
   expect(text).not.toContain('longer log');
 });
+
+it('expects no reply from the other side of the partition', () => {
+  const edit = { do: 'loseReplies', from: 24_709, until: 224_709, to: 'S1' };
+  const text = explainEdits('raft/leader-in-the-minority pre-vote 1', edit);
+  expect(text).toContain('A asked S3, on the other side of the partition.');
+});

@@ -45,7 +45,7 @@ const ASSUMPTIONS: readonly Omit<Assumption, 'source'>[] = [
     neededFor: 'safety',
     claims: ['executed-twice'],
     faults: ['loss', 'delay', 'partition', 'pause', 'restart', 'crash'],
-    nodes: ['Record'],
+    nodes: ['Record', ...MEMBERS],
     links: MEMBERS.map((member) => `${member}>Record`),
     findEvidence: findUnrecordedJob,
     lesson: 'ring/jobs',

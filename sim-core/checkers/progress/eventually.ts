@@ -1,4 +1,5 @@
 /** Liveness claims: something must happen at some point in the run, or by its end. */
+import { formatList } from '../../base/format.ts';
 import type { NodeId } from '../../base/names.ts';
 import {
   holds,
@@ -109,7 +110,7 @@ export function eachEventually(
           if (others.length === 0) return holds(observer.fine(), clients.length, witness);
           // A reply may still have arrived after its timeout.
           const ending = others.some((client) => timedOut.has(client)) ? ' in time.' : '.';
-          const sentence = observer.otherwise(others.join(' and ')).replace(/\.$/, ending);
+          const sentence = observer.otherwise(formatList(others)).replace(/\.$/, ending);
           return judgeMissingEvent(sentence, run, {
             witness,
             subjects: others,

@@ -9,7 +9,8 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
     isUnexercised: true,
     sentence:
       'S1 must delete its entry only if another leader commits first, and A can expect a reply ' +
-      'only if it runs and the partition lasts. Otherwise these claims are now not exercised.',
+      'only if it runs, asks its own side and the partition lasts. Otherwise these claims are ' +
+      'now not exercised.',
   },
   {
     after: '0.3.0',

@@ -3,7 +3,7 @@
  * is committed, because the clerk may crash afterwards and only the store has a record.
  */
 import type { NodeId } from '../../base/names.ts';
-import { count } from '../../base/format.ts';
+import { count, formatList } from '../../base/format.ts';
 import { holds, violated, type Claim, type ClaimInfo } from '../../checkers/claim.ts';
 import type { Judgement, RunEnd } from '../../checkers/claim.ts';
 import { createHistoryRecorder, POINT_FACTS } from '../../checkers/history.ts';
@@ -40,7 +40,7 @@ export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
         );
       const subjects = unserved.map(({ client }) => client);
       const witness = toWitness(unserved.map(({ writtenAt }) => writtenAt));
-      const sentence = `No response was stored for ${subjects.join(' and ')}.`;
+      const sentence = `No response was stored for ${formatList(subjects)}.`;
       return judgeMissingEvent(sentence, run, { witness, subjects });
     }),
   );

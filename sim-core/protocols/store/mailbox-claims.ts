@@ -4,7 +4,7 @@ import { createHistoryRecorder } from '../../checkers/history.ts';
 import { serializeState, toKeySet } from '../../checkers/monitor-state.ts';
 import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
-import { count } from '../../base/format.ts';
+import { count, formatList } from '../../base/format.ts';
 import { isLeftOpen } from '../../kernel/event.ts';
 import { getField } from './claims.ts';
 import { EVERY_LETTER_IS_POSTED, LETTER_LOST } from './mailbox-claim-words.ts';
@@ -79,7 +79,7 @@ export function everyLetterArrives(writers: readonly string[]): Claim {
           const witness = toWitness(posted.values());
           const others = writers.filter((writer) => !posted.has(writer));
           if (others.length === 0) return holds('Every letter was posted.', posted.size, witness);
-          const sentence = `${others.join(' and ')} never had a letter acknowledged.`;
+          const sentence = `${formatList(others)} never had a letter acknowledged.`;
           return judgeMissingEvent(sentence, run, { witness });
         },
       };

@@ -9,7 +9,7 @@ import { statelessObserver } from '../../checkers/observer.ts';
 import { eventCount, type Measure } from '../../checkers/measure.ts';
 import { eventually, judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { toWitness, readFact } from '../../checkers/stated.ts';
-import { count } from '../../base/format.ts';
+import { count, formatList } from '../../base/format.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import {
   MISMATCH_NOTICED,
@@ -78,7 +78,7 @@ export function readerGetsAPair(readers: readonly string[]): Claim {
           const witness = toWitness(taken.values());
           const others = readers.filter((reader) => !taken.has(reader));
           if (others.length === 0) return holds('Every reader got a pair.', taken.size, witness);
-          return judgeMissingEvent(`${others.join(' and ')} never accepted a pair.`, run, {
+          return judgeMissingEvent(`${formatList(others)} never accepted a pair.`, run, {
             witness,
           });
         },

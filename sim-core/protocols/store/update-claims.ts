@@ -77,8 +77,7 @@ export function everyLossIsNoticed(): Claim {
 }
 
 function describeLoss({ writer, key, version }: Loss): string {
-  const replaced = `${writer} overwrote version ${version - 1} of ${key}`;
-  return `${replaced} but had only read version ${version - 2} or older.`;
+  return `${writer} overwrote version ${version - 1} of ${key} without having read it.`;
 }
 
 export interface LossCounts {

@@ -151,7 +151,7 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
       const { node, effect } = edit.crashAfter;
       const own = log.events.find((one) => isCrashAfter(one, edit.crashAfter));
       const crashes = classifyTriggered({ type: 'crash', node }, log, own?.at);
-      if (effect !== 'send') return crashes;
+      if (effect !== 'send' && effect !== 'message') return crashes;
       // The rest of a broadcast is lost.
       const links = selectLinks(log, ({ from }) => from === node);
       const action = `crashed ${node} between two sends`;

@@ -1,4 +1,5 @@
 /** Edits in a story: the event at which each one took effect, and a sentence that says so. */
+import { canonical } from '../../base/json.ts';
 import { formatRoundedTime } from '../../base/time.ts';
 import type { Intervention, TimerName } from '../../kernel/interventions.ts';
 import { THAT_NODE, THAT_PEER, toCommandFault, type Fault } from '../../network/faults.ts';
@@ -171,6 +172,9 @@ function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Word
       };
     case 'collide': {
       const [first, second] = edit.timers.map(nameTimer);
+      const [one, other] = edit.timers.map((timer) => canonical({ ...timer }));
+      if (one === other)
+        return { sentence: `You align ${first} with itself`, label: 'You align a timer' };
       const timers = first === second ? `two of ${first}s` : `${first} and ${second}`;
       return {
         sentence: `You set ${timers} to fire at the same time`,
@@ -232,7 +236,7 @@ function describeMessageEdit(trace: Trace, edit: MessageEdit, event: TraceEvent)
     case 'last':
       return event.kind === 'delay'
         ? say('hold', ` behind the messages that are already on their way to ${send.peer}`)
-        : say('reorder', ', but no other message can overtake it');
+        : say('reorder', ', which does not delay it');
     case 'loseReplies': {
       const until = formatRoundedTime(edit.until);
       const replies = `every reply${edit.to === undefined ? '' : ` to ${edit.to}`}`;

@@ -29,6 +29,7 @@ export function nameMessage(trace: Trace, event: DisplayEvent): string {
 function nameReply(trace: Trace, { index, said }: DisplayEvent): string {
   if (!said) return 'reply';
   const label = formatReply(trace.event(findSend(trace, index)).said?.data ?? null);
+  if (label.endsWith('…')) return 'reply';
   return label.startsWith('reply ') ? `“${label}”` : `reply “${nameError(joinLines(label))}”`;
 }
 

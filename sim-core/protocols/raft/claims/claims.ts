@@ -233,8 +233,7 @@ class LeaderCompleteness implements Monitor {
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
-    const entries = count(this.compared, 'committed entry');
-    const sentence = `Later leaders were checked for ${entries} and had them all.`;
+    const sentence = 'Each leader had all entries that were committed in earlier terms.';
     return holds(
       this.compared ? sentence : 'No commit was followed by a leader of a later term.',
       this.compared,

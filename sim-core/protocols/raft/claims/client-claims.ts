@@ -231,12 +231,19 @@ export function minorityClientNotAcked(client: NodeId, sides?: Sides): Claim {
 export function minorityClientGetsNoReply(client: NodeId, sides?: Sides, grace: Micros = 0): Claim {
   return {
     ...MINORITY_CLIENT_GETS_NO_REPLY,
-    memory: grace > 0 ? NEEDS_TIME : { eventKinds: CLIENT_EVENTS, isAboutTheEnd: true },
+    memory:
+      grace > 0 ? NEEDS_TIME : { eventKinds: [...CLIENT_EVENTS, 'send'], isAboutTheEnd: true },
     monitor() {
       const tracker = new MinorityClient(client, new PartitionTracker(sides));
+      const across = sides?.filter((side) => !side.includes(client)).flat() ?? [];
+      let asked = '';
       return {
-        see: (event) => tracker.see(event),
-        state: () => tracker.state(),
+        see(event) {
+          tracker.see(event);
+          if (event.kind === 'send' && event.node === client && tracker.calls > 0)
+            asked ||= event.peer;
+        },
+        state: () => [tracker.state(), across.includes(asked)],
         verdict() {
           const { calls, replied, begun, until, hasCrashed } = tracker;
           if (hasCrashed && !replied) return holds(`${client} crashed during the partition.`, 0);
@@ -244,6 +251,8 @@ export function minorityClientGetsNoReply(client: NodeId, sides?: Sides, grace: 
             return holds(`${client} was paused, so it could not read a reply.`, 0);
           if (calls > 0 && !replied && tracker.waited < grace)
             return holds(`The partition healed before ${client} could expect a reply.`, 0);
+          if (!replied && across.includes(asked))
+            return holds(`${client} asked ${asked}, on the other side of the partition.`, 0);
           const noReplyText = `${client} sent a command, and got no reply to it while partitioned.`;
           if (calls > 0 && !replied)
             return violated(noReplyText, [begun, until].filter(isEvent), calls);

@@ -202,8 +202,7 @@ class CommittedEntryLost implements Monitor {
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
-    const commands = count(this.compared, 'acknowledged command');
-    const sentence = `Later leaders were checked for ${commands} and had them all.`;
+    const sentence = 'Each new leader had all commands that were acknowledged before its election.';
     return holds(this.compared ? sentence : 'No leader was elected after an ack.', this.compared);
   }
 
