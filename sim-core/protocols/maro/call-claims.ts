@@ -265,7 +265,7 @@ export function workIsDone(workers: readonly NodeId[]): Claim {
       const seen = { witness: [...witness, run.events - 1], subjects: names };
       return judgeMissingEvent(`${formatList(names)} finished no work.`, run, seen);
     }
-    return holds(`${count(living.length, 'worker')} finished some work.`, living.length, witness);
+    return holds(`${formatList(living)} finished some work.`, living.length, witness);
   });
   return { ...claim, coordinator: 'master' };
 }
