@@ -164,7 +164,7 @@ test('by keyboard alone: open the actions in the diagram and in a table', async 
   await page.getByRole('grid', { name: 'Events' }).press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Delay by 10 ms' }).press('Enter');
   await expect(edits(page).getByRole('listitem')).toHaveText([
-    /^Delay (“.+”|a reply) from server to A by 10 ms$/,
+    /^Delay (a reply )?“.+” from server to A by 10 ms$/,
   ]);
 });
 
