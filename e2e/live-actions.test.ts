@@ -87,7 +87,7 @@ test('a suggestion switches its bug on, and its steps give their lines', async (
   // The run pauses by itself while the reply is in flight.
   await expect(button(page, 'Play')).toBeVisible();
   await button(page, /^Step 2 of 2/).click();
-  await expect(results(page)).toContainText(/A> deposit 10.*Drop S’s reply to A/);
+  await expect(results(page)).toContainText(/A> deposit 10.*Drop S’s “A#1: balance 10” to A/);
   await button(page, 'Pause').click();
   await button(page, 'Undo').click();
   await expect(button(page, /^Step 2 of 2/)).toBeVisible();

@@ -97,9 +97,9 @@ test('a result follows the faults before it, and a race is told long after it', 
   const lines = [
     'A put car 1',
     'B update car 2',
-    'Hold A’s put to server',
+    'Hold A’s “put car=1” to server',
     'B’s update car 2 succeeded',
-    'Release A’s put to server',
+    'Release A’s “put car=1” to server',
     'A’s put car 1 failed: alias_already_exists (key exists)',
     'B’s update and A’s put overlapped on car, and B’s update arrived first.',
   ];

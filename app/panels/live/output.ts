@@ -2,16 +2,18 @@
 import { getFields, getOwn } from '../../../sim-core/base/fields.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { describeTimer, stateFault } from '../../../sim-core/lesson/describe-fault.ts';
+import { messageKey } from '../../../sim-core/network/interventions.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
 import type { Command, RunSpec, TimedAction } from '../../../sim-core/spec/spec.ts';
 import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
 import { shortHash } from '../../../sim-core/trace/display-message.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
-import type { DisplayNames } from '../../../sim-core/trace/guide.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { findNamedSend, nameMessage } from '../../../sim-core/trace/words/messages.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { describeCall, describeEvent, describeEnd } from '../../model/text/sentences.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import { listRaces, type Race } from './races.ts';
 import { formatSides } from './splits.ts';
 
@@ -181,10 +183,10 @@ function describeWait(command: Given, { trace, spans }: Run): Outcome | null {
 const SIGNS_OF_WORK: readonly EventKind[] = ['send', 'open', 'close', 'note'];
 
 /** The window drops old faults, so they come from the spec. */
-function listFaults({ interventions }: RunSpec, { ends, data }: Trace): OutputLine[] {
+function listFaults({ interventions }: RunSpec, trace: Trace): OutputLine[] {
   return interventions.slice(-MAX_LINES).flatMap((one) => {
-    if (!('at' in one) || one.do === 'command' || one.at > ends) return [];
-    return [{ ...PLAIN, at: one.at, text: describeAction(one, data.guide?.words) }];
+    if (!('at' in one) || one.do === 'command' || one.at > trace.ends) return [];
+    return [{ ...PLAIN, at: one.at, text: describeAction(one, trace) }];
   });
 }
 
@@ -195,14 +197,19 @@ const MESSAGE_VERBS = {
   release: 'Release',
 } as const;
 
+/** A message keeps the name of its arrow after it has left the window. */
+const messageNames = new WeakMap<Trace['nodes'], Map<string, string>>();
+
 /** The numbers that identify a message or a timer in the lab mean nothing here. */
-function describeAction(
-  one: Exclude<TimedAction, { do: 'command' }>,
-  words: DisplayNames | undefined,
-): string {
+function describeAction(one: Exclude<TimedAction, { do: 'command' }>, trace: Trace): string {
+  const words = trace.data.guide?.words;
   if (one.do === 'hurry') return `${describeTimer({ ...one, n: 0 }, words)} fires`;
   if (one.do !== 'fault') {
-    const name = getOwn(words?.messages ?? {}, one.type) || one.type;
+    const names = memoize(messageNames, trace.nodes, () => new Map<string, string>());
+    const name = memoize(names, `${one.at} ${messageKey(one)}`, () => {
+      const send = findNamedSend(trace, one);
+      return send ? nameMessage(trace, send) : getOwn(words?.messages ?? {}, one.type) || one.type;
+    });
     return `${MESSAGE_VERBS[one.do]} ${one.from}’s ${name} to ${one.to}`;
   }
   const wall = one.fault.type === 'partition' ? one.fault.wall : null;

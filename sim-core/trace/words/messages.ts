@@ -35,15 +35,22 @@ function nameReply(trace: Trace, { index, said }: DisplayEvent): string {
 
 /** Names the message of an edit, with its route. Without an arrow, it has its type and number. */
 export function nameEditedMessage(trace: Trace, name: MessageName): string {
-  const { from, to, type, n, copy } = name;
+  const send = findNamedSend(trace, name);
+  if (!send) return describeMessage(name);
+  const label = nameMessage(trace, send).replace(/^reply\b/, 'a reply');
+  return `${name.copy > 0 ? 'a duplicate of ' : ''}${label} from ${name.from} to ${name.to}`;
+}
+
+export function findNamedSend(
+  trace: Trace,
+  { from, to, type, n }: MessageName,
+): DisplayEvent | null {
   for (let index = 0; index < trace.length; index++) {
     if (trace.kind(index) !== 'send' || trace.type(index) !== type) continue;
     const send = trace.event(index);
-    if (send.node !== from || send.peer !== to || send.n !== n) continue;
-    const label = nameMessage(trace, send).replace(/^reply\b/, 'a reply');
-    return `${copy > 0 ? 'a duplicate of ' : ''}${label} from ${from} to ${to}`;
+    if (send.node === from && send.peer === to && send.n === n) return send;
   }
-  return describeMessage(name);
+  return null;
 }
 
 /** "S2’s “election timeout” timer" */
