@@ -2,7 +2,6 @@
 import { getFields, getOwn } from '../../../sim-core/base/fields.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { describeTimer, stateFault } from '../../../sim-core/lesson/describe-fault.ts';
-import { messageKey } from '../../../sim-core/network/interventions.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
 import type { Command, RunSpec, TimedAction } from '../../../sim-core/spec/spec.ts';
 import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
@@ -206,7 +205,7 @@ function describeAction(one: Exclude<TimedAction, { do: 'command' }>, trace: Tra
   if (one.do === 'hurry') return `${describeTimer({ ...one, n: 0 }, words)} fires`;
   if (one.do !== 'fault') {
     const names = memoize(messageNames, trace.nodes, () => new Map<string, string>());
-    const name = memoize(names, `${one.at} ${messageKey(one)}`, () => {
+    const name = memoize(names, JSON.stringify(one), () => {
       const send = findNamedSend(trace, one);
       return send ? nameMessage(trace, send) : getOwn(words?.messages ?? {}, one.type) || one.type;
     });
