@@ -7,6 +7,7 @@ import {
   OURS,
   TCP_NEVER_DUPLICATES,
 } from '../../sim-core/lesson/fault-model.ts';
+import { TCP_DISCARDS_NOTHING } from '../tcp-assumption.ts';
 import { prose } from '../vocabulary.ts';
 import {
   findLateSubscription,
@@ -40,14 +41,7 @@ const STAYS_SUBSCRIBED: Assumption = {
 export const FAULT_MODEL: FaultModel = {
   assumptions: [
     TCP_NEVER_DUPLICATES,
-    {
-      sentence: 'Flux runs over TCP, which loses no message while the connection stays up.',
-      source: 'RFC 9293, section 2.2',
-      neededFor: 'safety',
-      faults: ['loss'],
-      isSilent: true,
-      lesson: 'kvs/lost-setroot',
-    },
+    { ...TCP_DISCARDS_NOTHING, neededFor: 'safety', lesson: 'kvs/lost-setroot' },
     {
       sentence: prose`The store assumes that rank0 keeps running: a restart loses every commit since
         the last checkpoint.`,

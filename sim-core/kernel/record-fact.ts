@@ -20,7 +20,7 @@ export function recordFact(
   recorder?.event(setData(event, fields));
 }
 
-/** If only these facts follow a write, they say what it has made durable. */
+/** These facts report a write's result. Raft lists `applied` with them, and is left out. */
 const WRITE_FACTS: readonly FactName[] = ['executed', 'committed'];
 
 /**

@@ -81,7 +81,7 @@ function toWords(text: string): string {
   return (text.match(/[\p{L}\d.-]+/gu) ?? []).map((word) => ` ${word}`).join('');
 }
 
-/** What a message does that reaches a paused node. */
+/** Ends a sentence about a message that reaches a paused node. */
 export function describeWait(node: string): string {
   return `waits, because ${node} is paused`;
 }
