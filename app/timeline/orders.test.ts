@@ -182,7 +182,7 @@ it('places step numbers and the reason without overlaps', () => {
       ...[...steps, ...(stuck ? [stuck] : [])].map(({ label }) =>
         labelBox(label!.text, 'words', label!),
       ),
-      ...scene.bars.flatMap(({ label }) => (label ? [labelBox(label.text, 'code', label)] : [])),
+      ...scene.bars.flatMap(({ label }) => (label ? [labelBox(label.text, 'words', label)] : [])),
     ];
     const cross = boxAround(stuck ?? { x: 0, y: 0 }, 10, 10);
     for (const [i, a] of words.entries()) {

@@ -39,9 +39,7 @@ export interface Pen {
 }
 
 function getFont(face: FontFace, size: number): string {
-  if (face === 'words') return `500 ${size}px "Inter Variable", sans-serif`;
-  const font = face === 'value' ? `600 ${size + 1}px` : `${size}px`;
-  return `${font} "JetBrains Mono Variable", monospace`;
+  return `${face === 'value' ? 600 : 500} ${size}px "Inter Variable", sans-serif`;
 }
 
 function tracePath(brush: Brush, path: Polyline): void {

@@ -6,9 +6,9 @@ const PLOT = { left: 0, right: 400, top: 0, bottom: 200 };
 it('places no label over another', () => {
   const placer = new LabelPlacer(PLOT);
   const spot = { x: 100, y: 100, align: 'left' } as const;
-  expect(placer.place('put', 'code', spot)).toMatchObject({ text: 'put', x: 100, y: 100 });
-  expect(placer.place('get', 'code', { ...spot, x: 105 })).toBeNull();
-  expect(placer.place('get', 'code', { ...spot, y: 120 })).not.toBeNull();
+  expect(placer.place('put', 'words', spot)).toMatchObject({ text: 'put', x: 100, y: 100 });
+  expect(placer.place('get', 'words', { ...spot, x: 105 })).toBeNull();
+  expect(placer.place('get', 'words', { ...spot, y: 120 })).not.toBeNull();
 });
 
 it('omits a label that would leave the plot or cover a mark', () => {
@@ -20,24 +20,24 @@ it('omits a label that would leave the plot or cover a mark', () => {
 
 it('reserves more room for a larger label', () => {
   const placer = new LabelPlacer(PLOT);
-  placer.block({ left: 100 + textWidth('commit', 'code') + 4, right: 400, top: 0, bottom: 200 });
+  placer.block({ left: 100 + textWidth('commit', 'words') + 4, right: 400, top: 0, bottom: 200 });
   const spot = { x: 100, y: 100, align: 'left' } as const;
-  expect(placer.fits('commit', 'code', spot)).toBe(true);
-  expect(placer.fits('commit', 'code', { ...spot, size: 15 })).toBe(false);
+  expect(placer.fits('commit', 'words', spot)).toBe(true);
+  expect(placer.fits('commit', 'words', { ...spot, size: 15 })).toBe(false);
 });
 
 it('frees the place of a removed label, and takes it again when the label is restored', () => {
   const placer = new LabelPlacer(PLOT);
   const spot = { x: 60, y: 100, align: 'left' } as const;
-  const label = placer.place('a label across stripes', 'code', spot)!;
+  const label = placer.place('a label across stripes', 'words', spot)!;
   placer.remove(label);
-  expect(placer.fits('another label, as wide', 'code', spot)).toBe(true);
-  placer.restore(label, 'code');
-  expect(placer.fits('get', 'code', spot)).toBe(false);
+  expect(placer.fits('another label, as wide', 'words', spot)).toBe(true);
+  placer.restore(label, 'words');
+  expect(placer.fits('get', 'words', spot)).toBe(false);
 });
 
 it('fits a font size to a width, within the limits', () => {
-  const width = textWidth('commit', 'code', 13.5);
-  expect([20, 12].map((max) => fitFontSize('commit', 'code', width, max))).toEqual([13, 12]);
-  expect(fitFontSize('commit', 'code', 1, 20)).toBe(FONT_SIZE);
+  const width = textWidth('commit', 'words', 16.5);
+  expect([20, 15].map((max) => fitFontSize('commit', 'words', width, max))).toEqual([16, 15]);
+  expect(fitFontSize('commit', 'words', 1, 20)).toBe(FONT_SIZE);
 });

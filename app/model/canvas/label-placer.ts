@@ -1,30 +1,44 @@
 /** Label placement. A label is placed if it overlaps nothing, and is omitted otherwise. */
 import { overlaps, type Box, type Label } from './geometry.ts';
 
-/**
- * Font faces. `code` is the monospaced JetBrains Mono, for identifiers. `value` is the same font,
- * bold and larger, for a lesson's key values. `words` is Inter, for all other text.
- */
-export type FontFace = 'code' | 'value' | 'words';
+/** Weights of the text font. `value` is bolder, for what a lane holds and for the story's steps. */
+export type FontFace = 'value' | 'words';
 
 /** The smallest font size, and the default. */
-export const FONT_SIZE = 11;
-
-/** Character widths in ems: exact for JetBrains Mono, slightly generous for Inter. */
-const ADVANCE: Readonly<Record<FontFace, number>> = { code: 0.6, value: 0.655, words: 0.54 };
+export const FONT_SIZE = 14;
 
 /** Line height of a label. */
-export const LINE_HEIGHT = FONT_SIZE + 3;
+export const LINE_HEIGHT = FONT_SIZE + 2;
+
+/** The average width of a character, for cutting a text to a width. */
+export const CHARACTER_WIDTH = 0.53 * FONT_SIZE;
+
+const STRETCH: Readonly<Record<FontFace, number>> = { value: 1.04, words: 1.02 };
 
 export function textWidth(text: string, face: FontFace, size: number = FONT_SIZE): number {
-  return text.length * size * ADVANCE[face];
+  return measureEms(text) * size * STRETCH[face];
 }
 
-/** Estimates a text's width in Inter by its letters, where a border would show a larger error. */
+const LETTER_EMS = 0.585;
+const ASCII_EMS = Array.from({ length: 128 }, (_, code) =>
+  measureLetter(String.fromCharCode(code)),
+);
+
+/** Estimates a text's width in Inter by its letters, so that layout needs no canvas. */
 export function measureEms(text: string): number {
-  const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
-  const narrow = 0.3 * count(/[ ijl.,:;’'I]/g) + 0.2 * count(/[frt1]/g);
-  return 0.585 * text.length - narrow + 0.1 * count(/[A-Z]/g) + 0.27 * count(/[mwMW]/g);
+  let ems = 0;
+  for (let i = 0; i < text.length; i++) {
+    ems += ASCII_EMS[text.charCodeAt(i)] ?? measureLetter(text.charAt(i));
+  }
+  return ems;
+}
+
+function measureLetter(letter: string): number {
+  // East Asian characters are square.
+  if (/[\u2e80-\ud7ff]/.test(letter)) return 1;
+  const narrow = /[ ijl.,:;’'I]/.test(letter) ? 0.3 : /[frt1]/.test(letter) ? 0.2 : 0;
+  const wide = (/[A-Z]/.test(letter) ? 0.1 : 0) + (/[mwMW]/.test(letter) ? 0.27 : 0);
+  return LETTER_EMS - narrow + wide;
 }
 
 /** Returns the largest font size up to `max` at which the text fits, or else the smallest size. */
@@ -48,7 +62,7 @@ export function labelBox(text: string, face: FontFace, anchor: LabelAnchor): Box
 }
 
 /** Calls `find` on each item in turn and returns the first non-null result. */
-export function findFirst<T, R>(items: readonly T[], find: (item: T) => R | null): R | null {
+export function findFirst<T, R>(items: Iterable<T>, find: (item: T) => R | null): R | null {
   for (const item of items) {
     const found = find(item);
     if (found !== null) return found;

@@ -87,7 +87,7 @@ export function demandForLaneText(
   const { trace, spans, operations } = traceIndex;
   const bars = operations.longest(story, MAX_INTERVALS).map((number): Demand => {
     const labels = getBarLabels(traceIndex, spans.operations[number]!);
-    const width = Math.min(170, textWidth(labels[1] ?? labels[0] ?? '', 'code') + 12);
+    const width = Math.min(170, textWidth(labels[1] ?? labels[0] ?? '', 'words') + 12);
     const [from, until] = [operations.starts[number]!, operations.ends[number]!];
     return { from, until, width, rank: 'text' };
   });
@@ -131,7 +131,7 @@ function demandForLabels(trace: Trace, arrows: readonly TimedArrow[]): Demand[] 
   const measure = ({ span }: TimedArrow): number => {
     const { texts } = getLabelsOfMessage(trace, span.sent);
     const text = texts.find(({ length }) => length <= PLANNED_LABEL_LENGTH) ?? texts.at(-1);
-    return textWidth(text ?? '', 'code');
+    return textWidth(text ?? '', 'words');
   };
   const lastByPair = new Map<string, TimedArrow>();
   return arrows.flatMap((arrow): Demand[] => {

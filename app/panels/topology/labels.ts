@@ -59,7 +59,7 @@ function tagLabel(of: TrafficLabel['of'], label: Label | null): TrafficLabel[] {
 
 /** Places a label next to a message. Duplicates get no label. */
 function placeBeside(room: LabelPlacer, { words, at, copy }: MessageMark): Label | null {
-  return copy ? null : place(room, at, words, 'code');
+  return copy ? null : place(room, at, words, 'words');
 }
 
 /** Offset that clears a message's arrowhead. */

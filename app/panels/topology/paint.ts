@@ -64,8 +64,7 @@ export function paintTraffic(
   for (const { label, of } of options.labels) {
     const { palette } = options;
     const color = { message: palette.soft, held: palette.unknown, loss: palette.bad }[of];
-    const face = of === 'message' ? 'code' : 'words';
-    drawLabel(brush, label, { face, color, halo: palette.paper });
+    drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
   }
 }
 

@@ -82,7 +82,7 @@ function findArrows(
   const found = arrows.filter(({ sent }) => sends.includes(sent));
   return {
     paths: found.map(({ points }) => points),
-    labels: found.flatMap(({ label }) => (label ? [labelBox(label.text, 'code', label)] : [])),
+    labels: found.flatMap(({ label }) => (label ? [labelBox(label.text, 'words', label)] : [])),
   };
 }
 

@@ -47,7 +47,7 @@ export function layOutGraph(
     const centre = centres.get(vertex.id);
     if (!centre) return [];
     const box = boxAround(centre, boxWidth, BOX_HEIGHT);
-    const label = shorten(vertex.label, Math.floor((boxWidth - 6) / measure('x', 'code')));
+    const label = shorten(vertex.label, Math.floor((boxWidth - 6) / measure('x', 'value')));
     const text = describeVertex(vertex, graph, cycle);
     return [{ box, label, text, style: vertex.style, event: vertex.event }];
   });
@@ -81,7 +81,7 @@ interface Placement {
 }
 
 function placeCells(graph: Graph, grid: GraphGrid, width: number, maxWidth: number): Placement {
-  const names = graph.vertices.map(({ label }) => measure(shorten(label, MAX_LABEL), 'code'));
+  const names = graph.vertices.map(({ label }) => measure(shorten(label, MAX_LABEL), 'value'));
   const boxWidth = Math.max(14, ...names) + 10;
   const labelWidth = Math.max(0, ...graph.edges.map((edge) => measure(labelEdge(edge), 'words')));
   const least = grid.isForest ? boxWidth + labelWidth + 14 : Math.max(boxWidth, labelWidth) + 14;

@@ -40,10 +40,10 @@ export interface GraphInset {
 export const GRAPH_HEIGHT = 168;
 
 /** Sizes of a log grid in CSS pixels. `key` is one line of the key below the grids. */
-export const GRID = { margin: 8, minWidth: 112, head: 27, row: 17, caption: 36, key: 18 } as const;
+export const GRID = { margin: 8, minWidth: 130, head: 27, row: 19, caption: 40, key: 20 } as const;
 
 /** Below this width, captions and keys take more lines. In CSS pixels. */
-const NARROW = { inset: 640, grid: 165 } as const;
+const NARROW = { inset: 640, grid: 200 } as const;
 
 const cache = new WeakMap<OpenRecording, Inset | null>();
 
@@ -54,7 +54,7 @@ export function getInset(run: OpenRecording): Inset | null {
 
 export function getInsetHeight(inset: Inset, width: number): number {
   if (inset.kind === 'graph') return GRAPH_HEIGHT;
-  if (inset.kind === 'deadlock') return isNarrow(width) ? 156 : 116;
+  if (inset.kind === 'deadlock') return isNarrow(width) ? 164 : 116;
   const { lines, height } = tileGrids(inset, width);
   return lines * height + GRID.key * (isNarrow(width) ? 2 : 1);
 }
@@ -76,7 +76,7 @@ export function tileGrids({ steps, servers }: LogsInset, insetWidth: number): Gr
   const lines = Math.ceil(steps.length / Math.max(1, Math.floor(room / GRID.minWidth)));
   const perLine = Math.ceil(steps.length / lines);
   const width = Math.min(260, Math.floor(room / perLine));
-  const caption = GRID.caption + (width < NARROW.grid ? 26 : 0);
+  const caption = GRID.caption + (width < NARROW.grid ? 32 : 0);
   return { perLine, lines, width, height: GRID.head + servers * GRID.row + caption };
 }
 

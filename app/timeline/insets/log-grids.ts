@@ -14,7 +14,7 @@ import { paintGrid, paintKey, type LogGrid } from './paint-log-grids.ts';
 import { measure, wrap } from './text.ts';
 
 /** Limits of a column's width, and the space between grids. In CSS pixels. */
-const COLUMN = { least: 23, most: 48 } as const;
+const COLUMN = { least: 23, most: 58 } as const;
 const GAP = 10;
 /** Space beside a server's name, for the cross that marks a crash. */
 const NAME_PADDING = 18;
@@ -22,7 +22,7 @@ const NAME_PADDING = 18;
 export function layOutLogGrids(trace: Trace, inset: LogsInset, width: number): InsetScene {
   const tiling = tileGrids(inset, width);
   const steps = inset.steps.map((one) => ({ ...one, logs: readStepLogs(trace, one.step.event) }));
-  const names = steps.flatMap(({ logs }) => logs.servers.map(({ name }) => measure(name, 'name')));
+  const names = steps.flatMap(({ logs }) => logs.servers.map(({ name }) => measure(name, 'value')));
   const nameWidth = Math.max(0, ...names) + NAME_PADDING;
   const room = tiling.width - GAP - nameWidth;
   const longest = Math.max(...steps.map(({ logs }) => logs.headings.length));

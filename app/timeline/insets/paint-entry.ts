@@ -20,8 +20,8 @@ export function paintEntry(brush: Brush, box: Box, entry: EntryLook, palette: Pa
   strokeBox(brush, box, pen, ENTRY_RADIUS);
   const term = `t${entry.term}`;
   const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2 + 0.5];
-  const style = { y, font: 'code', color } as const;
-  const width = measure(term + entry.label, 'code') + 3;
+  const style = { y, font: 'value', color } as const;
+  const width = measure(term + entry.label, 'value') + 3;
   if (entry.label === '' || width > box.right - box.left - 3) {
     return write(brush, term, { ...style, x, align: 'center' });
   }

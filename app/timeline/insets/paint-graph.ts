@@ -32,7 +32,7 @@ export function paintVertex(brush: Brush, vertex: VertexLook, palette: Palette):
     x: (box.left + box.right) / 2,
     y: (box.top + box.bottom) / 2 + 0.5,
     align: 'center',
-    font: 'code',
+    font: 'value',
     color: style === 'strong' ? paper : color,
   });
 }

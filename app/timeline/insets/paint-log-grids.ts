@@ -114,7 +114,7 @@ function paintRow(brush: Brush, grid: LogGrid, { server, y }: GridRow, palette: 
     paintLeader(brush, { left: origin.x, right, top, bottom }, palette);
   }
   const color = server.isDown ? palette.soft : palette.ink;
-  write(brush, server.name, { x: origin.x + 4, y: y + 0.5, align: 'left', font: 'name', color });
+  write(brush, server.name, { x: origin.x + 4, y: y + 0.5, align: 'left', font: 'value', color });
   if (server.isDown) paintCrash(brush, { x: origin.x + nameWidth - 6, y }, palette);
   const getCell = (column: number): Box => {
     return boxAround({ x: getColumnCentre(grid, column), y }, columnWidth - 4, GRID.row - 4);

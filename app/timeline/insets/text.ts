@@ -1,30 +1,25 @@
 /** Text of insets and exported logs. It has fixed sizes, because their space is reserved. */
-import type { Brush } from '../../model/canvas/brush.ts';
-import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
+import { drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import {
+  LINE_HEIGHT,
+  textWidth,
+  type FontFace,
+  type LabelAnchor,
+} from '../../model/canvas/label-placer.ts';
 
-/** Each font with its character width in CSS pixels: exact for code, an average for words. */
-const FONTS = {
-  words: { font: '500 11.5px "Inter Variable", sans-serif', advance: 5.9 },
-  name: { font: '600 12px "Inter Variable", sans-serif', advance: 7 },
-  title: { font: '600 13px "Inter Variable", sans-serif', advance: 7 },
-  code: { font: '600 11px "JetBrains Mono Variable", monospace', advance: 6.6 },
-} as const;
-
-export type InsetFont = keyof typeof FONTS;
-
-export const LINE = 14;
+export const LINE = LINE_HEIGHT;
 
 export interface TextStyle extends LabelAnchor {
-  readonly font: InsetFont;
+  readonly font: FontFace;
   readonly color: string;
 }
 
-export function measure(text: string, font: InsetFont): number {
-  return text.length * FONTS[font].advance;
+export function measure(text: string, font: FontFace): number {
+  return textWidth(text, font);
 }
 
 /** Breaks a text into lines at its spaces. */
-export function wrap(text: string, font: InsetFont, width: number): readonly string[] {
+export function wrap(text: string, font: FontFace, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const joined = `${lines.at(-1)} ${word}`;
@@ -35,11 +30,7 @@ export function wrap(text: string, font: InsetFont, width: number): readonly str
 }
 
 export function write(brush: Brush, text: string, { x, y, align, font, color }: TextStyle): void {
-  brush.font = FONTS[font].font;
-  brush.textAlign = align;
-  brush.textBaseline = 'middle';
-  brush.fillStyle = color;
-  brush.fillText(text, x, y);
+  drawLabel(brush, { text, x, y, align }, { face: font, color });
 }
 
 export function writeLines(brush: Brush, lines: readonly string[], style: TextStyle): void {

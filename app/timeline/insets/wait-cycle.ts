@@ -18,11 +18,11 @@ import { isNarrow, type DeadlockInset } from './inset.ts';
 import { LINE, measure, wrap, write, writeLines } from './text.ts';
 
 /** Sizes in CSS pixels: of a box, an arrow in a row, the step between rows, and the caption. */
-const BOX_HEIGHT = 30;
+const BOX_HEIGHT = 36;
 const ARROW_LENGTH = { wide: 130, least: 62, narrow: 84 } as const;
 const ROW_STEP = 66;
 const CAPTION_WIDTH = 300;
-const MARGIN = 12;
+const MARGIN = 8;
 
 interface CycleBox extends CycleLink {
   readonly name: string;
@@ -40,7 +40,7 @@ export function layOutWaitCycle(trace: Trace, inset: DeadlockInset, width: numbe
   const room = narrow ? width - 2 * MARGIN : Math.min(CAPTION_WIDTH, width / 3);
   const indent = narrow ? 0 : room + 3 * MARGIN;
   const left = Math.max(MARGIN, (width - indent - loopWidth) / 2);
-  const origin = { x: left + indent + boxWidth / 2, y: narrow ? 66 : 26 };
+  const origin = { x: left + indent + boxWidth / 2, y: narrow ? 74 : 26 };
   const boxes = links.map((link, position): CycleBox => {
     const { x, y } = placeOnLoop(position, links.length);
     const centre = { x: origin.x + x * pitch, y: origin.y + y * ROW_STEP };
@@ -52,7 +52,7 @@ export function layOutWaitCycle(trace: Trace, inset: DeadlockInset, width: numbe
   }));
   const heading = wrap(
     narrow && others.length > 0 ? 'Deadlock' : `Deadlock: ${summary}`,
-    'title',
+    'value',
     room,
   );
   const note = others.length > 0 ? `Also, ${others.join('; ')}.` : '';
@@ -68,7 +68,7 @@ export function layOutWaitCycle(trace: Trace, inset: DeadlockInset, width: numbe
       text: `${from.name} ${from.relation} ${to.name}`,
     })),
     paint(brush, palette) {
-      writeLines(brush, heading, { x, y, align: 'left', font: 'title', color: palette.bad });
+      writeLines(brush, heading, { x, y, align: 'left', font: 'value', color: palette.bad });
       const below = y + heading.length * LINE + 1;
       writeLines(brush, notes, { x, y: below, align: 'left', font: 'words', color: palette.soft });
       for (const arrow of arrows) paintArrow(brush, arrow, links.length, palette);
@@ -98,7 +98,8 @@ function nameLink({ vertices }: CycleLink): string {
 
 function measureLink(link: CycleLink): number {
   return (
-    Math.max(measure(nameLink(link), 'name'), measure(link.vertices[0]?.system ?? '', 'words')) + 16
+    Math.max(measure(nameLink(link), 'value'), measure(link.vertices[0]?.system ?? '', 'words')) +
+    16
   );
 }
 
@@ -159,10 +160,10 @@ function paintBox(
   const style = { x: centre.x, align: 'center' } as const;
   write(brush, name, {
     ...style,
-    y: centre.y - (system ? 6 : 0),
-    font: 'name',
+    y: centre.y - (system ? 7 : 0),
+    font: 'value',
     color: palette.ink,
   });
   if (system)
-    write(brush, system, { ...style, y: centre.y + 7, font: 'words', color: palette.soft });
+    write(brush, system, { ...style, y: centre.y + 8, font: 'words', color: palette.soft });
 }

@@ -40,8 +40,8 @@ export function paintLaneLogs(
     });
     let x = getLeft(columns.length) + GAP;
     for (const { label } of log.lost) {
-      const width = measure(label, 'code');
-      write(brush, label, { x, y, align: 'left', font: 'code', color: palette.bad });
+      const width = measure(label, 'value');
+      write(brush, label, { x, y, align: 'left', font: 'value', color: palette.bad });
       strokePath(brush, line(x, y + 5, x + width, y - 5), { color: palette.bad, width: 1.5 });
       x += width + 2 * GAP;
     }

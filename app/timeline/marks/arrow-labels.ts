@@ -83,7 +83,7 @@ function improveLabels(
   if (front.length > MAX_IMPROVED || drawing.plot.isLive) return arrows;
   const { placer, fontSize, traceIndex } = drawing;
   const improved = arrows.map((arrow) => ({ ...arrow }));
-  const sizes = [...new Set([fontSize, Math.ceil((fontSize + FONT_SIZE) / 2), FONT_SIZE])];
+  const sizes = [...new Set([fontSize, FONT_SIZE])];
   for (const arrow of sortByPriority(improved)) {
     const { label } = arrow;
     if (!label) continue;
@@ -93,7 +93,7 @@ function improveLabels(
     placer.remove(label);
     arrow.label =
       findFirst(choices, (wanted) => placeLabel(drawing, arrow, front, wanted)) ??
-      placer.restore(label, 'code');
+      placer.restore(label, 'words');
   }
   return improved;
 }
@@ -144,12 +144,12 @@ function placeLabel(
   const { clearance, neighbour } = traceIndex.trace.data.isStepwise
     ? IN_STEPS
     : { ...COST, clearance: 0 };
-  const neighbours = findNeighbours(points, front, textWidth(text, 'code', size));
+  const neighbours = findNeighbours(points, front, textWidth(text, 'words', size));
   for (const fraction of front.length > MAX_IMPROVED ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
     if (offMiddle > limit) break;
     for (const spot of listAnchors(segment, fraction, size)) {
-      const box = labelBox(text, 'code', spot);
+      const box = labelBox(text, 'words', spot);
       const isOnLane = plot.rows.some(({ y, half }) => Math.abs(spot.y - y) < half + size / 2 + 4);
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
       let cost = offMiddle + (isOnLane ? COST.onLane : 0) + (isOnLine ? onOwnLine : 0);
@@ -166,7 +166,7 @@ function placeLabel(
       if (cost <= limit) [best, limit] = [spot, cost - 0.01];
     }
   }
-  return best && placer.place(text, 'code', best);
+  return best && placer.place(text, 'words', best);
 }
 
 /** Returns the paths of the other arrows that a label of this width could touch. */
@@ -219,7 +219,7 @@ const REASON_OFFSETS = [10, -10, 34, 54] as const;
  * @param given the reasons placed so far; a broadcast gives each reason once
  */
 function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): Label | null {
-  const { traceIndex, placer, plot, fontSize } = drawing;
+  const { traceIndex, placer, plot } = drawing;
   const { trace, spans } = traceIndex;
   const { end, delays, until } = arrow;
   const spot = end === 'lost' ? arrow.points.at(-1) : (delays[0] ?? duplicateLabelPoint(arrow));
@@ -233,10 +233,9 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
   const text = end === 'lost' ? getLossLabel(why) : delayed;
   const broadcast = `${trace.cause(arrow.sent)} ${text}`;
   if (given.has(broadcast) && !arrow.isEdited) return null;
-  const size = Math.min(fontSize, FONT_SIZE + 2);
   const label = findFirst(REASON_OFFSETS, (offset) => {
     const align = offset > 0 ? 'left' : 'right';
-    return placer.place(text, 'words', { x: spot.x + offset, y: spot.y, align, size });
+    return placer.place(text, 'words', { x: spot.x + offset, y: spot.y, align });
   });
   if (label) given.add(broadcast);
   return label;

@@ -5,8 +5,7 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { filterIntervals, type Intervals } from '../../model/axis/intervals.ts';
 import { hasOwnStoryScale } from '../../model/axis/story.ts';
 import type { Emphasis } from '../../model/canvas/emphasis.ts';
-import { crossesBox, type Label } from '../../model/canvas/geometry.ts';
-import { labelBox, type FontFace } from '../../model/canvas/label-placer.ts';
+import type { Label } from '../../model/canvas/geometry.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getBackground, isBackgroundCall } from '../../model/trace-index/background.ts';
@@ -91,31 +90,6 @@ function styleForFrame({ traceIndex }: Drawing, arrows: ArrowMark[]): ArrowMark[
     const weight = arrow.weight === 'lit' && !isNear ? 'plain' : arrow.weight;
     return { ...arrow, weight, quiet: false, idle: false, isBackground: !isNear };
   });
-}
-
-/** Number of positions to try for a label, and the distance between them. */
-const SLIDE = { tries: 48, step: 9 } as const;
-
-/**
- * Returns the positions, from a label's own to `right`, at which no arrow of a frame crosses it.
- * Returns null outside a frame, where the arrows are too many and the search too slow for panning.
- */
-export function listClearSpots(
-  drawing: Drawing,
-  label: Label,
-  face: FontFace,
-  right: number,
-): Label[] | null {
-  if (!getFigure(drawing.traceIndex.trace)?.frame) return null;
-  return Array.from({ length: SLIDE.tries }, (_, n) => ({ ...label, x: label.x + n * SLIDE.step }))
-    .filter((spot) => labelBox(spot.text, face, spot).right <= right)
-    .filter((spot) => !isCrossedInFrame(drawing, spot, face));
-}
-
-export function isCrossedInFrame(drawing: Drawing, label: Label, face: FontFace): boolean {
-  if (!getFigure(drawing.traceIndex.trace)?.frame) return false;
-  const box = labelBox(label.text, face, label);
-  return getArrowLayout(drawing).front.some(({ points }) => crossesBox(points, box));
 }
 
 export function isInFront({ idle, isBackground, weight }: ArrowMark): boolean {

@@ -5,7 +5,7 @@ import {
   getThreadActivity,
   type BlockedInterval,
 } from '../../model/trace-index/thread-activity.ts';
-import { listClearSpots } from './arrow-layout.ts';
+import { listClearSpots } from './clear-spots.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { Box, Label } from '../../model/canvas/geometry.ts';
 import { getLaneValues } from '../../model/trace-index/lane-values.ts';
@@ -251,7 +251,7 @@ export function placeBandLabel(
   const x = Math.max(box.left, plot.area.left) + PADDING;
   const space = Math.min(box.right, plot.area.right) - x - PADDING;
   const slide = (label: Label): Label | null => {
-    const spots = listClearSpots(drawing, label, 'words', x + space + PADDING) ?? [label];
+    const spots = listClearSpots(drawing, label, 'words', x + space + PADDING);
     return findFirst(spots, (spot) => placer.place(label.text, 'words', spot));
   };
   const within = (text: string): Label | null => {

@@ -22,13 +22,19 @@ import {
 } from '../../model/canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
-import { isCrossedInFrame, listClearSpots } from './arrow-layout.ts';
+import { isCrossed, listClearSpots } from './clear-spots.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { findDiscsIn } from './steps.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
-import { findFirst, fitFontSize, LINE_HEIGHT, textWidth } from '../../model/canvas/label-placer.ts';
+import {
+  findFirst,
+  fitFontSize,
+  LINE_HEIGHT,
+  CHARACTER_WIDTH,
+  textWidth,
+} from '../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
 import { barBox, getBarLevel } from '../plot/row-layout.ts';
 import { hasOwnStoryScale } from '../../model/axis/story.ts';
@@ -73,7 +79,7 @@ export const bars = {
       // Arrows pass over the bars, so the text needs a halo.
       const halo = palette[label && contains(bar, label) ? fill : 'paper'];
       brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
-      drawLabel(brush, label, { face: 'code', color: palette[line], halo });
+      drawLabel(brush, label, { face: 'words', color: palette[line], halo });
     }
     brush.globalAlpha = 1;
   },
@@ -218,7 +224,7 @@ function placeOverWitness(drawing: Drawing, bar: BarMark): Label | null {
   if (!evidence.includes(bar.begun) && !evidence.includes(bar.ended)) return null;
   const operation = traceIndex.spans.operations[bar.operation]!;
   const text = getBarLabels(traceIndex, operation).at(-1) || operation.name;
-  const x = Math.min(bar.left + PADDING, plot.area.right - textWidth(text, 'code'));
+  const x = Math.min(bar.left + PADDING, plot.area.right - textWidth(text, 'words'));
   return { text, x: Math.max(x, plot.area.left + PADDING), y: centreY(bar), align: 'left' };
 }
 
@@ -258,7 +264,7 @@ function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange)
   const [whole = '', ...shorter] = labels;
   const placeClear = (text: string): Label | null => {
     const label = placeInside(drawing, text, bar, occupied);
-    return label && !isCrossedInFrame(drawing, label, 'code') ? label : null;
+    return label && !isCrossed(drawing, label, 'words') ? label : null;
   };
   return (
     placeClear(whole) ??
@@ -290,7 +296,7 @@ function countRoom({ plot }: Drawing, bar: BarMark, occupied: OccupiedRange): nu
     Math.min(right, occupied.left) - left,
     right - Math.max(left, occupied.right),
   ];
-  return Math.floor((Math.max(before, behind) - 2 * PADDING - 0.01) / textWidth('x', 'code'));
+  return Math.floor((Math.max(before, behind) - 2 * PADDING - 0.01) / CHARACTER_WIDTH);
 }
 
 /**
@@ -306,15 +312,16 @@ function placeInside(
   if (bar.bottom - bar.top < MIN_LABEL_HEIGHT) return null;
   const left = Math.max(bar.left, plot.area.left);
   const right = Math.min(bar.right, plot.area.right);
-  const needed = textWidth(text, 'code') + 2 * PADDING;
+  const needed = textWidth(text, 'words') + 2 * PADDING;
   const behind = Math.max(left, occupied.right);
   const start = left + needed <= Math.min(right, occupied.left) ? left : behind;
   if (start + needed > right) return null;
   const end = start < occupied.left ? Math.min(right, occupied.left) : right;
   const maxSize = Math.min(fontSize, bar.bottom - bar.top - 8);
-  const size = fitFontSize(text, 'code', end - start - 2 * PADDING, maxSize);
+  const size = fitFontSize(text, 'words', end - start - 2 * PADDING, maxSize);
   const label = { text, x: start + PADDING, y: centreY(bar), align: 'left', size } as const;
-  return listClearSpots(drawing, label, 'code', end)?.[0] ?? label;
+  const [clear = label] = listClearSpots(drawing, label, 'words', end);
+  return clear;
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */
@@ -336,8 +343,8 @@ function placeBeside(drawing: Drawing, bar: BarMark, text: string): Label | null
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
-  const clear = spots.filter((spot) => !isCrossedInFrame(drawing, { ...spot, text }, 'code'));
-  return findFirst(clear, (spot) => placer.place(text, 'code', spot));
+  const clear = spots.filter((spot) => !isCrossed(drawing, { ...spot, text }, 'words'));
+  return findFirst(clear, (spot) => placer.place(text, 'words', spot));
 }
 
 function centreY({ top, bottom }: BarMark): number {

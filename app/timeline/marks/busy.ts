@@ -39,7 +39,7 @@ export const works = {
   },
 
   paintWords(brush: Brush, { works }: BusyLayer, palette: Palette): void {
-    const style = { face: 'code', color: palette.soft, halo: palette.paper } as const;
+    const style = { face: 'words', color: palette.soft, halo: palette.paper } as const;
     for (const { label } of works) drawLabel(brush, label, style);
   },
 

@@ -47,7 +47,7 @@ function listCutLabels(scene: Scene): readonly string[] {
   const cut: string[] = [];
   brush.fillText = (text, x) => {
     const size = Number(/([\d.]+)px/.exec(brush.font)?.[1]);
-    const width = textWidth(text, brush.font.includes('Mono') ? 'code' : 'words', size);
+    const width = textWidth(text, 'words', size);
     const { textAlign } = brush;
     const right = x + (textAlign === 'left' ? width : textAlign === 'center' ? width / 2 : 0);
     if (text.length > 1 && right > scene.plot.stop! + 1) cut.push(text);

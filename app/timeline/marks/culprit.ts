@@ -16,7 +16,7 @@ export interface CulpritMark {
   readonly label: Label;
 }
 
-const CALLOUT = { size: 12, height: 18, padding: 7, pointer: 5, maxLength: 60 } as const;
+const CALLOUT = { size: 14, height: 20, padding: 7, pointer: 5, maxLength: 60 } as const;
 
 export const culprit = {
   layOut(drawing: Drawing): CulpritMark | null {

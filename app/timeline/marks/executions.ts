@@ -105,7 +105,7 @@ const HIT_RADIUS = 9;
 const MAX_MARKS = 120;
 /** Distance from the lane's edge to a tag's centre. */
 const OFFSET = 10;
-const TAG_SIZE = { width: 18, height: 13 } as const;
+const TAG_SIZE = { width: 22, height: 16 } as const;
 
 /**
  * Returns the side of the lane for tags: -1 (above), or 1 (below) for the last lane, because no

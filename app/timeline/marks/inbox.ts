@@ -79,7 +79,7 @@ export const inbox = {
   },
 
   paintWords(brush: Brush, { inbox }: Inbox, palette: Palette): void {
-    const style = { face: 'code', color: palette.soft, halo: palette.paper } as const;
+    const style = { face: 'words', color: palette.soft, halo: palette.paper } as const;
     for (const label of inbox.surplus) drawLabel(brush, label, style);
   },
 
@@ -178,7 +178,7 @@ function placeOverflowLabel(drawing: Drawing, { wait, row, count, until }: Overf
   if (drawing.furniture === 'bare' || left < drawing.plot.area.left) return [];
   const spot = { x: left, y: top < row.y ? top - 5 : bottom + 5, align: 'left' } as const;
   const text = `+${count}`;
-  drawing.placer.block(labelBox(text, 'code', spot));
+  drawing.placer.block(labelBox(text, 'words', spot));
   return [{ text, ...spot }];
 }
 
@@ -187,7 +187,7 @@ function placeLiveCount(drawing: Drawing, { wait, row, count, until }: Overflow)
   const { right, top } = tileBox(drawing, { ...wait, until, slot: 0 }, row);
   const text = `${count + 1} queued`;
   const spot = { x: Math.min(right, drawing.plot.area.right), y: top + 2, align: 'right' } as const;
-  const box = labelBox(text, 'code', spot);
+  const box = labelBox(text, 'words', spot);
   if (box.left < drawing.plot.area.left) return [];
   drawing.placer.block(box);
   return [{ text, ...spot }];

@@ -39,7 +39,7 @@ export function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): vo
 export function paintArrowLabel(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   brush.globalAlpha = arrow.weight === 'dim' ? 0.5 : 1;
   const color = arrowColor(arrow, palette);
-  drawLabel(brush, arrow.label, { face: 'code', color, halo: palette.paper });
+  drawLabel(brush, arrow.label, { face: 'words', color, halo: palette.paper });
   brush.globalAlpha = 1;
 }
 

@@ -14,7 +14,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { contains, line, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
-import { findFirst, textWidth } from '../../model/canvas/label-placer.ts';
+import { findFirst, CHARACTER_WIDTH } from '../../model/canvas/label-placer.ts';
 import type { Plot } from '../plot/plot.ts';
 import type { Row } from '../plot/row-layout.ts';
 
@@ -150,7 +150,7 @@ function layOutCaptioned(drawing: Drawing, strips: readonly PartitionStrip[]): P
     const together = strips.filter(({ from }) => from === start);
     const x = Math.max(plot.x(start), plot.area.left) + 2;
     const end = Math.min(plot.area.right, plot.x(starts[i + 1] ?? plot.visible.until));
-    const length = Math.floor((end - x - 12) / textWidth(' ', 'words'));
+    const length = Math.floor((end - x - 12) / CHARACTER_WIDTH);
     const describeAll = (form: LabelForm): string => {
       const labels = together.map(({ partition }) => describePartition(partition.wall, form));
       return [...new Set(labels)].join('; ');

@@ -98,7 +98,7 @@ function findCrossedLabels(scene: Scene, x: number): readonly Box[] {
     return mark?.label ? [labelBox(mark.label.text, 'words', mark.label)] : [];
   });
   const messages = arrows.flatMap(({ label, isKey }) => {
-    return label && isKey ? [labelBox(label.text, 'code', label)] : [];
+    return label && isKey ? [labelBox(label.text, 'words', label)] : [];
   });
   const discs = steps.map((mark) => boxAround(mark, 2 * STEP_RADIUS, 2 * STEP_RADIUS));
   const callout = scene.culprit ? [scene.culprit.callout] : [];

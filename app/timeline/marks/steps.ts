@@ -23,7 +23,7 @@ export interface StepLayer {
   readonly steps: readonly StepMark[];
 }
 
-export const STEP_RADIUS = 9;
+export const STEP_RADIUS = 10;
 const SPACING = 2 * STEP_RADIUS + 2;
 
 const cache = new WeakMap<Drawing, readonly StepMark[]>();

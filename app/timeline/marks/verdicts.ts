@@ -118,9 +118,6 @@ const MIN_DISTANCE = 12;
 /** Height of a row of labels. Rows stack upwards from the marks. */
 const ROW_HEIGHT = 17;
 
-/** The largest text that fits in a row. */
-const MAX_FONT_SIZE = 13;
-
 /** Half the width of a mark. */
 const MARK_RADIUS = 7;
 
@@ -214,21 +211,19 @@ function placeLabel(
 
 /** Tries beside the mark, then above it, then any free space in the plot area. */
 function tryLabel(
-  { placer, fontSize }: Drawing,
+  { placer }: Drawing,
   free: LabelPlacer,
   mark: VerdictMark,
   avoided: readonly VerdictMark[],
 ): Label | null {
   const { x, y, words } = mark;
   const beside: LabelAnchor[] = [
-    { x: x + 11, y, align: 'left' },
-    { x: x - 11, y, align: 'right' },
+    { x: x + 11, y: y - 1, align: 'left' },
+    { x: x - 11, y: y - 1, align: 'right' },
   ];
-  const size = Math.min(fontSize, MAX_FONT_SIZE);
-  const large = beside.map((spot) => ({ ...spot, y: y - 1, size }));
   const isClear = (spot: LabelAnchor): boolean =>
     !avoided.some((other) => isOver(other, words, spot));
-  const near = [...large, ...beside, ...anchorsAbove(mark, words, ROW_HEIGHT)].filter(isClear);
+  const near = [...beside, ...anchorsAbove(mark, words, ROW_HEIGHT)].filter(isClear);
   const high = [ROW_HEIGHT, 2 * ROW_HEIGHT]
     .flatMap((up) => anchorsAbove(mark, words, up))
     .filter(isClear);

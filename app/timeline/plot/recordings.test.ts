@@ -123,7 +123,7 @@ describe('a log', () => {
     expect(texts[5]).toBe('Sending the request 10 to a peer');
     expect(texts).not.toContain('');
     const boxes = logNotes.flatMap(({ lines }) =>
-      lines.map((one) => labelBox(one.text, 'code', one)),
+      lines.map((one) => labelBox(one.text, 'words', one)),
     );
     expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
   });

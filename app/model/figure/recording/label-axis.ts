@@ -62,7 +62,7 @@ function demandForBars(run: AxisSource): EventDemand[] {
   return run.spans.operations.map((operation) => {
     const { begun, ended } = operation;
     const [label = ''] = getBarLabels(run, operation);
-    const width = textWidth(label, 'code') + BAR.padding + (ticks.get(begun) ?? 0);
+    const width = textWidth(label, 'words') + BAR.padding + (ticks.get(begun) ?? 0);
     return { first: begun, last: ended < 0 ? run.trace.length : ended, width };
   });
 }

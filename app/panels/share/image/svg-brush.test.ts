@@ -102,6 +102,6 @@ function drawAll(brush: Brush): void {
   brush.translate(50, 80);
   brush.rotate(0.5);
   const label = { x: 0, y: 0, text: 'put <car> & "go"', align: 'center' } as const;
-  drawLabel(brush, label, { face: 'code', color: '#3a6ea5', halo: '#fbfaf7' });
+  drawLabel(brush, label, { face: 'words', color: '#3a6ea5', halo: '#fbfaf7' });
   drawLabel(brush, { ...label, align: 'right' }, { face: 'words', color: '#1d2126' });
 }

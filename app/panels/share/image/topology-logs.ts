@@ -42,7 +42,7 @@ export function layOutLogs(
     height: bottom + 28,
     paint(brush, palette) {
       const style = { x: EDGE, align: 'left', font: 'words', color: palette.soft } as const;
-      write(brush, 'Logs', { ...style, y: 18, font: 'title', color: palette.ink });
+      write(brush, 'Logs', { ...style, y: 18, font: 'value', color: palette.ink });
       write(brush, 'Index', { ...style, y: 40 });
       shown.indexes.forEach((index, place) => {
         const spot = { x: HEAD.width + (place + 0.5) * width, y: 40, align: 'center' } as const;
@@ -65,7 +65,7 @@ function paintRow(
   const { name, state, isDown, facts, cells, snapshot, matchIndex, nextIndex } = row;
   const style = { x: EDGE, y: top + 8, align: 'left', font: 'words', color: palette.soft } as const;
   const title = shorten(`${name} ${state}`, 21);
-  write(brush, title, { ...style, font: 'name', color: isDown ? palette.faint : palette.ink });
+  write(brush, title, { ...style, font: 'value', color: isDown ? palette.faint : palette.ink });
   const text = facts.map(({ words }) => words.replaceAll(' ', '\u00a0')).join(', ');
   const lines = wrap(text, 'words', HEAD.width - EDGE - 6).slice(0, 2);
   writeLines(brush, lines, { ...style, y: top + 23 });
@@ -101,6 +101,6 @@ function paintCell(brush: Brush, box: Box, cell: CellLook, palette: Palette): vo
   strokeBox(brush, box, { color, width: 1.5, dash: committed ? [] : [4, 3] }, 3);
   const style = { x: (box.left + box.right) / 2, align: 'center', color } as const;
   const length = Math.floor((box.right - box.left - 4) / measure('x', 'words'));
-  write(brush, `${term ?? ''}`, { ...style, y: box.top + 10, font: 'name' });
+  write(brush, `${term ?? ''}`, { ...style, y: box.top + 10, font: 'value' });
   write(brush, shorten(words, length), { ...style, y: box.top + 24, font: 'words' });
 }

@@ -78,7 +78,7 @@ function paintCaption(brush: Brush, node: NodeLook, palette: Palette): void {
   const rows = [
     { text: name, face: 'words', size: isSmall ? 8.5 : 13, color: palette.ink },
     { text: caption.state, face: 'words', size: 11.5, color: stateColor },
-    { text: caption.holds, face: 'code', size: 10.5, color: palette.soft },
+    { text: caption.holds, face: 'words', size: 10.5, color: palette.soft },
   ] as const;
   const first = node.badge === name ? 1 : 0;
   rows.slice(first, lines).forEach(({ text, face, size, color }, row) => {

@@ -27,7 +27,7 @@ export function layOutRing(
   if (table?.shape !== 'ring') return null;
   const ring = computeJobRing(trace, momentAt(findInputRange(trace, event).last), table);
   if (!ring) return null;
-  const title = wrap(summarizeRing(ring), 'title', room - 2 * EDGE);
+  const title = wrap(summarizeRing(ring), 'value', room - 2 * EDGE);
   const notes = [
     ...ring.members.slice(0, MAX_MEMBERS).map((member) => describeMember(member, ring)),
     ...(ring.lists.length > 1 ? ['Outer band: old list. Inner band: new list.'] : []),
@@ -38,7 +38,7 @@ export function layOutRing(
     height: bottom + notes.length * LINE,
     paint(brush, palette) {
       const style = { x: EDGE, align: 'left' } as const;
-      writeLines(brush, title, { ...style, y: 18, font: 'title', color: palette.ink });
+      writeLines(brush, title, { ...style, y: 18, font: 'value', color: palette.ink });
       withOffset(brush, (room - DIAL.width) / 2, top, () => paintDial(brush, ring, palette));
       writeLines(brush, notes, { ...style, y: bottom, font: 'words', color: palette.soft });
     },
@@ -69,7 +69,7 @@ function paintDial(brush: Brush, ring: JobRing, palette: Palette): void {
   }
   const { master } = ring;
   const style = { x: DIAL.width / 2, y: DIAL.height / 2 - 7, align: 'center' } as const;
-  write(brush, master?.name ?? 'no Master', { ...style, font: 'name', color: ink });
+  write(brush, master?.name ?? 'no Master', { ...style, font: 'value', color: ink });
   if (!master) return;
   write(brush, formatMaster(master), { ...style, y: style.y + LINE, font: 'words', color: soft });
 }

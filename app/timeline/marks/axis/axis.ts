@@ -116,16 +116,16 @@ function findRoundestTime(from: number, until: number): number | null {
 
 /** Appends a tick if its label fits after the previous one. */
 function addTick(plot: Plot, ticks: Tick[], tick: Tick): void {
-  const labelWidth = textWidth(tick.text, 'code');
+  const labelWidth = textWidth(tick.text, 'words');
   if (isUnderParting(plot, tick.x, labelWidth)) return;
   const { x: before = -Infinity, text = '' } = ticks.at(-1) ?? {};
-  const needed = Math.max(labelWidth, (labelWidth + textWidth(text, 'code')) / 2) + 10;
+  const needed = Math.max(labelWidth, (labelWidth + textWidth(text, 'words')) / 2) + 10;
   if (tick.x - before >= needed && tick.x + labelWidth / 2 <= plot.width) ticks.push(tick);
 }
 
 /** True if the tick's label would overlap a break's label. */
 function isUnderBreak(breaks: readonly BreakMark[], { x, text }: Tick): boolean {
-  const reach = textWidth(text, 'code') / 2 + 10;
+  const reach = textWidth(text, 'words') / 2 + 10;
   return breaks.some(({ label }) => {
     return label && Math.abs(label.x - x) < reach + textWidth(label.text, 'words') / 2;
   });

@@ -26,7 +26,7 @@ function paintScale(brush: Brush, scene: Scene, axis: number, palette: Palette):
   for (const { x, text } of scene.ticks) {
     strokePath(brush, line(x, axis, x, axis + 4), { color: palette.faint, width: 1 });
     const label = { x, y: axis + 13, text, align: 'center' } as const;
-    drawLabel(brush, label, { face: 'code', color: palette.soft });
+    drawLabel(brush, label, { face: 'words', color: palette.soft });
   }
   for (const { label } of scene.breaks)
     drawLabel(brush, label, { face: 'words', color: palette.soft });

@@ -42,7 +42,7 @@ interface Cycle {
   readonly cycle: CycleMark | null;
 }
 
-const TEXT = { size: 12, height: 18, padding: 6, maxLength: 24 } as const;
+const TEXT = { size: 14, height: 20, padding: 6, maxLength: 24 } as const;
 /** Length of an arrowhead. */
 const HEAD = { plain: 12, selected: 16 } as const;
 const TAG_HEIGHT = 16;
@@ -99,14 +99,14 @@ export const cycle = {
   paintWords(brush: Brush, { cycle }: Cycle, palette: Palette): void {
     for (const { tag, name } of cycle?.transactions ?? []) {
       fillBox(brush, tag, palette.ink, 3);
-      drawLabel(brush, name, { face: 'code', color: palette.paper });
+      drawLabel(brush, name, { face: 'words', color: palette.paper });
     }
     for (const { plate, isSelected } of cycle?.arrows ?? []) {
       if (!plate) continue;
       fillBox(brush, plate, isSelected ? palette.bad : palette.paper, TEXT.height / 2);
       strokeBox(brush, plate, { color: palette.bad, width: 1 }, TEXT.height / 2);
       const color = isSelected ? palette.paper : palette.bad;
-      drawLabel(brush, plate.label, { face: 'code', color });
+      drawLabel(brush, plate.label, { face: 'words', color });
     }
   },
 
@@ -157,7 +157,7 @@ function layOutTransaction(drawing: Drawing, { from, name }: CycleEdge): Transac
   const [left, right] = [clamp(start) - FRAME, clamp(end) + FRAME];
   const frame = { left, right, top: top - FRAME, bottom: bottom + FRAME };
   const text = shorten(name, TEXT.maxLength);
-  const width = textWidth(text, 'code', TEXT.size) + 8;
+  const width = textWidth(text, 'words', TEXT.size) + 8;
   const inside = Math.max(area.left, Math.min(frame.left - 1, area.right - width));
   const middle = {
     x: (isVisible ? inside : frame.left) + width / 2,
@@ -183,7 +183,7 @@ function placePlate(
   { boxes, paths }: Surroundings,
 ): DependencyMark['plate'] {
   const text = shorten(label, TEXT.maxLength);
-  const width = textWidth(text, 'code', TEXT.size) + 2 * TEXT.padding;
+  const width = textWidth(text, 'words', TEXT.size) + 2 * TEXT.padding;
   const places = LABEL_PLACES.map((place) => path[Math.round(place * (path.length - 1))]!);
   const visible = places.filter((point) => contains(area, point));
   const aside = width / 2 + HEAD.plain / 2;

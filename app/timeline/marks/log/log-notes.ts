@@ -158,7 +158,7 @@ function createMark(drawing: Drawing, y: number, events: Uint32Array): NoteMark 
   const [from = 0, until = 0] = ends.map(drawing.plot.xOf);
   const x = (from + until) / 2;
   const isFold = events.length > 1;
-  const count = isFold ? textWidth(String(events.length), 'code') / 2 : 0;
+  const count = isFold ? textWidth(String(events.length), 'words') / 2 : 0;
   const size = [
     2 * (Math.max(x - from, count) + RADIUS),
     isFold ? FOLD_HEIGHT : 2 * RADIUS,
@@ -176,7 +176,7 @@ function paintNote(brush: Brush, { x, y, lines }: NoteMark, palette: Palette): v
   }
   brush.fillStyle = palette.ink;
   fillDisc(brush, x, y, RADIUS);
-  const style = { face: 'code', color: palette.ink, halo: palette.paper } as const;
+  const style = { face: 'words', color: palette.ink, halo: palette.paper } as const;
   for (const label of lines) drawLabel(brush, label, style);
 }
 
@@ -184,5 +184,5 @@ function paintFold(brush: Brush, mark: NoteMark, palette: Palette): void {
   const { x, y, events } = mark;
   fillBox(brush, mark, palette.soft, 5);
   const label = { text: String(events.length), x, y: y + 0.5, align: 'center' } as const;
-  drawLabel(brush, label, { face: 'code', color: palette.paper });
+  drawLabel(brush, label, { face: 'words', color: palette.paper });
 }

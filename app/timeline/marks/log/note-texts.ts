@@ -4,7 +4,7 @@
  */
 import { before } from '../../../model/axis/intervals.ts';
 import type { Label } from '../../../model/canvas/geometry.ts';
-import { LINE_HEIGHT, textWidth } from '../../../model/canvas/label-placer.ts';
+import { LINE_HEIGHT, CHARACTER_WIDTH, textWidth } from '../../../model/canvas/label-placer.ts';
 import { shorten } from '../../../model/text/recorded-sentences.ts';
 import { getNotes } from '../../plot/notes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
@@ -42,7 +42,7 @@ export function placeNoteTexts(drawing: Drawing, row: Row, marks: readonly Ancho
     if (events.length > 1 || x < area.left || x > area.right) return [];
     const left = Math.max(area.left, ((marks[i - stride]?.x ?? -Infinity) + x) / 2) + SPACE / 2;
     const right = Math.min(area.right, ((marks[i + stride]?.x ?? Infinity) + x) / 2) - SPACE / 2;
-    const columns = Math.min(widest, Math.floor((right - left) / textWidth(' ', 'code')));
+    const columns = Math.min(widest, Math.floor((right - left) / CHARACTER_WIDTH));
     if (columns < COLUMNS.least) return [];
     // The note's number on its lane chooses the side, so that a pan moves no text.
     const isBelow = before(getNotes(trace)[trace.lane(event)]!, event) % stride === 1;
@@ -50,14 +50,14 @@ export function placeNoteTexts(drawing: Drawing, row: Row, marks: readonly Ancho
     const text = typeof data === 'string' ? data : data === null ? type : JSON.stringify(data);
     for (let most = isBelow ? below : above; most > 0; most--) {
       const lines = wrap(text.replace(PREAMBLE, '') || text, columns, most);
-      const width = Math.max(...lines.map((one) => textWidth(one, 'code') * getCellSize(one)));
+      const width = Math.max(...lines.map((one) => textWidth(one, 'words')));
       const middle = Math.max(left + width / 2, Math.min(x, right - width / 2));
       const top = isBelow ? row.y + offset : row.y - offset - (lines.length - 1) * LINE_HEIGHT;
       const labels = lines.map((one, number): Label => {
         return { text: one, x: middle, y: top + number * LINE_HEIGHT, align: 'center' };
       });
-      if (labels.every((label) => placer.fits(label.text, 'code', label)))
-        return labels.map((label) => placer.restore(label, 'code'));
+      if (labels.every((label) => placer.fits(label.text, 'words', label)))
+        return labels.map((label) => placer.restore(label, 'words'));
     }
     return [];
   });
@@ -73,7 +73,7 @@ function countLines({ plot: { rows, area } }: Drawing, { row, y, floor }: Row) {
   return above > 0 ? { above, below } : { above: 1, below: 0 };
 }
 
-/** East Asian characters take two cells of the monospaced font. */
+/** East Asian characters are twice as wide as others. */
 function getCellSize(text: string): number {
   return /[\u2e80-\ud7ff]/.test(text) ? 2 : 1;
 }

@@ -10,7 +10,7 @@ import { findFirst } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { getDrawings } from '../../../model/figure/drawings.ts';
-import { isCrossedInFrame } from '../arrow-layout.ts';
+import { isCrossed } from '../clear-spots.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import { eventsOfKind } from '../dots.ts';
 
@@ -49,7 +49,7 @@ export const notes = {
         const place = { x: plot.xOf(event), y: row.y + Math.sign(offset) * row.half + offset };
         return ALIGNS.map((align): Label => ({ text: shorten(text, MAX_LENGTH), ...place, align }));
       });
-      const clear = spots.filter((spot) => !isCrossedInFrame(drawing, spot, 'words'));
+      const clear = spots.filter((spot) => !isCrossed(drawing, spot, 'words'));
       const label = findFirst([...clear, ...spots], (spot) =>
         placer.place(spot.text, 'words', spot),
       );

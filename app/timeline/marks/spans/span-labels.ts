@@ -4,7 +4,12 @@
  */
 import { getKnownDuration } from '../../../model/text/trace-time.ts';
 import type { Box, Label } from '../../../model/canvas/geometry.ts';
-import { findFirst, FONT_SIZE, measureEms, textWidth } from '../../../model/canvas/label-placer.ts';
+import {
+  findFirst,
+  FONT_SIZE,
+  measureEms,
+  CHARACTER_WIDTH,
+} from '../../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../../model/canvas/label-placer.ts';
 import { shorten } from '../../../model/text/recorded-sentences.ts';
 import { hasFailed } from '../../../model/trace-index/spans/span-tree.ts';
@@ -77,7 +82,7 @@ function placeOwnLabel(drawing: Drawing, box: SpanBox, isAlone: boolean): Label 
       .filter(({ length }) => length >= least);
     return findFirst(endings, (ending) => inside(join(`…${ending}`, rest)));
   };
-  const room = Math.floor(width / textWidth('x', 'code'));
+  const room = Math.floor(width / CHARACTER_WIDTH);
   const whole = join(name, failed, duration, folded);
   return (
     inside(whole) ??

@@ -40,7 +40,7 @@ export interface SpanRow {
 }
 
 /** Distance between levels: the least that holds a label, and the least of all. */
-export const PITCH = { labelled: 15, least: 3 } as const;
+export const PITCH = { labelled: 16, least: 3 } as const;
 /** The most bars on the screen, and the least that one lane may have. */
 const MAX_BARS = { shared: 1200, lane: 60 } as const;
 /** Beside a density profile, narrower spans get no bar. */

@@ -1,0 +1,37 @@
+/** Clear spots: the positions at which no arrow strikes a text. */
+import { crossesBox, type Box, type Label, type Polyline } from '../../model/canvas/geometry.ts';
+import { labelBox, type FontFace } from '../../model/canvas/label-placer.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { getArrowLayout } from './arrow-layout.ts';
+
+/** Among more arrows few spots are clear, and the search is too slow for panning. */
+const MAX_AVOIDED = 60;
+/** Distance between the positions that a label tries. */
+const STEP = 8;
+
+/** Returns the paths of the foreground arrows that pass through a box. */
+export function listCrossingPaths(drawing: Drawing, box: Box): Polyline[] {
+  const { front } = getArrowLayout(drawing);
+  if (front.length > MAX_AVOIDED) return [];
+  return front.filter(({ points }) => crossesBox(points, box)).map(({ points }) => points);
+}
+
+export function isCrossed(drawing: Drawing, label: Label, face: FontFace): boolean {
+  return listCrossingPaths(drawing, labelBox(label.text, face, label)).length > 0;
+}
+
+/** Yields the positions, from a label's own to `right`, at which no arrow crosses the label. */
+export function* listClearSpots(
+  drawing: Drawing,
+  label: Label,
+  face: FontFace,
+  right: number,
+): Iterable<Label> {
+  const box = labelBox(label.text, face, label);
+  if (box.right > right) return;
+  const paths = listCrossingPaths(drawing, { ...box, right });
+  for (let shift = 0; box.right + shift <= right; shift += STEP) {
+    const moved = { ...box, left: box.left + shift, right: box.right + shift };
+    if (!paths.some((path) => crossesBox(path, moved))) yield { ...label, x: label.x + shift };
+  }
+}
