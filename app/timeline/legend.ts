@@ -45,7 +45,7 @@ export const LEGEND_ORDER: readonly string[] = [
   'work',
   'inbox',
   'copy',
-  'idle',
+  'foldedWait',
   'aside',
   'delayed',
   'violated',

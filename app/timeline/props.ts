@@ -12,7 +12,14 @@ import type { Scene } from './scene.ts';
 import type { MenuPlace } from './actions.ts';
 
 /** The fields that `useDisplayState` has defaults for. */
-type OptionalField = 'causes' | 'decided' | 'races' | 'options' | 'showsSteps' | 'showsAll';
+type OptionalField =
+  | 'causes'
+  | 'decided'
+  | 'races'
+  | 'options'
+  | 'showsSteps'
+  | 'showsAll'
+  | 'shown';
 
 export interface TimelineProps
   extends Omit<DisplayState, OptionalField>, Partial<Pick<DisplayState, OptionalField>> {

@@ -45,6 +45,7 @@ import { ticks } from './marks/axis/ticks.ts';
 import { verdictRoom, verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';
 import { works } from './marks/busy.ts';
+import { waits } from './marks/waits.ts';
 
 /**
  * Marks in layout order. Marks that must not be covered come before those whose labels are
@@ -81,6 +82,7 @@ export const MARKS = {
   captions,
   logNotes,
   arrows,
+  waits,
   overview,
   notes,
   bands,

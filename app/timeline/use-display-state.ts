@@ -8,7 +8,7 @@ const NONE: readonly never[] = [];
 export function useDisplayState(props: TimelineProps): DisplayState {
   const { selection, cone, verdicts, witness, tone, order, previousRun, differs } = props;
   const { causes = NONE, races = NONE, decided = null, options = null } = props;
-  const { showsSteps = false, showsAll = false } = props;
+  const { showsSteps = false, showsAll = false, shown = null } = props;
   return useMemo(
     () => ({
       selection,
@@ -25,6 +25,7 @@ export function useDisplayState(props: TimelineProps): DisplayState {
       options,
       showsSteps,
       showsAll,
+      shown,
     }),
     [
       selection,
@@ -41,6 +42,7 @@ export function useDisplayState(props: TimelineProps): DisplayState {
       options,
       showsSteps,
       showsAll,
+      shown,
     ],
   );
 }

@@ -2,12 +2,10 @@
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import type { Intervals } from '../axis/intervals.ts';
 import type { TimeView } from '../axis/view.ts';
-import { getBackground, isBackgroundCall } from '../trace-index/background.ts';
-import { getCalls } from '../trace-index/calls.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
-import { hasThreadLanes } from './key-messages.ts';
+import { overlaps } from './fold/overview.ts';
+import { getFolding } from './fold/rule.ts';
 
 /** A message or call, with the times at which the Story axis draws its ends. */
 export interface TimedArrow extends TimeView {
@@ -18,33 +16,21 @@ export interface TimedArrow extends TimeView {
   readonly startsExchange: boolean;
 }
 
-/** Maximum number of messages, and of calls, that get room. It bounds the cost of planning. */
+/** Maximum number of arrows that get room. It bounds the cost of planning. */
 const MAX_ARROWS = 300;
 
-/** Returns the number of messages that the lesson is about, in the whole run. */
-export function countMessages(traceIndex: TraceIndex, options: DiagramOptions | null): number {
-  return getSignificant(traceIndex, options).count(0, traceIndex.trace.ends);
-}
-
-/** Returns the lesson's arrows: all of them, or in a long run those around `range`. */
+/** Returns the arrows that are not routine: all of them, or in a long run those in `range`. */
 export function listArrowSpans(
   traceIndex: TraceIndex,
   options: DiagramOptions | null,
   range: TimeView,
 ): MessageSpan[] {
-  const { trace, spans } = traceIndex;
-  const select = (intervals: Intervals, all: readonly MessageSpan[]): MessageSpan[] => {
-    const isLong = intervals.count(0, trace.ends) > MAX_ARROWS;
-    const numbers = intervals.longest(isLong ? range : { from: 0, until: trace.ends }, MAX_ARROWS);
-    return numbers.flatMap((number) => all[number] ?? []);
-  };
-  const messages = select(getSignificant(traceIndex, options), spans.messages);
-  if (!trace.data.guide?.unfolds) return messages;
-  const calls = getCalls(traceIndex);
-  const visibleCalls = select(calls.intervals, calls.spans).filter(({ sent }) => {
-    return hasThreadLanes(traceIndex, sent) && !isBackgroundCall(trace, options, sent);
-  });
-  return [...messages, ...visibleCalls];
+  const { messages, isListed, isRoutine } = getFolding(traceIndex, options);
+  const all = messages.filter((one) => isListed(one) && !isRoutine(one));
+  return all
+    .filter((one) => all.length <= MAX_ARROWS || overlaps(traceIndex.trace, one, range))
+    .slice(-MAX_ARROWS)
+    .map(({ span }) => span);
 }
 
 /** The calls of one instant are spread over this many microseconds. */
@@ -111,8 +97,4 @@ export function timeArrows(
       });
       return { span, from, until, startsExchange, tracks: [sender, receiver] };
     });
-}
-
-function getSignificant(traceIndex: TraceIndex, options: DiagramOptions | null): Intervals {
-  return getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
 }

@@ -42,7 +42,7 @@ const run = openRun(buildRunPayload([protocol.scenario], spec).value);
 function layOut(whole, { trace, spans, verdicts, view } = whole) {
   const shown = view ?? findStoryView(whole, 'story') ?? fit(getTimeScale(trace, 'story'));
   const plot = { width: 1200, height: 520, gutter: 80, furniture: 'whole', axis: 'story' };
-  const options = getDiagramSettings(whole, false);
+  const options = getDiagramSettings(whole);
   const display = { ...DEFAULT_DISPLAY, verdicts, options, showsSteps: true };
   return computeLayout(getTraceIndex(trace, spans), { ...plot, view: shown }, display);
 }

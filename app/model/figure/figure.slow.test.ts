@@ -28,7 +28,7 @@ function layOut(run: OpenRun, { width = 1100, showsAll = false } = {}): Scene {
   const { trace, spans, verdicts } = run;
   const view = findStoryView(run, 'story') ?? fit(getTimeScale(trace, 'story'));
   const plot = { width, height: 650, gutter: 80, furniture: 'whole', axis: 'story', view } as const;
-  const options = getDiagramSettings(run, showsAll);
+  const options = getDiagramSettings(run);
   const display = { ...DEFAULT_DISPLAY, verdicts, options, showsSteps: true, showsAll };
   return computeLayout(getTraceIndex(trace, spans), plot, display);
 }

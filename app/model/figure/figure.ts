@@ -6,11 +6,12 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { setStoryPlan } from '../axis/story.ts';
 import { isMarked, type DisplayVerdict } from '../text/tone.ts';
 import { getTraceIndex } from '../trace-index/trace-index.ts';
-import { listArrowSpans } from './arrows.ts';
 import { findReading } from './final-values.ts';
-import { findKeyMessages, findNearMessages } from './key-messages.ts';
+import { findKeyMessages } from './key-messages.ts';
 import { planFigure, type Figure } from './plan.ts';
 import { listSteps } from './steps.ts';
+import { selectOverview, toSends } from './fold/overview.ts';
+import { getFolding } from './fold/rule.ts';
 
 /** The parts of a run that determine its figure. */
 export interface FigureSource {
@@ -54,19 +55,17 @@ export function shareFigure(
     const figure = getFigure(whole);
     if (!figure) return null;
     const traceIndex = getTraceIndex(trace, spans);
-    const arrows = listArrowSpans(traceIndex, options, figure.window);
     const named = beats
       .flatMap(({ messages = [] }) => messages)
       .filter((one) => one < trace.length);
     const events = [...beats.map(({ event }) => event), ...named, trace.length - 1];
     const known = events.flatMap((event) => findKeyMessages(traceIndex, event));
-    const inFlight = spans.messages.filter(({ sent, until }, number) => {
-      const isHandshake = trace.data.guide?.transport?.includes(trace.type(sent)) ?? false;
-      return until < 0 && !isHandshake && traceIndex.idle.messages[number] === 0;
-    });
-    const key = new Set([...known, ...inFlight].map(({ sent }) => sent));
-    const near = findNearMessages(traceIndex, key, arrows);
-    return { ...figure, steps: [], key, near, final: undefined };
+    const { messages, isRoutine } = getFolding(traceIndex, options);
+    const inFlight = messages.filter((one) => one.span.until < 0 && !isRoutine(one));
+    const key = new Set([...known.map(({ sent }) => sent), ...toSends(inFlight)]);
+    const window = { from: Math.min(figure.window.from, trace.ends), until: trace.ends };
+    const { near, faint } = selectOverview(traceIndex, options, { window, key });
+    return { ...figure, steps: [], key, near, faint, final: undefined };
   });
 }
 

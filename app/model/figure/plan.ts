@@ -11,23 +11,23 @@ import type { TimeView } from '../axis/view.ts';
 import { getDrawings } from './drawings.ts';
 import { hasCommands } from '../trace-index/logs/log-parts.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
-import { countMessages, listArrowSpans, spreadInstants, timeArrows } from './arrows.ts';
+import { listArrowSpans, spreadInstants, timeArrows } from './arrows.ts';
 import type { TimedArrow } from './arrows.ts';
 import { demandForArrows, demandForLaneText, demandForSteps } from './demands.ts';
 import { demandForDrawings, MAX_DRAWINGS } from './demands.ts';
 import { demandForFinalValues, findFinalEvent } from './final-values.ts';
-import { findKeyMessages, findNearMessages, findOwnMessage } from './key-messages.ts';
-import { findFirstAttempts, findLastChanges, findMissingReplies } from './related.ts';
+import { findKeyMessages, findOwnMessages } from './key-messages.ts';
+import { findFirstAttempts, findLastChanges } from './related.ts';
 import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
+import { fitsBudget, type Budget } from './fold/budget.ts';
+import { demandForSelection, listSpans } from './fold/demands.ts';
+import { selectOverview, type Selection } from './fold/overview.ts';
+import { getFolding } from './fold/rule.ts';
 
-export interface Figure extends StoryPlan {
+export interface Figure extends StoryPlan, Selection {
   readonly steps: readonly Step[];
-  /** Send events of the messages on which the steps and the witness depend. */
-  readonly key: ReadonlySet<number>;
-  /** Send events of the messages that stay visible when there is no room for all. */
-  readonly near: ReadonlySet<number>;
-  /** True if the axis has room only for the `near` messages. */
+  /** True if the figure is hard to read even after folding. */
   readonly isCrowded: boolean;
   /** The pairs of tracks that the figure's arrows join. */
   readonly links: readonly TimedArrow['tracks'][];
@@ -37,10 +37,7 @@ export interface Figure extends StoryPlan {
   readonly frame?: FrameFocus;
 }
 
-/** What a frame draws. It hides every other message, and `near` lists those in front. */
 interface FrameFocus {
-  /** Send events of the messages that are drawn faintly: the past, and distant causes. */
-  readonly faint: ReadonlySet<number>;
   /** Send events of the messages that the frame is about, although they arrive after it. */
   readonly inFlight: ReadonlySet<number>;
   /** The last event of the previous frame. Marks up to it are dimmed. */
@@ -63,12 +60,14 @@ export interface FigureSubject {
 export const WIDTH = { plain: 980, withLogs: 780 } as const;
 /** A figure is crowded if its demands are met by less than this factor. */
 const CROWDED_EASE = 0.43;
+/** It is also crowded if its arrows in front exceed this. */
+const CROWDED: Budget = { arrows: 30, crossings: 8, passes: Infinity };
 /** Context is added only while the demands are met by this factor. */
 const CONTEXT_EASE = 1.25;
 /** Context may bring this many more client operations into the window. */
 const MAX_CONTEXT_CALLS = 4;
-/** Width of a hidden message in a crowded figure. Zooming in then gives it a slope. */
-const HIDDEN_WIDTH = 4;
+/** Context is added only while the figure has at most this many arrows. */
+const MAX_WITH_CONTEXT = 16;
 const MARGIN_WIDTH = { before: 30, after: 50 } as const;
 /** A run with nothing to point at is its own figure if it has at most this many messages. */
 const MAX_PLAIN_MESSAGES = 40;
@@ -77,54 +76,54 @@ const MAX_PLAIN_MESSAGES = 40;
 export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figure | null {
   const { trace } = traceIndex;
   const { steps, options } = subject;
-  const selection = trace.ends > 0 ? selectArrows(traceIndex, subject) : null;
-  if (!selection) return null;
-  const { arrows, key, story, spreadTimes } = selection;
+  const outline = trace.ends > 0 ? outlineStory(traceIndex, subject) : null;
+  if (!outline) return null;
+  const { arrows, key, story, spreadTimes } = outline;
   const width = hasCommands(trace) && !options?.logs ? WIDTH.withLogs : WIDTH.plain;
   const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
   const stepTimes = steps.map(({ event }) => getTime(event));
   const final = findFinalEvent(trace, story.until, subject.reading);
   const column = demandForFinalValues(traceIndex, options, final, getTime);
   const { isStepwise } = trace.data;
-  const listDemands = (shown: readonly TimedArrow[]): Demand[] => [
-    ...demandForArrows(trace, shown, key, story),
+  const own = [
     ...demandForSteps(traceIndex, stepTimes, story, width - (column[0]?.width ?? 0)),
     ...demandForLaneText(traceIndex, options, story),
     ...demandForDrawings(trace, story),
     ...column,
   ];
-  const all = listDemands(arrows);
-  const isCrowded =
-    !isStepwise && computeEase({ demands: all, window: story, width }) < CROWDED_EASE;
-  const spans = arrows.map(({ span }) => span);
-  const near = findNearMessages(traceIndex, key, spans);
-  const isNear = ({ span }: TimedArrow): boolean => near.has(span.sent);
-  const demands = isCrowded
-    ? [...listDemands(arrows.filter(isNear)), ...arrows.map(demandForHidden)]
-    : all;
+  const all = [...own, ...demandForArrows(trace, arrows, key, story)];
   const countCalls = ({ from, until }: TimeView): number =>
     traceIndex.operations.count(from, until);
   const range = addContext(story, arrows, (window) => {
-    if (isCrowded || countCalls(window) > countCalls(story) + MAX_CONTEXT_CALLS) return false;
-    return computeEase({ demands, window, width }) >= CONTEXT_EASE;
+    if (arrows.filter((arrow) => isWithin(arrow, window)).length > MAX_WITH_CONTEXT) return false;
+    if (countCalls(window) > countCalls(story) + MAX_CONTEXT_CALLS) return false;
+    return computeEase({ demands: all, window, width }) >= CONTEXT_EASE;
   });
   const padded = addMargin(range, arrows, trace.ends);
   // A run of steps ends with the column of its final values.
   const until = Math.max(isStepwise ? 0 : padded.until, column[0]?.until ?? 0);
   const window = { ...padded, until };
-  demands.push(
+  if (window.until <= window.from) return null;
+  const selection = selectOverview(traceIndex, options, { window, key });
+  const front = listSpans(traceIndex, selection.near);
+  const outside = arrows.filter((arrow) => !isWithin(arrow, window));
+  const demands: Demand[] = [
+    ...own,
+    ...demandForSelection(traceIndex, selection, story, getTime),
+    ...demandForArrows(trace, outside, key, { from: 0, until: 0 }),
     { from: window.from, until: range.from, width: MARGIN_WIDTH.before, rank: 'text' },
     { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'text' },
-  );
-  if (window.until <= window.from) return null;
-  const inside = arrows.filter(({ from, until }) => until >= window.from && from <= window.until);
-  const links = [...new Map(inside.map(({ tracks }) => [tracks.join(), tracks])).values()];
-  return { steps, key, near, isCrowded, links, demands, window, width, spreadTimes, final };
+  ];
+  const isTight = !isStepwise && computeEase({ demands, window: story, width }) < CROWDED_EASE;
+  const isCrowded = isTight || !fitsBudget(traceIndex, front, CROWDED);
+  const pairs = timeArrows(traceIndex, front, getTime).map(({ tracks }) => tracks);
+  const links = [...new Map(pairs.map((tracks) => [tracks.join(), tracks])).values()];
+  return { ...selection, steps, isCrowded, links, demands, width, spreadTimes, final };
 }
 
 /** Returns the messages that a step names, and those on which its event depends. */
 export function findStepMessages(traceIndex: TraceIndex, step: Step): MessageSpan[] {
-  const named = (step.messages ?? []).flatMap((event) => findOwnMessage(traceIndex, event) ?? []);
+  const named = (step.messages ?? []).flatMap((event) => findOwnMessages(traceIndex, event));
   return [...named, ...findKeyMessages(traceIndex, step.event)];
 }
 
@@ -133,7 +132,8 @@ export function listEnds(messages: readonly MessageSpan[]): number[] {
   return messages.flatMap(({ sent, until }) => (until < 0 ? [sent] : [sent, until]));
 }
 
-interface ArrowSelection {
+interface StoryOutline {
+  /** The arrows before folding. */
   readonly arrows: readonly TimedArrow[];
   readonly key: ReadonlySet<number>;
   /** The time range of the steps, the witness and the key messages. */
@@ -141,10 +141,10 @@ interface ArrowSelection {
   readonly spreadTimes: ReadonlyMap<number, number>;
 }
 
-function selectArrows(
+function outlineStory(
   traceIndex: TraceIndex,
   { steps, events, options }: FigureSubject,
-): ArrowSelection | null {
+): StoryOutline | null {
   const { trace } = traceIndex;
   const keyMessages = [
     ...steps.flatMap((step) => findStepMessages(traceIndex, step)),
@@ -164,7 +164,8 @@ function selectArrows(
     ...listEnds(keyMessages),
   ];
   if (anchors.length === 0) {
-    if (trace.length === 0 || countMessages(traceIndex, options) > MAX_PLAIN_MESSAGES) return null;
+    const { intervals } = getFolding(traceIndex, options);
+    if (trace.length === 0 || intervals.count(0, trace.ends) > MAX_PLAIN_MESSAGES) return null;
     anchors.push(0, trace.length - 1);
   }
   anchors.push(...listDrawnAnchors(traceIndex));
@@ -174,21 +175,17 @@ function selectArrows(
   const [start, last] = [Math.min(...anchors), Math.max(...anchors)];
   const around = { from: trace.at(start), until: trace.at(last) };
   const listed = [...new Set([...listArrowSpans(traceIndex, options, around), ...keyMessages])];
-  const listFrom = (first: number): MessageSpan[] =>
-    listed.filter(({ sent }) => first <= sent && sent <= last);
   const earlier = listed.filter(({ sent }) => sent < start);
-  const attempts = findFirstAttempts(traceIndex, listFrom(start), earlier);
+  const attempts = findFirstAttempts(traceIndex, keyMessages, earlier);
   const first = Math.min(start, ...attempts.map(({ sent }) => sent));
   const range = { ...around, from: trace.at(first) };
-  const missing = findMissingReplies(traceIndex, listFrom(first), last);
-  const spans = [...listed, ...missing];
-  const spreadTimes = spreadInstants(trace, spans);
+  const spreadTimes = spreadInstants(trace, listed);
   const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
   // An instant is shown whole, because the playhead and the link hold whole microseconds.
   const from = getTime(trace.lastBefore(range.from - 1) + 1);
   return {
-    arrows: timeArrows(traceIndex, spans, getTime),
-    key: new Set([...keyMessages, ...missing].map(({ sent }) => sent)),
+    arrows: timeArrows(traceIndex, listed, getTime),
+    key: new Set(keyMessages.map(({ sent }) => sent)),
     story: { from, until: getTime(trace.lastBefore(range.until)) },
     spreadTimes,
   };
@@ -202,6 +199,6 @@ function listDrawnAnchors({ trace }: TraceIndex): number[] {
   return whole.length > MAX_DRAWINGS ? [] : whole.flatMap(({ event, last }) => [event, last]);
 }
 
-function demandForHidden({ from, until }: TimedArrow): Demand {
-  return { from, until, width: HIDDEN_WIDTH, rank: 'message' };
+function isWithin(arrow: TimeView, { from, until }: TimeView): boolean {
+  return arrow.until >= from && arrow.from <= until;
 }

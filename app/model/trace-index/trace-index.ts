@@ -12,8 +12,7 @@ import type { MessageSpan, Operation, Spans } from '../../../sim-core/trace/span
 import { EVENT_KINDS, type EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { findIdle, type IdleFlags } from './idle.ts';
-import { indexIntervals, filterIntervals, type Intervals } from '../axis/intervals.ts';
+import { indexIntervals, type Intervals } from '../axis/intervals.ts';
 import { findFaultSpans, findOutages, type FaultSpan, type Outage } from './outages.ts';
 import { getWindow } from '../axis/window.ts';
 import { findCarriedRoles } from './terms.ts';
@@ -28,9 +27,6 @@ export interface TraceIndex {
   /** For each location in the trace, the index of its track, or -1 for the network. */
   readonly trackByPlace: Int16Array;
   readonly messages: Intervals;
-  /** The message spans that are not idle. */
-  readonly significant: Intervals;
-  readonly idle: IdleFlags;
   /** For each message span, 1 if it is a reply. */
   readonly replies: Uint8Array;
   /** For each event, the index of the message span that it starts or ends, or -1. */
@@ -121,17 +117,12 @@ function buildTraceIndex(trace: Trace, spans: Spans): TraceIndex {
     ({ sent }) => trace.at(sent),
     ({ until }) => end(until),
   );
-  const idle = findIdle(trace, spans);
   return {
     trace,
     spans,
     tracks: found.tracks.map((track, n) => ({ ...track, bars: bars[n]!, ownBars: ownBars[n]! })),
     trackByPlace: found.trackByPlace,
     messages: messageIndex,
-    idle,
-    significant: idle.messages.includes(1)
-      ? filterIntervals(messageIndex, (number) => idle.messages[number] === 0)
-      : messageIndex,
     replies: flagReplies(trace, spans),
     quiet: flagQuiet(trace, spans),
     spanByEvent: mapEventsToSpans(trace, spans),

@@ -103,7 +103,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       decided={decided}
       arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
       previousRun={before?.previousRun ?? null}
-      options={getDiagramSettings(run, showAll)}
+      options={getDiagramSettings(run)}
       showsSteps={!covered}
       showsAll={showAll}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
@@ -130,7 +130,7 @@ function useHandlers(run: OpenRecording, half: ComparedDiagram | null) {
     const describe = (event: number): string => {
       if (!sentences) return '';
       const traceIndex = getTraceIndex(run.trace, run.spans);
-      const now = describeValueChange(traceIndex, getDiagramSettings(run, false), event);
+      const now = describeValueChange(traceIndex, getDiagramSettings(run), event);
       return `${sentences.describeTimedEvent(run.trace, event)}${now}`;
     };
     return { ...createHandlers(run, half), describe };

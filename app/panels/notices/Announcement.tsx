@@ -48,7 +48,7 @@ function describeSelection(
     // Same text as in the events table.
     const now = describeValueChange(
       getTraceIndex(trace, run.spans),
-      getDiagramSettings(run, false),
+      getDiagramSettings(run),
       selected,
     );
     return describeEventFully(trace, selected).replace(/\.?$/, `${now}.`);

@@ -77,7 +77,7 @@ function describeRow(run: OpenRecording, event: DisplayEvent): string {
   const traceIndex = getTraceIndex(run.trace, run.spans);
   return (
     describeEvent(run.trace, event.index) +
-    describeValueChange(traceIndex, getDiagramSettings(run, false), event.index)
+    describeValueChange(traceIndex, getDiagramSettings(run), event.index)
   );
 }
 

@@ -36,7 +36,7 @@ export function Exhibit({ shown }: { readonly shown: RunPayload }) {
           selection={selected}
           axis={axis}
           // The steps stay off, because a story may name the solution.
-          options={getDiagramSettings(run, true)}
+          options={getDiagramSettings(run)}
           showsAll
           arrangement={null}
           previousRun={null}

@@ -41,7 +41,7 @@ export function RunFigure({ run, className, extraHeight, ...props }: RunFigurePr
         showsAll
         playhead={trace.ends}
         witness={NO_EVENTS}
-        options={getDiagramSettings(run, true)}
+        options={getDiagramSettings(run)}
         onArrange={arrange}
         onSeek={() => undefined}
         onTools={() => undefined}

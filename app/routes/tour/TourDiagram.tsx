@@ -84,7 +84,7 @@ function SpotlitTimeline(props: TourDiagramProps & Pick<TimelineProps, 'onTools'
       // The spotlight marks the selection. The diagram would also trace its whole request.
       selection={null}
       axis="story"
-      options={getDiagramSettings(run, false)}
+      options={getDiagramSettings(run)}
       showsSteps={showsStory && subject !== 'causes'}
       isInset
       isFixed

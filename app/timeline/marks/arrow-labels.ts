@@ -14,10 +14,12 @@ import {
 import type { Label, Point, Polyline } from '../../model/canvas/geometry.ts';
 import { findFirst, FONT_SIZE, labelBox, textWidth } from '../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
-import { getLabelsOfMessage } from '../../model/figure/message-labels.ts';
+import { getLabelsOfMessage, type MessageLabels } from '../../model/figure/message-labels.ts';
 import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { addCount } from '../../model/figure/fold/repeats.ts';
 
 /** A longer label would reach other arrows, and be mistaken for theirs. */
 const MAX_LENGTH = 30;
@@ -57,14 +59,14 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
   const { trace } = drawing.traceIndex;
   const named = new Set<string>();
   for (const arrow of sortByPriority(chosen).filter((one) => needsLabel(drawing, one))) {
-    const { texts, isError } = getLabelsOfMessage(trace, arrow.sent);
+    const { texts, isError } = getArrowLabels(trace, arrow);
     arrow.isError = isError;
     // A broadcast is labelled once, but in a run of steps a late message is far from the others.
     const isLate =
       trace.data.isStepwise && arrow.points.at(-1)!.x - arrow.points[0]!.x > LATE_WIDTH;
     const broadcast = `${trace.cause(arrow.sent)} ${texts[0]} ${isLate}`;
     if (named.has(broadcast)) continue;
-    const isKey = arrow.isKey || isError || trace.data.isStepwise;
+    const isKey = arrow.isKey || isError || arrow.repeats || trace.data.isStepwise;
     const importance = isKey ? 'key' : isInFront(arrow) ? 'ordinary' : 'clear';
     const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
     arrow.label = placeLabel(drawing, arrow, front, wanted);
@@ -87,7 +89,7 @@ function improveLabels(
   for (const arrow of sortByPriority(improved)) {
     const { label } = arrow;
     if (!label) continue;
-    const choices = getLabelsOfMessage(traceIndex.trace, arrow.sent)
+    const choices = getArrowLabels(traceIndex.trace, arrow)
       .texts.filter((text) => text.length <= MAX_LENGTH || text === label.text)
       .flatMap((text) => sizes.map((size) => ({ text, size, maxCost: MAX_COST.clear })));
     placer.remove(label);
@@ -98,22 +100,23 @@ function improveLabels(
   return improved;
 }
 
-function needsLabel({ traceIndex: { trace }, plot }: Drawing, arrow: ArrowMark): boolean {
+function getArrowLabels(trace: Trace, { sent, repeats }: ArrowMark): MessageLabels {
+  const labels = getLabelsOfMessage(trace, sent);
+  return repeats ? { ...labels, texts: addCount(labels.texts, repeats) } : labels;
+}
+
+function needsLabel({ traceIndex: { trace } }: Drawing, arrow: ArrowMark): boolean {
   if (arrow.copy || arrow.fades !== null || arrow.isBackground) return false;
-  if (plot.isLive && (arrow.idle || (arrow.quiet && arrow.shape === 'reply'))) return false;
   // The log entries or spans at the arrow's ends have the text.
-  if (['log', 'spans'].includes(getContent(trace.data))) return false;
-  const { transport = [], polls } = trace.data.guide ?? {};
-  const isMinor = transport.includes(trace.type(arrow.sent)) || (polls !== undefined && arrow.idle);
-  return !isMinor || arrow.weight === 'lit' || arrow.isKey;
+  return !['log', 'spans'].includes(getContent(trace.data));
 }
 
 /** Highlighted and key arrows choose first. A short arrow has fewer positions, so it is next. */
 function sortByPriority<Arrow extends ArrowMark>(arrows: readonly Arrow[]): Arrow[] {
-  const getPriority = ({ weight, points, idle, isKey }: ArrowMark): number => {
+  const getPriority = ({ weight, points, isKey }: ArrowMark): number => {
     const segment = longestSegment(points);
     const emphasis = weight === 'lit' ? 10_000 : weight === 'dim' ? -10_000 : 0;
-    return emphasis + (isKey ? 3000 : 0) - (idle ? 5000 : 0) - (segment ? distance(...segment) : 0);
+    return emphasis + (isKey ? 3000 : 0) - (segment ? distance(...segment) : 0);
   };
   return arrows
     .map((arrow) => ({ arrow, priority: getPriority(arrow) }))

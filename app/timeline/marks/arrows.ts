@@ -9,11 +9,10 @@ import type { Palette } from '../../model/canvas/palette.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
+import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
 import { labelArrows } from './arrow-labels.ts';
 import { getArrowLayout, type ArrowMark } from './arrow-layout.ts';
-import type { Dots } from './dots.ts';
 import { paintArrow, paintArrowLabel, paintReason } from './paint-arrows.ts';
 
 export interface Arrows {
@@ -110,16 +109,8 @@ export const arrows = {
         spans.messages.filter(({ copy }) => copy > 0).map(({ from }) => from),
     },
     {
-      kind: 'idle',
-      label: 'heartbeat',
-      swatch: [{ path: [6, 13, 20].map((x) => discPath(x, 1.6)).join(''), fill: 'soft', width: 0 }],
-      isPresent: ({ arrows, dots }) => [...dots, ...arrows].some(({ idle }) => idle),
-      findEvents: (traceIndex) =>
-        findSends(traceIndex, (number) => traceIndex.idle.messages[number] === 1),
-    },
-    {
       kind: 'aside',
-      label: 'background traffic',
+      label: 'other message',
       swatch: [{ path: 'M1 7h18M18 4l6 3-6 3z', color: 'faint', width: 0.6 }],
       isPresent: ({ arrows }) => arrows.some(({ isBackground }) => isBackground),
     },
@@ -130,7 +121,7 @@ export const arrows = {
       isPresent: ({ arrows }) => arrows.some(({ delays }) => delays.length > 0),
       findEvents: ({ spans }) => spans.messages.flatMap(({ delays }) => delays),
     },
-  ] satisfies readonly LegendEntry<Arrows & Dots>[],
+  ] satisfies readonly LegendEntry<Arrows>[],
 };
 
 /** Hit radii. A finger is wider than a line, and so is a ✕. */

@@ -33,7 +33,7 @@ it.each(CATALOGUE)('cuts no label of $id', ({ id, variants, seed }) => {
     furniture: 'whole',
     hasQuestion: true,
   } as const;
-  const display = { ...DEFAULT_DISPLAY, options: getDiagramSettings(whole, false) };
+  const display = { ...DEFAULT_DISPLAY, options: getDiagramSettings(whole) };
   for (const width of [390, 880, 1280]) {
     const options = { ...plot, width, gutter: computeGutter(trace, width) };
     const scene = computeLayout(getTraceIndex(trace, spans), options, display);

@@ -35,8 +35,8 @@ export function layOutCover(scene: Scene, at: number): CoverMark {
   const box = { left, right: area.right, top: 0, bottom };
   if (at < ends) return { box, paths: [], questions: [], caption: '' };
   const paths = scene.arrows
-    .filter(({ end, idle, isBackground, fades }) => {
-      return end === 'underway' && !idle && !isBackground && fades === null;
+    .filter(({ end, isBackground, fades }) => {
+      return end === 'underway' && !isBackground && fades === null;
     })
     .map(({ sent, points }) => pathToQuestion(plot, sent, points.at(-1)))
     .filter((path) => path !== null);

@@ -6,7 +6,6 @@ import { boxAround, diamond, distance, type Box, type Point } from '../../model/
 import { paintGlyph, type DotShape } from './glyphs.ts';
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { before } from '../../model/axis/intervals.ts';
-import { getBackground } from '../../model/trace-index/background.ts';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -189,15 +188,14 @@ function mergeSorted(ranges: readonly Uint32Array[]): Uint32Array {
   return Uint32Array.from(ranges.flatMap((range) => [...range])).sort();
 }
 
-function layOutRow(drawing: Drawing, { y, strand }: Row, events: Uint32Array): DotMark[] {
+function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
-  const { spanByEvent, idle } = drawing.traceIndex;
+  const { spanByEvent } = drawing.traceIndex;
   // The Story axis hides a message with its dots. Other axes keep the dots as a sign of traffic.
   const isStory = drawing.plot.timeScale.axis === 'story';
   const isHidden = (event: number): boolean => {
     const message = spanByEvent[event] ?? -1;
-    if (message >= 0) return isMessageHidden(drawing, message);
-    return idle.events[event] === 1 && getFocus(drawing).hidesBackground;
+    return message >= 0 && isMessageHidden(drawing, message);
   };
   for (const event of events) {
     if (isStory && isHidden(event)) continue;
@@ -206,19 +204,15 @@ function layOutRow(drawing: Drawing, { y, strand }: Row, events: Uint32Array): D
     if (last && x - last.x < MERGE_DISTANCE) last.events.push(event);
     else spots.push({ x, events: [event] });
   }
-  const background = getBackground(drawing.traceIndex, drawing.options)?.events;
-  const isKey = (event: number): boolean =>
-    getFocus(drawing).key.has(
-      drawing.traceIndex.spans.messages[spanByEvent[event] ?? -1]?.sent ?? -1,
-    );
-  // On a thread's lane, a timer that sends no message may still start a call.
-  const isIdle = (event: number): boolean =>
-    idle.events[event] === 1 && !isKey(event) && !(isStory && strand !== null);
-  const inBackground = (event: number): boolean => background?.[event] === 1 && !isKey(event);
+  const { folding, getDepth } = getFocus(drawing);
+  const isIdle = (event: number): boolean => {
+    const message = folding.find(event);
+    return message !== undefined && getDepth(message) !== 'front';
+  };
   // A timer whose message is hidden would stand alone, and explain nothing.
   const isLoneTimer = ({ events: own }: (typeof spots)[number]): boolean =>
     own.every((event) => drawing.traceIndex.trace.kind(event) === 'timerFired');
-  const hidesTimers = isStory && getFocus(drawing).hidesBackground;
+  const hidesTimers = isStory && getFocus(drawing).isFolding;
   const shown = hidesTimers ? spots.filter((spot) => !isLoneTimer(spot)) : spots;
   return shown.map(({ x, events: spotEvents }) => ({
     x,
@@ -227,10 +221,7 @@ function layOutRow(drawing: Drawing, { y, strand }: Row, events: Uint32Array): D
     shape: chooseShape(drawing, spotEvents),
     weight: getDotEmphasis(drawing, spotEvents),
     idle: spotEvents.every(isIdle),
-    // A heartbeat shares its dot with the timer that sent it.
-    aside:
-      spotEvents.some(inBackground) &&
-      spotEvents.every((event) => inBackground(event) || isIdle(event)),
+    aside: false,
     differs: drawing.differs !== null && spotEvents.some((event) => drawing.differs?.[event] === 1),
   }));
 }

@@ -14,7 +14,7 @@ const IDLE_OPACITY = 0.28;
 
 export function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   const { points, shape, copy, quiet, end, delays, weight } = arrow;
-  const idle = arrow.idle || arrow.isBackground;
+  const idle = arrow.isBackground;
   const color = arrowColor(arrow, palette);
   const width = weight === 'lit' ? 2.4 : copy || quiet || idle ? 1.1 : arrow.isKey ? 2 : 1.3;
   const opacity = idle ? IDLE_OPACITY : quiet ? QUIET_OPACITY : OPACITY.plain;

@@ -17,6 +17,7 @@ import type { Palette } from '../../model/canvas/palette.ts';
 import type { Plot } from '../plot/plot.ts';
 import { barBox, type Row } from '../plot/row-layout.ts';
 import { findStrand } from '../../model/trace-index/strands.ts';
+import { getFolding } from '../../model/figure/fold/rule.ts';
 
 export interface PreviousRunMark {
   readonly arrows: readonly Pick<ArrowPath, 'points' | 'end'>[];
@@ -117,7 +118,10 @@ class PreviousRunLayout {
   arrows(): PreviousRunMark['arrows'] {
     const { traceIndex, plot } = this;
     const { trace, spans } = traceIndex;
-    const messages = plot.timeScale.axis === 'story' ? traceIndex.significant : traceIndex.messages;
+    const messages =
+      plot.timeScale.axis === 'story'
+        ? getFolding(traceIndex, null).intervals
+        : traceIndex.messages;
     const { left, right } = plot.area;
     return messages.longest(plot.visible, MAX_MARKS).flatMap((number) => {
       const message = spans.messages[number];

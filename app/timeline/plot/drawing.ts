@@ -10,10 +10,8 @@ import { relation, type LightCone } from '../../../sim-core/trace/causality.ts';
 import { getExecutions } from '../../model/trace-index/executions.ts';
 import { requestEvents } from '../../model/trace-index/requests.ts';
 import { LabelPlacer } from '../../model/canvas/label-placer.ts';
-import { getBackground } from '../../model/trace-index/background.ts';
 import { hasOwnStoryScale } from '../../model/axis/story.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import { getCalls } from '../../model/trace-index/calls.ts';
 import { chooseFontSize } from './font-size.ts';
 import { Omissions } from './omissions.ts';
 import type { PlotDetail, Plot } from './plot.ts';
@@ -21,6 +19,7 @@ import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import type { Emphasis } from '../../model/canvas/emphasis.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
+import type { Selection } from '../../model/figure/fold/overview.ts';
 
 /** Display state other than the view: the selection, highlights and overlays. */
 export interface DisplayState {
@@ -51,6 +50,8 @@ export interface DisplayState {
   readonly showsSteps: boolean;
   /** True to hide no message that there is time to draw. */
   readonly showsAll: boolean;
+  /** Replaces the figure's own selection of messages, in a comparison. */
+  readonly shown: Selection | null;
 }
 
 interface DecidedEvent {
@@ -108,6 +109,7 @@ export const DEFAULT_DISPLAY: DisplayState = {
   options: null,
   showsSteps: false,
   showsAll: false,
+  shown: null,
 };
 
 export function createDrawing(
@@ -144,18 +146,10 @@ export function createDrawing(
   return { ...context, placer: new LabelPlacer(bounds), omissions: new Omissions() };
 }
 
-/** Estimates the visible arrows: the lesson's messages and calls, or its key messages if more. */
-function countArrows(traceIndex: TraceIndex, plot: Plot, { options }: DisplayState): number {
-  const { from, until } = plot.visible;
-  const messages = getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
-  const hasCalls = plot.rows.some(({ strand }) => strand !== null);
-  const calls = hasCalls ? getCalls(traceIndex).intervals.count(from, until) : 0;
-  const { trace } = traceIndex;
-  const isVisible = (sent: number): boolean => from <= trace.at(sent) && trace.at(sent) <= until;
-  const figure = getFigure(trace);
-  if (figure?.frame) return figure.near.size;
-  const key = [...(figure?.key ?? [])].filter(isVisible).length;
-  return Math.max(messages.count(from, until) + calls, key);
+/** Estimates the visible arrows. */
+function countArrows(traceIndex: TraceIndex, { visible }: Plot, display: DisplayState): number {
+  const figure = display.showsAll ? null : getFigure(traceIndex.trace);
+  return figure?.near.size ?? traceIndex.messages.count(visible.from, visible.until);
 }
 
 /**

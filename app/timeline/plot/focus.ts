@@ -1,33 +1,35 @@
 /**
- * Focus: which messages a drawing shows in front, fades or hides. Only the Story axis hides a
- * message that there would be time to draw, and "Show all" undoes that.
+ * Focus: which messages a drawing shows in front, fades or folds. A figure has its own selection.
+ * Outside it, and in a close-up, the folding rule decides. "Show all" folds nothing.
  */
-import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import type { Figure } from '../../model/figure/plan.ts';
+import { addRequests, type Message } from '../../model/figure/fold/exchanges.ts';
+import { overlaps, selectOverview, type Selection } from '../../model/figure/fold/overview.ts';
+import { getFolding, isEditedByUser } from '../../model/figure/fold/rule.ts';
+import type { Folding } from '../../model/figure/fold/rule.ts';
+import { findKeyMessages } from '../../model/figure/key-messages.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { getBackground } from '../../model/trace-index/background.ts';
 import type { Drawing } from './drawing.ts';
+import { lacksFacts } from '../../model/figure/fold/news.ts';
 
 export interface Focus {
+  readonly folding: Folding;
   /** Send events of the messages on which the story or the verdict depends. */
   readonly key: ReadonlySet<number>;
-  /** True if heartbeats and background traffic are too many to draw. */
-  readonly hidesBackground: boolean;
-  /** @param isBackground true for a heartbeat, or a message that the lesson is not about */
-  isHidden(message: MessageSpan, isBackground: boolean): boolean;
+  /** The messages that may be drawn although the rule would fold them. */
+  readonly chosen: readonly Message[];
+  /** False if every message in view is drawn. */
+  readonly isFolding: boolean;
+  getDepth(message: Message): 'front' | 'faint' | 'folded';
+  isFolded(message: Message): boolean;
 }
 
-/** Above this many visible messages, background traffic is hidden on every axis. */
-const MAX_WITH_BACKGROUND = { whole: 200, bare: 40 } as const;
-/** The Story axis draws background traffic only if there is this little of it in view. */
-const MAX_STORY_BACKGROUND = 12;
-/** Width in pixels below which an arrow has no visible slope. */
-const MIN_SLOPE_WIDTH = 9;
-/** Zoom, in pixels per axis unit, at which a crowded figure shows all of its messages. */
-const CROWDED_ZOOM = 2.2;
-/** Fraction of their demand that arrows must get for all, or for the near ones, to be shown. */
-const MIN_ROOM = { all: 0.21, near: 0.15 } as const;
+/** Without a selection, nothing is folded while at most this many messages are in view. */
+const MAX_UNFOLDED = { run: 30, recording: 200 } as const;
+/** A view is a close-up if the figure is this many times as wide. */
+const CLOSE_UP = 2;
+/** A plot of fewer pixels has this share of a figure's room. */
+const NARROW = { width: 480, room: 0.5 } as const;
 
 const NONE: ReadonlySet<number> = new Set();
 
@@ -38,47 +40,58 @@ export function getFocus(drawing: Drawing): Focus {
 }
 
 function computeFocus(drawing: Drawing): Focus {
-  const { traceIndex, plot, options, showsAll, furniture } = drawing;
+  const { traceIndex, plot, options, showsAll, marked, request, decided, furniture } = drawing;
   const { trace } = traceIndex;
-  const { from, until } = plot.visible;
-  const figure = getFigure(trace);
-  const key = figure?.key ?? NONE;
-  if (figure?.frame && !showsAll) {
-    const { near, frame } = figure;
-    const isHidden = ({ sent }: MessageSpan): boolean => !near.has(sent) && !frame.faint.has(sent);
-    return { key, hidesBackground: true, isHidden };
-  }
-  const total = traceIndex.messages.count(from, until);
-  const significant = getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
-  const isStory = plot.timeScale.axis === 'story' && !showsAll;
-  const kept = isStory && figure ? selectKept(drawing, figure) : null;
-  const hidesBackground =
-    (!showsAll && total > MAX_WITH_BACKGROUND[furniture]) ||
-    (isStory && (kept !== null || total - significant.count(from, until) > MAX_STORY_BACKGROUND));
-  const isInFigure = (at: number): boolean =>
-    figure !== null && figure.window.from <= at && at <= figure.window.until;
-  return {
-    key,
-    hidesBackground,
-    isHidden({ sent, until: end }, isBackground) {
-      if (key.has(sent)) return false;
-      if (!isBackground) return kept !== null && !kept.has(sent) && isInFigure(trace.at(sent));
-      const isSteep = isStory && end >= 0 && plot.xOf(end) - plot.xOf(sent) < MIN_SLOPE_WIDTH;
-      const isHandshake = isStory && trace.data.guide?.transport?.includes(trace.type(sent));
-      return hidesBackground || isSteep || isHandshake === true;
-    },
+  const folding = getFolding(traceIndex, options);
+  const findAll = (events: readonly number[]): Message[] =>
+    events.flatMap((event) => folding.find(event) ?? []);
+  const selection = getSelection(drawing);
+  const { key = NONE, near = NONE, faint = NONE } = selection ?? {};
+  const deciding = decided
+    ? findKeyMessages(traceIndex, decided.event).map(({ from }) => from)
+    : [];
+  const lit = new Set(addRequests(findAll([...marked, ...request, ...deciding])));
+  const isFrame = getFigure(trace)?.frame !== undefined;
+  const isRecording = lacksFacts(trace) && furniture === 'whole';
+  const window =
+    isRecording || (!isFrame && isCloseUp(drawing, selection)) ? null : selection?.window;
+  const inView = traceIndex.messages.count(plot.visible.from, plot.visible.until);
+  const isFew = inView <= MAX_UNFOLDED[isRecording ? 'recording' : 'run'];
+  const isFolding = !showsAll && (plot.isLive || Boolean(window) || !isFew);
+  const getDepth: Focus['getDepth'] = (message) => {
+    const { span } = message;
+    if (near.has(span.sent)) return 'front';
+    if (lit.has(message) || isEditedByUser(trace, span)) return isFrame ? 'faint' : 'front';
+    if (!isFolding) return isFrame || folding.isRoutine(message) ? 'faint' : 'front';
+    if (faint.has(span.sent)) return 'faint';
+    // A reply that follows the figure is folded with its request.
+    const isDecided = (one: Message | undefined): boolean =>
+      Boolean(one && window && !near.has(one.span.sent) && overlaps(trace, one, window));
+    if (isFrame || isDecided(message) || isDecided(message.request)) return 'folded';
+    if (folding.matters(message)) return 'front';
+    // Whether a message matters is often known only when it arrives.
+    return plot.isLive && span.until < 0 ? 'faint' : 'folded';
   };
+  // A message's broadcast has its duplicates.
+  const chosen = [...lit, ...findAll([...near, ...faint]).flatMap(({ broadcast }) => broadcast)];
+  const isFolded = (message: Message): boolean => getDepth(message) === 'folded';
+  return { folding, key, chosen, isFolding, getDepth, isFolded };
 }
 
-/** Returns the only messages that there is room for, or null if there is room for all. */
-function selectKept({ plot, traceIndex }: Drawing, figure: Figure): ReadonlySet<number> | null {
-  const { area, view, timeScale } = plot;
-  const span = timeScale.toAxis(view.until) - timeScale.toAxis(view.from);
-  // Zooming out beyond the figure hides nothing more.
-  const zoom = (area.right - area.left) / Math.min(span, figure.width);
-  // The columns of a run of steps take the width that the arrows would demand.
-  const room = zoom * (traceIndex.trace.data.isStepwise ? 1 : (timeScale.elastic?.ease ?? 1));
-  if (room < MIN_ROOM.near) return figure.key;
-  const isShort = figure.isCrowded ? zoom < CROWDED_ZOOM : room < MIN_ROOM.all;
-  return isShort ? figure.near : null;
+const narrowSelections = new WeakMap<Selection, Selection>();
+
+function getSelection({ traceIndex, plot, options, shown }: Drawing): Selection | null {
+  const figure = getFigure(traceIndex.trace);
+  if (!figure || figure.frame) return figure;
+  if (shown || plot.area.right - plot.area.left >= NARROW.width) return shown ?? figure;
+  return memoize(narrowSelections, figure, () => {
+    return selectOverview(traceIndex, options, figure, NARROW.room);
+  });
+}
+
+function isCloseUp({ plot }: Drawing, selection: Selection | null): boolean {
+  if (!selection || plot.stop !== null) return false;
+  const { from, until } = selection.window;
+  const width = Math.max(plot.area.right - plot.area.left, 2 * NARROW.width);
+  return plot.x(until) - plot.x(from) >= CLOSE_UP * width;
 }

@@ -10,7 +10,7 @@ export interface Omission {
 
 export class Omissions {
   private profiled: Omission = { number: 0, noun: 'event' };
-  private hidden = 0;
+  private folded = '';
   private absent: readonly Omission[] = [];
 
   /**
@@ -26,9 +26,9 @@ export class Omissions {
     this.profiled = { number: this.profiled.number + number, noun };
   }
 
-  /** @param messages number of messages and calls that "Show all" would draw */
-  noteHidden(messages: number): void {
-    this.hidden += Math.max(0, messages);
+  /** @param line says what "Show all" would draw */
+  noteFolded(line: string): void {
+    this.folded = line;
   }
 
   /** Returns a summary, or '' if nothing was omitted. */
@@ -42,10 +42,7 @@ export class Omissions {
         : []),
     ];
     const tooMany = parts.length === 0 ? [] : [`${parts.join('; ')}: zoom in`];
-    const hidden = { number: this.hidden, noun: 'message' };
-    return [...(this.hidden > 0 ? [`${formatOmission(hidden)} hidden`] : []), ...tooMany].join(
-      '; ',
-    );
+    return [this.folded, ...tooMany].filter((part) => part !== '').join('; ');
   }
 }
 

@@ -76,12 +76,7 @@ export function formatScene(scene: Scene): string {
 
 function arrowLines(scene: Scene): string[] {
   return scene.arrows.map((arrow) => {
-    const extra = [
-      arrow.copy && 'copy',
-      arrow.idle && 'idle',
-      arrow.isBackground && 'aside',
-      arrow.isEdited && 'edited',
-    ];
+    const extra = [arrow.copy && 'copy', arrow.isBackground && 'aside', arrow.isEdited && 'edited'];
     const kind = [arrow.shape, ...extra, arrow.weight, arrow.end];
     const path = arrow.points.map(point).join(' -> ');
     const words = `${quoteLabel(arrow.label)}${quoteLabel(arrow.reason)}`;

@@ -21,7 +21,7 @@ export function layOutThumbnail(run: OpenRecording, size: Size): Scene {
   return computeLayout(
     getTraceIndex(run.trace, run.spans),
     { ...size, view, axis: 'story', furniture: 'bare', gutter: 0 },
-    { ...DEFAULT_DISPLAY, options: getDiagramSettings(run, false) },
+    { ...DEFAULT_DISPLAY, options: getDiagramSettings(run) },
   );
 }
 

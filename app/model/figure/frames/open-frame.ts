@@ -113,10 +113,11 @@ function planFrame(
     steps,
     key: toSends(key),
     near: toSends(front),
+    faint: toSends(faint),
     isCrowded: false,
     // Even gaps keep the lanes in place from frame to frame.
     links: [],
-    frame: { faint: toSends(faint), inFlight, past, evidence },
+    frame: { inFlight, past, evidence },
     demands,
     window,
     width: hasCommands(trace) ? WIDTH.withLogs : WIDTH.plain,

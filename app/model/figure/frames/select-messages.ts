@@ -4,13 +4,13 @@
  */
 import type { DiagramOptions } from '../../../../sim-core/lesson/lesson.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
-import { getBackground, isBackgroundCall } from '../../trace-index/background.ts';
-import { getCalls } from '../../trace-index/calls.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { findKeyMessages, findMessageBehind, hasThreadLanes } from '../key-messages.ts';
+import { findKeyMessages, findOwnMessages } from '../key-messages.ts';
 import { findStepMessages } from '../plan.ts';
-import { countCrossings, countPasses } from './crossings.ts';
 import { findHandlerStart, listHandlerSends, type Frame } from './frames.ts';
+import { listArrowSpans } from '../arrows.ts';
+import { fitsBudget, type Budget } from '../fold/budget.ts';
+import { getExchanges } from '../fold/exchanges.ts';
 
 export interface FrameSubject extends Frame {
   /** The witness events and edits that the frame must show. */
@@ -36,8 +36,6 @@ const SHARED_BUDGET = { arrows: 10, crossings: 4, passes: 12 } as const;
 const KEY_BUDGET = { arrows: 28, crossings: 7, passes: Infinity } as const;
 /** Numbers of earlier messages to try as context, if those since the previous step do not fit. */
 const CONTEXT = [8, 4, 2] as const;
-/** Maximum number of messages in the window to consider. */
-const MAX_CANDIDATES = 600;
 
 export function selectMessages(traceIndex: TraceIndex, subject: FrameSubject): MessageSelection {
   const { trace } = traceIndex;
@@ -110,11 +108,7 @@ function select(
   const usual: Budget = subject.from === undefined ? BUDGET : SHARED_BUDGET;
   const add = (group: readonly MessageSpan[], budget = usual): boolean => {
     const all = [...new Set([...front, ...group])];
-    const fits =
-      all.length === front.size ||
-      (all.length <= budget.arrows &&
-        countPasses(traceIndex, all) <= budget.passes &&
-        countCrossings(traceIndex, all) <= budget.crossings);
+    const fits = all.length === front.size || fitsBudget(traceIndex, all, budget);
     if (fits) for (const message of group) front.add(message);
     return fits;
   };
@@ -142,13 +136,6 @@ function select(
   return { from, key, front: [...front], faint, isComplete };
 }
 
-interface Budget {
-  readonly arrows: number;
-  readonly crossings: number;
-  /** An arrow that passes a lane may cross the text on it. */
-  readonly passes: number;
-}
-
 /** Returns the messages that led to these, the nearest first, as far back as the window goes. */
 function listCausesIn(
   traceIndex: TraceIndex,
@@ -160,7 +147,8 @@ function listCausesIn(
   const given = found.size;
   for (const { sent } of found) {
     // The last reply of a quorum is the trigger, but the earlier replies are causes too.
-    for (const cause of findKeyMessages(traceIndex, trace.cause(sent))) {
+    const causes = findKeyMessages(traceIndex, trace.cause(sent));
+    for (const cause of [...causes, ...findOwnMessages(traceIndex, sent)]) {
       if (isInWindow(cause)) found.add(cause);
     }
   }
@@ -173,22 +161,10 @@ function listCandidates(
   { options }: FrameSubject,
   from: number,
 ): MessageSpan[] {
-  const { trace, spans } = traceIndex;
-  const window = { from, until: trace.ends };
-  const significant = getBackground(traceIndex, options)?.significant ?? traceIndex.significant;
-  const { transport = [], unfolds } = trace.data.guide ?? {};
-  const messages = significant
-    .longest(window, MAX_CANDIDATES)
-    .flatMap((number) => spans.messages[number] ?? [])
-    .filter(({ sent, until }) => until >= 0 && !transport.includes(trace.type(sent)));
-  if (!unfolds) return messages;
-  const calls = getCalls(traceIndex);
-  const visible = calls.intervals
-    .longest(window, MAX_CANDIDATES)
-    .flatMap((number) => calls.spans[number] ?? [])
-    .filter(({ sent }) => hasThreadLanes(traceIndex, sent))
-    .filter(({ sent }) => !isBackgroundCall(trace, options, sent));
-  return [...messages, ...visible];
+  const { trace } = traceIndex;
+  return listArrowSpans(traceIndex, options, { from, until: trace.ends }).filter(({ until }) => {
+    return until >= 0 && trace.at(until) >= from;
+  });
 }
 
 /** Returns what completes the drawn exchanges: their replies, their broadcasts, and losses. */
@@ -197,9 +173,9 @@ function listRelated(
   drawn: readonly MessageSpan[],
   candidates: readonly MessageSpan[],
 ): MessageSpan[][] {
-  const { trace, spans } = traceIndex;
+  const { trace } = traceIndex;
   const findCause = ({ sent }: MessageSpan): MessageSpan | undefined =>
-    spans.messages[findMessageBehind(traceIndex, trace.cause(sent))];
+    getExchanges(traceIndex).find(sent)?.cause?.span;
   const withEffects = (message: MessageSpan): MessageSpan[] => [
     message,
     ...candidates.filter((other) => findCause(other) === message),

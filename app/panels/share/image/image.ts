@@ -220,7 +220,7 @@ function layOutScene(
     verdicts,
     ...computeHighlights(opened ?? run, state),
   };
-  const options = lessonPicture(run, state.all);
+  const options = lessonPicture(run);
   const shown = {
     ...DEFAULT_DISPLAY,
     ...highlights,

@@ -63,7 +63,7 @@ export function SteppedFigure({ run, step, onStep, onSelect }: SteppedFigureProp
         axis="story"
         showsSteps
         showsAll={false}
-        options={getDiagramSettings(run, false)}
+        options={getDiagramSettings(run)}
         {...(frame && getFrameProps(frame))}
         view={look.view}
         selection={look.selected}

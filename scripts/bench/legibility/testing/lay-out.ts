@@ -39,7 +39,7 @@ export function layOutDiagram(
     gutter: computeGutter(trace, width),
     axis,
   } as const;
-  const options = getDiagramSettings(run, false);
+  const options = getDiagramSettings(run);
   const display = { ...DEFAULT_DISPLAY, verdicts, options, showsSteps: true };
   const scene = computeLayout(getTraceIndex(trace, spans), plot, display);
   return withScene({ trace, visible: { left: 0, right: width, top: 0, bottom: height } }, scene);

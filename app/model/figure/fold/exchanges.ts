@@ -1,0 +1,203 @@
+/**
+ * Exchanges: how the messages of a run belong together, as requests, replies, broadcasts and
+ * repeats. It is read from causes and request ids, and knows no protocol.
+ *
+ * A handling is everything that one delivery, timer or command does on its node.
+ */
+import { getFields } from '../../../../sim-core/base/fields.ts';
+import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import { getCalls, isReturn } from '../../trace-index/calls.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+
+/** A message, or a call between two threads that have lanes of their own. */
+export interface Message {
+  readonly span: MessageSpan;
+  /** Equal for messages of one type, and of one phase if the guide names that field. */
+  readonly kind: number;
+  /** The message whose handling sent this one. */
+  readonly cause: Message | undefined;
+  /** The messages of its kind that the same handling sent, including itself. */
+  readonly broadcast: Message[];
+  /** Its replies, and the messages that pass it on. */
+  readonly sequels: Message[];
+  /** The message that this one answers. */
+  request: Message | undefined;
+  /** All tries of its request, or else all equal messages on its link. It is one of them. */
+  series: Message[];
+}
+
+export interface Exchanges {
+  /** Indexed like `spans.messages`. The calls follow. */
+  readonly messages: readonly Message[];
+  /** For each event, the first event of its handling. */
+  readonly handlings: Int32Array;
+  /** Returns the message that an event starts or ends. */
+  find(event: number): Message | undefined;
+}
+
+/** The frames of a live run share their list of messages until the next event. */
+const cache = new WeakMap<readonly MessageSpan[], Exchanges>();
+
+export function getExchanges(traceIndex: TraceIndex): Exchanges {
+  return memoize(cache, traceIndex.spans.messages, () => {
+    const { trace, spanByEvent } = traceIndex;
+    const handlings = findHandlings(traceIndex);
+    const calls = trace.data.guide?.unfolds ? getCalls(traceIndex).spans : [];
+    const drawnCalls = calls.filter(({ sent }) => hasThreadLanes(traceIndex, sent));
+    const messages = createMessages(traceIndex, handlings, drawnCalls);
+    const numbers = spanByEvent.slice();
+    drawnCalls.forEach(({ sent, until }, index) => {
+      numbers[sent] = numbers[until] = traceIndex.spans.messages.length + index;
+    });
+    const find = (event: number): Message | undefined => {
+      const number = numbers[event] ?? -1;
+      return number < 0 ? undefined : messages[number];
+    };
+    linkReplies(traceIndex, find);
+    linkSeries(trace, messages);
+    return { messages, handlings, find };
+  });
+}
+
+/** True if the event's node has a lane per thread by default. */
+export function hasThreadLanes({ trace }: TraceIndex, event: number): boolean {
+  const group = trace.nodes[trace.lane(event)]?.group ?? '';
+  return trace.data.guide?.unfolds?.includes(group) ?? false;
+}
+
+/** True if a message carries on its cause's work. A nested request and a redirected one do not. */
+export function isRelay(trace: Trace, { span, cause }: Message): boolean {
+  if (!cause) return false;
+  const [id, causeId] = [trace.requestNumber(span.sent), trace.requestNumber(cause.span.sent)];
+  return id > 0 ? !cause.request && id === causeId : causeId === 0 || !cause.request;
+}
+
+/** Returns the answers to the same broadcast that reached this answer's receiver before it. */
+export function listEarlierVotes(trace: Trace, { span, request, cause }: Message): Message[] {
+  return ((request ?? cause)?.broadcast ?? [])
+    .filter((asked) => asked !== (request ?? cause))
+    .flatMap(({ sequels }) => sequels)
+    .filter(({ span: { sent, until, fate } }) => {
+      const isAlike =
+        trace.type(sent) === trace.type(span.sent) &&
+        trace.peerLane(sent) === trace.peerLane(span.sent);
+      return isAlike && fate === 'delivered' && until < span.until;
+    });
+}
+
+/** Returns these messages and the requests that they answer, each once. */
+export function addRequests(messages: Iterable<Message>): Message[] {
+  const all = new Set(messages);
+  for (const { request } of all) if (request) all.add(request);
+  return [...all];
+}
+
+function findHandlings({ trace, spanByEvent }: TraceIndex): Int32Array {
+  const handlings = new Int32Array(trace.length);
+  for (let event = 0; event < trace.length; event++) {
+    const [kind, cause] = [trace.kind(event), trace.cause(event)];
+    const isInput = kind === 'timerFired' || (kind !== 'send' && spanByEvent[event] !== -1);
+    const isFirst = isInput || cause < 0 || trace.lane(cause) !== trace.lane(event);
+    handlings[event] = isFirst ? event : handlings[cause]!;
+  }
+  return handlings;
+}
+
+function createMessages(
+  { trace, spans, spanByEvent }: TraceIndex,
+  handlings: Int32Array,
+  calls: readonly MessageSpan[],
+): Message[] {
+  const getKind = createKindReader(trace);
+  const broadcasts = new Map<number, Message[]>();
+  const messages: Message[] = [];
+  for (const span of [...spans.messages, ...calls]) {
+    const kind = getKind(span.sent);
+    const start = trace.kind(span.sent) === 'send' ? handlings[span.sent]! : span.sent;
+    const cause = trace.kind(start) === 'deliver' ? messages[spanByEvent[start]!] : undefined;
+    const broadcast = getList(broadcasts, kind * trace.length + start);
+    const message = { span, kind, cause, broadcast, sequels: [], request: undefined, series: [] };
+    broadcast.push(message);
+    messages.push(message);
+  }
+  return messages;
+}
+
+function createKindReader(trace: Trace): (sent: number) => number {
+  const { type, types, detail, guide } = trace.data;
+  const field = guide?.words?.phase;
+  if (field === undefined) return (sent) => type[sent]!;
+  const phases = new Map<unknown, number>([[undefined, 0]]);
+  const byContent = new Map<number, number>();
+  return (sent) => {
+    const phase = memoize(byContent, detail[sent]!, () => {
+      return memoize(phases, getFields(trace.event(sent).data)[field], () => phases.size);
+    });
+    return phase * types.length + type[sent]!;
+  };
+}
+
+/** A reply has its request's id or phase. Without either, it goes straight back to the sender. */
+function linkReplies({ trace, replies, spanByEvent }: TraceIndex, find: Exchanges['find']): void {
+  const { place, peer, places, types } = trace.data;
+  const received = new Map<number, Message>();
+  for (let event = 0; event < trace.length; event++) {
+    const message = find(event);
+    if (!message) continue;
+    const { span, kind, cause, broadcast } = message;
+    const { sent } = span;
+    const isCall = trace.kind(sent) === 'call';
+    const from = isCall ? place[sent]! : trace.lane(sent);
+    const to = isCall ? peer[sent]! : trace.peerLane(sent);
+    const id = trace.requestNumber(sent);
+    const hasPhase = kind >= types.length;
+    const subject = isCall ? -1 : id || (hasPhase ? -kind - 1 : 0);
+    const size = places.length + trace.nodes.length;
+    if (event === span.until && span.fate === 'delivered' && !message.request) {
+      received.set((subject * size + from) * size + to, message);
+    }
+    if (event !== span.from) continue;
+    const isReply = isCall ? isReturn(trace.type(sent)) : replies[spanByEvent[event]!] === 1;
+    const goesBack = cause && !cause.request && trace.lane(cause.span.sent) === to;
+    const named = received.get((subject * size + to) * size + from);
+    if (subject !== 0) {
+      const isAnswer = isReply || id > 0 || (hasPhase && named?.sequels.length === 0) || goesBack;
+      message.request = isAnswer ? named : undefined;
+    } else if (goesBack && broadcast.every((one) => trace.peerLane(one.span.sent) === to)) {
+      message.request = cause;
+    } else if (isReply) message.request = named;
+    (message.request ?? (isRelay(trace, message) ? cause : undefined))?.sequels.push(message);
+  }
+}
+
+function linkSeries(trace: Trace, messages: readonly Message[]): void {
+  const { place, peer, detail, places, type, types } = trace.data;
+  const [tries, equals] = [new Map<number, Message[]>(), new Map<number, Message[]>()];
+  const getSource = (sent: number): number =>
+    (detail[sent]! * types.length + type[sent]!) * places.length + place[sent]!;
+  for (const message of messages) {
+    const { sent, copy } = message.span;
+    const id = trace.requestNumber(sent);
+    if (id === 0 || copy > 0 || message.request || isBroadcast(message)) continue;
+    const series = getList(tries, id * places.length + place[sent]!);
+    if (series[0] && getSource(series[0].span.sent) !== getSource(sent)) continue;
+    (message.series = series).push(message);
+  }
+  for (const message of messages) {
+    const { sent, copy } = message.span;
+    if (message.series.length > 1) continue;
+    message.series = copy > 0 ? [] : getList(equals, getSource(sent) * places.length + peer[sent]!);
+    message.series.push(message);
+  }
+}
+
+/** A message that the network has duplicated is still one message. */
+export function isBroadcast({ span, broadcast }: Message): boolean {
+  return broadcast.some((other) => other.span.sent !== span.sent);
+}
+
+export function getList<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
+  return memoize(lists, key, () => []);
+}

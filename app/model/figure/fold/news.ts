@@ -1,0 +1,80 @@
+/** News: what each handling changes that a reader can see, or that a checker is told. */
+import type { DiagramOptions } from '../../../../sim-core/lesson/lesson.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import { getLaneValues } from '../../trace-index/lane-values.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { getExchanges } from './exchanges.ts';
+import { EVENT_KINDS } from '../../../../sim-core/trace/event.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+
+/** Bit flags. A `call` begins, a `result` ends it, and a `role` is a candidate's or a leader's. */
+export const NEWS = { call: 1, result: 2, value: 4, role: 8, other: 16, any: 31 } as const;
+
+/** An echo is a fact that another node has recorded before. It is news only if it is stored. */
+const [ECHO, STORED] = [32, 64];
+
+/** Returns the flags of each handling, by its first event. */
+export function findNews(traceIndex: TraceIndex, options: DiagramOptions | null): Uint8Array {
+  const { trace } = traceIndex;
+  const { type, types, detail } = trace.data;
+  const { handlings, find } = getExchanges(traceIndex);
+  const news = new Uint8Array(trace.length);
+  const add = (event: number, flag: number): void => {
+    const start = handlings[event] ?? 0;
+    news[start]! |= flag;
+    if (news[start]! & ECHO && news[start]! & STORED) news[start]! |= NEWS.other;
+  };
+  for (const { step } of getLaneValues(traceIndex, options).stays) add(step, NEWS.value);
+  noteStates(traceIndex, add);
+  if (lacksFacts(trace)) for (const event of listPossibleNews(trace)) add(event, NEWS.other);
+  const firstLanes = new Map<number, number>();
+  const isEcho = (fact: number): boolean => {
+    const lane = trace.lane(fact);
+    const first = memoize(firstLanes, detail[fact]! * types.length + type[fact]!, () => lane);
+    const input = find(handlings[fact]!);
+    return first !== lane && !(input && news[handlings[input.span.sent]!]! & NEWS.any);
+  };
+  for (let event = 0; event < trace.length; event++) {
+    const kind = trace.kind(event);
+    if (kind === 'begin' || kind === 'command') add(event, NEWS.call);
+    else if (kind === 'end') add(event, NEWS.result);
+    else if (kind === 'note') add(event, NEWS.other);
+    else if (kind === 'persist') add(event, STORED);
+    else if (kind === 'fact') add(event, isEcho(event) ? ECHO : NEWS.other);
+  }
+  return news;
+}
+
+const factless = new WeakMap<Trace, boolean>();
+
+/** True for a recording that does not say what its messages achieve. */
+export function lacksFacts(trace: Trace): boolean {
+  const { guide, kind } = trace.data;
+  return !guide && memoize(factless, trace, () => !kind.includes(EVENT_KINDS.indexOf('fact')));
+}
+
+/** Without facts, any change may be news. So may a delivery whose handling is not recorded. */
+function listPossibleNews(trace: Trace): Set<number> {
+  const events = new Set<number>(trace.data.states.step);
+  for (let event = 0; event < trace.length; event++) {
+    const kind = trace.kind(event);
+    if (['deliver', 'persist', 'open', 'close'].includes(kind)) events.add(event);
+    const isHandled = (kind === 'step' || kind === 'take') && trace.cause(event) >= 0;
+    if (isHandled && trace.kind(trace.cause(event)) === 'deliver')
+      events.delete(trace.cause(event));
+  }
+  return events;
+}
+
+function noteStates({ trace, states }: TraceIndex, add: (step: number, flag: number) => void) {
+  const shown = new Map<number, string>();
+  const bands = states.filter(({ strand }) => strand === null).sort((a, b) => a.step - b.step);
+  for (const { lane, step, states: names, term, stance } of bands) {
+    // A client's state changes with every retry.
+    if (trace.nodes[lane]?.group === 'clients') continue;
+    const text = [names, term, stance].join();
+    if (shown.get(lane) === text && term !== null) continue;
+    add(step, stance === 'stands' || stance === 'leads' ? NEWS.role : NEWS.other);
+    shown.set(lane, text);
+  }
+}

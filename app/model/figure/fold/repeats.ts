@@ -1,0 +1,47 @@
+/** Repeats. A message that stands for folded ones says how often it was sent. */
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import type { TimeView } from '../../axis/view.ts';
+import { isBroadcast, type Message } from './exchanges.ts';
+import { overlaps } from './overview.ts';
+import { formatTimes } from '../../../../sim-core/base/format.ts';
+
+export interface Repeats {
+  /** The number of sends in view, including those that are drawn. */
+  readonly times: number;
+  /** The receiver, if the rest of the message's broadcast has another count. */
+  readonly to: string | null;
+}
+
+/** Counts each series that is partly folded, by the send event of its first drawn message. */
+export function countRepeats(
+  trace: Trace,
+  drawn: readonly Message[],
+  view: TimeView,
+  isFolded: (message: Message) => boolean,
+): Map<number, Repeats> {
+  const listInView = ({ series }: Message): Message[] =>
+    series.filter((one) => overlaps(trace, one, view));
+  const counts = new Map<number, Repeats>();
+  const seen = new Set<readonly Message[]>();
+  for (const message of drawn) {
+    const { span, series, request, broadcast } = message;
+    if (request || series.length === 1 || seen.has(series)) continue;
+    seen.add(series);
+    const sends = listInView(message);
+    if (sends.length < 2 || !sends.some(isFolded)) continue;
+    const isOwn =
+      isBroadcast(message) && broadcast.some((one) => listInView(one).length !== sends.length);
+    const to = isOwn ? trace.nodes[trace.peerLane(span.sent)]?.name : null;
+    counts.set(span.sent, { times: sends.length, to: to ?? null });
+  }
+  return counts;
+}
+
+/** Returns a message's labels with their count, from longest to shortest. */
+export function addCount(texts: readonly string[], { times, to }: Repeats): string[] {
+  const receiver = to === null ? '' : ` to ${to}`;
+  return [
+    ...texts.map((text) => `${text}, sent${receiver} ${formatTimes(times)}`),
+    `${texts.at(-1)}${receiver} ×${times}`,
+  ];
+}
