@@ -29,8 +29,13 @@ globalThis.scoreLink = async ({ link, required }) => {
     const prefix = figures.length > 1 ? `in diagram ${index + 1}, ` : '';
     return scoreFigure(figure).map((one) => ({ ...one, reason: prefix + one.reason }));
   });
-  const alone = figures.flatMap((figure) => scoreFigure({ ...figure, frames: [] }));
-  return { failures, isOverviewLegible: alone.length === 0 };
+  const passesAlone = (acceptsBars: boolean): boolean =>
+    figures.every((figure) => scoreFigure({ ...figure, frames: [] }, acceptsBars).length === 0);
+  return {
+    failures,
+    isOverviewLegible: passesAlone(true),
+    isOverviewLegibleWithoutBars: passesAlone(false),
+  };
 };
 
 const STEPPER = '[role="group"][aria-label="Steps of the story"]';

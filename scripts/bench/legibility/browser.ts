@@ -60,7 +60,11 @@ async function scoreScreen(page: Page, screen: Screen): Promise<ScreenScore> {
     const [message = ''] = String(error instanceof Error ? error.message : error).split('\n');
     const reason = page.isClosed() ? 'The screen did not open in time.' : message;
     await page.close();
-    return { failures: [{ rule: 'opening', frame: null, reason }], isOverviewLegible: false };
+    return {
+      failures: [{ rule: 'opening', frame: null, reason }],
+      isOverviewLegible: false,
+      isOverviewLegibleWithoutBars: false,
+    };
   } finally {
     clearTimeout(timer);
   }

@@ -2,13 +2,26 @@
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Diagram, Painting } from './painting.ts';
 
-/** Returns the deliveries in the window that have no arrow, and that cause a drawn message. */
+/** Returns the deliveries in the window that cause a drawn message, and have no arrow or bar. */
 export function listHiddenCauses(painting: Painting): readonly number[] {
   const { arrows, trace } = painting;
   const drawn = new Set(arrows.map(({ until }) => until));
   const messages = arrows.filter(({ sent }) => trace.kind(sent) === 'send');
   const causes = new Set(messages.map(({ sent }) => findHandledDelivery(trace, sent)));
-  return [...causes].filter((one) => one >= 0 && !drawn.has(one) && isInWindow(painting, one));
+  return [...causes]
+    .filter((one) => one >= 0 && !drawn.has(one) && isInWindow(painting, one))
+    .filter((one) => !endsWaitingBar(painting, one));
+}
+
+/** Greatest distance between a lane's edge and the middle of its waiting bar. */
+const BAR_REACH = 16;
+
+function endsWaitingBar({ scene: { plot }, waits }: Painting, delivery: number): boolean {
+  const row = plot.rowOf(delivery);
+  return waits.some(({ right, top, bottom }) => {
+    const isOnLane = row && Math.abs((top + bottom) / 2 - row.y) <= row.half + BAR_REACH;
+    return isOnLane && Math.abs(right - plot.xOf(delivery)) < 1;
+  });
 }
 
 /**

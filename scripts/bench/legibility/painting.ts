@@ -25,6 +25,8 @@ export interface Painting extends Diagram {
   /** Without those that are outside the plot, or too faint to see. */
   readonly arrows: readonly PaintedArrow[];
   readonly texts: readonly PaintedText[];
+  /** The waiting bars that are painted. */
+  readonly waits: readonly Box[];
 }
 
 export interface PaintedArrow {
@@ -55,7 +57,7 @@ const OPACITY = { drawn: 0.15, foreground: 0.5 } as const;
 const LETTER = { width: 0.6, height: 10 / 11 } as const;
 
 export function recordPainting(diagram: Diagram): Painting {
-  const { strokes, texts } = recordCalls(diagram.paint);
+  const { strokes, texts, boxes } = recordCalls(diagram.paint);
   const { area, height } = diagram.scene.plot;
   const arrows = diagram.scene.arrows.flatMap(({ sent, until, points, label, reason }) => {
     const opacity = findOpacity(strokes, points);
@@ -70,7 +72,10 @@ export function recordPainting(diagram: Diagram): Painting {
       reason: findText(texts, reason),
     };
   });
-  return { ...diagram, arrows, texts };
+  const waits = diagram.scene.waits.filter(({ left, top }) =>
+    boxes.has(toKey({ x: left, y: top })),
+  );
+  return { ...diagram, arrows, texts, waits };
 }
 
 /** Returns the text that was painted for a label, or null if none was. */
@@ -110,7 +115,15 @@ function toKey({ x, y }: Point): string {
 
 type BrushState = Pick<Brush, 'font' | 'textAlign' | 'globalAlpha'>;
 
-function recordCalls(paint: Diagram['paint']): { strokes: Strokes; texts: PaintedText[] } {
+interface Calls {
+  readonly strokes: Strokes;
+  readonly texts: PaintedText[];
+  /** The top left corners of the rounded boxes. */
+  readonly boxes: ReadonlySet<string>;
+}
+
+function recordCalls(paint: Diagram['paint']): Calls {
+  const boxes = new Set<string>();
   const strokes = new Map<string, Stroke[]>();
   const texts: PaintedText[] = [];
   const saved: BrushState[] = [];
@@ -124,6 +137,9 @@ function recordCalls(paint: Diagram['paint']): { strokes: Strokes; texts: Painte
     beginPath: () => void (path = []),
     moveTo: (x, y) => void path.push({ x, y }),
     lineTo: (x, y) => void path.push({ x, y }),
+    roundRect(x, y) {
+      if (recorder.globalAlpha > OPACITY.drawn) boxes.add(toKey({ x, y }));
+    },
     stroke() {
       const key = path[0] ? toKey(path[0]) : '';
       strokes.set(key, [...(strokes.get(key) ?? []), { path, opacity: recorder.globalAlpha }]);
@@ -134,7 +150,7 @@ function recordCalls(paint: Diagram['paint']): { strokes: Strokes; texts: Painte
   };
   // The cast is safe because the proxy supplies every other method.
   paint(new Proxy(recorder, { get: (own, name) => Reflect.get(own, name) ?? (() => {}) }) as Brush);
-  return { strokes, texts };
+  return { strokes, texts, boxes };
 }
 
 function measureText(brush: BrushState, text: string, anchor: Point): PaintedText {

@@ -33,14 +33,21 @@ export const MAX_FRAMES = 12;
 /** In CSS pixels. */
 const MIN_LANE_GAP = 36;
 
-/** Returns no failures for a legible figure. The overview counts only if there are no frames. */
-export function scoreFigure({ frames, overview, required }: Figure): Failure[] {
+/**
+ * Returns no failures for a legible figure. The overview counts only if there are no frames.
+ * @param acceptsBars false to count a cause as hidden although a waiting bar stands for it
+ */
+export function scoreFigure({ frames, overview, required }: Figure, acceptsBars = true): Failure[] {
   const paintings = (frames.length > 0 ? frames : [overview]).map(recordPainting);
   const ofFrames = paintings.flatMap((painting, index) => {
     const frame = frames.length > 0 ? index + 1 : null;
     return [
       ...toFailures('clutter', frame, checkClutter(painting)),
-      ...toFailures('causes', frame, checkCauses(painting)),
+      ...toFailures(
+        'causes',
+        frame,
+        checkCauses(acceptsBars ? painting : { ...painting, waits: [] }),
+      ),
       ...toFailures('coverage', frame, checkFading(painting, paintings[index - 1])),
       ...toFailures('room', frame, checkRoom(painting)),
     ];

@@ -7,6 +7,8 @@ export interface ScreenScore {
   readonly failures: readonly Failure[];
   /** True if the overview would pass as a figure without frames. */
   readonly isOverviewLegible: boolean;
+  /** The same, if a waiting bar may not stand for a hidden cause. */
+  readonly isOverviewLegibleWithoutBars: boolean;
 }
 
 export type ScoredScreen = ScreenScore & Pick<Screen, 'kind' | 'link'>;
@@ -22,11 +24,13 @@ export function summarise(screens: readonly ScoredScreen[]): Figures {
     return [`failing_${rule}`, failing.length];
   });
   const overviews = screens.filter(({ isOverviewLegible }) => isOverviewLegible);
+  const strict = screens.filter((screen) => screen.isOverviewLegibleWithoutBars);
   return {
     random_screens: screens.length,
     random_screens_legible: screens.filter(isLegible).length / screens.length,
     ...Object.fromEntries([...byKind, ...byRule]),
     overviews_legible: overviews.length / screens.length,
+    overviews_legible_without_bars: strict.length / screens.length,
   };
 }
 
