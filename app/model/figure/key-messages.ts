@@ -6,6 +6,7 @@ import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { addRequests, getExchanges, listEarlierVotes } from './fold/exchanges.ts';
 import type { Message } from './fold/exchanges.ts';
+import { isTransport } from './fold/rule.ts';
 
 /** Maximum number of calls between threads that count as leading to one event. */
 const MAX_CALLS = 2;
@@ -27,6 +28,29 @@ export function findKeyMessages(traceIndex: TraceIndex, event: number): MessageS
 export function findOwnMessages(traceIndex: TraceIndex, event: number): MessageSpan[] {
   const message = getExchanges(traceIndex).find(event);
   return message ? addRequests([message]).map(({ span }) => span) : [];
+}
+
+/**
+ * Returns the message that an event is about, if it reacts to none: the request on which a server
+ * has been working, or else the first message that a timeout leads its node to send.
+ */
+export function findImpliedMessages(traceIndex: TraceIndex, event: number): MessageSpan[] {
+  if (findKeyMessages(traceIndex, event).length > 0) return [];
+  const { trace } = traceIndex;
+  const { messages, handlings } = getExchanges(traceIndex);
+  const [id, lane] = [trace.requestNumber(event), trace.lane(event)];
+  const isServed = ({ request, span: { sent, until, fate } }: Message): boolean => {
+    const hasArrived = fate === 'delivered' && until < event && trace.lane(until) === lane;
+    return id > 0 && !request && hasArrived && trace.requestNumber(sent) === id;
+  };
+  const isEffect = (message: Message): boolean => {
+    if (trace.lane(message.span.sent) !== lane || isTransport(trace, message)) return false;
+    let first = message;
+    while (first.cause && isTransport(trace, first.cause)) first = first.cause;
+    return handlings[first.span.sent] === handlings[event];
+  };
+  const found = messages.find(isServed) ?? messages.find(isEffect);
+  return found ? findOwnMessages(traceIndex, found.span.from) : [];
 }
 
 /** Follows causes back to a message and returns its number, or -1 if a timer comes first. */

@@ -16,7 +16,7 @@ import type { TimedArrow } from './arrows.ts';
 import { demandForArrows, demandForLaneText, demandForSteps } from './demands.ts';
 import { demandForDrawings, MAX_DRAWINGS } from './demands.ts';
 import { demandForFinalValues, findFinalEvent } from './final-values.ts';
-import { findKeyMessages, findOwnMessages } from './key-messages.ts';
+import { findImpliedMessages, findKeyMessages, findOwnMessages } from './key-messages.ts';
 import { findFirstAttempts, findLastChanges } from './related.ts';
 import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
@@ -150,6 +150,7 @@ function outlineStory(
     ...steps.flatMap((step) => findStepMessages(traceIndex, step)),
     ...events.flatMap((event) => findKeyMessages(traceIndex, event)),
   ];
+  const implied = steps.flatMap(({ event }) => findImpliedMessages(traceIndex, event));
   // A counterexample that delivers nothing is about the messages that it leaves in flight.
   if (trace.data.isStepwise && keyMessages.length === 0) {
     keyMessages.push(...traceIndex.spans.messages.slice(0, MAX_PLAIN_MESSAGES));
@@ -185,7 +186,7 @@ function outlineStory(
   const from = getTime(trace.lastBefore(range.from - 1) + 1);
   return {
     arrows: timeArrows(traceIndex, listed, getTime),
-    key: new Set(keyMessages.map(({ sent }) => sent)),
+    key: new Set([...keyMessages, ...implied].map(({ sent }) => sent)),
     story: { from, until: getTime(trace.lastBefore(range.until)) },
     spreadTimes,
   };

@@ -50,7 +50,9 @@ function computeFocus(drawing: Drawing): Focus {
   const deciding = decided
     ? findKeyMessages(traceIndex, decided.event).map(({ from }) => from)
     : [];
-  const lit = new Set(addRequests(findAll([...marked, ...request, ...deciding])));
+  const lit = new Set(
+    addRequests(findAll([...marked, ...(drawing.selection === null ? [] : request), ...deciding])),
+  );
   const isFrame = getFigure(trace)?.frame !== undefined;
   const isRecording = lacksFacts(trace) && furniture === 'whole';
   const window =

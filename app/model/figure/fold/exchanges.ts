@@ -10,6 +10,7 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { getCalls, isReturn } from '../../trace-index/calls.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { listGuideLabels } from '../../../../sim-core/trace/words/messages.ts';
 
 /** A message, or a call between two threads that have lanes of their own. */
 export interface Message {
@@ -181,8 +182,8 @@ function linkSeries(trace: Trace, messages: readonly Message[]): void {
     const { sent, copy } = message.span;
     const id = trace.requestNumber(sent);
     if (id === 0 || copy > 0 || message.request || isBroadcast(message)) continue;
-    const series = getList(tries, id * places.length + place[sent]!);
-    if (series[0] && getSource(series[0].span.sent) !== getSource(sent)) continue;
+    const series = getList(tries, id * trace.nodes.length + trace.lane(sent));
+    if (series[0] && !readsAlike(trace, series[0].span.sent, sent)) continue;
     (message.series = series).push(message);
   }
   for (const message of messages) {
@@ -191,6 +192,14 @@ function linkSeries(trace: Trace, messages: readonly Message[]): void {
     message.series = copy > 0 ? [] : getList(equals, getSource(sent) * places.length + peer[sent]!);
     message.series.push(message);
   }
+}
+
+/** Two tries may differ in a field that no label shows, such as the number of their socket. */
+function readsAlike(trace: Trace, one: number, other: number): boolean {
+  if (trace.type(one) !== trace.type(other)) return false;
+  if (trace.data.detail[one] === trace.data.detail[other]) return true;
+  const [label] = listGuideLabels(trace, one);
+  return label !== undefined && label === listGuideLabels(trace, other)[0];
 }
 
 /** A message that the network has duplicated is still one message. */

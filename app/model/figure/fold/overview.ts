@@ -10,9 +10,16 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { fitsBudget, scaleBudget, type Budget } from './budget.ts';
-import { addRequests, getList, isRelay, type Message } from './exchanges.ts';
+import {
+  addRequests,
+  getList,
+  isBroadcast,
+  isRelay,
+  listEarlierVotes,
+  type Message,
+} from './exchanges.ts';
 import { lacksFacts, NEWS } from './news.ts';
-import { getFolding, type Folding } from './rule.ts';
+import { getFolding, isTransport, type Folding } from './rule.ts';
 
 /** What a figure draws within its window. Messages are given by their send events. */
 export interface Selection {
@@ -34,6 +41,10 @@ const BUDGETS = {
 const MAX_WITH_FAINT = 48;
 /** Maximum number of rounds to try. It bounds the cost of planning. */
 const MAX_TRIES = 60;
+/** If only this many messages of a drawn kind were folded, they would seem not to have been sent. */
+const MAX_LEFT_OVER = 4;
+
+const VISIBLE = NEWS.result | NEWS.value | NEWS.role;
 
 /** @param room the figure's share of a full-size diagram */
 export function selectOverview(
@@ -44,46 +55,28 @@ export function selectOverview(
 ): Selection {
   const { trace } = traceIndex;
   const folding = getFolding(traceIndex, options);
-  const isInside = (message: Message): boolean => overlaps(trace, message, window);
-  const inside = folding.messages.filter(isInside);
-  const pinned = inside.filter(({ span }) => key.has(span.sent));
-  const front = new Set(
-    addRequests(lacksFacts(trace) ? [...pinned, ...inside.filter(folding.matters)] : pinned),
-  );
-  const faint = new Set<Message>();
-  const add = (messages: readonly Message[], budget: Budget): boolean => {
-    const all = addRequests([...front, ...messages]);
-    const spans = all.filter(isInside).map(({ span }) => span);
-    const fits = fitsBudget(traceIndex, spans, scaleBudget(budget, room));
-    if (fits) for (const message of all) front.add(message);
-    return fits;
-  };
-  const rounds = groupRounds(trace, folding, inside, front);
-  const isDrawn = (message: Message): boolean => front.has(message) || faint.has(message);
-  const complete = (round: readonly Message[]): void => {
-    if (round.every(isDrawn) || add(round, BUDGETS.begun)) return;
-    for (const message of addRequests(round)) faint.add(message);
-  };
-  const hasRoom = (): boolean => new Set([...front, ...faint]).size < MAX_WITH_FAINT * room;
-  const begun = rounds.filter((round) => round.some(isDrawn));
-  for (const round of begun.sort((a, b) => a.length - b.length)) complete(round);
-  const fresh = omitRepeats(trace, folding, rounds, isDrawn);
-  const listed = fresh.filter((round) => round.some(folding.isListed));
-  const telling = listed.filter((round) => !round.every(folding.isRoutine));
-  if (!add(telling.flat(), BUDGETS.whole)) {
-    const wanted = listed.filter((round) => round.some(folding.matters));
-    for (const group of rankRounds(folding, wanted, front)) add(group, BUDGETS.others);
-  }
-  // A message must not come from nowhere. A waiting bar can stand only for a reply.
-  for (const round of rounds.toReversed()) {
-    if (!hasRoom()) break;
-    const isCause = [...front, ...faint].some(({ cause }) => {
-      return cause && !cause.request && round.includes(cause) && !isDrawn(cause);
+  const inside = folding.messages.filter((message) => overlaps(trace, message, window));
+  const isPinned = (message: Message): boolean =>
+    key.has(message.span.sent) || (lacksFacts(trace) && folding.matters(message));
+  const draft = new Draft(traceIndex, folding, inside.filter(isPinned), room);
+  const rounds = groupRounds(trace, folding, inside, draft.front);
+  const begun = rounds.filter((round) => round.some(draft.has));
+  for (const round of begun.sort(bySize)) draft.complete(round);
+  // A leader has its votes, and a candidate its requests.
+  const isElection = (round: Round): boolean =>
+    round.some(({ span, cause, request, broadcast }) => {
+      if (request) return isBroadcast(request) && folding.hasNews(span.until, NEWS.role);
+      return !cause && broadcast.length > 1 && folding.hasNews(span.sent, NEWS.role);
     });
-    if (isCause) complete(round);
+  for (const round of rounds.filter(isElection)) if (draft.hasRoom()) draft.complete(round);
+  addOthers(draft, folding, omitRepeats(trace, folding, rounds, draft.has));
+  // A message must not come from nowhere, and a waiting bar can stand only for a reply.
+  for (const round of rounds.toReversed()) {
+    if (!draft.hasRoom()) break;
+    const causes = draft.listCauses().filter((one) => !one.request && !isTransport(trace, one));
+    if (causes.some((cause) => round.includes(cause))) draft.complete(round);
   }
-  const near = toSends(front);
-  return { window, key, near, faint: toSends([...faint].filter((one) => !front.has(one))) };
+  return { window, key, near: toSends(draft.front), faint: toSends(draft.faint) };
 }
 
 export function toSends(messages: Iterable<Message>): Set<number> {
@@ -96,6 +89,58 @@ export function overlaps(trace: Trace, { span }: Message, { from, until }: TimeV
 }
 
 type Round = readonly Message[];
+
+/** A selection that grows round by round. Every reply brings its request. */
+class Draft {
+  readonly front: Set<Message>;
+  readonly faint = new Set<Message>();
+
+  constructor(
+    private readonly traceIndex: TraceIndex,
+    private readonly folding: Folding,
+    pinned: readonly Message[],
+    private readonly room: number,
+  ) {
+    this.front = new Set(addRequests(pinned));
+  }
+
+  readonly has = (message: Message): boolean => this.front.has(message) || this.faint.has(message);
+
+  hasRoom(): boolean {
+    return this.front.size + this.faint.size < MAX_WITH_FAINT * this.room;
+  }
+
+  /** Returns the folded messages that cause a drawn one. */
+  listCauses(): Message[] {
+    const causes = [...this.front, ...this.faint].flatMap(({ cause }) => cause ?? []);
+    return causes.filter((cause) => !this.has(cause));
+  }
+
+  /** Adds all of the messages in front, or none. */
+  add(messages: readonly Message[], budget: Budget): boolean {
+    const all = addRequests([...this.front, ...messages]);
+    const spans = all.map(({ span }) => span);
+    if (!fitsBudget(this.traceIndex, spans, scaleBudget(budget, this.room))) return false;
+    for (const message of all) {
+      this.front.add(message);
+      this.faint.delete(message);
+    }
+    return true;
+  }
+
+  /** Adds a round in front, or else faintly. A faint request omits a reply that changes nothing. */
+  complete(round: Round): void {
+    if (round.every(this.has) || this.add(round, BUDGETS.begun)) return;
+    const needed = round.filter(({ request, span }) => {
+      if (!request || this.front.has(request)) return true;
+      return [span.sent, span.until].some((event) => this.folding.hasNews(event, VISIBLE));
+    });
+    const votes = needed
+      .filter(({ span }) => this.folding.hasNews(span.until, VISIBLE))
+      .flatMap((message) => listEarlierVotes(this.traceIndex.trace, message));
+    for (const one of addRequests([...needed, ...votes])) if (!this.has(one)) this.faint.add(one);
+  }
+}
 
 function groupRounds(
   trace: Trace,
@@ -136,20 +181,35 @@ function omitRepeats(
 }
 
 function hasVisibleEffect({ hasNews }: Folding, round: Round): boolean {
-  return round.some(({ span }) => hasNews(span.until, NEWS.result | NEWS.value | NEWS.role));
+  return round.some(({ span }) => hasNews(span.until, VISIBLE));
 }
 
 /**
- * Returns the groups to try. Rounds with a visible effect come first, and then the causes of drawn
- * messages. The other rounds of one kind come all together, so that none of them seems to be absent.
+ * Adds all rounds if they fit. Otherwise those with a visible effect come first, and then the causes
+ * of drawn messages. The rest of one kind come all together, or not at all.
  */
-function rankRounds(folding: Folding, rounds: readonly Round[], drawn: Iterable<Message>): Round[] {
-  const causes = new Set(Array.from(drawn, ({ cause }) => cause));
+function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[]): void {
+  const listed = rounds.filter((round) => round.some(folding.isListed));
+  const telling = listed.filter((round) => !round.every(folding.isRoutine));
+  if (draft.add(telling.flat(), BUDGETS.whole)) return;
+  const wanted = listed.filter((round) => round.some(folding.matters));
+  const tryEach = (some: readonly Round[]): void => {
+    for (const round of some.slice(0, MAX_TRIES)) draft.add(round, BUDGETS.others);
+  };
+  tryEach(wanted.filter((round) => hasVisibleEffect(folding, round)));
+  const causes = new Set(draft.listCauses());
+  tryEach(wanted.filter((round) => round.some((message) => causes.has(message))));
   const byKind = new Map<number, Message[]>();
-  for (const round of rounds) getList(byKind, round[0]!.kind).push(...round);
-  return [
-    rounds.filter((round) => hasVisibleEffect(folding, round)),
-    rounds.filter((round) => round.some((message) => causes.has(message))),
-    [...byKind.values()].sort((a, b) => a.length - b.length),
-  ].flatMap((groups) => groups.slice(0, MAX_TRIES));
+  for (const round of wanted) {
+    if (!round.some(draft.has)) getList(byKind, round[0]!.kind).push(...round);
+  }
+  const drawnKinds = new Set(Array.from(draft.front, ({ kind }) => kind));
+  for (const rest of [...byKind.values()].sort(bySize)) {
+    const isLeftOver = rest.length <= MAX_LEFT_OVER && drawnKinds.has(rest[0]!.kind);
+    draft.add(rest, isLeftOver ? BUDGETS.begun : BUDGETS.others);
+  }
+}
+
+function bySize(a: Round, b: Round): number {
+  return a.length - b.length;
 }

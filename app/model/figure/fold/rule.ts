@@ -133,7 +133,7 @@ function listFirstLosses(trace: Trace, messages: readonly Message[]): Message[] 
     });
 }
 
-function isTransport(trace: Trace, { span }: Message): boolean {
+export function isTransport(trace: Trace, { span }: Message): boolean {
   return trace.data.guide?.transport?.includes(trace.type(span.sent)) ?? false;
 }
 

@@ -5,6 +5,10 @@ import { getLabelsOfMessage } from '../message-labels.ts';
 import { getList, type Message } from './exchanges.ts';
 
 const MAX_NAMES = 3;
+/** Maximum number of different messages whose labels are compared. */
+const MAX_COMPARED = 60;
+/** A message that is sent this often is named apart from the others of its type. */
+const OFTEN = 4;
 
 /**
  * Names the most frequent kinds. A reply counts with its request.
@@ -12,10 +16,14 @@ const MAX_NAMES = 3;
  */
 export function describeFolded(trace: Trace, sample: readonly Message[], total: number): string {
   if (total <= 0) return '';
+  const folded = new Set(sample);
   const byKind = new Map<number, Message[]>();
   for (const message of sample) {
-    const first = message.request ?? message;
-    getList(byKind, first.kind).push(first);
+    const { request } = message;
+    const first = request && folded.has(request) ? request : message;
+    // Heartbeats have the type of other messages, but a name of their own.
+    const isRepeated = first.series.length >= OFTEN;
+    getList(byKind, first.request ? -1 : 2 * first.kind + Number(isRepeated)).push(first);
   }
   const kinds = [...byKind.values()].sort((a, b) => b.length - a.length);
   const names = new Set(kinds.slice(0, MAX_NAMES).map((kind) => nameKind(trace, kind)));
@@ -26,14 +34,19 @@ export function describeFolded(trace: Trace, sample: readonly Message[], total: 
   return `${countLarge(total, 'message')} folded${losses}: ${[...names].join(', ')}`;
 }
 
-/** Returns the shortest label that all of the messages have, or else their type. */
+/** Returns the shortest label that the messages share, apart from numbers, or else their type. */
 function nameKind(trace: Trace, messages: readonly Message[]): string {
-  const listLabels = ({ series }: Message): readonly string[] =>
-    getLabelsOfMessage(trace, series[0]!.span.sent).texts;
-  const { said, type } = trace.event(messages[0]!.span.sent);
+  const { span, request } = messages[0]!;
+  if (request) return messages.length > 1 ? 'replies' : 'a reply';
+  const { said, type } = trace.event(span.sent);
   const name = said?.type || type;
-  const shared = listLabels(messages[0]!).filter((label) => {
-    return messages.every((message) => listLabels(message).includes(label));
-  });
-  return shared.includes(name) ? name : (shared.at(-1) ?? name);
+  const sends = [...new Set(messages.map(({ series }) => series[0]!.span.sent))];
+  if (sends.length > MAX_COMPARED) return name;
+  const labels = sends.map((sent) => getLabelsOfMessage(trace, sent).texts);
+  const findShared = (lists: readonly (readonly string[])[]): string | undefined => {
+    const shared = lists[0]!.filter((text) => lists.every((list) => list.includes(text)));
+    return shared.includes(name) ? name : shared.findLast((text) => /^\p{L}[^,]*$/u.test(text));
+  };
+  const omitNumbers = (text: string): string => text.replace(/ \S*\d\S*/g, '');
+  return findShared(labels) ?? findShared(labels.map((list) => list.map(omitNumbers))) ?? name;
 }
