@@ -16,6 +16,7 @@ import { hasSpec, type OpenRecording, type OpenRun } from '../model/run/open-run
 import { findBeatsView } from '../model/run/beats-view.ts';
 import { findStoryView, getOpeningAxis, isStoryView } from '../model/run/story-view.ts';
 import { AXES, type Axis } from '../model/axis/axis.ts';
+import { OVERVIEW } from '../model/run/opening-step.ts';
 
 export interface Arrival {
   readonly player: Player;
@@ -71,7 +72,7 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
   // The frames of a comparison are known only when its other run has loaded.
   const isUnaimed = (view.at ?? view.time ?? view.from ?? view.slide) === undefined;
   const pairedStep = view.step ?? (view.present && isUnaimed ? 1 : undefined);
-  if (view.against && pairedStep !== undefined) {
+  if (view.against && pairedStep !== undefined && pairedStep !== OVERVIEW) {
     return { player: { ...player, step: pairedStep, playing: false }, notices };
   }
   return { player: atLinkedSlide(run, player, view, notices), notices };
@@ -114,7 +115,7 @@ function atLinkedSlide(run: OpenRecording, state: Player, view: LinkView, notice
 
 /** Opens the frame of a link's step, and keeps the link's selection. */
 function atStep(run: OpenRecording, state: Player, step: number | undefined, notices: string[]) {
-  if (step === undefined) return state;
+  if (step === undefined || step === OVERVIEW) return state;
   if (!findFrame(run, step)) {
     const steps = count(getStorySteps(run).length, 'step');
     notices.push(`The link points at step ${step}, but this run has ${steps}.`);

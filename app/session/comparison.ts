@@ -19,7 +19,7 @@ import { findStoryView, isStoryView } from '../model/run/story-view.ts';
 import { getRunPair, listDifferences, nextDifference } from './pair.ts';
 import type { HalfName, RunDifference, RunPair } from './pair.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
-import { getPairedFrames } from './paired-frames.ts';
+import { findOpeningFrame, getPairedFrames } from './paired-frames.ts';
 import { showPairedFrame } from './story-steps.ts';
 import { openRun, type OpenRecording, type OpenRun, hasSpec } from '../model/run/open-run.ts';
 
@@ -74,8 +74,11 @@ export function stopComparing(): void {
   void loadComparedRun();
 }
 
-/** Recomputes the compared run, if a comparison is active. */
-export async function loadComparedRun(): Promise<void> {
+/**
+ * Recomputes the compared run, if a comparison is active.
+ * @param choosesStep true to open a crowded comparison on its deciding frame
+ */
+export async function loadComparedRun(choosesStep = false): Promise<void> {
   pendingRequest?.stop();
   pendingRequest = null;
   const { run, comparedSpec, against } = current.getState();
@@ -88,7 +91,7 @@ export async function loadComparedRun(): Promise<void> {
     pendingRequest = null;
     const skipped = response.ok ? response.value.skipped : [];
     current.setState(addNotices(skipped?.map((notice) => `In the compared run: ${notice}`)));
-    if (response.ok) showComparedRun(openRun(applyCourseHiding(response.value)));
+    if (response.ok) showComparedRun(openRun(applyCourseHiding(response.value)), choosesStep);
     else
       current.setState({
         ...showProblem({ sentence: response.error, links: [] })(),
@@ -167,11 +170,12 @@ function showOwnFigure(): void {
 }
 
 /** A view of the active run's figure on the Story axis becomes a view of both figures. */
-function showComparedRun(against: OpenRun): void {
+function showComparedRun(against: OpenRun, choosesStep: boolean): void {
   const { run } = current.getState();
   const state = player.getState();
   const pair = getRunPair({ run, against }, state);
-  if (pair && state.step !== null) showLinkedFrame(pair, state.step);
+  const step = state.step ?? (pair && choosesStep ? findOpeningFrame(pair) : null);
+  if (pair && step !== null) showLinkedFrame(pair, step);
   else if (run && pair && state.axis === 'story' && isFigure(run)) {
     player.setState(changeFigure(findSharedView(pair, 'story'), getMergedRun(pair), run.trace));
   }

@@ -52,6 +52,8 @@ import type { ExampleRun, QuestionState } from '../model/run/question-state.ts';
 import { isStudentsLink, LAB_STAGE, needsQuestion, readStage } from '../model/run/stage.ts';
 import { loadLinkParser, tryParseLink } from '../model/run/link-parser.ts';
 import { onReset } from '../ui/page/state.ts';
+import { OVERVIEW, readStep } from '../model/run/opening-step.ts';
+import { canChooseStep } from './opening.ts';
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
 export async function follow(hash: string): Promise<void> {
@@ -364,23 +366,28 @@ export function cancelRequests(): void {
 
 function showLinkedRun({ whole, asking, notice }: LinkedRun, link: Link, place: RunRoute): void {
   const isStill = prefersReducedMotion() || place === 'explore';
+  const isFree = place === 'lab' && canChooseStep(link.view, asking);
+  const { against, step: named = OVERVIEW } = link.view;
+  const step = readStep(asking?.example?.whole ?? whole, isFree && !against ? undefined : named);
+  const view = step === null ? link.view : { ...link.view, step };
   const {
     run,
     player: arrived,
     notices,
   } = !asking
-    ? { run: whole, ...arriveByLink(whole, link.view, isStill) }
+    ? { run: whole, ...arriveByLink(whole, view, isStill) }
     : asking.isRevealed
-      ? arriveAtStep(asking, link.view.step ?? null)
+      ? arriveAtStep(asking, step)
       : arriveAtQuestion(asking, isStill);
   const replay = compareReplay(link, whole.fingerprint);
-  current.setState({ comparedSpec: link.view.against ? toComparedSpec(link.view.against) : null });
-  showNewRun(run, arrived, place, asking);
+  current.setState({ comparedSpec: against ? toComparedSpec(against) : null });
+  setRun(run, arrived, place, asking);
+  void loadComparedRun(isFree);
   current.setState({
     replay: replay.same === null ? null : replay,
     notices: [...(notice ? [notice] : []), ...notices, ...collectNotices(run)],
     history: NO_HISTORY,
-    linkView: link.view,
+    linkView: view,
     exploreFields: link.explore ?? {},
     embed: link.view.embed === true,
     forStudents: place === 'lab' && isStudentsLink(link),
@@ -390,12 +397,17 @@ function showLinkedRun({ whole, asking, notice }: LinkedRun, link: Link, place: 
   if (link.view.present) present(true, asking ? undefined : readSlide(link.view, run.spec));
 }
 
+export function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab'): void {
+  setRun(run, arrived, place, null);
+  void loadComparedRun();
+}
+
 /** Updates the player first, so that the new run is not drawn with the old run's event numbers. */
-export function showNewRun(
+function setRun(
   run: OpenRun,
   arrived: Player,
-  place: RunRoute = 'lab',
-  asking: QuestionState | null = null,
+  place: RunRoute,
+  asking: QuestionState | null,
 ): void {
   player.setState(arrived);
   current.setState({
@@ -410,5 +422,4 @@ export function showNewRun(
     before: null,
     asking,
   });
-  void loadComparedRun();
 }

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { opensLive } from '../../sim-core/lesson/live.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
+import { STORY_FIELDS } from '../../sim-core/spec/link.ts';
 
 /** The fields of `window.lightcone.state()` that the fixtures read. */
 interface PageState {
@@ -19,7 +20,10 @@ export async function showLink(page: Page, url: string, trust: boolean): Promise
   if (page.url().startsWith(`${address}#`)) return void (await open(JSON.stringify(url)));
   await page.goto(url);
   await page.locator('body[data-idle]').waitFor();
-  if (trust) await open('location.hash');
+  // A crowded run has opened on one of its steps, and a script gets the overview.
+  const hasStep = (link: string): boolean => link.includes(`${STORY_FIELDS.step}=`);
+  if (hasStep(page.url()) && !hasStep(url)) await open(JSON.stringify(url));
+  else if (trust) await open('location.hash');
 }
 
 /** A run opens at the end of its figure, which may be before the end of the run. */

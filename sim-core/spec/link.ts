@@ -75,7 +75,7 @@ export interface LinkView {
   readonly challenge?: string;
   /** The stage of a lesson with a question: `intro`, `answer` or `fix`. */
   readonly stage?: string;
-  /** Number of the story step whose frame is shown. Without it, the figure is the overview. */
+  /** Number of the story step whose frame is shown, or 0 for the overview. */
   readonly step?: number;
   /** The variant and the seed of the stage's run. The link's own are those of the question. */
   readonly shownVariant?: string;

@@ -17,6 +17,7 @@ import { getTraceIndex } from '../trace-index/trace-index.ts';
 import { wrapValue } from './final-values.ts';
 import { getFrames } from './frames/frames.ts';
 import { openFrame } from './frames/open-frame.ts';
+import { pickToldSteps } from './steps.ts';
 
 const protocol = loadBody(`
   const client = sim.role('client');
@@ -126,6 +127,36 @@ it('wraps a long value after its commas', () => {
     'pod = {node: K1,',
     ' terminating: false}',
   ]);
+});
+
+describe('a long counterexample', () => {
+  const rally = loadBody(`
+    const client = sim.role('client');
+    const server = sim.role('server', { state: { seen: 0 } });
+    client.onStart((me) => me.send(server, 'ping', {}));
+    client.on('pong', (me) => me.send(server, 'ping', {}));
+    server.on('ping', (me) => {
+      if (++me.state.seen < 15) me.send(client, 'pong', {});
+    });
+    sim.always('few', () => server.state.seen < 15);
+  `);
+  const found = withSteps(rally.spec, rally.find('few').steps, { smallest: true });
+  const long = openRun(buildRunPayload([rally.scenario], found).value);
+
+  it('numbers only its captioned steps, by their place among all steps', () => {
+    expect(layOut(long).steps.map(({ step }) => step.number)).toEqual([29]);
+  });
+
+  it('keeps a frame for every step that a link can name', () => {
+    expect(getFrames(long).flatMap((frame) => frame.steps)).toHaveLength(29);
+  });
+
+  it('tells a frame by its captioned step, or else by its last', () => {
+    const [first, second, third] = getFrames(long)[0].steps;
+    const captioned = { ...second, label: 'A crashes' };
+    expect(pickToldSteps([first, captioned, third])).toEqual([captioned]);
+    expect(pickToldSteps([first, second, third])).toEqual([third]);
+  });
 });
 
 describe('the figure of a timed run', () => {

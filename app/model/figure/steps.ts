@@ -9,6 +9,8 @@ export interface Step extends LocatedBeat {
   readonly number: number;
   /** True if the step states a violation, or else is where a violated claim's witness ends. */
   readonly isViolation: boolean;
+  /** Set on a step of a long counterexample that has no caption. Its number is not shown. */
+  readonly isMinor?: true;
 }
 
 interface StepSource {
@@ -16,6 +18,9 @@ interface StepSource {
   readonly beats: readonly LocatedBeat[];
   readonly verdicts: readonly DisplayVerdict[];
 }
+
+/** A longer counterexample numbers only its captioned steps. */
+const MAX_NUMBERED = 22;
 
 const cache = new WeakMap<StepSource, readonly Step[]>();
 
@@ -38,7 +43,7 @@ export function listSteps(run: StepSource): readonly Step[] {
     // A witness may end where a partition heals, which is not the harm.
     .filter((event) => run.trace.lane(event) >= 0);
   const hasOnlyLiveness = untold.every(({ kind }) => kind === 'eventually');
-  return run.beats
+  const steps = run.beats
     .filter(({ event }) => event >= 0)
     .sort((a, b) => a.event - b.event)
     .map((beat, i, all) => {
@@ -56,4 +61,29 @@ export function listSteps(run: StepSource): readonly Step[] {
         isViolation: isStated || (isHarm && !isBystander && !isCause),
       };
     });
+  const isLong = run.trace.data.isStepwise && steps.length > MAX_NUMBERED;
+  return isLong ? markMinorSteps(steps, run.verdicts) : steps;
+}
+
+/**
+ * The other steps keep their numbers, by which links, verdicts and the terminal refer to them. A
+ * livelock's verdict names both ends of its loop.
+ */
+function markMinorSteps(steps: readonly Step[], verdicts: StepSource['verdicts']): Step[] {
+  const loop = verdicts.find(({ lasso }) => lasso)?.lasso;
+  const ends = [loop && steps.find(({ event }) => event >= loop.from), steps.at(-1)];
+  return steps.map((step) => {
+    const isNumbered = step.label !== undefined || step.isViolation || ends.includes(step);
+    return isNumbered ? step : { ...step, isMinor: true };
+  });
+}
+
+/** A frame of a long story has more steps than a reader takes in at once. */
+const MAX_TOLD = 2;
+
+/** Returns the steps whose sentences stand for a frame. */
+export function pickToldSteps(steps: readonly Step[]): readonly Step[] {
+  if (steps.length <= MAX_TOLD) return steps;
+  const captioned = steps.filter(({ label }) => label !== undefined);
+  return captioned.length > 0 ? captioned.slice(-MAX_TOLD) : steps.slice(-1);
 }

@@ -37,7 +37,7 @@ const FIELDS = [
   /^(?:variant|tab|claim|axis|show|fp|v)=[a-zA-Z\d]+(?:[-.][a-zA-Z\d]+)*$/,
   /^(?:at|selected|order)=(?:0|[1-9]\d{0,6})$/,
   /^(?:seed|time|from|until)=(?:0|[1-9]\d{0,8})$/,
-  /^story\.(?:stage=(?:intro|answer|fix)|step=[1-9]\d?)$/,
+  /^story\.(?:stage=(?:intro|answer|fix)|step=[1-9]?\d)$/,
   /^(?:all|ask|show|embed|present|cone=off|theme=light|theme=dark)$/,
 ];
 

@@ -8,6 +8,7 @@ import { isSameData } from '../../ui/page/merge.ts';
 import type { OpenRun } from './open-run.ts';
 import type { ExampleRun, QuestionState } from './question-state.ts';
 import { findFix } from './race.ts';
+import { writeStep } from './opening-step.ts';
 
 export type Stage = 'intro' | 'question' | 'answer' | 'fix';
 
@@ -80,7 +81,8 @@ type StageFields = Pick<
 export function writeStage(asking: QuestionState, step: number | null): StageFields {
   const stage = getStage(asking);
   if (stage === 'question') return { ask: true };
-  const fields = { stage, ...(step !== null && { step }) };
+  const linked = writeStep((asking.example ?? asking).whole, step);
+  const fields = { stage, ...(linked !== undefined && { step: linked }) };
   if (stage === 'intro') return fields;
   const shownOutcome = findSearchedOutcome(asking);
   if (shownOutcome !== null) return { ...fields, shownOutcome };

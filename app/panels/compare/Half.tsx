@@ -43,11 +43,14 @@ export function Half(props: HalfProps) {
       style={{
         gridTemplate: layout.isBeside
           ? `${height}px / ${HEADER.width}px ${layout.width}px`
-          : `${HEADER.height}px ${height}px / ${layout.width}px`,
+          : `${layout.header}px ${height}px / ${layout.width}px`,
       }}
     >
       {/* Any click in a run's header activates that run. */}
-      <header onClickCapture={() => half.activate()}>
+      <header
+        data-narrow={layout.header > HEADER.height || undefined}
+        onClickCapture={() => half.activate()}
+      >
         <Title run={run} other={pair[place === 'upper' ? 'lower' : 'upper']} />
         <VerdictChip run={run} />
         <button type="button" className={styles['look']} aria-pressed={isActive}>

@@ -15,6 +15,8 @@ import type { Size } from '../../ui/page/use-size.ts';
 export interface PairLayout {
   /** True if each run's header is a column beside its diagram, and not a row above it. */
   readonly isBeside: boolean;
+  /** Height of a header that is above its diagram. */
+  readonly header: number;
   /** Widths of each diagram, of its lane names and of its logs. */
   readonly width: number;
   readonly gutter: number;
@@ -34,8 +36,8 @@ export interface PairView {
   readonly staysBeside?: boolean;
 }
 
-/** Size of a run's header: its height as a row, and its width as a column. */
-export const HEADER = { height: 30, width: 132 } as const;
+/** Size of a run's header: its height as one row and as two, and its width as a column. */
+export const HEADER = { height: 30, narrowHeight: 62, width: 132 } as const;
 /** The least width of a diagram that is beside its header, and of one that also has its logs. */
 const MIN_WIDTH = { beside: 560, withLogs: 900 } as const;
 
@@ -51,8 +53,9 @@ export function arrangePair(pair: Runs, room: Size, view: PairView): PairLayout 
   });
   const choices = upper!.map((height, index) => ({ upper: height, lower: lower![index]! }));
   const space = Math.floor(room.height) - (sharesAxis(view) ? 1 : 2) * TICK_LABELS;
-  const belowHeaders = space - 2 * HEADER.height;
   const isNarrow = room.width < HEADER.width + MIN_WIDTH.beside;
+  const header = room.width < MIN_WIDTH.beside ? HEADER.narrowHeight : HEADER.height;
+  const belowHeaders = space - 2 * header;
   const isBeside = !isNarrow && (view.staysBeside === true || add(choices[0]!) > belowHeaders);
   // A narrow diagram needs the height for its labels.
   const fitted = shareHeight(
@@ -65,6 +68,7 @@ export function arrangePair(pair: Runs, room: Size, view: PairView): PairLayout 
     (fitted ?? choices[isNarrow ? 0 : 1]!)[half] + (axes.includes(half) ? TICK_LABELS : 0);
   return {
     isBeside,
+    header,
     ...divideWidth(pair, room.width - (isBeside ? HEADER.width : 0)),
     heights: { upper: getHeight('upper'), lower: getHeight('lower') },
     axes,

@@ -2,7 +2,12 @@
 import { useStore } from 'zustand';
 import { capitalise, count } from '../../../sim-core/base/format.ts';
 import { findFrame, findNeighbourStep, getFrames } from '../../model/figure/frames/frames.ts';
-import { findConclusion, getStorySteps, type Step } from '../../model/figure/steps.ts';
+import {
+  findConclusion,
+  getStorySteps,
+  pickToldSteps,
+  type Step,
+} from '../../model/figure/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { describeVerdict } from '../../model/text/claim-text.ts';
 import { player } from '../../session/player.ts';
@@ -52,24 +57,23 @@ export function ControlledStepper(props: ControlledStepperProps) {
   );
 }
 
-/** A frame of a long story has more steps than the bar has room for. It then tells its last. */
-const MAX_SENTENCES = 2;
-
 function Sentences({ run, steps }: Pick<StepperProps, 'run'> & { steps: readonly Step[] }) {
-  const sentences = steps.map((step) => (
+  const told = pickToldSteps(steps);
+  const tell = (step: Step) => (
     <p key={step.number}>
       <StepNumber step={step} />
       <StepText run={run} step={step} />
     </p>
-  ));
-  if (steps.length <= MAX_SENTENCES) return sentences;
+  );
   return (
     <>
-      <details>
-        <summary>{`Steps ${steps[0]?.number} to ${steps.at(-2)?.number}`}</summary>
-        {sentences.slice(0, -1)}
-      </details>
-      {sentences.at(-1)}
+      {told.length < steps.length && (
+        <details>
+          <summary>{`Steps ${steps[0]?.number} to ${steps.at(-1)?.number}`}</summary>
+          {steps.map(tell)}
+        </details>
+      )}
+      {told.map(tell)}
     </>
   );
 }

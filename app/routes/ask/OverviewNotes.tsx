@@ -1,5 +1,5 @@
 /** Notes that come with a stage's overview: the cause, the concept, and a question or a task. */
-import { useState } from 'react';
+import { useState, type PropsWithChildren } from 'react';
 import type { NextQuestion } from '../../../sim-core/lesson/question.ts';
 import { EditProtocolButton } from '../../panels/code/EditProtocolButton.tsx';
 import { Concept } from '../../panels/story/Concept.tsx';
@@ -14,7 +14,7 @@ import type { StageProps } from './PredictionView.tsx';
 import styles from './stage.module.css';
 import { openInLab } from './stages.ts';
 
-export function OverviewNotes(props: StageProps) {
+export function OverviewNotes({ children, ...props }: PropsWithChildren<StageProps>) {
   const { run, asking, mode } = props;
   const stage = getStage(asking);
   const { question } = asking.example ?? asking;
@@ -29,6 +29,7 @@ export function OverviewNotes(props: StageProps) {
           <Prose text={text} />
         </p>
       )}
+      {children}
       {stage === 'answer' && <AnswerNotes {...props} />}
       {stage === 'fix' && mode !== 'large' && <FixNotes {...props} />}
       {mode === 'whole' && <EditProtocolButton spec={run.spec} />}

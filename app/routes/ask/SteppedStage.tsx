@@ -6,7 +6,7 @@ import type { QuestionState } from '../../model/run/question-state.ts';
 import { getStage } from '../../model/run/stage.ts';
 import { hasChangingMembers } from '../../model/trace-index/logs/members.ts';
 import { Diagram } from '../../panels/diagram/Diagram.tsx';
-import { ControlledStepper } from '../../panels/stepper/Stepper.tsx';
+import { ControlledStepper, type ControlledStepperProps } from '../../panels/stepper/Stepper.tsx';
 import { player } from '../../session/player.ts';
 import { findStoredData } from '../../session/tabs.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
@@ -22,6 +22,9 @@ import styles from './stage.module.css';
 import { StageActions } from './StageActions.tsx';
 import { FixHeading, IntroductionHeading } from './StageHeadings.tsx';
 import { showStageStep } from './stages.ts';
+import { readStep } from '../../model/run/opening-step.ts';
+import { current } from '../../session/current.ts';
+import { StepList } from '../../panels/story/StepList.tsx';
 
 const OutcomeRate = lazyComponent(async () => (await import('./OutcomeRate.tsx')).OutcomeRate);
 const Majorities = lazyComponent(
@@ -73,16 +76,13 @@ function SteppedFigure({ run, asking, mode }: StageProps) {
       </Section>
     </div>
   );
-  const notes = step === null && <OverviewNotes run={run} asking={asking} mode={mode} />;
-  useStageKeys((name) => {
-    // A key may repeat before the page has rendered the previous step.
-    const now = player.getState().step;
-    const frame = now === null ? undefined : findFrame(run, now);
-    const move = (by: -1 | 1) => () => onStep(findNeighbourStep(run, now, by));
-    if (ADVANCE_KEYS.includes(name)) return frame ? move(1) : after?.go;
-    if (BACK_KEYS.includes(name)) return frame === getFrames(run)[0] ? onBefore : move(-1);
-    return undefined;
-  });
+  const listsSteps = useOpenedOnDecision({ run, asking, mode });
+  const notes = (step === null || listsSteps) && (
+    <OverviewNotes run={run} asking={asking} mode={mode}>
+      {listsSteps && <StepList run={run} />}
+    </OverviewNotes>
+  );
+  useStepKeys({ run, onStep, after, onBefore });
   return (
     <>
       <div className={styles['figure']}>
@@ -115,4 +115,22 @@ function SteppedFigure({ run, asking, mode }: StageProps) {
       </div>
     </>
   );
+}
+
+/** A reader whose link opens on the deciding step has not seen the steps before it. */
+function useOpenedOnDecision({ run, asking, mode }: StageProps): boolean {
+  const { stage, step } = useStore(current, (state) => state.linkView);
+  return mode !== 'large' && stage === getStage(asking) && step === readStep(run, undefined);
+}
+
+function useStepKeys({ run, onStep, after, onBefore }: Omit<ControlledStepperProps, 'step'>): void {
+  useStageKeys((name) => {
+    // A key may repeat before the page has rendered the previous step.
+    const now = player.getState().step;
+    const frame = now === null ? undefined : findFrame(run, now);
+    const move = (by: -1 | 1) => () => onStep(findNeighbourStep(run, now, by));
+    if (ADVANCE_KEYS.includes(name)) return frame ? move(1) : after?.go;
+    if (BACK_KEYS.includes(name)) return frame === getFrames(run)[0] ? onBefore : move(-1);
+    return undefined;
+  });
 }

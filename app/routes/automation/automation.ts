@@ -14,6 +14,7 @@ import { protocolStore } from '../../session/protocol-store.ts';
 import type { CheckOptions, RunRequest, RunSummary } from './compute.ts';
 import { whenIdle } from './page-state.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
+import { opening } from '../../session/opening.ts';
 
 interface Lightcone {
   catalogue(): readonly CatalogueEntry[];
@@ -72,11 +73,11 @@ const loadRunSource = load(() => import('../../session/protocol/run-source.ts'))
 
 /** A live run opens paused, because a page that plays is never idle. */
 async function open(link: string, options: OpenOptions = {}): Promise<void> {
-  live.setState({ opensPaused: true });
+  opening.setState({ isScripted: true });
   try {
     await openLink(link, options);
   } finally {
-    live.setState({ opensPaused: false });
+    opening.setState({ isScripted: false });
   }
 }
 

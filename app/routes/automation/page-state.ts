@@ -15,7 +15,7 @@ import { onLoads, pendingLoads } from '../../ui/page/loads.ts';
 export function startPageState(): void {
   current.subscribe(markBusy);
   player.subscribe(markBusy);
-  live.subscribe((now, before) => now.opensPaused === before.opensPaused && markBusy());
+  live.subscribe(markBusy);
   galleryFilter.subscribe(markBusy);
   theme.subscribe(markBusy);
   presenting.subscribe(markBusy);

@@ -17,6 +17,7 @@ import { describeNotApplied, pauseLive, seekLive } from './controls.ts';
 import { recallHistory, rememberHistory } from './left-runs.ts';
 import { buildLiveHash, getLiveFields, live, NO_LIVE_RUN } from './live.ts';
 import { cancelTasks, enqueue, replaceRun } from './requests.ts';
+import { opening } from '../opening.ts';
 
 startClock();
 onLiveAddress(buildAddress);
@@ -82,7 +83,7 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     notices: describeNotApplied(view.value),
     embed: fields.embed === true,
   });
-  const isStill = live.getState().opensPaused || prefersReducedMotion() || document.hidden;
+  const isStill = opening.getState().isScripted || prefersReducedMotion() || document.hidden;
   const isPlaying = spec.ends === undefined && fields.time === undefined && !isStill;
   live.setState({
     systems,

@@ -31,8 +31,6 @@ export interface LiveState {
   readonly holds: number;
   /** A time at which the clock pauses, such as the next step of a suggestion. */
   readonly stopsAt: Micros | null;
-  /** True while a script opens a link, which must not start to play. */
-  readonly opensPaused: boolean;
   /** The systems that the user can switch between. */
   readonly systems: readonly LessonCard[];
   /** The limit that refused the last action, or null. */
@@ -66,7 +64,6 @@ export const live = createStore<LiveState>(() => ({
   speed: 1,
   holds: 0,
   stopsAt: null,
-  opensPaused: false,
   systems: [],
 }));
 

@@ -24,6 +24,7 @@ export interface StepLayer {
 }
 
 export const STEP_RADIUS = 10;
+const DIGIT_WIDTH = 9;
 const SPACING = 2 * STEP_RADIUS + 2;
 
 const cache = new WeakMap<Drawing, readonly StepMark[]>();
@@ -98,6 +99,7 @@ function layOutSteps(drawing: Drawing): StepMark[] {
     point.y < bottom &&
     marks.every((other) => distance(point, other) >= SPACING - 0.5);
   for (const step of getFigure(trace)?.steps ?? []) {
+    if (step.isMinor) continue;
     const anchor = locateStep(drawing, step.event);
     if (!anchor || anchor.x < left - 0.5 || anchor.x > right + 0.5) continue;
     const [kind, lane, at] = [trace.kind(step.event), trace.lane(step.event), trace.at(step.event)];
@@ -118,7 +120,7 @@ function layOutSteps(drawing: Drawing): StepMark[] {
       return isFree(point) && !isOnOther ? point : null;
     });
     const mark = { ...(spot ?? anchor), anchor, step };
-    placer.block(boxAround(mark, SPACING, SPACING));
+    placer.block(getBox(mark, SPACING));
     marks.push(mark);
   }
   return marks;
@@ -141,12 +143,18 @@ function locateStep(drawing: Drawing, event: number): Point | null {
   return { x, y: strip ? (strip.top + strip.bottom) / 2 : plot.area.top + STEP_RADIUS };
 }
 
+/** A long number widens its disc. */
+function getBox(mark: StepMark, size = 2 * STEP_RADIUS): Box {
+  return boxAround(mark, Math.max(size, DIGIT_WIDTH * String(mark.step.number).length + 4), size);
+}
+
 function paintStep(brush: Brush, mark: StepMark, palette: Palette): void {
   const { x, y, anchor, step } = mark;
   const color = step.isViolation ? palette.bad : palette.ink;
   if (y !== anchor.y) strokePath(brush, [mark, towards(anchor, mark, 6)], { color, width: 1.2 });
   brush.fillStyle = color;
-  if (step.isViolation) fillBox(brush, boxAround(mark, 2 * STEP_RADIUS, 2 * STEP_RADIUS), color, 3);
+  if (step.isViolation) fillBox(brush, getBox(mark), color, 3);
+  else if (step.number > 9) fillBox(brush, getBox(mark), color, STEP_RADIUS);
   else fillDisc(brush, x, y, STEP_RADIUS);
   const label = { x, y: y + 0.5, text: String(step.number), align: 'center' } as const;
   drawLabel(brush, label, { face: 'value', color: palette.paper });

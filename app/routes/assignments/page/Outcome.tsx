@@ -151,7 +151,7 @@ interface FigureProps extends Pick<OutcomeProps, 'onSelect'> {
 }
 
 function Figure({ run, roles, onSelect }: FigureProps) {
-  const [position, setPosition] = useState<{ run: OpenRun; step: number | null } | null>(null);
+  const [position, setPosition] = useState<{ run: OpenRun; step: number | undefined }>();
   useEffect(() => () => onSelect(null), [run, onSelect]);
   const select = (event: number | null): void => {
     const source = unpackCode(run.spec.code ?? '');
@@ -163,7 +163,7 @@ function Figure({ run, roles, onSelect }: FigureProps) {
     <SteppedFigure
       key={run.fingerprint}
       run={run}
-      step={position?.run === run ? position.step : null}
+      step={position?.run === run ? position.step : undefined}
       onStep={(step) => setPosition({ run, step })}
       onSelect={select}
     />

@@ -92,7 +92,7 @@ function Counterexample({ run, verdict }: ExploreTarget) {
       {report && short && (
         <ShortRunView
           short={short}
-          control={{ step: link.values.step ?? null, onStep: (step) => link.update({ step }) }}
+          control={{ step: link.values.step, onStep: (step) => link.update({ step }) }}
           caption={<Minimality verdict={verdict} report={report} isRunning={isRunning} />}
         >
           <OriginalRun run={run} verdict={verdict} report={report} />

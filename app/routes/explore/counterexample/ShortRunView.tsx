@@ -1,5 +1,5 @@
 /** Counterexample view: its diagram, steps, verdict and actions. */
-import { useState, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { writeRunLink } from '../../../../sim-core/spec/link.ts';
 import { NoticedIcon, ViolatedIcon } from '../../../ui/controls/icons.tsx';
@@ -10,6 +10,8 @@ import type { CounterexampleRun } from '../../../worker/job-messages.ts';
 import { SaveAsTest } from './SaveAsTest.tsx';
 import styles from './counterexample.module.css';
 import { SteppedFigure, useCounterexample, type StepControl } from './SteppedFigure.tsx';
+import { getStorySteps, type Step } from '../../../model/figure/steps.ts';
+import { useFirstScreen } from './use-first-screen.ts';
 
 export interface ShortRunViewProps {
   readonly short: CounterexampleRun;
@@ -26,11 +28,13 @@ export function ShortRunView({ short, caption, control, children }: ShortRunView
   const run = useCounterexample(short.run, claim);
   const [verdict] = run.verdicts;
   assert(verdict !== undefined, 'a short run must have a verdict for its claim');
-  const [step, onStep] = useState<number | null>(null);
+  const [step, onStep] = useState<number>();
+  const figure = useRef<HTMLElement>(null);
+  useFirstScreen(figure);
   const witnessSteps = findWitnessSteps(short, verdict.witness);
   return (
     <div className={styles['run']}>
-      <figure>
+      <figure ref={figure}>
         <SteppedFigure run={run} {...(control ?? { step, onStep })} />
         <figcaption>
           {caption}
@@ -38,7 +42,7 @@ export function ShortRunView({ short, caption, control, children }: ShortRunView
         </figcaption>
       </figure>
       <div className={styles['told']}>
-        <Sentences steps={steps} witness={witnessSteps} />
+        <Sentences steps={steps} witness={witnessSteps} story={getStorySteps(run)} />
         <Verdict verdict={verdict} hasWitness={witnessSteps.size > 0} />
         <p className={styles['ways']}>
           <a className={controls['primary']} href={writeRunLink(run, { claim, axis: 'story' })}>
@@ -75,13 +79,19 @@ const MAX_EXPANDED = 60;
 
 interface SentencesProps extends Pick<CounterexampleRun, 'steps'> {
   readonly witness: ReadonlySet<number>;
+  /** The same steps as the figure numbers them. */
+  readonly story?: readonly Step[];
 }
 
-function Sentences({ steps, witness }: SentencesProps) {
+function Sentences({ steps, witness, story }: SentencesProps) {
   const list = (
     <ol aria-label="Steps">
       {steps.map(({ sentence }, step) => (
-        <li key={step} data-witness={witness.has(step) || undefined}>
+        <li
+          key={step}
+          data-witness={witness.has(step) || undefined}
+          data-minor={story?.[step]?.isMinor}
+        >
           {`${sentence}.`}
         </li>
       ))}

@@ -13,12 +13,13 @@ import { ControlledStepper } from '../../../panels/stepper/Stepper.tsx';
 import { lanesHeight } from '../../../timeline/plot/row-layout.ts';
 import { getRowAssignment } from '../../../timeline/plot/rows.ts';
 import { RunFigure } from '../RunFigure.tsx';
+import { readStep, writeStep } from '../../../model/run/opening-step.ts';
 import styles from './counterexample.module.css';
 
-/** The step whose frame is shown. Null is the overview. */
+/** The step whose frame is shown, as a link has it (`opening-step.ts`). */
 export interface StepControl {
-  readonly step: number | null;
-  readonly onStep: (step: number | null) => void;
+  readonly step: number | undefined;
+  readonly onStep: (step: number | undefined) => void;
 }
 
 /** Opens a counterexample with only its own verdict, so that the figure is about that claim. */
@@ -35,7 +36,8 @@ interface SteppedFigureProps extends StepControl {
   readonly onSelect?: (event: number | null) => void;
 }
 
-export function SteppedFigure({ run, step, onStep, onSelect }: SteppedFigureProps) {
+export function SteppedFigure({ run, step: linked, onStep, onSelect }: SteppedFigureProps) {
+  const step = readStep(run, linked);
   const found = step === null ? undefined : findFrame(run, step);
   const frame = found && openFrame(run, found);
   const { trace } = frame ?? run;
@@ -51,7 +53,7 @@ export function SteppedFigure({ run, step, onStep, onSelect }: SteppedFigureProp
   const [verdict] = run.verdicts;
   const box = useRef<HTMLDivElement>(null);
   const goTo = (next: number | null): void => {
-    onStep(next);
+    onStep(writeStep(run, next));
     box.current?.scrollIntoView({ block: 'nearest' });
   };
   return (

@@ -116,5 +116,5 @@ export function oneOf<Word extends string>(...words: readonly Word[]): Field<Wor
 /** The largest amount of work that a link can name. */
 export const MAX_WORK = 1_000_000_000_000;
 
-/** The step of a counterexample whose frame is shown. Without it, the figure is the overview. */
-export const STEP_FIELD = wholeNumber(1, MAX_WORK);
+/** The step of a counterexample whose frame is shown, or 0 for the overview. */
+export const STEP_FIELD = wholeNumber(0, MAX_WORK);

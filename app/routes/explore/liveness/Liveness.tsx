@@ -99,13 +99,15 @@ interface LassosProps extends Pick<ExploreTarget, 'run'> {
 
 function Lassos({ run, lassos }: LassosProps) {
   const { values, update } = useLivenessLink(run);
-  const { show = lassos[0]?.claim, step = null } = values;
+  const { show = lassos[0]?.claim, step } = values;
   return lassos.map((lasso, index) => (
     <LassoView
       key={lasso.claim}
       lasso={lasso}
-      step={lasso.claim === show ? step : null}
-      onStep={(next) => update({ show: index > 0 && next ? lasso.claim : null, step: next })}
+      step={lasso.claim === show ? step : undefined}
+      onStep={(next) =>
+        update({ show: index > 0 && next !== undefined ? lasso.claim : null, step: next })
+      }
     />
   ));
 }

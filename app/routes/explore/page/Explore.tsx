@@ -150,8 +150,8 @@ function Heading({ run, verdict }: ExploreTarget) {
   const changes = spec.interventions.length > 0 ? ` · ${editLabel}` : '';
   return (
     <div className={styles['head']}>
-      <p className={styles['note']}>{`${name} · seed ${spec.seed}${changes}`}</p>
       <h1 ref={title} tabIndex={-1}>{`Explore: ${lesson.title}`}</h1>
+      <p className={styles['note']}>{`${name} · seed ${spec.seed}${changes}`}</p>
       <Choices run={run} verdict={verdict} />
       <p className={styles['verdict']} data-tone={verdict.tone}>
         <ToneIcon tone={verdict.tone} />

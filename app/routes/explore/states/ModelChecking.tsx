@@ -133,7 +133,7 @@ function Results({ link, spec, swarm, startOther, ...rest }: ResultsProps) {
   const { values, update, search } = link;
   const onStopped = (stop: number): void => update(stop > 0 ? { stop } : NO_SEARCH);
   const shared = { ...rest, until: values.stop, onStopped };
-  const control = { step: values.step ?? null, onStep: (step: number | null) => update({ step }) };
+  const control = { step: values.step, onStep: (step?: number) => update({ step }) };
   const choice = {
     control,
     chosen: values.show ?? null,

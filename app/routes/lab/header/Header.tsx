@@ -1,7 +1,7 @@
 /** Lab header: lesson, variant, settings and verdict. It is one row, except on a narrow screen. */
 import { useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import { isBuggy } from '../../../../sim-core/lesson/bug.ts';
+import { isBuggy, isBugHidden } from '../../../../sim-core/lesson/bug.ts';
 import type { Lesson, Variant } from '../../../../sim-core/lesson/lesson.ts';
 import { isLiveSpec } from '../../../../sim-core/lesson/live.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
@@ -31,14 +31,8 @@ export function Header({ run }: { readonly run: OpenRun }) {
   // The editor has its own link.
   const hasEditor = useIsPanelOpen('editor') && spec.code !== undefined;
   const hasGoLive = isLive && !hasEditor;
-  const chipsWidth =
-    (spec.interventions.length > 0 ? CHANGES : 0) +
-    (replayed ? REPLAYED : 0) +
-    (hasGoLive ? GO_LIVE : 0);
-  // A long verdict takes two lines beside the chips.
-  const halved = VERDICT_PADDING + CHARACTER * (getChipText(run).length / 2 + LONG_WORD);
-  const besideChips = chipsWidth > 0 ? chipsWidth + Math.max(SHORT_VERDICT, halved) : 0;
-  const statusWidth = Math.max(measureVerdict(run), SHORT_VERDICT, besideChips);
+  const offersBug = !isChallenge && !isLive && spec.interventions.length === 0;
+  const statusWidth = measureStatus(run, { replayed, hasGoLive, offersBug });
   const fits = useMemo(() => computeBreakpoints(lesson, statusWidth), [lesson, statusWidth]);
   const [narrow, phone] = [useMedia(NARROW), useMedia(PHONE)];
   const [fitsAll, fitsPair] = [useMedia(fits.all), useMedia(fits.pair)];
@@ -72,7 +66,7 @@ export function Header({ run }: { readonly run: OpenRun }) {
         <ChangesChip run={run} />
         <Replayed />
         <VerdictChip run={run} />
-        {!isChallenge && !isLive && spec.interventions.length === 0 && <ShowBugButton run={run} />}
+        {offersBug && <ShowBugButton run={run} />}
         {hasGoLive && <GoLiveLink spec={spec} />}
       </div>
       <AfterDiagram>
@@ -81,6 +75,21 @@ export function Header({ run }: { readonly run: OpenRun }) {
       </AfterDiagram>
     </header>
   );
+}
+
+type Chips = Readonly<Record<'replayed' | 'hasGoLive' | 'offersBug', boolean>>;
+
+/** Returns the width of the verdict with the chips and buttons beside it. */
+function measureStatus(run: OpenRun, { replayed, hasGoLive, offersBug }: Chips): number {
+  const chips =
+    (run.spec.interventions.length > 0 ? CHANGES : 0) +
+    (replayed ? REPLAYED : 0) +
+    (hasGoLive ? GO_LIVE : 0);
+  const bug = offersBug && isBugHidden(run.lesson, run.variant, run.verdicts) ? SHOW_BUG : 0;
+  // A long verdict takes two lines beside the chips.
+  const halved = VERDICT_PADDING + CHARACTER * (getChipText(run).length / 2 + LONG_WORD);
+  const besideChips = chips > 0 ? chips + bug + Math.max(SHORT_VERDICT, halved) : 0;
+  return Math.max(measureVerdict(run), SHORT_VERDICT, besideChips);
 }
 
 /**
@@ -132,6 +141,7 @@ const SHORT_VERDICT = 170;
 const LONG_VERDICT = 340;
 const CHANGES = 180;
 const REPLAYED = 110;
+const SHOW_BUG = 140;
 const GO_LIVE = 70;
 
 /** Shows a note if the run's fingerprint matches the one in the link. */
