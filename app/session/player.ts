@@ -66,7 +66,7 @@ export interface Player {
    */
   readonly all: boolean;
   readonly axis: Axis;
-  /** The lane arrangement, or null for all nodes in their original order. */
+  /** The lane arrangement, or null for the run's default. */
   readonly lanes: Arrangement | null;
   /** The part of a recording that the diagram draws, or null for all of it. */
   readonly excerpt: Excerpt | null;

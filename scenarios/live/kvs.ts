@@ -200,8 +200,8 @@ export const kvs: LiveSystem = {
     };
   },
   connect: (size) => [
-    ['A', 'rank1'],
     ['B', `rank${size - 1}`],
+    ['A', 'rank1'],
     ...Array.from({ length: size - 1 }, (_, n) => [`rank${n >> 1}`, `rank${n + 1}`] as const),
   ],
   read: (nodes) => ({

@@ -34,6 +34,7 @@ import { toNotApplied } from '../lesson/describe-fault.ts';
 import type { TraceData } from '../trace/columns.ts';
 import { openTrace } from '../trace/trace.ts';
 import { buildGuide } from '../lesson/build-guide.ts';
+import { findLaneOrder } from './lanes/wiring.ts';
 
 /** A run with everything that the page needs to display it. */
 export interface RunPayload {
@@ -111,7 +112,7 @@ export function runForDisplay(
       ? { stepper: freezeStepper(standardStepper()), recorder: freezeRecorder(watcher) }
       : { recorder: watcher }),
   });
-  const trace = addGuide(scenario, result);
+  const trace = { ...addGuide(scenario, result), laneOrder: findLaneOrder(shown) };
   const { verdicts, measured } = result;
   const parameters = getParameters(scenario, spec);
   const played = reader?.played({ variant: spec.variant, parameters, verdicts, measured });

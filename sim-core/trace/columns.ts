@@ -21,6 +21,8 @@ export type NarrowArray = Uint8Array | Uint16Array | Uint32Array;
 export interface TraceData {
   /** Nodes in lane order. */
   readonly nodes: readonly NodeInfo[];
+  /** The lanes as the diagram draws them, from the top. Defaults to the order of `nodes`. */
+  readonly laneOrder?: readonly number[];
   /** Event locations by number: "node/part", "node/", "/key" for a timer, or "". */
   readonly places: readonly string[];
   readonly types: readonly string[];

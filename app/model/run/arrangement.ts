@@ -38,7 +38,7 @@ const MAX_CLIENTS_ABOVE = 10;
  * Returns the default arrangement. A node whose group is in `guide.unfolds` gets a lane per thread.
  */
 export function defaultArrangement(trace: Pick<Trace, 'nodes' | 'data'>): Arrangement {
-  return arrangeAround(trace, []);
+  return arrangeAround(trace, trace.data.laneOrder ?? []);
 }
 
 /**
@@ -64,7 +64,7 @@ export function arrangeAround(
   };
 }
 
-/** Returns one plain lane per node. @param nodes the number of nodes */
+/** Returns one plain lane per node. @internal */
 export function plainArrangement(nodes: number): Arrangement {
   return { lanes: Array.from({ length: nodes }, (_none, lane) => plainLane(lane)) };
 }

@@ -3,7 +3,7 @@ import { current } from '../../session/current.ts';
 import { type OpenRecording, isEditable } from '../../model/run/open-run.ts';
 import { intervene } from '../../session/change-run.ts';
 import { inspectedEvent, player, releaseClick, stopInspecting } from '../../session/player.ts';
-import type { Arrangement } from '../../model/run/arrangement.ts';
+import { defaultArrangement } from '../../model/run/arrangement.ts';
 import type { Edit } from './offers/edit.ts';
 import { editorStore, openMenu } from './editor-state.ts';
 import { withIntervention } from './offers/interventions.ts';
@@ -114,8 +114,7 @@ export function pointBelow({ currentTarget }: { readonly currentTarget: Element 
 
 /** Returns the lanes in drawing order, from the top. */
 export function laneOrder({ trace }: OpenRecording): readonly number[] {
-  const arrangement: Arrangement | null = player.getState().lanes;
-  const lanes = arrangement?.lanes ?? trace.nodes.map((_node, lane) => ({ lane, pinned: false }));
+  const { lanes } = player.getState().lanes ?? defaultArrangement(trace);
   const pinned = lanes.filter((one) => one.pinned);
   return [...pinned, ...lanes.filter((one) => !one.pinned)].map(({ lane }) => lane);
 }

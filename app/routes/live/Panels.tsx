@@ -2,7 +2,7 @@
 import { memo, use, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { followPresent, getWindow } from '../../model/axis/window.ts';
-import { plainArrangement } from '../../model/run/arrangement.ts';
+import { defaultArrangement } from '../../model/run/arrangement.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { formatShortTime, getFormatter } from '../../model/text/format-data.ts';
@@ -135,9 +135,11 @@ const MovingTimeline = memo(function MovingTimeline({ run, at, width }: MovingPr
   const shown = useMemo(() => extendWindow(run, at), [run, at]);
   const view = useMemo(() => window && followPresent(window, at, width), [window, at, width]);
   const arrangement = useMemo(() => {
-    const { lanes } = plainArrangement(run.trace.nodes.length);
+    const { lanes } = defaultArrangement(run.trace);
     const spares = getWindow(run.trace)?.spares ?? [];
-    return { lanes: lanes.map((one) => ({ ...one, folded: spares.includes(one.lane) })) };
+    return {
+      lanes: lanes.map((one) => ({ ...one, unfolded: false, folded: spares.includes(one.lane) })),
+    };
   }, [run]);
   const verdicts = useMemo(
     () => run.verdicts.filter((verdict) => isAlarm(verdict) && verdict.witness.length > 0),

@@ -31,6 +31,7 @@ import { readLastMoment, readStatus } from './status.ts';
 import type { LiveRequest, LiveSetup, LiveView } from './view.ts';
 import { Windows } from './window.ts';
 import { buildGuide } from '../../lesson/build-guide.ts';
+import { findLaneOrder } from '../lanes/wiring.ts';
 
 export type LiveServer = (scenarios: readonly Scenario[], request: LiveRequest) => Result<LiveView>;
 
@@ -73,6 +74,7 @@ const LOOKAHEAD = 5000;
 class Session {
   private readonly run: LiveRun;
   private readonly windows = new Windows();
+  private readonly laneOrder: readonly number[];
   private key: string;
   /** The requested spec with all actions so far. Its end is not kept up to date. */
   private spec: RunSpec;
@@ -82,6 +84,7 @@ class Session {
     private readonly prepared: PreparedRun,
     requested: RunSpec,
   ) {
+    this.laneOrder = findLaneOrder(prepared);
     this.run = new LiveRun(prepared.cluster, prepared.spec);
     this.spec = requested;
     this.key = identify(requested);
@@ -147,7 +150,7 @@ class Session {
   private look(at: Micros, span: Micros) {
     const { cluster, scenario } = this.prepared;
     const guide = scenario.family ? buildGuide(scenario) : cluster.guide;
-    const whole = { ...this.run.viewTrace(), ...(guide && { guide }) };
+    const whole = { ...this.run.viewTrace(), laneOrder: this.laneOrder, ...(guide && { guide }) };
     const window = this.windows.cut(whole, at - span, at);
     const trace = openTrace(window.trace);
     const moment = readLastMoment(trace);

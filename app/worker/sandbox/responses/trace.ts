@@ -68,6 +68,7 @@ const traceColumns = objectOf<Omit<TraceData, 'annotations'>>({
     objectOf<NodeInfo>({ name: text, group: text, parts: texts, threads: texts }),
     MAX_NODES,
   ),
+  laneOrder: z.optional(listOf(integer('it', 0, MAX_NODES), MAX_NODES)),
   places: texts,
   types: texts,
   length: integer('it', 0, MAX_EVENTS),
