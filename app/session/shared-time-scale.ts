@@ -38,6 +38,11 @@ export function findSharedView(pair: Omit<RunPair, 'looked'>, axis: Axis): TimeV
   return plan && fitWindow(plan.window, getTimeScale(getMergedRun(pair), axis));
 }
 
+/** Returns the time range of both runs' figures, or else of both runs. */
+export function findSharedWindow(pair: Omit<RunPair, 'looked'>): TimeView {
+  return mergePlans(pair)?.window ?? { from: 0, until: getMergedRun(pair).ends };
+}
+
 /** Returns one run's time scale on the shared axis. */
 export function sharedTimeScale(
   pair: Omit<RunPair, 'looked'>,

@@ -40,6 +40,9 @@ export function attachFigure(run: FigureSource, options: DiagramOptions | null):
   });
 }
 
+/** A question's share of a full-size diagram. */
+const QUESTION_ROOM = 0.7;
+
 /**
  * Gives a truncated run the axis of the whole run, so that the rest continues the same figure.
  * Its figure has no steps, and its key messages depend only on what has happened, because the whole
@@ -64,7 +67,7 @@ export function shareFigure(
     const inFlight = messages.filter((one) => one.span.until < 0 && !isRoutine(one));
     const key = new Set([...known.map(({ sent }) => sent), ...toSends(inFlight)]);
     const window = { from: Math.min(figure.window.from, trace.ends), until: trace.ends };
-    const { near, faint } = selectOverview(traceIndex, options, { window, key });
+    const { near, faint } = selectOverview(traceIndex, options, { window, key }, QUESTION_ROOM);
     return { ...figure, steps: [], key, near, faint, final: undefined };
   });
 }

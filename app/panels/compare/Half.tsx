@@ -20,6 +20,7 @@ import type { OpenHalf } from './open-paired-frame.ts';
 import { PartingLine } from './PartingLine.tsx';
 import { LEGEND_SOURCES } from './SharedCaption.tsx';
 import styles from './compare.module.css';
+import { getHalfSelection } from './select-pair.ts';
 
 export interface HalfProps {
   readonly pair: RunPair;
@@ -118,6 +119,7 @@ function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
   const view = useStore(player, (state) => (hasOwnView ? state.viewThere : state.view));
   const axis = useStore(player, (state) => state.axis);
   const timeScale = useMemo(() => sharedTimeScale(pair, place, axis), [pair, place, axis]);
+  const shown = part ? null : getHalfSelection(pair, place);
   const span = getMergedRun(pair);
   const { gutter, logs } = layout;
   const hasAxis = layout.axes.includes(place);
@@ -131,6 +133,7 @@ function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
       selected,
       view: part?.frame.view ?? view,
       differs,
+      shown,
       frame: part?.frame ?? null,
       pace: part?.timeScale ?? timeScale,
       pairing,
@@ -142,6 +145,19 @@ function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
         if (other) swapRuns(selected);
       },
     }),
-    [selected, view, differs, timeScale, span, isActive, hasOwnView, other, pair, part, pairing],
+    [
+      selected,
+      view,
+      differs,
+      shown,
+      timeScale,
+      span,
+      isActive,
+      hasOwnView,
+      other,
+      pair,
+      part,
+      pairing,
+    ],
   );
 }

@@ -67,8 +67,10 @@ export function SharedCaption({ looked, children }: SharedCaptionProps) {
   );
 }
 
-/** "605 messages hidden / 12 messages hidden", in the order of the runs. */
+/** "Above, 605 messages folded: heartbeat. Below, 12 messages folded: fetch" */
 function joinNotes(notes: readonly string[]): string {
-  if (notes.every((note) => note === notes[0])) return notes[0] ? `${notes[0]} in each run` : '';
-  return notes.map((note) => note || 'none hidden').join(' / ');
+  if (notes.every((note) => note === notes[0])) return notes[0] ? `In each run, ${notes[0]}` : '';
+  return notes
+    .flatMap((note, half) => (note ? `${half === 0 ? 'Above' : 'Below'}, ${note}` : []))
+    .join('. ');
 }

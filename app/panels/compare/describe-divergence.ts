@@ -14,6 +14,8 @@ import type { HalfName, RunPair } from '../../session/pair.ts';
 import { nameRun } from './compare-text.ts';
 import { keepDifferingFields } from './differing-fields.ts';
 import { getActor } from '../../../sim-core/trace/words/facts.ts';
+import { findSharedWindow } from '../../session/shared-time-scale.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 
 export function describeDivergence(pair: RunPair): string {
   const verdicts = describeVerdicts(pair);
@@ -27,12 +29,16 @@ export function describeDivergence(pair: RunPair): string {
       ? 'The runs have the same events, but their nodes’ states differ.'
       : 'The two runs have identical events.';
   }
-  for (const topic of TOPICS) {
-    const parts = describeTopic(pair, topic);
-    if (parts) return `${topic.opening}: ${parts}.`;
-  }
+  const told = getTold(pair);
+  if (told) return `${told.opening}: ${describeEvents(pair, told.events)}.`;
   const since = formatRoundedTime(first.at);
   return `The runs have the same messages, but their data differ from ${since}.`;
+}
+
+/** Returns one run's events that the summary names. */
+export function listNamedEvents(pair: RunPair, half: HalfName): number[] {
+  const events = describeVerdicts(pair) ? [] : (getTold(pair)?.events ?? []);
+  return events.filter((one) => one.half === half).map(({ event }) => event.index);
 }
 
 /** The tones of a verdict that reports something that happened. */
@@ -100,14 +106,38 @@ interface ToldEvent {
   readonly lane: number;
 }
 
-/** Tells the first event that only one run has, and what happens instead in the other. */
-function describeTopic(pair: RunPair, topic: Topic): string | null {
+interface Told {
+  readonly opening: string;
+  readonly events: readonly ToldEvent[];
+}
+
+const cache = new WeakMap<RunPair['comparison'], Told | null>();
+
+function getTold(pair: RunPair): Told | null {
+  return memoize(cache, pair.comparison, () => {
+    for (const topic of TOPICS) {
+      const events = findEvents(pair, topic);
+      if (events.length > 0) return { opening: topic.opening, events };
+    }
+    return null;
+  });
+}
+
+/** Returns the first event that only one run has, and what happens instead in the other. */
+function findEvents(pair: RunPair, topic: Topic): ToldEvent[] {
   const [above = [], below = []] = HALVES.map((half) => listEvents(pair, half, topic));
   const own = [...omitShared(above, below), ...omitShared(below, above)];
-  const [first] = own.sort((a, b) => a.at - b.at);
-  if (!first) return null;
+  own.sort((a, b) => a.at - b.at);
+  // A message that the figure can draw is told in preference to an earlier one.
+  const { from, until } = findSharedWindow(pair);
+  const drawn = own.find(({ at }) => topic.includes === isMessage && from <= at && at <= until);
+  const first = drawn ?? own[0];
+  if (!first) return [];
   const other = own.find((one) => one.half !== first.half && topic.replaces(first, one));
-  const told = HALVES.flatMap((half) => [first, other].find((one) => one?.half === half) ?? []);
+  return HALVES.flatMap((half) => [first, other].find((one) => one?.half === half) ?? []);
+}
+
+function describeEvents(pair: RunPair, told: readonly ToldEvent[]): string {
   const parts = told.map(({ half, at, event }, index) => {
     const brief = keepDifferingFields(event, told[1 - index]?.event);
     const words = wordEvent(pair[half].trace, brief).replace(JSON_VALUE, '…');

@@ -1,9 +1,6 @@
 /**
  * The diagram, connected to the player store. It passes the view state to `Timeline` and writes the
  * user's navigation back to the store.
- *
- * A lesson names the messages and values that matter. Those values are drawn on the lanes. All
- * other messages are dimmed or hidden until the user turns on "Show all".
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
@@ -32,6 +29,7 @@ import { showVerdict } from '../../session/navigate.ts';
 import type { TimeScale, TimedRun } from '../../model/axis/axis.ts';
 import type { MenuPlace } from '../../timeline/actions.ts';
 import type { Pairing, TimelineProps } from '../../timeline/props.ts';
+import type { Selection } from '../../model/figure/fold/overview.ts';
 
 const NO_EVENTS: readonly number[] = [];
 const NO_VERDICTS: OpenRecording['verdicts'] = [];
@@ -47,6 +45,8 @@ export interface ComparedDiagram {
   readonly view: TimeView | null;
   readonly onView: (view: TimeView | null) => void;
   readonly differs: Uint8Array | null;
+  /** The messages of this run's overview. */
+  readonly shown: Selection | null;
   /** This run's part of the current frame, or null for the overview. */
   readonly frame?: OpenFrame | null;
   /** This run's scale on the shared axis. */
@@ -108,7 +108,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       showsAll={showAll}
       differs={half?.differs ?? before?.comparison.differsB ?? null}
       causes={causes}
-      {...(half && { above: half.above, pairing: half.pairing })}
+      {...(half && { above: half.above, pairing: half.pairing, shown: half.shown })}
       {...handlers}
       {...(frame && getFrameProps(frame, half?.pace))}
     >

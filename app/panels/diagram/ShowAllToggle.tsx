@@ -1,4 +1,4 @@
-/** Toggle that shows every message, including those that the figure dims or hides. */
+/** Toggle that shows every message, including those that the figure folds. */
 import { useStore } from 'zustand';
 import { player, toggleAll } from '../../session/player.ts';
 import styles from './diagram.module.css';
@@ -19,5 +19,4 @@ export function ShowAllToggle() {
   );
 }
 
-const DESCRIPTION =
-  'Messages that the story is not about are dimmed or hidden. Turn this on to show them all.';
+const DESCRIPTION = 'The figure folds what the story does not need. Turn this on to draw it all.';

@@ -84,8 +84,8 @@ const narrowSelections = new WeakMap<Selection, Selection>();
 
 function getSelection({ traceIndex, plot, options, shown }: Drawing): Selection | null {
   const figure = getFigure(traceIndex.trace);
-  if (!figure || figure.frame) return figure;
-  if (shown || plot.area.right - plot.area.left >= NARROW.width) return shown ?? figure;
+  const isWide = plot.area.right - plot.area.left >= NARROW.width;
+  if (shown || !figure || figure.frame || isWide) return shown ?? figure;
   return memoize(narrowSelections, figure, () => {
     return selectOverview(traceIndex, options, figure, NARROW.room);
   });
