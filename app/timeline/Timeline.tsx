@@ -79,7 +79,7 @@ export function Timeline(props: TimelineProps) {
         {size && <InsetSlot {...props} width={size.width} />}
       </div>
       {pairing && scene && <pairing.Caption {...props} scene={scene} />}
-      {!pairing && !props.isFixed && (
+      {!pairing && (!props.isFixed || props.children) && (
         <OwnCaption {...props} scene={scene} arrangement={arrangement} />
       )}
     </figure>
@@ -92,12 +92,15 @@ interface OwnCaptionProps extends TimelineProps {
 }
 
 function OwnCaption({ scene, ...props }: OwnCaptionProps) {
+  const hasLegend = !props.isFixed && !props.covered;
   return (
     <Caption
       note={scene?.leftOut}
       legend={
         <OverlayBoundary>
-          <AfterDiagram>{scene && <DiagramLegend {...props} scene={scene} />}</AfterDiagram>
+          <AfterDiagram>
+            {scene && hasLegend && <DiagramLegend {...props} scene={scene} />}
+          </AfterDiagram>
         </OverlayBoundary>
       }
     >

@@ -99,24 +99,25 @@ describe('key messages', () => {
   });
 });
 
-it('counts the hidden messages, and Show all hides none', () => {
+it('counts the folded messages, and Show all folds none', () => {
   const { arrows, leftOut, plot } = layOut(raft);
   const inView = getTraceIndex(raft.trace, raft.spans).messages.count(
     plot.view.from,
     plot.view.until,
   );
-  expect(leftOut).toBe(`${inView - arrows.length} messages hidden`);
+  expect(leftOut).toMatch(new RegExp(`^${inView - arrows.length} messages folded.*heartbeat`));
   const all = layOut(raft, { showsAll: true });
-  expect(all.leftOut).not.toContain('hidden');
+  expect(all.leftOut).not.toContain('folded');
   expect(all.arrows.length).toBeGreaterThan(5 * arrows.length);
 });
 
-it('keeps the key messages and hides others on a phone', () => {
+it('keeps the key messages and fades others on a phone', () => {
   const [wide, narrow] = [layOut(raft), layOut(raft, { width: 340 })];
   const listKey = ({ arrows }: Scene) =>
     arrows.filter(({ isKey }) => isKey).map(({ sent }) => sent);
   expect(listKey(narrow)).toEqual(listKey(wide));
-  expect(narrow.arrows.length).toBeLessThan(wide.arrows.length);
+  const countFront = ({ arrows }: Scene) => arrows.filter((one) => !one.isBackground).length;
+  expect(countFront(narrow)).toBeLessThan(countFront(wide));
 });
 
 it('enlarges labels where there is room', () => {

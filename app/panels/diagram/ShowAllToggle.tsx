@@ -5,14 +5,23 @@ import styles from './diagram.module.css';
 
 export function ShowAllToggle() {
   const showAll = useStore(player, (state) => state.all);
+  return <ShowAllButton isOn={showAll} onToggle={() => player.setState(toggleAll)} />;
+}
+
+interface ShowAllButtonProps {
+  readonly isOn: boolean;
+  readonly onToggle: () => void;
+}
+
+export function ShowAllButton({ isOn, onToggle }: ShowAllButtonProps) {
   return (
     <button
       type="button"
       className={styles['everything']}
-      aria-pressed={showAll}
+      aria-pressed={isOn}
       aria-description={DESCRIPTION}
       title={DESCRIPTION}
-      onClick={() => player.setState(toggleAll)}
+      onClick={onToggle}
     >
       Show all
     </button>

@@ -28,6 +28,7 @@ import { openInLab } from './lab-links.ts';
 import { useMoment } from './use-moment.ts';
 import { isAlarm } from './verdicts.ts';
 import styles from './live.module.css';
+import { ShowAllButton } from '../../panels/diagram/ShowAllToggle.tsx';
 
 /** While the run plays, these panels change at most once in this many milliseconds. */
 const TIMELINE_INTERVAL = 28;
@@ -131,6 +132,7 @@ interface MovingProps {
 
 const MovingTimeline = memo(function MovingTimeline({ run, at, width }: MovingProps) {
   const handlers = use(LiveHandlersContext);
+  const [showsAll, setShowsAll] = useState(false);
   const window = getWindow(run.trace);
   const shown = useMemo(() => extendWindow(run, at), [run, at]);
   const view = useMemo(() => window && followPresent(window, at, width), [window, at, width]);
@@ -162,6 +164,7 @@ const MovingTimeline = memo(function MovingTimeline({ run, at, width }: MovingPr
       order={null}
       previousRun={null}
       differs={null}
+      showsAll={showsAll}
       isFixed
       isInset
       overlay={showPresent}
@@ -172,7 +175,9 @@ const MovingTimeline = memo(function MovingTimeline({ run, at, width }: MovingPr
       onView={ignore}
       onSeek={ignore}
       onArrange={ignore}
-    />
+    >
+      <ShowAllButton isOn={showsAll} onToggle={() => setShowsAll(!showsAll)} />
+    </Timeline>
   );
 });
 

@@ -64,7 +64,8 @@ function computeFocus(drawing: Drawing): Focus {
     const { span } = message;
     if (near.has(span.sent)) return 'front';
     if (lit.has(message) || isEditedByUser(trace, span)) return isFrame ? 'faint' : 'front';
-    if (!isFolding) return isFrame || folding.isRoutine(message) ? 'faint' : 'front';
+    const isMinor = folding.isRoutine(message) || !(showsAll || folding.isListed(message));
+    if (!isFolding) return isFrame || isMinor ? 'faint' : 'front';
     if (faint.has(span.sent)) return 'faint';
     // A reply that follows the figure is folded with its request.
     const isDecided = (one: Message | undefined): boolean =>

@@ -18,6 +18,18 @@ export const messageFixtures: readonly Fixture[] = [
     shown: { options: { messages: ['ask'] } },
   },
   {
+    name: 'folded-wait',
+    trace: buildTrace(['A', 'S1', 'S2'], [...lookedUp(), end(40)]),
+    shown: {
+      shown: {
+        window: { from: 0, until: 40_000 },
+        key: new Set(),
+        near: new Set([0, 7]),
+        faint: new Set(),
+      },
+    },
+  },
+  {
     name: 'between-servers',
     trace: buildTrace(['A', 'S1', 'S2'], [...betweenServers(5), end(40)]),
   },
@@ -78,6 +90,25 @@ function betweenServers(from: number): EventSpec[] {
     { ms: from + 10, kind: 'deliver', ...TO_CLIENT, ...ASK, cause: 0 },
     { ms: from + 12, kind: 'send', ...append },
     { ms: from + 24, kind: 'deliver', type: 'append', node: 'S2', peer: 'S1', cause: 2 },
+  ];
+}
+
+/** S1 asks S2 before it answers A. */
+function lookedUp(): EventSpec[] {
+  const [there, back] = [
+    { node: 'S1', peer: 'S2' },
+    { node: 'S2', peer: 'S1' },
+  ];
+  const reply = { ...ASK, type: 'reply' };
+  return [
+    ...sent(5, 15),
+    { ms: 15, kind: 'send', ...there, type: 'fetch', cause: 1 },
+    { ms: 17, kind: 'deliver', ...back, type: 'fetch', cause: 2 },
+    { ms: 17, kind: 'send', ...back, type: 'value', cause: 3 },
+    { ms: 19, kind: 'deliver', ...there, type: 'value', cause: 4 },
+    { ms: 19, kind: 'fact', node: 'S1', type: 'read', cause: 5 },
+    { ms: 19, kind: 'send', ...TO_CLIENT, ...reply, cause: 5 },
+    { ms: 30, kind: 'deliver', ...TO_SERVER, ...reply, cause: 7 },
   ];
 }
 

@@ -137,7 +137,7 @@ export function isTransport(trace: Trace, { span }: Message): boolean {
   return trace.data.guide?.transport?.includes(trace.type(span.sent)) ?? false;
 }
 
-/** A reply is listed with its request. A list does not apply to a run that sends none of it. */
+/** A listed reply brings its request. A list does not apply to a run that sends none of it. */
 function createListFilter(
   trace: Trace,
   messages: readonly Message[],
@@ -147,6 +147,8 @@ function createListFilter(
   const applies = types && (types.length === 0 || messages.some(isNamed));
   return (message) => {
     if (isTransport(trace, message)) return false;
-    return !applies || isNamed(message.request ?? message);
+    return (
+      !applies || isNamed(message) || message.sequels.some((one) => one.request && isNamed(one))
+    );
   };
 }

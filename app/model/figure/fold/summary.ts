@@ -16,18 +16,18 @@ const OFTEN = 4;
  */
 export function describeFolded(trace: Trace, sample: readonly Message[], total: number): string {
   if (total <= 0) return '';
+  const isWhole = sample.length === total;
   const folded = new Set(sample);
   const byKind = new Map<number, Message[]>();
   for (const message of sample) {
     const { request } = message;
-    const first = request && folded.has(request) ? request : message;
+    const first = request && (!isWhole || folded.has(request)) ? request : message;
     // Heartbeats have the type of other messages, but a name of their own.
     const isRepeated = first.series.length >= OFTEN;
     getList(byKind, first.request ? -1 : 2 * first.kind + Number(isRepeated)).push(first);
   }
   const kinds = [...byKind.values()].sort((a, b) => b.length - a.length);
   const names = new Set(kinds.slice(0, MAX_NAMES).map((kind) => nameKind(trace, kind)));
-  const isWhole = sample.length === total;
   if (kinds.length > MAX_NAMES || !isWhole) names.add('…');
   const lost = isWhole ? sample.filter(({ span }) => span.fate === 'lost').length : 0;
   const losses = lost > 0 ? ` (${lost} lost)` : '';

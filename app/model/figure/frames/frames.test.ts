@@ -45,8 +45,8 @@ describe.each(Object.entries(RUNS))('the frames of %s', (_name, run) => {
   it('draw the cause of every message that they draw', () => {
     for (const frame of frames) {
       const { trace, spans, view } = openFrame(run, frame);
-      const { near, frame: focus } = getFigure(trace);
-      const drawn = new Set([...near, ...focus.faint]);
+      const { near, faint } = getFigure(trace);
+      const drawn = new Set([...near, ...faint]);
       const hidden = [...drawn]
         .map((sent) => findMessageBehind(getTraceIndex(trace, spans), trace.cause(sent)))
         .flatMap((number) => spans.messages[number] ?? [])
@@ -74,8 +74,8 @@ it('draws every acknowledgement that a drawn commit waited for', () => {
   const run = open('raft/leader-in-the-minority', 'keeps-on', 1);
   const replies = getFrames(run).flatMap((frame) => {
     const { trace, spans, view } = openFrame(run, frame);
-    const { near, frame: focus } = getFigure(trace);
-    const drawn = spans.messages.filter(({ sent }) => near.has(sent) || focus.faint.has(sent));
+    const { near, faint } = getFigure(trace);
+    const drawn = spans.messages.filter(({ sent }) => near.has(sent) || faint.has(sent));
     const isAck = ({ sent }) => trace.type(sent) === 'AppendEntriesReply';
     const acks = (reply) => drawn.filter((one) => isAck(one) && one.until < reply.sent);
     return drawn

@@ -15,6 +15,7 @@ import { getRowAssignment } from '../../../timeline/plot/rows.ts';
 import { RunFigure } from '../RunFigure.tsx';
 import { readStep, writeStep } from '../../../model/run/opening-step.ts';
 import styles from './counterexample.module.css';
+import { ShowAllButton } from '../../../panels/diagram/ShowAllToggle.tsx';
 
 /** The step whose frame is shown, as a link has it (`opening-step.ts`). */
 export interface StepControl {
@@ -50,6 +51,7 @@ export function SteppedFigure({ run, step: linked, onStep, onSelect }: SteppedFi
     setLook({ ...look, selected });
     onSelect?.(selected);
   };
+  const [showsAll, setShowsAll] = useState(false);
   const [verdict] = run.verdicts;
   const box = useRef<HTMLDivElement>(null);
   const goTo = (next: number | null): void => {
@@ -64,7 +66,7 @@ export function SteppedFigure({ run, step: linked, onStep, onSelect }: SteppedFi
         verdicts={run.verdicts}
         axis="story"
         showsSteps
-        showsAll={false}
+        showsAll={showsAll}
         options={getDiagramSettings(run)}
         {...(frame && getFrameProps(frame))}
         view={look.view}
@@ -72,7 +74,9 @@ export function SteppedFigure({ run, step: linked, onStep, onSelect }: SteppedFi
         onView={(view) => setLook({ ...look, view })}
         onSelect={select}
         onVerdict={() => select(verdict?.lasso?.from ?? verdict?.witness.at(-1) ?? null)}
-      />
+      >
+        <ShowAllButton isOn={showsAll} onToggle={() => setShowsAll(!showsAll)} />
+      </RunFigure>
       <ControlledStepper run={run} step={frame ? step : null} onStep={goTo} />
     </div>
   );
