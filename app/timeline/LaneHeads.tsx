@@ -48,6 +48,7 @@ export function LaneHeads(props: LaneHeadsProps) {
         className={styles['heads']}
         style={{ width: area.left - half, ...(overflow > 0 && { height: area.bottom }) }}
         data-scrolls={overflow > 0 || undefined}
+        data-sockets={trace.data.guide?.showsSockets}
         aria-label="Nodes"
         inert={props.isFixed}
       >
@@ -90,7 +91,7 @@ function getRowStyle({ y }: Row, rows: readonly Row[]): CSSProperties {
 function hasRoomBelow({ row, y, strand }: Row, plot: Scene['plot']): boolean {
   const { rows, height, isPaired, isLive } = plot;
   const next = rows[row + 1];
-  return !(isPaired || isLive) || strand !== null || (next ? next.y - y >= 28 : height - y >= 20);
+  return !(isPaired || isLive) || strand !== null || (next ? next.y - y >= 28 : height - y >= 24);
 }
 
 /** Says how many lanes are scrolled out below, because a scroll bar may be invisible. */

@@ -18,6 +18,7 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['kvs', 'flux', 'program'],
   guide: {
+    lanes: { rank0: 'leader', brokers: 'replica' },
     steps: {
       calls: { getroot: 'request for the version' },
       results: {

@@ -60,6 +60,7 @@ const COMMITTED = ['{outcome=ok}{key}={value}', '{outcome=ok}{value}'];
 
 const GUIDE: Guide = {
   ...FAMILY.guide,
+  lanes: { rank0: 'leader', brokers: 'cache' },
   claims: { ...FAMILY.guide?.claims, [EVERY_COMMAND_ENDS]: 'every commit and lookup ends' },
   words: {
     ...FAMILY.guide?.words,

@@ -17,6 +17,7 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['locks', 'lease', 'redis', 'program'],
   guide: {
+    lanes: { Redis: 'lock server' },
     steps: {
       calls: { move: 'transfer' },
       results: { read: ['returns the lines “{result}”'] },

@@ -34,6 +34,7 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['maro', 'zeromq', 'redis', 'program'],
   guide: {
+    lanes: { redis: 'registry' },
     ...SOCKETS,
     steps: {
       routine: ['on_update', 'on_rollout'],

@@ -26,6 +26,13 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['raft', 'program'],
   guide: {
+    lanes: {
+      O: 'operator',
+      P: 'operator',
+      Operator: 'operator',
+      operator: 'operator',
+      Master: 'scheduler',
+    },
     words: {
       of: [],
       states: { thinking: '', done: '', preCandidate: 'pre-candidate' },

@@ -20,6 +20,12 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['ring', 'locks', 'raft', 'program'],
   guide: {
+    lanes: {
+      Master: 'coordinator',
+      Deputy: 'standby',
+      Record: 'job store',
+      servers: 'Raft server',
+    },
     keeps: [{ shape: 'ring', master: 'master', member: 'member', title: 'Ring' }],
     steps: {
       ...RAFT_STEPS,

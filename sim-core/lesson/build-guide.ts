@@ -2,9 +2,14 @@
 import type { Guide } from '../trace/guide.ts';
 import type { Scenario } from './scenario.ts';
 
-/** Returns the family's guide, with the lesson's own labels. */
+/** Returns the family's guide, with the lesson's own labels and roles. */
 export function buildGuide({ family, lesson }: Scenario): Guide {
-  const [guide = {}, own] = [family?.guide, lesson.picture?.labels];
+  const { labels: own, lanes, showsSockets } = lesson.picture ?? {};
+  const guide = {
+    ...family?.guide,
+    ...(lanes && { lanes: { ...family?.guide?.lanes, ...lanes } }),
+    ...(showsSockets && { showsSockets }),
+  };
   if (!own) return guide;
   const messages = { ...guide.labels?.messages, ...own.messages };
   const operations = { ...guide.labels?.operations, ...own.operations };

@@ -7,7 +7,7 @@ import type { Ratio } from '../base/integers.ts';
 import type { ClaimInfo } from '../checkers/claim.ts';
 import type { MeasureInfo } from '../checkers/measure.ts';
 import type { Pattern } from '../kernel/pattern.ts';
-import type { DiagramLabels } from '../trace/guide.ts';
+import type { DiagramLabels, Guide } from '../trace/guide.ts';
 import type { HeldValue } from '../trace/value-intervals.ts';
 import type { FaultModel } from './fault-model.ts';
 
@@ -112,7 +112,7 @@ export interface OutcomeTable {
  * The messages and values that the diagram emphasises. Everything else is dimmed until the user
  * chooses to show it.
  */
-export interface DiagramOptions {
+export interface DiagramOptions extends Pick<Guide, 'lanes' | 'showsSockets'> {
   /**
    * Types of the messages and calls to show, besides those that the steps depend on. Defaults to
    * all. An empty list shows only the steps' messages.

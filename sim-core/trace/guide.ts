@@ -8,6 +8,10 @@
 export interface Guide {
   readonly words?: DisplayNames;
   readonly labels?: DiagramLabels;
+  /** The role below a lane's name, by node or else by group: `{ JSC: 'monitor' }`. */
+  readonly lanes?: Names;
+  /** True to add the state of a node's socket to its role. */
+  readonly showsSockets?: true;
   /** State tables. The first one that applies to the run is shown. */
   readonly keeps?: readonly StateTableSpec[];
   /**

@@ -27,6 +27,11 @@ describe('logs at the ends of lanes', () => {
     expect(logsWidth(calls(), 1280)).toBe(0);
   });
 
+  it('get little space if they are equal', () => {
+    const equal = buildTrace(['S1', 'S2'], [logStep(1, 'S1', '1a'), logStep(2, 'S2', '1a'), end]);
+    expect(logsWidth(equal, 1024)).toBeLessThan(1024 / 7);
+  });
+
   it('show each server’s entries and their terms', () => {
     expect(describeLogs(3)).toEqual(['S1 b3', 'S2 a2*', 'S3 a2']);
   });
@@ -52,8 +57,8 @@ describe('logs at the ends of lanes', () => {
     const { columns, before, logs } = layOutLaneLogs(both, 1, 2 * WIDTH);
     expect([before, ...columns.map(({ label }) => label)]).toEqual([0, '#1–2', '#3', '#4']);
     expect(logs.map(({ snapshot }) => [snapshot?.last, snapshot?.width])).toEqual([
-      [2, 58],
-      [3, 58 + 3 + 58],
+      [2, 52],
+      [3, 52 + 3 + 52],
     ]);
     // The snapshot is omitted if the start of the log does not fit.
     expect(layOutLaneLogs(both, 1, 90).logs.map(({ snapshot }) => snapshot)).toEqual([null, null]);
@@ -64,7 +69,7 @@ describe('logs at the ends of lanes', () => {
   it('give long names more space, up to a limit', () => {
     const long = buildTrace(['S1'], [logStep(1, 'S1', `1a 1${'long'.repeat(9)}`), end]);
     const widths = layOutLaneLogs(long, 0, WIDTH).columns.map(({ width }) => width);
-    expect(widths).toEqual([44, 96]);
+    expect(widths).toEqual([51, 116]);
   });
 });
 

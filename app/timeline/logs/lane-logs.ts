@@ -12,6 +12,7 @@ import {
 } from '../../model/trace-index/logs/log-table.ts';
 import { snapshotName } from '../../model/trace-index/logs/snapshots.ts';
 import type { Row } from '../plot/row-layout.ts';
+import { textWidth } from '../../model/canvas/label-placer.ts';
 
 export interface LaneLogs {
   readonly columns: readonly LogColumn[];
@@ -47,17 +48,13 @@ export interface LaneSnapshot extends RowSnapshot {
   readonly width: number;
 }
 
-/**
- * Widths in CSS pixels: of an entry (minimum, maximum, per character, for its term), of the gap
- * between entries, and of the left margin.
- */
-const ENTRY = { least: 40, most: 96, letter: 7, term: 23 } as const;
+/** Widths in CSS pixels: of an entry, of the gap between entries, and of the left margin. */
+const ENTRY = { least: 40, most: 116, padding: 10 } as const;
 export const GAP = 3;
 export const LEFT_MARGIN = 10;
 /** Maximum number of lost entries shown after a log. */
 const MAX_LOST = 2;
-/** Widths of a lost entry in CSS pixels: per character, padding, and the space always reserved. */
-const LOST = { letter: 7, around: 9, least: 34 } as const;
+const LOST_PADDING = 9;
 
 /** @param width total width available to a log */
 export function layOutLaneLogs(trace: Trace, event: number, width: number): LaneLogs {
@@ -69,7 +66,7 @@ export function layOutLaneLogs(trace: Trace, event: number, width: number): Lane
   });
   const columns: LogColumn[] = [];
   const losses = rows.map((row) => findLostEntries(trace, event, row, indices[0] ?? 1));
-  let remaining = width - LEFT_MARGIN - Math.max(LOST.least, ...losses.map(lossesWidth));
+  let remaining = width - LEFT_MARGIN - Math.max(0, ...losses.map(lossesWidth));
   for (let position = lastColumn; position >= 0; position--) {
     const own = entryWidth(rows, position);
     remaining -= own + GAP;
@@ -127,19 +124,15 @@ function clipSnapshot(
 }
 
 function entryWidth(rows: readonly LogRow[], position: number): number {
-  const longest = Math.max(
-    ...rows.map(({ cells, snapshot }) => {
-      // The snapshot's last column may be its only visible one, and its border is wider.
-      const isLast = position + 1 === snapshot?.columns;
-      return isLast ? snapshotName(snapshot.last).length + 2 : countCharacters(cells[position]);
-    }),
-  );
-  return Math.min(ENTRY.most, Math.max(ENTRY.least, longest * ENTRY.letter + ENTRY.term));
-}
-
-/** Counts the characters of an entry's label, and the digits of its term beyond the first. */
-function countCharacters(cell: LogCell | null | undefined): number {
-  return cell ? cell.label.length + String(cell.term).length - 1 : 0;
+  const widths = rows.map(({ cells, snapshot }) => {
+    const cell = cells[position];
+    // The snapshot's last column may be its only visible one, and its border is wider.
+    if (position + 1 === snapshot?.columns)
+      return textWidth(`#${snapshotName(snapshot.last)}`, 'value') + ENTRY.padding;
+    return cell ? textWidth(`t${cell.term} ${cell.label}`, 'value') : 0;
+  });
+  const width = Math.ceil(Math.max(...widths)) + ENTRY.padding;
+  return Math.min(ENTRY.most, Math.max(ENTRY.least, width));
 }
 
 /** @param first the index of a log's first cell */
@@ -158,7 +151,7 @@ function findLostEntries(
 }
 
 function lossesWidth(losses: readonly LogLoss[]): number {
-  return losses.reduce((sum, { label }) => sum + label.length * LOST.letter + LOST.around, 0);
+  return losses.reduce((sum, { label }) => sum + textWidth(label, 'value') + LOST_PADDING, 0);
 }
 
 function isSameEntry(cell: LogCell | null | undefined, { term, name }: LogLoss): boolean {

@@ -8,8 +8,8 @@ import type { Row } from './row-layout.ts';
 const TWO_LINE_HEIGHT = 34;
 
 /**
- * Returns the name of the row's thread or part, or else the socket state or the group. Returns ''
- * if there is no room.
+ * Returns the name of the row's thread or part, or else its node's role. Returns '' if
+ * there is no room.
  * @param event the moment of the socket state
  */
 export function getLaneSubtitle(
@@ -27,7 +27,8 @@ export function getLaneSubtitle(
   const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINE_HEIGHT);
   if (isTight || folded) return '';
   if (trace.data.annotations && rows[number + 1]?.group === group) return group;
-  return getSocketLabel(trace, lane, event) || describeRole(name, group);
+  const socket = trace.data.guide?.showsSockets ? getSocketLabel(trace, lane, event) : '';
+  return [describeRole(trace, { name, group }), socket].filter(Boolean).join(' · ');
 }
 
 /** The built-in groups, in the singular. A recording's own group names are shown as they are. */
@@ -46,11 +47,17 @@ const ROLES: ReadonlyMap<string, string> = new Map([
   ['subscribers', 'subscriber'],
   ['workers', 'worker'],
   ['processes', 'process'],
-  ['flowmachines', 'server'],
+  ['acceptors', 'acceptor'],
+  ['leaders', 'leader'],
+  ['resource managers', 'resource manager'],
 ]);
 
 /** Returns '' if the role only repeats the node's name. */
-function describeRole(name: string, group: string): string {
-  const role = ROLES.get(group) ?? group;
+export function describeRole(
+  { data }: Trace,
+  { name, group }: Pick<Row, 'name' | 'group'>,
+): string {
+  const own = new Map(Object.entries(data.guide?.lanes ?? {}));
+  const role = own.get(name) ?? own.get(group) ?? ROLES.get(group) ?? group;
   return role === name.toLowerCase() ? '' : role;
 }

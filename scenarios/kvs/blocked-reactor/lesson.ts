@@ -63,6 +63,7 @@ export const lesson: Lesson = {
     { name: 'think', title: 'Think time up to', unit: 'ms', least: 0, most: 1000, usual: 200 },
   ],
   picture: {
+    lanes: { rank0: 'relay', brokers: 'service' },
     labels: {
       messages: {
         'jobs.submit': ['submit a job', 'submit'],

@@ -101,6 +101,7 @@ export const lesson: Lesson = {
     { name: 'think', title: 'Think time up to', unit: 'ms', least: 0, most: 100, usual: 60 },
   ],
   picture: {
+    lanes: { rank0: 'root', brokers: 'broker' },
     messages: ['control disconnect', 'overlay.hello', 'kvs.lookup', 'kvs.lookup response'],
   },
   claims: [OTHERS_ARE_CUT_OFF, COMMITTED_WITHOUT_ACK, ALL_IS_WRITTEN, ...CONTRACT],

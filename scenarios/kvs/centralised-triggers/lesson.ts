@@ -117,6 +117,7 @@ export const lesson: Lesson = {
     { name: 'late', title: 'A joins within', unit: 'ms', least: 0, most: 500, usual: 80 },
   ],
   picture: {
+    lanes: { db: 'service', A: 'watcher' },
     messages: [
       'kvs.commit',
       'kvs.namespace-primary-setroot',

@@ -97,6 +97,7 @@ export const lesson: Lesson = {
     { name: 'busy', title: 'Storing takes up to', unit: 'ms', least: 0, most: 100, usual: 10 },
   ],
   picture: {
+    lanes: { rank0: 'store' },
     holds: [VERSION_HELD],
     labels: {
       messages: {

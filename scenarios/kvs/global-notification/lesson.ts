@@ -67,6 +67,7 @@ export const lesson: Lesson = {
     { name: 'brokers', title: 'Brokers', unit: 'servers', least: 3, most: 31, usual: 7 },
   ],
   picture: {
+    lanes: { rank0: 'root', brokers: 'server' },
     labels: {
       messages: {
         'kvs.load': ['fetch the value', 'fetch'],

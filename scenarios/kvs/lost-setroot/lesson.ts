@@ -93,6 +93,7 @@ export const lesson: Lesson = {
     { name: 'next', title: 'Next version after', unit: 'ms', least: 60, most: 1000, usual: 80 },
   ],
   picture: {
+    lanes: { clients: 'writer', governor: 'watcher' },
     messages: [
       'kvs.commit',
       'kvs.relaycommit',

@@ -87,6 +87,7 @@ export const lesson: Lesson = {
     { name: 'late', title: 'Workers join within', unit: 'ms', least: 0, most: 500, usual: 60 },
   ],
   picture: {
+    lanes: { A: 'worker', B: 'worker', rank0: 'server', brokers: 'server' },
     messages: [
       'maintenance',
       'event.subscribe',

@@ -91,6 +91,7 @@ export const lesson: Lesson = {
     { name: 'open', title: 'Door open for up to', unit: 'ms', least: 1, most: 200, usual: 40 },
   ],
   picture: {
+    lanes: { keeper: 'writer', watchman: 'reader' },
     messages: [
       'door.moved',
       'kvs.commit',

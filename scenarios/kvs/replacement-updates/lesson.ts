@@ -103,6 +103,7 @@ export const lesson: Lesson = {
     { name: 'busy', title: 'Storing takes up to', unit: 'ms', least: 0, most: 100, usual: 20 },
   ],
   picture: {
+    lanes: { rank0: 'store', scheduler: 'watcher' },
     holds: [showStored('submitted', 'sched.submitted')],
     labels: {
       messages: labelCommits([

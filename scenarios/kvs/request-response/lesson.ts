@@ -111,6 +111,7 @@ export const lesson: Lesson = {
     { name: 'think', title: 'Clients ask within', unit: 'ms', least: 0, most: 1000, usual: 60 },
   ],
   picture: {
+    lanes: { clerk: 'service' },
     messages: [
       'kvs.commit',
       'kvs.relaycommit',

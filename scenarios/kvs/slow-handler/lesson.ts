@@ -80,6 +80,7 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
+    lanes: { rank0: 'root', rank1: 'service' },
     messages: ['jobs.report', 'jobs.report response', 'jobs.count', 'jobs.count response'],
     labels: {
       messages: {

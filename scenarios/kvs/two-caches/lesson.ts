@@ -96,6 +96,7 @@ export const lesson: Lesson = {
     { name: 'pause', title: 'A watches within', unit: 'ms', least: 0, most: 100, usual: 10 },
   ],
   picture: {
+    lanes: { rank0: 'store' },
     holds: [
       { name: 'kvs', part: 'kvs', path: ['namespaces', 'primary', 'rootseq'] },
       {

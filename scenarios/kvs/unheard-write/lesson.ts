@@ -70,6 +70,7 @@ export const lesson: Lesson = {
     { name: 'think', title: 'Each starts within', unit: 'ms', least: 0, most: 500, usual: 60 },
   ],
   picture: {
+    lanes: { rank0: 'store', admin: 'writer', clients: 'watcher' },
     holds: [showBelieved('limit', 'queue.limit', ['WATCH', 'WATCH_UNIQ', 'WATCH_FULL'])],
     labels: {
       messages: labelCommits([

@@ -28,7 +28,7 @@ function committed(value: string): Pattern {
 
 const watchesForJobs: Beat = {
   when: watches(1),
-  text: 'JSC watches `lwj.next-id` to learn of every new job (`lwj`: lightweight job).',
+  text: 'The monitor, JSC, watches the latest job number to learn of every new job.',
   label: 'JSC watches for new jobs',
 };
 
@@ -100,9 +100,9 @@ export const lesson: Lesson = {
   alsoCalled: ['missed update', 'late subscriber', 'race condition'],
   theme: 'notification',
   level: 'intermediate',
-  setting: prose`rank0 and rank1 serve a job scheduler’s key-value store, in which a watch reports
-    a key’s current value and its later changes. The launcher, wreck, creates a job and writes its
-    states, and the monitor, JSC, wants to see them all.`,
+  setting: prose`A launcher (wreck) creates a job and writes its states to a key-value store
+    (rank0, through rank1). A monitor (JSC) wants to see every state, and uses watches, which report
+    a key’s current value and its later changes.`,
   explanation: prose`A watch reports the present and the future, but not the past. If one
     notification starts the next watch, the writer carries on in between, so that watch can begin
     before the key exists or after values have been overwritten.`,
@@ -151,6 +151,7 @@ export const lesson: Lesson = {
     { name: 'gap', title: 'A state lasts up to', unit: 'ms', least: 0, most: 200, usual: 10 },
   ],
   picture: {
+    lanes: { JSC: 'monitor', wreck: 'launcher', rank0: 'store', rank1: 'relay' },
     messages: [
       'kvs.commit',
       'kvs.relaycommit',
@@ -171,6 +172,13 @@ export const lesson: Lesson = {
           '{key=lwj.7.watched}watched=yes',
           `${IS_APPEND}append {value}`,
         ]),
+        'kvs-watch.lookup': [
+          '{key=lwj.next-id}watch latest job',
+          '{key=lwj.7.state}watch job 7’s state',
+          '{key=lwj.7.state}watch state',
+          '{key=lwj.eventlog}watch the log',
+          'watch',
+        ],
         'kvs-watch.lookup response': [
           '{error=ENOENT}ENOENT: no such key',
           '{error}',
@@ -212,7 +220,7 @@ export const lesson: Lesson = {
         ...unwatchedStates,
         {
           when: watches(2),
-          text: 'The callback runs, and JSC requests a watch on `lwj.7.state`.',
+          text: 'The callback runs, and JSC requests a watch on the job’s state.',
           label: 'Now JSC watches the state',
         },
         {
@@ -245,7 +253,7 @@ export const lesson: Lesson = {
         ...unwatchedStates,
         {
           when: watches(2),
-          text: prose`JSC requests a watch on \`lwj.7.state\` that waits if the key does not exist
+          text: prose`JSC requests a watch on the job’s state that waits if the key does not exist
             yet, so being early is harmless.`,
           label: 'Now JSC watches the state',
         },
@@ -297,7 +305,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: watches(1),
-          text: prose`JSC watches one key, \`lwj.eventlog\`, which exists from the start and records
+          text: prose`JSC watches one key, the log, which exists from the start and records
             the states of every job.`,
           label: 'JSC watches one log',
         },
@@ -333,7 +341,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'send', node: 'JSC', type: 'kvs.lookup' },
-          text: prose`JSC looks up \`lwj.7.state\` in that version instead of the latest one,
+          text: prose`JSC looks up the job’s state in that version instead of the latest one,
             because a version never changes, however late it is read.`,
           label: 'JSC reads that version',
         },

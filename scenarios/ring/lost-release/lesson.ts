@@ -72,7 +72,7 @@ export const lesson: Lesson = {
     prose`The advice is partly right: no member needs to wait for these replies. But the Master must
       read the replies. In our repaired protocol, the Master returns to normal operation and keeps
       resending SYNC 3 to members that have not replied. Resending is safe because the message
-      carries its round number. A member that has already resumed just replies again.`,
+      carries its round’s epoch. A member that has already resumed just replies again.`,
     prose`The Master cannot roll back at this point. As soon as one member is told to resume, it
       uses the new list. If the Master aborted now, members would use two different lists.`,
   ],

@@ -72,8 +72,9 @@ export const lesson: Lesson = {
   },
   fix: {
     variant: 'repaired-lossy',
-    text: prose`The Master now resends each message until the member replies. Messages carry a round
-      number, so a member can recognise a duplicate. A loss then only delays the resize.`,
+    text: prose`The Master now resends each message until the member replies. Messages carry the
+      resize’s number, its *epoch*, so a member can recognise a duplicate. A loss then only delays
+      the resize.`,
   },
   question: prose`A fourth member joins a ring of three, in three phases. In which phases must the
     Master wait for all replies?`,
@@ -285,7 +286,7 @@ export const lesson: Lesson = {
         {
           when: { ...RESUMES, node: 'A' },
           text: prose`A has the new list and resumes; if A missed a message, the Master resent it
-            with this round’s number.`,
+            with the same epoch.`,
           label: 'A resumes with the new list',
         },
         dropped,

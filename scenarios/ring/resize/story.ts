@@ -87,7 +87,7 @@ export const waitsForA: Beat = {
 export const dropped: Beat = {
   when: { kind: 'fact', type: 'noticed', after: { kind: 'crash' } },
   text: prose`{value} has not replied for a second, so the Master drops {value} and starts a new
-    round, in which the others take over its jobs.`,
+    epoch, in which the others take over its jobs.`,
   label: 'Master drops {value}',
   looksBeyond: true,
 };

@@ -112,7 +112,10 @@ export const lesson: Lesson = {
       usual: 300,
     },
   ],
-  picture: { messages: ['request', 'reply'] },
+  picture: {
+    showsSockets: true,
+    messages: ['request', 'reply'],
+  },
   claims: [WAITS_FOREVER, ANSWERED_OR_GIVEN_UP, ANOTHER_IS_SERVED, THREE_SENDS_AT_MOST],
   variants: [
     {

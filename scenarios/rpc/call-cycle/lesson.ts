@@ -96,7 +96,10 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [],
-  picture: { messages: ['g', 'answer'] },
+  picture: {
+    showsSockets: true,
+    messages: ['g', 'answer'],
+  },
   claims: [DEADLOCK, CLIENT_GIVES_UP, GIVES_UP_AGAIN, BOTH_ASK, WAITS_FOREVER],
   variants: [
     {

@@ -90,7 +90,15 @@ export const lesson: Lesson = {
   goal: null,
   seed: 1,
   parameters: [],
-  picture: { messages: ['request', 'reply'] },
+  picture: {
+    lanes: {
+      FlowAPI: 'gateway',
+      'FlowAPI 2': 'gateway',
+      Stranger: 'outsider',
+      FlowMachine: 'backend',
+    },
+    messages: ['request', 'reply'],
+  },
   claims: [STRANGER_IS_SERVED, REJECTED_SILENTLY, WAITS_FOREVER, FLOWAPI_IS_ANSWERED],
   variants: [
     {

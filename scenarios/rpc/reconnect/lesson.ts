@@ -95,6 +95,7 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
+    showsSockets: true,
     messages: ['request', 'reply'],
     labels: NUMBERED_LABELS,
   },

@@ -97,6 +97,7 @@ export const lesson: Lesson = {
     { name: 'think', title: 'A change takes up to', unit: 'ms', least: 0, most: 1000, usual: 20 },
   ],
   picture: {
+    lanes: { clients: 'writer', till: 'reader' },
     labels: {
       messages: { update: ['update {content}', '{content}'], reply: labelReplies('{content}') },
     },

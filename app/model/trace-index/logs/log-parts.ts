@@ -32,6 +32,19 @@ export function hasCommands(trace: Trace): boolean {
   });
 }
 
+const equalities = new WeakMap<Trace, boolean>();
+
+/** True if all logs end with the same entry, and no server has reported the loss of one. */
+export function hasEqualLogs(trace: Trace): boolean {
+  return memoize(equalities, trace, () => {
+    const ends = lastLogs(trace).map((fields) => {
+      return `${getFirstIndex(fields) + fields.log.length} ${read(ENTRY, fields.log.at(-1)).term}`;
+    });
+    const { type, types } = trace.data;
+    return new Set(ends).size === 1 && !type.includes(types.indexOf('truncated'));
+  });
+}
+
 export function countLogs(trace: Trace): number {
   return lastLogs(trace).length;
 }
