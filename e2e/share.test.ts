@@ -1,5 +1,6 @@
 /** Sharing a run as an image, an embed or a file, and opening that file again. */
 import { expect, type Download, type Page } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
 import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
@@ -45,6 +46,34 @@ test('an image in the other theme uses none of this theme’s colours', async ({
   const colours = new Set(light.text.match(/#[0-9a-f]{6}/g));
   expect(colours.size).toBeGreaterThan(10);
   expect(dark.text.match(/#[0-9a-f]{6}/g)?.filter((colour) => colours.has(colour))).toEqual([]);
+});
+
+test('all steps download on white from the dark theme, and print one to a page', async ({
+  page,
+}) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await open(page, RACE);
+  const steps = await page.getByRole('listbox', { name: 'Steps' }).getByRole('option').count();
+  const dialog = await openShareTab(page, 'Image');
+  await dialog.getByRole('radio', { name: 'Paper' }).click();
+  const files = unzipSync((await downloadFile(page, 'Download all steps')).bytes);
+  expect(Object.keys(files)).toHaveLength(2 * steps);
+  expect(strFromU8(files['step-01.svg'])).toMatch(/width="780".*\n.*\n<path .* fill="#ffffff"/);
+  // A PDF stands for the print dialog.
+  await page.evaluate(() => void (window.print = () => undefined));
+  await dialog.getByRole('button', { name: 'Print all steps' }).click();
+  expect((await page.pdf()).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(steps);
+  await expect(page.locator('[part=image]')).toHaveCount(0);
+});
+
+test('a question exports its figure without its answer', async ({ page }) => {
+  await open(page, '#/store/put-versus-update?variant=both-update&seed=1&ask');
+  const dialog = await openShareTab(page, 'Image');
+  await expect(dialog.getByRole('tab')).toHaveText(['Image']);
+  const { name, text } = await downloadFile(page, 'Download SVG');
+  expect(name).toBe('Put-versus-update-question.svg');
+  expect(text).toContain('>?</text>');
+  expect(text + (await dialog.innerHTML())).not.toMatch(/last write wins|fingerprint|all steps/);
 });
 
 test('a user configures an embed and previews it', async ({ page }) => {

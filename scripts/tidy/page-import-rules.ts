@@ -96,6 +96,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'sim-core/formats/exports',
     '@lezer/javascript',
     'elkjs',
+    'fflate',
   ],
   // Whole screens, and `window.lightcone`.
   'app/routes': [

@@ -3,22 +3,25 @@ import { lazy, Suspense } from 'react';
 import { load } from '../../ui/page/loads.ts';
 import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { WindowButton } from '../../ui/controls/OverlayButton.tsx';
-import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { hasSpec } from '../../model/run/open-run.ts';
+import type { ImageTabProps } from './ImageTab.tsx';
 import styles from './share.module.css';
 import controls from '../../ui/style/controls.module.css';
 
 const ShareTabs = lazy(load(() => import('./ShareTabs.tsx')));
 
-export function Share({ run }: { readonly run: OpenRecording }) {
+export function Share(props: ImageTabProps) {
+  const { run, question } = props;
+  const subject = hasSpec(run) ? 'run' : 'recording';
   return (
     // The key closes the dialog when the run changes.
     <WindowButton
       key={run.fingerprint ?? run.title}
-      button={{ className: controls['primary'], children: 'Share' }}
-      title={hasSpec(run) ? 'Share this run' : 'Share this recording'}
+      button={{ className: controls[question ? 'button' : 'primary'], children: 'Share' }}
+      title={`Share this ${question ? 'question' : subject}`}
     >
       <Suspense fallback={<Placeholder />}>
-        <ShareTabs run={run} />
+        <ShareTabs {...props} />
       </Suspense>
     </WindowButton>
   );

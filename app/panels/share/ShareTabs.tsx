@@ -9,7 +9,7 @@ import { hasStory } from '../../model/run/race.ts';
 import { CopyField } from './CopyField.tsx';
 import { EmbedTab } from './EmbedTab.tsx';
 import { toFullUrl, buildHash } from '../../session/build-link.ts';
-import { ImageTab } from './ImageTab.tsx';
+import { ImageTab, type ImageTabProps } from './ImageTab.tsx';
 import { StudentsLinks } from './StudentsLinks.tsx';
 import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { load } from '../../ui/page/loads.ts';
@@ -19,10 +19,6 @@ const ExportTab = lazy(load(() => import('./ExportTab.tsx')));
 
 interface RunTabProps {
   readonly run: OpenRun;
-}
-
-interface RecordingTabProps {
-  readonly run: OpenRecording;
 }
 
 interface ShareMethod {
@@ -43,7 +39,12 @@ function listShareMethods(run: OpenRecording): readonly ShareMethod[] {
   ];
 }
 
-export default function ShareTabs({ run }: RecordingTabProps) {
+export default function ShareTabs({ run, question }: ImageTabProps) {
+  // A link, an embed and a file would name the variant, or hold the whole run.
+  if (question) {
+    const content = <ImageTab run={run} question={question} />;
+    return <ShareMethods methods={[{ title: 'Image', content }]} />;
+  }
   return (
     <>
       {hasSpec(run) && run.spec.code !== undefined && <StudentsLinks lesson={run.lesson} />}

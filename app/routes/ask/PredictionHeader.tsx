@@ -31,6 +31,7 @@ export function PredictionHeader({ run, asking }: Omit<StageProps, 'mode'>) {
         <ScreenIcon />
       </Button>
       <ThemeSwitch />
+      {!asking.isRevealed && <Share run={run} question={asking} />}
       {!isOutcomeSecret(asking) && <Share run={run} />}
     </header>
   );

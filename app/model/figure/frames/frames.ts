@@ -23,19 +23,21 @@ export const MAX_FRAMES = 11;
 const cache = new WeakMap<FigureSource, readonly Frame[]>();
 
 export function getFrames(run: FigureSource): readonly Frame[] {
-  return memoize(cache, run, () => {
-    const traceIndex = getTraceIndex(run.trace, run.spans);
-    const groups = groupEvenly(getStorySteps(run), MAX_FRAMES);
-    let [past, shown] = [-1, -1];
-    return groups.map((steps, index) => {
-      const next = groups[index + 1]?.[0];
-      const own = findLastEvent(traceIndex, steps, next);
-      // A witness may end after the last step.
-      const last = Math.max(shown, own, ...(next ? [] : listEvidence(run)));
-      // A step that adds no event, such as a verdict, keeps the picture of the step before it.
-      if (last > shown) [past, shown] = [shown, last];
-      return { steps, past, last };
-    });
+  return memoize(cache, run, () => planFrames(run, MAX_FRAMES));
+}
+
+export function planFrames(run: FigureSource, most: number): Frame[] {
+  const traceIndex = getTraceIndex(run.trace, run.spans);
+  const groups = groupEvenly(getStorySteps(run), most);
+  let [past, shown] = [-1, -1];
+  return groups.map((steps, index) => {
+    const next = groups[index + 1]?.[0];
+    const own = findLastEvent(traceIndex, steps, next);
+    // A witness may end after the last step.
+    const last = Math.max(shown, own, ...(next ? [] : listEvidence(run)));
+    // A step that adds no event, such as a verdict, keeps the picture of the step before it.
+    if (last > shown) [past, shown] = [shown, last];
+    return { steps, past, last };
   });
 }
 

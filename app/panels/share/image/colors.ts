@@ -19,6 +19,11 @@ export function readPalette(theme: ColourTheme): Palette {
   return Object.fromEntries(entries) as Palette;
 }
 
+/** Returns the light theme's colours on white. */
+export function readPaperPalette(): Palette {
+  return { ...readPalette('light'), paper: '#ffffff' };
+}
+
 const DARK = /^:root\[data-theme=["']?dark["']?\]$/;
 
 function rootRules(): readonly CSSStyleRule[] {

@@ -13,7 +13,7 @@ import type { OpenRun, OpenRecording } from '../../../model/run/open-run.ts';
 import { mergeLegends } from '../../../timeline/legend.ts';
 import { divideWidth, sharesAxis } from '../../compare/arrange-pair.ts';
 import { nameRun } from '../../compare/compare-text.ts';
-import { createImage, layOutLegend, layOutRun, stackParts, WIDTH } from './image.ts';
+import { createImage, layOutLegend, layOutRun, toImage } from './image.ts';
 import type { RunImage, ImageOptions } from './image.ts';
 
 /** Returns the image of the single run if there is no comparison. */
@@ -26,10 +26,10 @@ export function createComparisonImage(
   const pair = getRunPair({ run, against }, state);
   if (!pair) return createImage(run, state, choice);
   const halves = HALVES.map((half) => layOutHalf(pair, half, state, choice));
-  return stackParts(`${pair.upper.title}, and below it ${pair.lower.title}`, [
+  return toImage(`${pair.upper.title}, and below it ${pair.lower.title}`, choice.width, [
     ...halves.map(({ figure }) => figure),
     ...halves.map(({ notes }) => notes),
-    layOutLegend(mergeLegends(halves.map(({ legend }) => legend))),
+    layOutLegend(mergeLegends(halves.map(({ legend }) => legend)), choice.width),
   ]);
 }
 
@@ -42,7 +42,7 @@ function layOutHalf(pair: RunPair, half: HalfName, state: Player, choice: ImageO
   const hasOneAxis =
     (isScreen && state.step !== null) || sharesAxis({ ...state, apart: isScreen && state.apart });
   return layOutRun(pair[half], halfState, choice, {
-    ...divideWidth(pair, WIDTH),
+    ...divideWidth(pair, choice.width),
     name: nameRun(pair, half),
     hasAxis: half === 'lower' || !hasOneAxis,
     timeScale: sharedTimeScale(pair, half, state.axis),

@@ -7,7 +7,6 @@ import { getInsetHeight, type getInset } from '../../../timeline/insets/inset.ts
 import { layOutInset } from '../../../timeline/insets/layout.ts';
 import { layOutLaneLogs } from '../../../timeline/logs/lane-logs.ts';
 import { paintLaneLogs } from '../../../timeline/logs/paint-lane-logs.ts';
-import { logsWidth } from '../../../timeline/logs/width.ts';
 import type { Scene } from '../../../timeline/scene.ts';
 import { withOffset } from './offset.ts';
 
@@ -23,9 +22,8 @@ export function layOutExtras(
   { trace, inset }: Pick<OpenRecording, 'trace'> & { readonly inset: ReturnType<typeof getInset> },
   { plot }: Scene,
   playhead: Pick<Player, 'at' | 'stepped'> | null,
-  width: number,
+  { width, logs: room }: Readonly<Record<'width' | 'logs', number>>,
 ): ImageExtras {
-  const room = logsWidth(trace, width, inset);
   const event = playhead ? (playhead.stepped ?? trace.lastBefore(playhead.at)) : Infinity;
   const below = inset && layOutInset(trace, inset, width, { event, maxWidth: width });
   const logs = room > 0 ? layOutLaneLogs(trace, Math.min(event, trace.length - 1), room) : null;

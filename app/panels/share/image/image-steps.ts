@@ -1,13 +1,13 @@
 /** The numbered steps below an exported diagram, with the discs that the diagram uses. */
 import { drawLabel } from '../../../model/canvas/brush.ts';
 import type { Label } from '../../../model/canvas/geometry.ts';
-import { textWidth } from '../../../model/canvas/label-placer.ts';
 import type { Step } from '../../../model/figure/steps.ts';
 import { stripMarkup } from '../../../model/text/strip-markup.ts';
 import { STEP_RADIUS, steps as discs, type StepMark } from '../../../timeline/marks/steps.ts';
 import type { ImageExtras } from './image-extras.ts';
+import { TEXT_STYLES, wrapText } from './image-text.ts';
 
-const TEXT = { size: 15, line: 21, indent: 2 * STEP_RADIUS + 10 } as const;
+const TEXT = { size: TEXT_STYLES.sentence.size, line: 21, indent: 2 * STEP_RADIUS + 12 } as const;
 const GAP = 5;
 
 /** A sentence that follows the steps, and has no disc. */
@@ -20,8 +20,8 @@ export function layOutStepList(steps: readonly (Step | Conclusion)[], width: num
   let top = 0;
   for (const step of steps) {
     const centre = { x: STEP_RADIUS, y: top + GAP + TEXT.line / 2 };
-    const texts = wrapText(stripMarkup(step.text), width - TEXT.indent);
-    if ('number' in step) marks.push({ ...centre, anchor: centre, step });
+    const texts = wrapText(stripMarkup(step.text), 'sentence', width - TEXT.indent);
+    if ('number' in step && !step.isMinor) marks.push({ ...centre, anchor: centre, step });
     texts.forEach((text, line) => {
       const y = centre.y + line * TEXT.line;
       lines.push({ text, x: TEXT.indent, y, align: 'left', size: TEXT.size });
@@ -35,15 +35,4 @@ export function layOutStepList(steps: readonly (Step | Conclusion)[], width: num
       for (const line of lines) drawLabel(brush, line, { face: 'words', color: palette.ink });
     },
   };
-}
-
-function wrapText(text: string, width: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`;
-    const fits = lines.length > 0 && textWidth(longer, 'words', TEXT.size) <= width;
-    if (fits) lines[lines.length - 1] = longer;
-    else lines.push(word);
-  }
-  return lines;
 }

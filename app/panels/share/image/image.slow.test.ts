@@ -18,7 +18,7 @@ import { placeLegend } from './swatches.ts';
 
 const run = sampleRun({ seed: 1 });
 const colors = fallbackPalette();
-const BARE = { of: 'run', title: false, steps: false, legend: false } as const;
+const BARE = { of: 'run', width: 1280, title: false, steps: false, legend: false } as const;
 const FIGURE = { ...BARE, of: 'figure' } as const;
 const ON_STORY = { ...START, axis: 'story' } as const;
 
@@ -40,8 +40,8 @@ it('contains the nodes, calls, title and legend as text', () => {
 it('shows only the open step, without later steps or the verdict', () => {
   const [first, ...later] = listSteps(run);
   const state = { ...START, ...showStep(run, 1)(START) };
-  const frames = openImageFrames(run, null, state);
-  const options = { title: true, steps: true, legend: false, frames };
+  const frames = openImageFrames(run, null, state, 1280);
+  const options = { width: 1280, title: true, steps: true, legend: false, frames };
   const draw = (of: 'screen' | 'figure') =>
     renderSvg(createImage(run, state, { ...options, of }), colors);
   const [frame, figure] = [draw('screen'), draw('figure')];

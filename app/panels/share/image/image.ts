@@ -26,7 +26,7 @@ import { logsWidth } from '../../../timeline/logs/width.ts';
 import { layOutExtras, type ImageExtras } from './image-extras.ts';
 import type { ImageFrame } from './image-frames.ts';
 import { layOutStepList, type Conclusion } from './image-steps.ts';
-import { line } from '../../../model/canvas/geometry.ts';
+import { boxAround, line } from '../../../model/canvas/geometry.ts';
 import { findConclusion, listSteps, type Step } from '../../../model/figure/steps.ts';
 import { findStoryView } from '../../../model/run/story-view.ts';
 import { PARTING_LABEL } from '../../../model/run/parting.ts';
@@ -36,15 +36,21 @@ import { getLaneSubtitle } from '../../../timeline/plot/lane-subtitle.ts';
 import { withOffset } from './offset.ts';
 import { legendHeight, paintLegend, placeLegend, type ImageLegendItem } from './swatches.ts';
 import type { TimeScale } from '../../../model/axis/axis.ts';
+import { EDGE, fitText, layOutText } from './image-text.ts';
+import { LINE, measure, write } from '../../../timeline/insets/text.ts';
+import { layOutCover, paintCover } from '../../../timeline/marks/cover.ts';
 
 export interface ImageOptions {
   /** The run's figure, the whole run, or the screen: an open step, or else the visible range. */
   readonly of: 'figure' | 'run' | 'screen';
+  readonly width: number;
   readonly steps: boolean;
   readonly title: boolean;
   readonly legend: boolean;
   /** Each run's frame of the open step. */
   readonly frames?: ReadonlyMap<OpenRecording, ImageFrame>;
+  /** Set if the run is cut off at an open question: the scale of the whole run. */
+  readonly questionScale?: TimeScale;
 }
 
 export interface RunImage {
@@ -55,16 +61,10 @@ export interface RunImage {
   draw(brush: Brush, palette: Palette): void;
 }
 
-export const WIDTH = 1280;
-const EDGE = 16;
-const HEAD = 52;
-/** Height of the line that says what the diagram leaves out. */
-const NOTE = 20;
+/** On paper, the smallest text has 14 px / 780 px × 16 cm, which is 8.1 pt. */
+export const WIDTHS = { slide: 1280, paper: 780 } as const;
 /** Minimum height of a diagram. With a title and a few steps, one diagram fills a 16:9 slide. */
 const HEIGHT = { single: 480, half: 400 } as const;
-const TITLE_FONT = '600 16px "Inter Variable", sans-serif';
-const NAME_FONT = '600 13px "Inter Variable", sans-serif';
-const SMALL_FONT = '12px "Inter Variable", sans-serif';
 
 /** What one of two compared runs shares with the other. */
 export interface ComparisonHalf extends PlotPairing {
@@ -80,18 +80,29 @@ export interface ComparisonHalf extends PlotPairing {
 
 export function createImage(run: OpenRecording, state: Player, choice: ImageOptions): RunImage {
   const { figure, notes, legend } = layOutRun(run, state, choice, null);
-  return stackParts(run.title, [figure, notes, layOutLegend(legend)]);
+  return toImage(run.title, choice.width, [figure, notes, layOutLegend(legend, choice.width)]);
 }
 
-export function stackParts(title: string, parts: readonly ImageExtras[]): RunImage {
-  const height = sum(parts, (part) => part.height);
+export function toImage(title: string, width: number, parts: readonly ImageExtras[]): RunImage {
+  const content = stackParts(parts);
+  const { height } = content;
   return {
-    width: WIDTH,
+    width,
     height,
     title,
     draw(brush, palette) {
-      fillBox(brush, { left: 0, right: WIDTH, top: 0, bottom: height }, palette.paper);
-      let top = 0;
+      fillBox(brush, { left: 0, right: width, top: 0, bottom: height }, palette.paper);
+      content.paint(brush, palette);
+    },
+  };
+}
+
+/** @param above the space above the first part */
+export function stackParts(parts: readonly ImageExtras[], above = 0): ImageExtras {
+  return {
+    height: above + sum(parts, (part) => part.height),
+    paint(brush, palette) {
+      let top = above;
       for (const part of parts) {
         withOffset(brush, 0, top, () => part.paint(brush, palette));
         top += part.height;
@@ -110,52 +121,49 @@ export function layOutRun(
   const subject = chooseSubject(run, choice, half);
   const scene = layOutScene(subject, state, choice, half);
   const playhead = choice.of === 'screen' && !subject.frame ? state : null;
-  const extras = layOutExtras(subject, scene, playhead, WIDTH);
-  const title = choice.title ? layOutTitle(run, subject.verdicts) : null;
-  const top = title?.height ?? 0;
-  const figure: ImageExtras = {
-    height: top + scene.plot.height + extras.height,
+  const { width } = choice;
+  const extras = layOutExtras(subject, scene, playhead, { width, logs: width - scene.plot.width });
+  const diagram: ImageExtras = {
+    height: scene.plot.height + extras.height,
     paint(brush, palette) {
-      title?.paint(brush, palette);
-      withOffset(brush, 0, top, () => {
-        paintParting(brush, scene, palette);
-        paint(brush, scene, palette);
-        paintNames(brush, scene, listNames(subject, scene, playhead), palette);
-        extras.paint(brush, palette);
-        if (playhead) paintPlayhead(brush, layOutPlayhead(scene, playhead.at), palette);
-      });
+      paintParting(brush, scene, palette);
+      paint(brush, scene, palette);
+      paintNames(brush, scene, listNames(subject, scene, playhead, width), palette);
+      extras.paint(brush, palette);
+      if (choice.questionScale) {
+        paintCover(brush, { ...layOutCover(scene, scene.ends), caption: '' }, palette);
+      } else if (playhead) paintPlayhead(brush, layOutPlayhead(scene, playhead.at), palette);
     },
   };
-  const notes = layOutNotes(half?.name ?? '', scene.leftOut, choice.steps ? subject.steps : []);
-  return { figure, notes, legend: choice.legend ? buildLegend(scene) : [] };
+  const title = choice.title ? [layOutTitle(run, subject.verdicts, width)] : [];
+  const steps = choice.steps ? subject.steps : [];
+  return {
+    figure: stackParts([...title, diagram]),
+    notes: layOutNotes(half?.name ?? '', scene.leftOut, steps, width),
+    legend: choice.legend ? buildLegend(scene) : [],
+  };
 }
 
 /** @param name says which of two runs the note and the steps are about */
-export function layOutNotes(name: string, note: string, steps: Subject['steps']): ImageExtras {
-  const list = layOutStepList(steps, WIDTH - 2 * EDGE);
-  const heading = note !== '' || steps.length > 0 ? name : '';
-  const noteTop = heading === '' ? 0 : NOTE + 4;
-  const stepsTop = noteTop + (note === '' ? 0 : NOTE);
-  return {
-    height: stepsTop + list.height,
-    paint(brush, palette) {
-      writeAt(
-        brush,
-        { x: EDGE, y: noteTop - NOTE / 2, text: heading, font: NAME_FONT },
-        palette.ink,
-      );
-      writeAt(
-        brush,
-        { x: EDGE, y: noteTop + NOTE / 2, text: note, font: SMALL_FONT },
-        palette.soft,
-      );
-      withOffset(brush, EDGE, stepsTop, () => list.paint(brush, palette));
+export function layOutNotes(
+  name: string,
+  note: string,
+  steps: Subject['steps'],
+  width: number,
+): ImageExtras {
+  const list = layOutStepList(steps, width - 2 * EDGE);
+  return stackParts([
+    layOutText(note !== '' || steps.length > 0 ? name : '', 'heading', width),
+    layOutText(note, 'note', width),
+    {
+      height: list.height,
+      paint: (brush, palette) => withOffset(brush, EDGE, 0, () => list.paint(brush, palette)),
     },
-  };
+  ]);
 }
 
-export function layOutLegend(items: readonly ImageLegendItem[]): ImageExtras {
-  const legend = placeLegend(items, WIDTH - 2 * EDGE);
+export function layOutLegend(items: readonly ImageLegendItem[], width: number): ImageExtras {
+  const legend = placeLegend(items, width - 2 * EDGE);
   return {
     height: legend.length > 0 ? legendHeight(legend) + EDGE : 0,
     paint: (brush, palette) =>
@@ -177,28 +185,29 @@ interface Subject extends Pick<OpenRecording, 'trace' | 'verdicts'> {
  */
 function chooseSubject(
   run: OpenRecording,
-  { of, frames }: ImageOptions,
+  { of, frames, questionScale }: ImageOptions,
   half: ComparisonHalf | null,
 ): Subject {
   const frame = of === 'screen' ? frames?.get(run) : undefined;
   const { trace, verdicts } = frame?.frame ?? run;
-  const inset = frame || half ? null : getInset(run);
+  const inset = frame || half || questionScale ? null : getInset(run);
   const conclusion = findConclusion(run);
-  const steps = frame?.steps ?? [...listSteps(run), ...(conclusion ? [conclusion] : [])];
+  const numbered = listSteps(run).filter(({ isMinor }) => !isMinor);
+  const steps = frame?.steps ?? [...numbered, ...(conclusion ? [conclusion] : [])];
   return { run, frame, trace, verdicts, inset, steps };
 }
 
 function layOutScene(
   { run, frame: step, inset }: Subject,
   state: Player,
-  { of }: ImageOptions,
+  { of, width, questionScale }: ImageOptions,
   half: ComparisonHalf | null,
 ): Scene {
   const opened = step?.frame;
   const { trace, spans, verdicts } = opened ?? state.excerpt ?? run;
   const { lanes: arrangement } = state;
   const index = getTraceIndex(trace, spans);
-  const timeScale = (step ?? half)?.timeScale ?? getTimeScale(trace, state.axis);
+  const timeScale = (step ?? half)?.timeScale ?? questionScale ?? getTimeScale(trace, state.axis);
   // A history has no figure, and its labels fit only at the zoom of the screen.
   const own = hasOwnStoryScale(trace) ? state.view : findStoryView(run, state.axis);
   const figure = half ? half.figure : own;
@@ -206,14 +215,15 @@ function layOutScene(
   const least = half ? HEIGHT.half : HEIGHT.single;
   const height = Math.max(least, Math.round(computeMinHeight(index, arrangement) * 1.6));
   const frame = {
-    width: WIDTH - (half?.logs ?? logsWidth(trace, WIDTH, inset)),
-    gutter: half?.gutter ?? computeGutter(trace, WIDTH, arrangement),
+    width: width - (half?.logs ?? logsWidth(trace, width, inset)),
+    gutter: half?.gutter ?? computeGutter(trace, width, arrangement),
     pairing: half ? { hasAxis: half.hasAxis, parting: opened ? null : half.parting } : undefined,
     height,
     view,
     furniture: 'whole',
     timeScale,
     arrangement,
+    hasQuestion: questionScale !== undefined,
   } as const;
   const highlights = {
     selection: state.selected,
@@ -226,30 +236,25 @@ function layOutScene(
     ...highlights,
     differs: opened ? null : (half?.differs ?? null),
     options,
-    showsSteps: true,
+    showsSteps: !questionScale,
     showsAll: state.all,
   };
   return computeLayout(index, frame, shown);
 }
 
 /** Returns each row's name, and its second line at the playhead or else at the end of the view. */
-function listNames({ trace }: Subject, { plot }: Scene, playhead: Player | null) {
+function listNames({ trace }: Subject, { plot }: Scene, playhead: Player | null, width: number) {
   const event = playhead?.stepped ?? trace.lastBefore(playhead?.at ?? plot.view.until);
-  const room = plot.area.left - EDGE - 6;
+  const room = plot.area.left - EDGE - 2;
   return plot.rows.map((row) => {
     const isFitted = trace.data.annotations && row.members.length === 1;
     const title = isFitted
-      ? (fitLaneNames(trace, WIDTH)[row.lane] ?? '')
-      : shorten(getRowTitle(row), room / CHARACTER_WIDTH.name);
-    const text = shorten(
-      getLaneSubtitle(trace, plot.rows, row, event),
-      room / CHARACTER_WIDTH.subtitle,
-    );
+      ? (fitLaneNames(trace, width)[row.lane] ?? '')
+      : fitText(getRowTitle(row), 'value', room);
+    const text = fitText(getLaneSubtitle(trace, plot.rows, row, event), 'words', room);
     return { title: row.first ? title : '', text };
   });
 }
-
-const CHARACTER_WIDTH = { name: 7.5, subtitle: 6 } as const;
 
 /** A thread's name is level with its lane, below its node's name. A group is below the name. */
 function paintNames(
@@ -261,14 +266,12 @@ function paintNames(
   plot.rows.forEach(({ y, strand }, row) => {
     const { title = '', text = '' } = names[row] ?? {};
     const isThread = strand !== null;
-    writeAt(brush, { x: EDGE, y: isThread ? y - 18 : y, text: title, font: NAME_FONT }, ink);
-    const spot = isThread ? { x: EDGE + 6, y } : { x: EDGE, y: y + 15 };
-    writeAt(brush, { ...spot, text, font: SMALL_FONT }, isThread ? ink : soft);
+    const head = { x: EDGE, y: isThread ? y - 18 : y, align: 'left' } as const;
+    if (title !== '') write(brush, title, { ...head, font: 'value', color: ink });
+    const spot = isThread ? { x: EDGE + 6, y } : { x: EDGE, y: y + LINE };
+    const color = isThread ? ink : soft;
+    if (text !== '') write(brush, text, { ...spot, align: 'left', font: 'words', color });
   });
-}
-
-export function shorten(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`;
 }
 
 function paintParting(brush: Brush, { plot }: Scene, { accent, paper }: Palette): void {
@@ -277,9 +280,10 @@ function paintParting(brush: Brush, { plot }: Scene, { accent, paper }: Palette)
   const pen = { color: accent, width: 1.5, dash: [5, 4] };
   strokePath(brush, line(x, 0, x, plot.hasAxis ? box.top : plot.height), pen);
   if (!plot.hasAxis) return;
-  fillBox(brush, box, accent);
   const centre = { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 };
-  const label = { ...centre, align: 'center', text: PARTING_LABEL, size: 12 } as const;
+  const width = measure(PARTING_LABEL, 'words') + 8;
+  fillBox(brush, boxAround(centre, width, box.bottom - box.top), accent);
+  const label = { ...centre, align: 'center', text: PARTING_LABEL } as const;
   drawLabel(brush, label, { face: 'words', color: paper });
 }
 
@@ -287,34 +291,16 @@ function paintParting(brush: Brush, { plot }: Scene, { accent, paper }: Palette)
 export function layOutTitle(
   run: OpenRecording,
   [worst]: OpenRecording['verdicts'],
+  width: number,
   moment = '',
 ): ImageExtras {
   const verdict = worst ? describeVerdict(worst) : '';
   const below = hasSpec(run)
     ? [`seed ${run.spec.seed}`, verdict, `fingerprint ${run.fingerprint}`]
     : [verdict];
-  const details = [moment, ...below].filter((one) => one !== '').join('  ·  ');
-  return {
-    height: HEAD,
-    paint(brush, { ink, soft }) {
-      writeAt(brush, { x: EDGE, y: 20, text: run.title, font: TITLE_FONT }, ink);
-      writeAt(brush, { x: EDGE, y: 41, text: details, font: SMALL_FONT }, soft);
-    },
-  };
-}
-
-interface Label {
-  readonly x: number;
-  readonly y: number;
-  readonly text: string;
-  readonly font: string;
-}
-
-function writeAt(brush: Brush, { x, y, text, font }: Label, color: string): void {
-  if (text === '') return;
-  brush.font = font;
-  brush.textAlign = 'left';
-  brush.textBaseline = 'middle';
-  brush.fillStyle = color;
-  brush.fillText(text, x, y);
+  const details = [moment, ...below].filter((one) => one !== '').join(' · ');
+  return stackParts(
+    [layOutText(run.title, 'title', width), layOutText(details, 'note', width)],
+    EDGE / 2,
+  );
 }

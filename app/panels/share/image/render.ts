@@ -1,4 +1,5 @@
 /** Renders an image as SVG, as PNG or on a canvas. */
+import { strToU8, zipSync, type Zippable } from 'fflate';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { trackWork } from '../../../ui/page/loads.ts';
 import type { RunImage } from './image.ts';
@@ -21,6 +22,22 @@ export function renderPng(image: RunImage, colors: Palette, scale: Scale): Promi
   const canvas = document.createElement('canvas');
   drawOn(canvas, image, colors, FACTORS[scale]);
   return trackWork(new Promise((done) => canvas.toBlob(done, 'image/png')));
+}
+
+/** Returns a ZIP file that has each image as SVG and, if the browser can create it, as PNG. */
+export async function renderZip(
+  images: readonly RunImage[],
+  colors: Palette,
+  scale: Scale,
+): Promise<Blob> {
+  const files: Zippable = {};
+  for (const [index, image] of images.entries()) {
+    const name = `step-${String(index + 1).padStart(2, '0')}`;
+    files[`${name}.svg`] = strToU8(renderSvg(image, colors));
+    const png = await renderPng(image, colors, scale);
+    if (png) files[`${name}.png`] = [new Uint8Array(await png.arrayBuffer()), { level: 0 }];
+  }
+  return new Blob([new Uint8Array(zipSync(files))], { type: 'application/zip' });
 }
 
 /** Returns true if the image was copied to the clipboard. */

@@ -6,7 +6,7 @@ import { colorNames } from '../../../timeline/testing/color-names.ts';
 import { renderSvg } from './render.ts';
 import { createTopologyImage } from './topology-image.ts';
 
-const OPTIONS = { title: true, steps: false, legend: true };
+const OPTIONS = { width: 1280, title: true, steps: false, legend: true };
 const raft = sampleRun({ scenario: 'raft/leader-in-the-minority', variant: 'keeps-on' });
 
 function listTexts(run: typeof raft, at: number, timeline = false): string[] {

@@ -20,7 +20,15 @@ import { placeLabels } from '../../topology/labels.ts';
 import { paintGround, paintTraffic } from '../../topology/paint.ts';
 import { computeGround, computeTraffic, createStage } from '../../topology/scene.ts';
 import type { ImageExtras } from './image-extras.ts';
-import { layOutLegend, layOutNotes, layOutRun, layOutTitle, stackParts, WIDTH } from './image.ts';
+import {
+  layOutLegend,
+  layOutNotes,
+  layOutRun,
+  layOutTitle,
+  stackParts,
+  toImage,
+  WIDTHS,
+} from './image.ts';
 import type { ImageOptions, RunImage } from './image.ts';
 import { listLegendItems } from './topology-legend.ts';
 import { layOutLogs } from './topology-logs.ts';
@@ -28,7 +36,10 @@ import { paintNodes } from './topology-nodes.ts';
 import { layOutRing } from './topology-ring.ts';
 import { layOutRows } from './topology-rows.ts';
 
-export interface TopologyOptions extends Pick<ImageOptions, 'title' | 'steps' | 'legend'> {
+export interface TopologyOptions extends Pick<
+  ImageOptions,
+  'width' | 'title' | 'steps' | 'legend'
+> {
   /** True to draw the timeline's window below the topology. */
   readonly timeline?: boolean;
 }
@@ -43,24 +54,25 @@ export function createTopologyImage(
   state: Player,
   options: TopologyOptions,
 ): RunImage {
-  const { part, items, event } = layOutTopology(run, state);
+  const { width } = options;
+  const { part, items, event } = layOutTopology(run, state, width);
   const time = `at ${formatTime(Math.floor(state.at))}`;
-  const below = { of: 'screen', title: false, steps: false, legend: true } as const;
+  const below = { of: 'screen', width, title: false, steps: false, legend: true } as const;
   const window = getWindow(run.trace);
-  const view = window ? followPresent(window, state.at, WIDTH) : state.view;
+  const view = window ? followPresent(window, state.at, width) : state.view;
   const verdicts = run.verdicts.filter(({ code }) => code !== 'pending');
   const decided = window ? { ...run, verdicts } : run;
   const timeline = options.timeline ? layOutRun(decided, { ...state, view }, below, null) : null;
-  const steps = options.steps ? listSteps(run).filter((step) => step.event <= event) : [];
+  const steps = listSteps(run).filter((step) => !step.isMinor && step.event <= event);
   const legend = [...items, ...(timeline?.legend ?? [])].filter(({ label }, index, all) => {
     return all.findIndex((item) => item.label === label) === index;
   });
-  return stackParts(`${run.title}, ${time}`, [
-    ...(options.title ? [layOutTitle(run, listKnownVerdicts(decided, event), time)] : []),
+  return toImage(`${run.title}, ${time}`, width, [
+    ...(options.title ? [layOutTitle(run, listKnownVerdicts(decided, event), width, time)] : []),
     part,
-    ...(timeline ? [timeline.figure] : []),
-    layOutNotes('', '', steps),
-    layOutLegend(options.legend ? legend : []),
+    ...(timeline ? [timeline.figure, timeline.notes] : []),
+    layOutNotes('', '', options.steps ? steps : [], width),
+    layOutLegend(options.legend ? legend : [], width),
   ]);
 }
 
@@ -69,18 +81,21 @@ function listKnownVerdicts({ verdicts }: OpenRecording, event: number) {
   return verdicts.slice(0, 1).filter(({ witness }) => witness.every((one) => one <= event));
 }
 
-function layOutTopology(run: OpenRecording, state: Player) {
+function layOutTopology(run: OpenRecording, state: Player, width: number) {
   const event = currentEvent(state, run.trace);
+  // A narrow image has the stored state below the topology.
+  const isWide = width >= WIDTHS.slide;
+  const sideWidth = isWide ? SIDE_WIDTH : width;
   const sides = [
-    layOutRing(run, event, SIDE_WIDTH),
-    layOutLogs(run, event, SIDE_WIDTH),
-    ...layOutRows(run, event, SIDE_WIDTH),
-  ].filter((side) => side !== null);
-  const sideHeight = sides.reduce((sum, side) => sum + side.height, 0);
-  const room = {
-    width: sides.length > 0 ? WIDTH - SIDE_WIDTH : WIDTH,
-    height: Math.max(MIN_HEIGHT, sideHeight),
-  };
+    layOutRing(run, event, sideWidth),
+    layOutLogs(run, event, sideWidth),
+    ...layOutRows(run, event, sideWidth),
+  ];
+  const side = stackParts(sides.filter((one) => one !== null));
+  const isBeside = isWide && side.height > 0;
+  const room = isBeside
+    ? { width: width - SIDE_WIDTH, height: Math.max(MIN_HEIGHT, side.height) }
+    : { width, height: MIN_HEIGHT };
   const arrangement = getArrangement(arrangements.getState(), getArrangementKey(run));
   const layout = arrangeNodes(run, arrangement, room);
   const stage = createStage(run, layout, event);
@@ -92,15 +107,15 @@ function layOutTopology(run: OpenRecording, state: Player) {
       paintGround(brush, computeGround(stage), palette);
       paintTraffic(brush, traffic, layout, { ...shown, palette });
       paintNodes(brush, stage, palette);
-      if (sides.length === 0) return;
+      if (!isBeside) return;
       const pen = { color: palette.rule, width: 1 };
       strokePath(brush, line(room.width, 8, room.width, room.height - 8), pen);
-      let top = 0;
-      for (const side of sides) {
-        withOffset(brush, room.width, top, () => side.paint(brush, palette));
-        top += side.height;
-      }
+      withOffset(brush, room.width, 0, () => side.paint(brush, palette));
     },
   };
-  return { part, event, items: listLegendItems(stage, state.at) };
+  return {
+    part: isBeside ? part : stackParts([part, side]),
+    event,
+    items: listLegendItems(stage, state.at),
+  };
 }

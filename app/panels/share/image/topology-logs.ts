@@ -8,10 +8,10 @@ import { logTableAt, type LogRow } from '../../../model/trace-index/logs/log-tab
 import { snapshotName } from '../../../model/trace-index/logs/snapshots.ts';
 import { measure, wrap, write, writeLines } from '../../../timeline/insets/text.ts';
 import type { ImageExtras } from './image-extras.ts';
-import { shorten } from './image.ts';
+import { EDGE, fitText, layOutText, shorten } from './image-text.ts';
+import { withOffset } from './offset.ts';
 
-const EDGE = 16;
-const HEAD = { width: 146, height: 52 } as const;
+const HEAD = { width: 176, height: 52 } as const;
 const ROW = 56;
 const CELL = { height: 34, min: 38, max: 76 } as const;
 
@@ -38,8 +38,9 @@ export function layOutLogs(
   const shown = { first, indexes: columns.slice(first, first + count), width };
   const marks = leader === null ? '' : `; as ${leader} sees it: ● matchIndex, ↑ nextIndex`;
   const bottom = HEAD.height + rows.length * ROW;
+  const key = layOutText(`solid: committed; dashed: uncommitted${marks}`, 'note', room);
   return {
-    height: bottom + 28,
+    height: bottom + key.height + 8,
     paint(brush, palette) {
       const style = { x: EDGE, align: 'left', font: 'words', color: palette.soft } as const;
       write(brush, 'Logs', { ...style, y: 18, font: 'value', color: palette.ink });
@@ -51,7 +52,7 @@ export function layOutLogs(
       rows.forEach((row, i) =>
         paintRow(brush, { row, top: HEAD.height + i * ROW }, shown, palette),
       );
-      write(brush, `solid: committed; dashed: uncommitted${marks}`, { ...style, y: bottom + 10 });
+      withOffset(brush, 0, bottom, () => key.paint(brush, palette));
     },
   };
 }
@@ -100,7 +101,10 @@ function paintCell(brush: Brush, box: Box, cell: CellLook, palette: Palette): vo
   fillBox(brush, box, tint, 3);
   strokeBox(brush, box, { color, width: 1.5, dash: committed ? [] : [4, 3] }, 3);
   const style = { x: (box.left + box.right) / 2, align: 'center', color } as const;
-  const length = Math.floor((box.right - box.left - 4) / measure('x', 'words'));
   write(brush, `${term ?? ''}`, { ...style, y: box.top + 10, font: 'value' });
-  write(brush, shorten(words, length), { ...style, y: box.top + 24, font: 'words' });
+  write(brush, fitText(words, 'words', box.right - box.left - 4), {
+    ...style,
+    y: box.top + 24,
+    font: 'words',
+  });
 }

@@ -7,7 +7,8 @@ import type { Layout } from '../../topology/layout.ts';
 import { getBadgeSize, getNodeBadge, listNodeCaptions } from '../../topology/node-text.ts';
 import type { NodeCaption } from '../../topology/node-text.ts';
 import type { Stage } from '../../topology/scene.ts';
-import { shorten } from './image.ts';
+import { shorten } from './image-text.ts';
+import { FONT_SIZE, LINE_HEIGHT, textWidth } from '../../../model/canvas/label-placer.ts';
 
 export function paintNodes(brush: Brush, stage: Stage, palette: Palette): void {
   const { trace, talk, layout, moment } = stage;
@@ -16,8 +17,9 @@ export function paintNodes(brush: Brush, stage: Stage, palette: Palette): void {
     const [at, caption] = [layout.at[lane], captions[lane]];
     if (!at || !caption) return;
     const { size } = layout;
-    const badge =
-      size.name === 'small' ? '' : getNodeBadge(name, caption, size.radius, talk.isLive);
+    const text = getNodeBadge(name, caption, size.radius, talk.isLive);
+    const fits = size.name !== 'small' && textWidth(text, 'words') < 2 * size.radius;
+    const badge = fits ? text : '';
     const node = { name, at, caption, size, badge, isClient: talk.callers.has(lane) };
     paintBody(brush, node, palette);
     paintCaption(brush, node, palette);
@@ -49,7 +51,8 @@ function paintBody(brush: Brush, node: NodeLook, palette: Palette): void {
   strokeBox(brush, box, chooseOutline(caption, edge, palette), corner);
   const text = node.badge;
   if (text === '') return;
-  const label = { ...at, align: 'center', text, size: getBadgeSize(text, size.radius) } as const;
+  const fontSize = Math.max(FONT_SIZE, getBadgeSize(text, size.radius));
+  const label = { ...at, align: 'center', text, size: fontSize } as const;
   drawLabel(brush, label, { face: 'words', color: term === null ? palette.ink : edge });
 }
 
@@ -63,10 +66,10 @@ function chooseOutline({ condition, role }: NodeCaption, color: string, { bad }:
 
 /** The lines below a node, and the characters that fit in each. */
 const CAPTIONS = {
-  large: { lines: 3, length: 24 },
-  middle: { lines: 2, length: 16 },
-  compact: { lines: 1, length: 10 },
-  small: { lines: 1, length: 6 },
+  large: { lines: 3, length: 20 },
+  middle: { lines: 2, length: 13 },
+  compact: { lines: 1, length: 8 },
+  small: { lines: 1, length: 4 },
 } as const;
 
 function paintCaption(brush: Brush, node: NodeLook, palette: Palette): void {
@@ -76,14 +79,14 @@ function paintCaption(brush: Brush, node: NodeLook, palette: Palette): void {
   const top = isSmall ? at.y : at.y + size.radius + 20;
   const stateColor = caption.condition === 'down' ? palette.bad : palette.soft;
   const rows = [
-    { text: name, face: 'words', size: isSmall ? 8.5 : 13, color: palette.ink },
-    { text: caption.state, face: 'words', size: 11.5, color: stateColor },
-    { text: caption.holds, face: 'words', size: 10.5, color: palette.soft },
+    { text: name, face: 'value', color: palette.ink },
+    { text: caption.state, face: 'words', color: stateColor },
+    { text: caption.holds, face: 'words', color: palette.soft },
   ] as const;
   const first = node.badge === name ? 1 : 0;
-  rows.slice(first, lines).forEach(({ text, face, size, color }, row) => {
+  rows.slice(first, lines).forEach(({ text, face, color }, row) => {
     if (text === '') return;
-    const spot = { x: at.x, y: top + 15 * row, align: 'center', size } as const;
+    const spot = { x: at.x, y: top + LINE_HEIGHT * row, align: 'center' } as const;
     drawLabel(
       brush,
       { ...spot, text: shorten(text, length) },

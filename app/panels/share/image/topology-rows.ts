@@ -11,7 +11,7 @@ import { computeStoreStep, type StoreStep } from '../../systems/shared/store-ste
 import { computeEntries } from '../../systems/store/entries.ts';
 import { computeStoredRows, listShownRows, type StoredRow } from '../../systems/stored-rows.ts';
 import type { ImageExtras } from './image-extras.ts';
-import { shorten } from './image.ts';
+import { shorten } from './image-text.ts';
 
 /** The first row has the headings. */
 type Table = readonly (readonly string[])[];
@@ -70,7 +70,7 @@ function listTreeTables({ trace }: OpenRecording, { stores: [root], last }: Stor
 function layOutTable(table: Table, room: number): ImageExtras {
   const more = table.length - 1 - MAX_ROWS;
   const rows = more > 0 ? [...table.slice(0, MAX_ROWS + 1), [`${more} more`]] : table;
-  const advance = measure('m', 'words');
+  const advance = measure('0', 'words');
   let x = EDGE;
   const columns = (table[0] ?? []).map((_, column, { length }) => {
     const longest = Math.max(...rows.map((row) => row[column]?.length ?? 0));
