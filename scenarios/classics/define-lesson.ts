@@ -29,8 +29,6 @@ type Derived = Declared | 'variants' | 'goal' | 'picture' | 'isOurAdvice';
 export interface LessonText extends Omit<Lesson, Derived> {
   /** The labels of the messages, by type. */
   readonly labels: LabelTemplates;
-  /** The message types to emphasise. Defaults to all. */
-  readonly messages?: readonly string[];
   /** Claims that a fixed or correct variant may give up by design. They are then observations. */
   readonly tradeOffs?: readonly string[];
   /** Opens the lesson on true time. */
@@ -46,7 +44,7 @@ const OPERATION_LABELS: LabelTemplates = {
 export function defineLesson(json: unknown, text: LessonText): Lesson {
   // The file is written from a value of this type, and a test checks that it is current.
   const { variants, story, holds, ...declared } = json as DeclaredLesson;
-  const { labels, messages, axis, tradeOffs = [], ...lesson } = text;
+  const { labels, axis, tradeOffs = [], ...lesson } = text;
   return {
     ...lesson,
     ...declared,
@@ -55,7 +53,6 @@ export function defineLesson(json: unknown, text: LessonText): Lesson {
     picture: {
       holds,
       labels: { messages: labels, operations: OPERATION_LABELS },
-      ...(messages && { messages }),
       ...(axis && { axis }),
     },
     variants: variants.map((variant) => {

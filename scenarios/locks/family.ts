@@ -25,8 +25,6 @@ export const FAMILY: Family = {
     unfolds: ['processes'],
     // Timers for a thread's local work between two calls.
     transport: ['rest', 'line', 'work', 'think', 'change', 'between', 'again', 'wakes'],
-    // A process polls Redis for the lock.
-    polls: ['again'],
     words: {
       nothing: 'nil',
       says: { EVAL: '{script}' },

@@ -82,7 +82,6 @@ export const FAMILY: Family = {
       },
     ],
     labels: LABELS,
-    polls: ['poll', 'poll2'],
     transport: SOCKETS.transport,
     words: {
       nothing: 'nil',

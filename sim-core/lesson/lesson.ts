@@ -114,8 +114,8 @@ export interface OutcomeTable {
  */
 export interface DiagramOptions extends Pick<Guide, 'lanes' | 'showsSockets'> {
   /**
-   * Types of the messages and calls to show, besides those that the steps depend on. Defaults to
-   * all. An empty list shows only the steps' messages.
+   * Types of the messages and calls that the folding rule may add to those of the steps. Defaults
+   * to all, which suits most lessons.
    */
   readonly messages?: readonly string[];
   /** Values to write along the lanes: `car = roadster`. */

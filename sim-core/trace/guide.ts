@@ -14,12 +14,9 @@ export interface Guide {
   readonly showsSockets?: true;
   /** State tables. The first one that applies to the run is shown. */
   readonly keeps?: readonly StateTableSpec[];
-  /**
-   * Message types and timer names that only maintain connections. The diagram dims them as
-   * background traffic, like heartbeats.
-   */
+  /** Message types and timer names that only maintain connections. The diagram folds them. */
   readonly transport?: readonly string[];
-  /** Timers that repeat a request. The exchange is dimmed as long as the reply stays the same. */
+  /** @deprecated The diagram folds a repeated request with an unchanged reply without this list. */
   readonly polls?: readonly string[];
   /** Node groups in which each thread gets its own lane. */
   readonly unfolds?: readonly string[];

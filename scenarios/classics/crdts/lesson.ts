@@ -38,6 +38,5 @@ export const lesson = defineLesson(declared, {
     meaning.`,
   challenge: prose`Edit the OR-set so that every add of an item has the same tag. Which other
     variant does it now behave like?`,
-  messages: ['sync'],
   labels: { sync: ['cart: {cart.added.*}', 'cart'], ack: ['ack'] },
 });

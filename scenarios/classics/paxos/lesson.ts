@@ -42,7 +42,6 @@ export const lesson = defineLesson(declared, {
     instead of the highest. The bug needs three ballots, so change \`explore: 2\` to
     \`explore: 3\` in the \`ballots\` parameter. Then run \`lightcone check\`, or choose *Search
     harder* on the Explore page. Why do two ballots hide the bug?`,
-  messages: ['prepare', 'accept', 'reject'],
   labels: {
     prepare: ['prepare {ballot}', 'prep {ballot}'],
     promise: ['promise, had {last.value}', 'promise'],

@@ -27,7 +27,6 @@ export const lesson = defineLesson(declared, {
   advice: 'Number the views, reject old ones, and confirm reads as you confirm writes.',
   challenge: prose`Edit the fixed protocol so that the new primary transfers an empty log. Does any
     claim notice, and what further fault would reveal it?`,
-  messages: ['request', 'reply', 'forward', 'view', 'transfer'],
   labels: {
     ping: ['ping'],
     stuck: ['stuck'],

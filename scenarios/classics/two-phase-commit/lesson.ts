@@ -33,7 +33,6 @@ export const lesson = defineLesson(declared, {
   challenge: prose`Edit the fixed protocol so that a restarted coordinator without a decision
     commits. Which claim fails?`,
   tradeOffs: ['all-decide'],
-  messages: ['prepare', 'vote', 'decision'],
   labels: {
     prepare: ['prepare'],
     vote: ['{yes=yes}yes', '{yes=no}no'],

@@ -112,17 +112,6 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: [
-      'kvs.commit',
-      'kvs.relaycommit',
-      'kvs.namespace-primary-setroot',
-      'kvs.commit response',
-      'updated',
-      'config.reload',
-      'kvs.wait-version',
-      'kvs.lookup',
-      'kvs.lookup response',
-    ],
     holds: [VERSION_HELD],
     labels: { messages: { 'config.reload': ['reload config', 'reload'] } },
   },

@@ -92,14 +92,6 @@ export const lesson: Lesson = {
   ],
   picture: {
     lanes: { keeper: 'writer', watchman: 'reader' },
-    messages: [
-      'door.moved',
-      'kvs.commit',
-      'kvs.lookup',
-      'kvs.lookup response',
-      'kvs.load',
-      'kvs.load response',
-    ],
     holds: [
       showStored('door', 'door'),
       { ...VERSION_HELD, nodes: ['rank1'] },

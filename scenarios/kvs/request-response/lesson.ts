@@ -112,15 +112,6 @@ export const lesson: Lesson = {
   ],
   picture: {
     lanes: { clerk: 'service' },
-    messages: [
-      'kvs.commit',
-      'kvs.relaycommit',
-      'kvs-watch.lookup response',
-      'clerk.look',
-      'event.publish',
-      'kvs.lookup',
-      'kvs.lookup response',
-    ],
     labels: {
       messages: {
         ...labelCommits([

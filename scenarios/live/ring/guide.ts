@@ -9,7 +9,6 @@ const { ClientRequest = [], ClientReply = [] } = LABELS.messages ?? {};
 export const GUIDE: Guide = {
   ...FAMILY.guide,
   transport: ['ALIVE', 'lease'],
-  polls: ['poll', 'check'],
   labels: {
     messages: {
       ...LABELS.messages,

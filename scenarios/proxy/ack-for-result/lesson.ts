@@ -71,7 +71,6 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [],
-  picture: { messages: ['task', 'done'] },
   claims: [ACK_TAKEN_FOR_THE_RESULT, WORKER_EXITS, WORK_IS_DONE],
   variants: [
     {

@@ -66,7 +66,6 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [CONDITION],
   picture: {
-    messages: ['rollout', 'update'],
     holds: [
       { name: 'rule 3', part: 'table', path: ['events', '2', 'condition', 'parts', '0', 'unit'] },
     ],

@@ -76,7 +76,6 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'spread', title: 'Each sends within', unit: 'ms', least: 0, most: 30, usual: 22 },
   ],
-  picture: { messages: ['question', 'answer'] },
   claims: [DEADLOCK, WAITS_FOREVER, ALL_ASK],
   variants: [
     {

@@ -61,7 +61,6 @@ export const lesson: Lesson = {
   goal: null,
   seed: 1,
   parameters: [],
-  picture: { messages: ['hello', 'rollout', 'done'] },
   claims: [LOOP_ENDS, WAITS_FOREVER, ALL_ASK],
   measures: [UNTIL_IT_IS_HANDLED],
   pairs: [

@@ -76,7 +76,7 @@ export const lesson: Lesson = {
       usual: 50,
     },
   ],
-  picture: { axis: 'physical', messages: ['task'] },
+  picture: { axis: 'physical' },
   claims: [TASK_LOST, OUT_OF_ORDER, WORKER_IS_ONLINE],
   variants: [
     {

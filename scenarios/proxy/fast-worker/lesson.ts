@@ -68,7 +68,7 @@ export const lesson: Lesson = {
   },
   seed: 3,
   parameters: [CONDITION],
-  picture: { messages: ['update'], holds: [FIRST_RULE] },
+  picture: { holds: [FIRST_RULE] },
   claims: [FIRED_WITHOUT_EVERYONE, HANDLER_IS_CALLED, WORK_IS_DONE],
   variants: [
     {

@@ -89,7 +89,7 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [],
-  picture: { messages: ['sum', 'done'], axis: 'physical' },
+  picture: { axis: 'physical' },
   claims: [WAITS_FOR_ITS_TURN, WAITS_FOR_THE_DEAD, WORK_IS_DONE],
   measures: [UNTIL_THE_LAST_REPLY, PACKINGS],
   pairs: [

@@ -63,7 +63,6 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [],
-  picture: { messages: ['news', 'read'] },
   claims: [WAITS_FOREVER, GOES_ON_AT_ONCE, WORK_IS_DONE],
   variants: [
     {

@@ -72,7 +72,6 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [],
-  picture: { messages: ['task', 'stop'] },
   claims: [WORKS_AFTER_STOP, WAITS_FOREVER, WORK_IS_DONE],
   variants: [
     {

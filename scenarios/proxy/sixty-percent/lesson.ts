@@ -75,7 +75,7 @@ export const lesson: Lesson = {
       usual: 4,
     },
   ],
-  picture: { messages: ['train', 'update'], holds: [FIRST_RULE] },
+  picture: { holds: [FIRST_RULE] },
   claims: [FIRES_TOO_EARLY, NEVER_FIRES, HIDES_WHAT_STANDS_AFTER_IT, WORK_IS_DONE],
   variants: [
     {

@@ -79,7 +79,6 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['question', 'answer', 'check_in', 'welcome'],
     labels: { messages: { question: ['ask for data', 'ask'] } },
   },
   claims: [ARRIVED_AND_NEVER_HANDLED, WAITS_FOREVER, HANDLER_IS_CALLED],

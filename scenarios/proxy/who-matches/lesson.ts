@@ -68,7 +68,7 @@ export const lesson: Lesson = {
   goal: null,
   seed: 1,
   parameters: [CONDITION],
-  picture: { messages: ['update'], holds: [FIRST_RULE] },
+  picture: { holds: [FIRST_RULE] },
   claims: [STRANGER_COUNTED, HANDLER_IS_CALLED, WORK_IS_DONE],
   variants: [
     {

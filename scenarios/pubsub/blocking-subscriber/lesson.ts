@@ -89,9 +89,6 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'news', title: 'P publishes', unit: 'messages', least: 1, most: 30, usual: 3 },
   ],
-  picture: {
-    messages: ['news', 'heartbeat', 'stop', 'stopped'],
-  },
   claims: [HEARTBEAT_NOT_SENT, SHUTDOWN_HANGS, LAST_IS_HEARD],
   variants: [
     {

@@ -97,9 +97,6 @@ export const lesson: Lesson = {
     { name: 'sleep', title: 'P sleeps', unit: 'ms', least: 0, most: 1000, usual: 120 },
     { name: 'start', title: 'Each starts within', unit: 'ms', least: 0, most: 1000, usual: 100 },
   ],
-  picture: {
-    messages: ['news', 'hello', 'ready', 'zmtp.subscribe'],
-  },
   claims: [FIRST_MESSAGES_MISSED, NOTHING_LEFT_OUT, PUBLISHING_BEGINS, LAST_IS_HEARD],
   variants: [
     {

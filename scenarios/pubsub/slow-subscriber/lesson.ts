@@ -91,7 +91,6 @@ export const lesson: Lesson = {
     { name: 'work', title: 'B’s time per message', unit: 'ms', least: 0, most: 200, usual: 30 },
   ],
   picture: {
-    messages: ['news', 'more'],
     holds: [{ name: 'published', part: 'program', path: ['said'], nodes: ['P'] }],
     labels: { messages: { news: ['msg {body}'] } },
   },

@@ -70,7 +70,6 @@ export const lesson: Lesson = {
   seed: 3,
   parameters: [],
   picture: {
-    messages: ['GET', 'SETNX', 'HSET', 'EVAL'],
     holds: [{ name: 'Q', part: 'redis', path: ['db', 'Q-state', 'value'], nodes: ['Redis'] }],
   },
   claims: [ACCEPTED_AND_NEVER_RUN, TWO_OWNERS, IS_ACCEPTED],

@@ -106,7 +106,6 @@ export const lesson: Lesson = {
     { name: 'threads', title: 'Pool size', unit: 'threads', least: 1, most: 8, usual: 2 },
   ],
   picture: {
-    messages: ['EVAL', 'CREATE TABLE'],
     holds: [
       { name: 'thread 1', part: 'pool', path: ['running', '0', 'query'] },
       { name: 'thread 2', part: 'pool', path: ['running', '1', 'query'] },

@@ -209,7 +209,6 @@ export const lesson: Lesson = {
     claim: 'healthy-leader-deposed',
     title: 'How often S3 deposes the leader',
   },
-  picture: { messages: ['RequestVote', 'PreVote', 'PreVoteReply'] },
   claims: [HEALTHY_LEADER_DEPOSED, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {

@@ -152,8 +152,6 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    // The steps name the votes. Every request and denial would bury them.
-    messages: ['AppendEntries'],
     holds: [{ name: 'votedFor', part: 'raft', path: ['votedFor'] }],
   },
   claims: [SPLIT_VOTE, ONE_LEADER, NO_LEADER, ELECTIONS_ARE_HELD, ...SAFETY],

@@ -59,7 +59,7 @@ export const lesson: Lesson = {
   },
   seed: 930,
   parameters: [],
-  picture: { messages: [], logs: LOG_STEPS },
+  picture: { logs: LOG_STEPS },
   claims: [COMMITTED_ENTRY_OVERWRITTEN, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {

@@ -102,7 +102,6 @@ export const lesson: Lesson = {
     { name: 'down', title: 'A voter restarts after', unit: 'ms', least: 1, most: 100, usual: 2 },
   ],
   picture: {
-    messages: ['RequestVote', 'RequestVoteReply'],
     holds: [{ name: 'votedFor', part: 'raft', path: ['votedFor'] }],
   },
   claims: [TWO_LEADERS_IN_A_TERM, ONE_LEADER, A_COMMAND_COMMITS, ...SAFETY],

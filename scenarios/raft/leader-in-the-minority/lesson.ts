@@ -157,9 +157,6 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'wall', title: 'The partition lasts', unit: 'ms', least: 100, most: 4000, usual: 2000 },
   ],
-  picture: {
-    messages: ['ClientRequest', 'ClientReply'],
-  },
   claims: [
     MINORITY_CLIENT_GETS_NO_REPLY,
     MINORITY_CLIENT_NOT_ACKED,

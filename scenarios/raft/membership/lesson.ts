@@ -138,9 +138,6 @@ export const lesson: Lesson = {
       usual: 5,
     },
   ],
-  picture: {
-    messages: ['RemoveServer'],
-  },
   claims: [COMMITTED_ON_BOTH_SIDES, COMMITTED_ENTRY_OVERWRITTEN, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {

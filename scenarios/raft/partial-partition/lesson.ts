@@ -110,7 +110,6 @@ export const lesson: Lesson = {
     claim: 'leads-for-ever-without-a-majority',
     title: 'How often a leader stays in office without a majority (endless elections do not count)',
   },
-  picture: { messages: ['RequestVoteReply'] },
   claims: [
     NO_LEADER_LASTS,
     LEADS_FOREVER_WITHOUT_A_MAJORITY,

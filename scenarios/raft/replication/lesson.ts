@@ -123,7 +123,6 @@ export const lesson: Lesson = {
     { name: 'servers', title: 'Servers', unit: 'servers', least: 3, most: 7, usual: 5 },
     { name: 'deaths', title: 'Leaders that crash', unit: 'servers', least: 1, most: 3, usual: 1 },
   ],
-  picture: { messages: ['ClientRequest', 'ClientReply'] },
   claims: [COMMITTED_ENTRY_LOST, STILL_ANSWERS, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {

@@ -135,14 +135,6 @@ export const lesson: Lesson = {
     { name: 'pause', title: 'S1 is paused for', unit: 'ms', least: 10, most: 1000, usual: 300 },
   ],
   picture: {
-    messages: [
-      'ClientQuery',
-      'ClientRequest',
-      'ClientReply',
-
-      'TransferLeadership',
-      'TimeoutNow',
-    ],
     holds: [{ name: 'x', part: 'raft', path: ['state'] }],
   },
   claims: [READ_OLDER_THAN_ACKNOWLEDGED, A_COMMAND_COMMITS, ...SAFETY],

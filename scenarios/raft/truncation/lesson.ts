@@ -123,7 +123,6 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['RequestVoteReply'],
     logs: [
       { step: written, caption: 'c is on a majority' },
       { step: deletes, caption: 'Repeated entries cut a log' },

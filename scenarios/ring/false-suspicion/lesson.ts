@@ -116,7 +116,7 @@ export const lesson: Lesson = {
       usual: 2500,
     },
   ],
-  picture: { messages: ['ClientRequest'], holds: [LIST] },
+  picture: { holds: [LIST] },
   claims: [
     LIVING_MEMBER_DROPPED,
     TWO_MEMBER_LISTS_AT_WORK,

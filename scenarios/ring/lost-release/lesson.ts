@@ -90,7 +90,6 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [],
-  picture: { messages: ['SYNC'] },
   claims: [
     MEMBER_STOPPED_FOREVER,
     MASTER_BELIEVES_ALL_IS_WELL,

@@ -103,7 +103,6 @@ export const lesson: Lesson = {
   },
   seed: 4,
   parameters: [],
-  picture: { messages: ['SYNC'] },
   claims: [
     RING_STOPPED_FOREVER,
     TWO_MASTERS,

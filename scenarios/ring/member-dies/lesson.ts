@@ -116,7 +116,6 @@ export const lesson: Lesson = {
   },
   seed: 4,
   parameters: [],
-  picture: { messages: ['SYNC'] },
   claims: [
     RING_STOPPED_FOREVER,
     LIVING_MEMBER_DROPPED,

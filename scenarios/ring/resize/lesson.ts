@@ -121,7 +121,6 @@ export const lesson: Lesson = {
   },
   seed: 2,
   parameters: [],
-  picture: { messages: ['SYNC'] },
   claims: [
     STOPPED_BEFORE_PHASE_2,
     RESUMED_MEETS_UNSYNCHRONISED,

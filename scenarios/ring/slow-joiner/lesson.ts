@@ -87,7 +87,6 @@ export const lesson: Lesson = {
   },
   seed: 5,
   parameters: [],
-  picture: { messages: ['SYNC', 'SUBSCRIBE'] },
   claims: [RING_STOPPED_FOREVER, THE_RING_RESUMES, THE_RESIZE_BEGINS],
   variants: [
     {

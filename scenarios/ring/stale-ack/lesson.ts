@@ -129,7 +129,7 @@ export const lesson: Lesson = {
   },
   seed: 127,
   parameters: [],
-  picture: { messages: ['SYNC'], holds: [LIST], labels: CUT_LABELS },
+  picture: { holds: [LIST], labels: CUT_LABELS },
   claims: [
     STOPPED_BEFORE_PHASE_2,
     SYNC_TO_BELOW_DONE,

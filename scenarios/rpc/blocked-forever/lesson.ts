@@ -114,7 +114,6 @@ export const lesson: Lesson = {
   ],
   picture: {
     showsSockets: true,
-    messages: ['request', 'reply'],
   },
   claims: [WAITS_FOREVER, ANSWERED_OR_GIVEN_UP, ANOTHER_IS_SERVED, THREE_SENDS_AT_MOST],
   variants: [

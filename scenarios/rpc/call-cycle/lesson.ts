@@ -98,7 +98,6 @@ export const lesson: Lesson = {
   parameters: [],
   picture: {
     showsSockets: true,
-    messages: ['g', 'answer'],
   },
   claims: [DEADLOCK, CLIENT_GIVES_UP, GIVES_UP_AGAIN, BOTH_ASK, WAITS_FOREVER],
   variants: [

@@ -115,7 +115,6 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    messages: ['request', 'reply'],
     holds: [{ name: 'jobs done', part: 'server', path: ['effects'], nodes: ['S'] }],
     labels: NUMBERED_LABELS,
   },

@@ -81,7 +81,6 @@ export const lesson: Lesson = {
   ],
   picture: {
     showsSockets: true,
-    messages: ['request', 'reply'],
     labels: {
       messages: { request: ['{body.client=A}long request', '{body.client=B}short request'] },
     },

@@ -97,7 +97,6 @@ export const lesson: Lesson = {
       Stranger: 'outsider',
       FlowMachine: 'backend',
     },
-    messages: ['request', 'reply'],
   },
   claims: [STRANGER_IS_SERVED, REJECTED_SILENTLY, WAITS_FOREVER, FLOWAPI_IS_ANSWERED],
   variants: [

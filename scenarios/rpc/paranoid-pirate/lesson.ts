@@ -121,7 +121,6 @@ export const lesson: Lesson = {
       usual: 3500,
     },
   ],
-  picture: { messages: ['READY', 'request', 'reply'] },
   claims: [
     WORKERS_WAIT_FOREVER,
     JOB_GIVEN_TO_A_DEAD_WORKER,

@@ -96,7 +96,6 @@ export const lesson: Lesson = {
   ],
   picture: {
     showsSockets: true,
-    messages: ['request', 'reply'],
     labels: NUMBERED_LABELS,
   },
   claims: [LATE_REPLY_TAKEN, SENT_AFTER_GIVING_UP, RESPONSE_AFTER_RECONNECT, WAITS_FOREVER],

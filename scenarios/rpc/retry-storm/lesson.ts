@@ -129,7 +129,6 @@ export const lesson: Lesson = {
     { name: 'clients', title: 'Clients', unit: 'clients', least: 1, most: 12, usual: 6 },
   ],
   picture: {
-    messages: ['request', 'reply'],
     holds: [{ name: 'client', part: 'server', path: ['job', 'client'], nodes: ['S'] }],
   },
   claims: [

@@ -75,9 +75,6 @@ export const lesson: Lesson = {
   goal: null,
   seed: 1,
   parameters: [],
-  picture: {
-    messages: ['request', 'reply', 'ClientRequest', 'ClientReply'],
-  },
   claims: [WAITS_FOREVER, EXECUTED_TWICE, SOME_ARE_ANSWERED, ANSWERED_OR_GIVEN_UP],
   measures: [NEVER_ANSWERED, NEVER_DONE, DONE_TWICE, LONGEST_WAIT],
   pairs: [
