@@ -110,6 +110,11 @@ export function openDetails({ details }: TraceData, text: ReadText): DetailReade
   };
 }
 
+/** Returns a number that is equal for messages with equal data, whatever their request ids. */
+export function getDataNumber({ detail, details }: TraceData, send: number): number {
+  return getUint(details, 2 * getUint(detail, send) + 3);
+}
+
 function decodeInline(kind: EventKind, number: number): Detail {
   const field = getInlineField(kind);
   const text = formatInline(field, number);

@@ -66,7 +66,13 @@ export function shareFigure(
     const { messages, isRoutine } = getFolding(traceIndex, options);
     const inFlight = messages.filter((one) => one.span.until < 0 && !isRoutine(one));
     const key = new Set([...known.map(({ sent }) => sent), ...toSends(inFlight)]);
-    const window = { from: Math.min(figure.window.from, trace.ends), until: trace.ends };
+    // A question may come before the whole run's figure starts.
+    const from = Math.min(
+      figure.window.from,
+      trace.ends,
+      ...[...key].map((sent) => trace.at(sent)),
+    );
+    const window = { from, until: trace.ends };
     const { near, faint } = selectOverview(traceIndex, options, { window, key }, QUESTION_ROOM);
     return { ...figure, steps: [], key, near, faint, final: undefined };
   });

@@ -83,9 +83,10 @@ function computeFocus(drawing: Drawing): Focus {
 
 const narrowSelections = new WeakMap<Selection, Selection>();
 
-function getSelection({ traceIndex, plot, options, shown }: Drawing): Selection | null {
+function getSelection({ traceIndex, plot, options, shown, furniture }: Drawing): Selection | null {
   const figure = getFigure(traceIndex.trace);
-  const isWide = plot.area.right - plot.area.left >= NARROW.width;
+  // A thumbnail has no labels, and so has room for every arrow.
+  const isWide = furniture === 'bare' || plot.area.right - plot.area.left >= NARROW.width;
   if (shown || !figure || figure.frame || isWide) return shown ?? figure;
   return memoize(narrowSelections, figure, () => {
     return selectOverview(traceIndex, options, figure, NARROW.room);

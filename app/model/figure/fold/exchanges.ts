@@ -11,6 +11,7 @@ import { memoize } from '../../../ui/page/memoize.ts';
 import { getCalls, isReturn } from '../../trace-index/calls.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { listGuideLabels } from '../../../../sim-core/trace/words/messages.ts';
+import { getDataNumber } from '../../../../sim-core/trace/details.ts';
 
 /** A message, or a call between two threads that have lanes of their own. */
 export interface Message {
@@ -57,7 +58,7 @@ export function getExchanges(traceIndex: TraceIndex): Exchanges {
       return number < 0 ? undefined : messages[number];
     };
     linkReplies(traceIndex, find);
-    linkSeries(trace, messages);
+    linkSeries(traceIndex, messages, handlings);
     return { messages, handlings, find };
   });
 }
@@ -156,7 +157,9 @@ function linkReplies({ trace, replies, spanByEvent }: TraceIndex, find: Exchange
     const hasPhase = kind >= types.length;
     const subject = isCall ? -1 : id || (hasPhase ? -kind - 1 : 0);
     const size = places.length + trace.nodes.length;
-    if (event === span.until && span.fate === 'delivered' && !message.request) {
+    // At the start of a live run's window, a message without a cause may be a reply.
+    const mayAsk = !message.request && (!hasPhase || id > 0 || trace.cause(sent) >= 0);
+    if (event === span.until && span.fate === 'delivered' && mayAsk) {
       received.set((subject * size + from) * size + to, message);
     }
     if (event !== span.from) continue;
@@ -164,7 +167,11 @@ function linkReplies({ trace, replies, spanByEvent }: TraceIndex, find: Exchange
     const goesBack = cause && !cause.request && trace.lane(cause.span.sent) === to;
     const named = received.get((subject * size + to) * size + from);
     if (subject !== 0) {
-      const isAnswer = isReply || id > 0 || (hasPhase && named?.sequels.length === 0) || goesBack;
+      const isAnswer =
+        isReply ||
+        id > 0 ||
+        (hasPhase && named?.sequels.length === 0 && !isBroadcast(message)) ||
+        goesBack;
       message.request = isAnswer ? named : undefined;
     } else if (goesBack && broadcast.every((one) => trace.peerLane(one.span.sent) === to)) {
       message.request = cause;
@@ -173,11 +180,15 @@ function linkReplies({ trace, replies, spanByEvent }: TraceIndex, find: Exchange
   }
 }
 
-function linkSeries(trace: Trace, messages: readonly Message[]): void {
-  const { place, peer, detail, places, type, types } = trace.data;
+function linkSeries(
+  { trace, spans }: TraceIndex,
+  messages: readonly Message[],
+  handlings: Int32Array,
+): void {
+  const { place, peer, places, type, types } = trace.data;
   const [tries, equals] = [new Map<number, Message[]>(), new Map<number, Message[]>()];
   const getSource = (sent: number): number =>
-    (detail[sent]! * types.length + type[sent]!) * places.length + place[sent]!;
+    (getDataNumber(trace.data, sent) * types.length + type[sent]!) * places.length + place[sent]!;
   for (const message of messages) {
     const { sent, copy } = message.span;
     const id = trace.requestNumber(sent);
@@ -186,10 +197,13 @@ function linkSeries(trace: Trace, messages: readonly Message[]): void {
     if (series[0] && !readsAlike(trace, series[0].span.sent, sent)) continue;
     (message.series = series).push(message);
   }
+  // The request of a new call repeats nothing, even if an earlier call sent the same.
+  const calls = new Set(spans.operations.map(({ begun }) => handlings[begun]));
   for (const message of messages) {
     const { sent, copy } = message.span;
     if (message.series.length > 1) continue;
-    message.series = copy > 0 ? [] : getList(equals, getSource(sent) * places.length + peer[sent]!);
+    const isAlone = copy > 0 || (trace.requestNumber(sent) > 0 && calls.has(handlings[sent]));
+    message.series = isAlone ? [] : getList(equals, getSource(sent) * places.length + peer[sent]!);
     message.series.push(message);
   }
 }

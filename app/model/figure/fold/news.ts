@@ -8,10 +8,18 @@ import { EVENT_KINDS } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 
 /** Bit flags. A `call` begins, a `result` ends it, and a `role` is a candidate's or a leader's. */
-export const NEWS = { call: 1, result: 2, value: 4, role: 8, other: 16, any: 31 } as const;
+export const NEWS = {
+  call: 1,
+  result: 2,
+  value: 4,
+  role: 8,
+  state: 16,
+  other: 32,
+  any: 63,
+} as const;
 
 /** An echo is a fact that another node has recorded before. It is news only if it is stored. */
-const [ECHO, STORED] = [32, 64];
+const [ECHO, STORED] = [64, 128];
 
 /** Returns the flags of each handling, by its first event. */
 export function findNews(traceIndex: TraceIndex, options: DiagramOptions | null): Uint8Array {
@@ -74,7 +82,7 @@ function noteStates({ trace, states }: TraceIndex, add: (step: number, flag: num
     if (trace.nodes[lane]?.group === 'clients') continue;
     const text = [names, term, stance].join();
     if (shown.get(lane) === text && term !== null) continue;
-    add(step, stance === 'stands' || stance === 'leads' ? NEWS.role : NEWS.other);
     shown.set(lane, text);
+    add(step, stance === 'stands' || stance === 'leads' ? NEWS.role : NEWS.state);
   }
 }

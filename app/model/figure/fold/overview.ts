@@ -20,6 +20,7 @@ import {
 } from './exchanges.ts';
 import { lacksFacts, NEWS } from './news.ts';
 import { getFolding, isTransport, type Folding } from './rule.ts';
+import { getDataNumber } from '../../../../sim-core/trace/details.ts';
 
 /** What a figure draws within its window. Messages are given by their send events. */
 export interface Selection {
@@ -169,7 +170,7 @@ function omitRepeats(
   const identify = (round: Round): string =>
     round
       .map(({ span, request, series }) => {
-        return `${request ? trace.data.detail[span.sent] : series[0]!.span.sent} ${span.fate}`;
+        return `${request ? getDataNumber(trace.data, span.sent) : series[0]!.span.sent} ${span.fate}`;
       })
       .join();
   const seen = new Set(rounds.filter((round) => round.some(isDrawn)).map(identify));

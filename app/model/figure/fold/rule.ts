@@ -26,7 +26,7 @@ export interface Folding extends Exchanges {
   matters(message: Message): boolean;
   /** False for the transport's messages, and for those that a lesson's list omits. */
   isListed(message: Message): boolean;
-  /** True for the transport's messages, and for repeats that change nothing, such as heartbeats. */
+  /** True for the transport's messages, and for periodic ones that change nothing. */
   isRoutine(message: Message): boolean;
   /** True if the event's handling has one of these kinds of `NEWS`. */
   hasNews(event: number, kinds: number): boolean;
@@ -49,8 +49,11 @@ export function getFolding(traceIndex: TraceIndex, options: DiagramOptions | nul
     const isListed = createListFilter(trace, messages, options?.messages);
     const matters = (message: Message): boolean =>
       isEditedByUser(trace, message.span) || (kept.has(message) && isListed(message));
+    const isPeriodic = (message: Message): boolean =>
+      message.series[0] !== message ||
+      trace.kind(handlings[(message.request ?? message).span.sent]!) === 'timerFired';
     const isRoutine = (message: Message): boolean =>
-      isTransport(trace, message) || (!kept.has(message) && message.series[0] !== message);
+      isTransport(trace, message) || (!kept.has(message) && isPeriodic(message));
     const intervals = filterIntervals(traceIndex.messages, (number) => matters(messages[number]!));
     return { ...exchanges, intervals, matters, isListed, isRoutine, hasNews };
   });
@@ -75,8 +78,10 @@ function applyRule(
   const hasEffect = (message: Message): boolean => {
     const { sent, until, fate } = message.span;
     if (trace.kind(sent) === 'call' || isEditedByUser(trace, message.span)) return true;
-    if (hasNews(sent, message.cause && fate !== 'lost' ? NEWS.call : NEWS.any)) return true;
-    return fate === 'delivered' && hasNews(until, isLookup(message) ? NEWS.result : NEWS.any);
+    // A poll changes its node's state every time.
+    const any = message.series[0] === message ? NEWS.any : NEWS.any & ~NEWS.state;
+    if (hasNews(sent, message.cause && fate !== 'lost' ? NEWS.call : any)) return true;
+    return fate === 'delivered' && hasNews(until, isLookup(message) ? NEWS.result : any);
   };
   const { guide } = trace.data;
   const isUntold = !guide || guide.words?.isLiteral;

@@ -8,7 +8,7 @@ const MAX_NAMES = 3;
 /** Maximum number of different messages whose labels are compared. */
 const MAX_COMPARED = 60;
 /** A message that is sent this often is named apart from the others of its type. */
-const OFTEN = 4;
+const OFTEN = 3;
 
 /**
  * Names the most frequent kinds. A reply counts with its request.
@@ -18,13 +18,15 @@ export function describeFolded(trace: Trace, sample: readonly Message[], total: 
   if (total <= 0) return '';
   const isWhole = sample.length === total;
   const folded = new Set(sample);
-  const byKind = new Map<number, Message[]>();
+  const byKind = new Map<unknown, Message[]>();
   for (const message of sample) {
     const { request } = message;
     const first = request && (!isWhole || folded.has(request)) ? request : message;
-    // Heartbeats have the type of other messages, but a name of their own.
-    const isRepeated = first.series.length >= OFTEN;
-    getList(byKind, first.request ? -1 : 2 * first.kind + Number(isRepeated)).push(first);
+    // Heartbeats have the type of other messages, but a label of their own.
+    const { series, kind } = first;
+    const label =
+      series.length < OFTEN ? kind : getLabelsOfMessage(trace, series[0]!.span.sent).texts.at(-1);
+    getList(byKind, first.request ? -1 : label).push(first);
   }
   const kinds = [...byKind.values()].sort((a, b) => b.length - a.length);
   const names = new Set(kinds.slice(0, MAX_NAMES).map((kind) => nameKind(trace, kind)));
