@@ -70,6 +70,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.races.paintWords,
   MARKS.annotations.paintWords,
   MARKS.notes.paint,
+  MARKS.margin.paint,
   MARKS.captions.paint,
   MARKS.finalValues.paint,
   MARKS.steps.paint,

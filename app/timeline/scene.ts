@@ -29,12 +29,13 @@ import { inbox } from './marks/inbox.ts';
 import { lanes } from './marks/lanes.ts';
 import { lasso } from './marks/axis/lasso.ts';
 import { leases } from './marks/strips/leases.ts';
+import { margin } from './marks/races/margin.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
 import { past } from './marks/past.ts';
 import { notes } from './marks/protocol/notes.ts';
 import { profiles } from './marks/overview/profiles.ts';
-import { races } from './marks/races.ts';
+import { races } from './marks/races/races.ts';
 import { readRounds } from './marks/strips/read-rounds.ts';
 import { requestPath } from './marks/request-path.ts';
 import { rings } from './marks/rings.ts';
@@ -62,6 +63,7 @@ export const MARKS = {
   finalValues,
   dots,
   profiles,
+  margin,
   bars,
   spanBars,
   drops,

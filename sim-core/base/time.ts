@@ -72,3 +72,11 @@ function formatDecimal(integer: number, digits: number): string {
 
 /** @deprecated Former name, kept for third-party code. @public */
 export { formatTime as timeWords };
+
+/** Formats the time between two events, which is never rounded to zero: `25.8 ms`. */
+export function formatMargin(micros: number): string {
+  if (micros >= 10_000_000) return `${Math.round(micros / 100_000) / 10} s`;
+  if (micros === 0) return 'less than 0.001 ms';
+  const step = micros >= 95 ? 100 : micros >= 10 ? 10 : 1;
+  return `${(Math.round(micros / step) * step) / 1000} ms`;
+}

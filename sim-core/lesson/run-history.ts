@@ -2,6 +2,7 @@
  * Run history for lesson questions: all events in order, with queries to find those of interest.
  */
 import { getFields } from '../base/fields.ts';
+import { formatMargin } from '../base/time.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Measurement } from '../checkers/measure.ts';
 import { matchesFields, createMatcher, type Pattern } from '../kernel/pattern.ts';
@@ -108,11 +109,7 @@ export function getField(event: TraceEvent | null, field: string): string {
  * for simultaneous events.
  */
 export function formatGap(from: TraceEvent | null, until: TraceEvent | null): string {
-  const micros = Math.abs((until?.at ?? 0) - (from?.at ?? 0));
-  if (micros >= 10_000_000) return `${Math.round(micros / 100_000) / 10} s`;
-  if (micros === 0) return 'less than 0.001 ms';
-  const step = micros >= 95 ? 100 : micros >= 10 ? 10 : 1;
-  return `${(Math.round(micros / step) * step) / 1000} ms`;
+  return formatMargin(Math.abs((until?.at ?? 0) - (from?.at ?? 0)));
 }
 
 /** Describes one event relative to another: "1.6 ms before", "at the same moment, just before". */

@@ -12,6 +12,7 @@ import { planFigure, type Figure } from './plan.ts';
 import { listSteps } from './steps.ts';
 import { selectOverview, toSends } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
+import { findRaceMargin } from './race-margin.ts';
 
 /** The parts of a run that determine its figure. */
 export interface FigureSource {
@@ -36,7 +37,8 @@ export function attachFigure(run: FigureSource, options: DiagramOptions | null):
   setFigure(trace, () => {
     const [steps, events] = [listSteps(run), listEvidence(run)];
     const reading = findReading(trace, run.verdicts);
-    return planFigure(getTraceIndex(trace, spans), { steps, events, reading, options });
+    const race = findRaceMargin(run);
+    return planFigure(getTraceIndex(trace, spans), { steps, events, reading, race, options });
   });
 }
 
@@ -74,7 +76,7 @@ export function shareFigure(
     );
     const window = { from, until: trace.ends };
     const { near, faint } = selectOverview(traceIndex, options, { window, key }, QUESTION_ROOM);
-    return { ...figure, steps: [], key, near, faint, final: undefined };
+    return { ...figure, steps: [], key, near, faint, final: undefined, race: undefined };
   });
 }
 
@@ -85,13 +87,17 @@ export function setFigure(trace: Trace, plan: () => Figure | null): void {
   setStoryPlan(trace, get);
 }
 
-/** Returns the events that a figure must show besides its steps: the witness and the edits. */
+/** Returns what a figure must show besides its steps: the witness, the edits and the race. */
 export function listEvidence(run: FigureSource): readonly number[] {
   const evidence = [...findWitness(run), ...findEdits(run)];
-  if (!run.isLive) return evidence;
+  const race = findRaceMargin(run);
+  const arrivals = race ? [race.first, race.second] : [];
+  if (!run.isLive) return [...evidence, ...arrivals];
   // The story of a live run leaves out its early actions, and so does its figure.
   const told = run.beats.map(({ event }) => event).filter((event) => event >= 0);
-  return evidence.filter((event) => Math.min(...told) <= event && event <= Math.max(...told));
+  return evidence
+    .filter((event) => Math.min(...told) <= event && event <= Math.max(...told))
+    .concat(arrivals);
 }
 
 /** Maximum number of witness events, and of edits, that a figure must show. The last are kept. */

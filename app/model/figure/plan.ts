@@ -24,6 +24,7 @@ import { fitsBudget, type Budget } from './fold/budget.ts';
 import { demandForSelection, listSpans } from './fold/demands.ts';
 import { selectOverview, type Selection } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
+import { demandForRace, type RaceMargin } from './race-margin.ts';
 
 export interface Figure extends StoryPlan, Selection {
   readonly steps: readonly Step[];
@@ -33,6 +34,7 @@ export interface Figure extends StoryPlan, Selection {
   readonly links: readonly TimedArrow['tracks'][];
   /** The event that the column of final values follows, if the figure has one. */
   readonly final?: number | undefined;
+  readonly race?: RaceMargin | undefined;
   /** Set if the figure is one frame of a stepped figure. */
   readonly frame?: FrameFocus;
 }
@@ -53,6 +55,7 @@ export interface FigureSubject {
   readonly events: readonly number[];
   /** The event that completed the state which that verdict read. */
   readonly reading?: number | undefined;
+  readonly race?: RaceMargin | undefined;
   readonly options: DiagramOptions | null;
 }
 
@@ -75,7 +78,7 @@ const MAX_PLAIN_MESSAGES = 40;
 /** Returns null for a run that takes no time, and for a long run without steps or a witness. */
 export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figure | null {
   const { trace } = traceIndex;
-  const { steps, options } = subject;
+  const { steps, race, options } = subject;
   const outline = trace.ends > 0 ? outlineStory(traceIndex, subject) : null;
   if (!outline) return null;
   const { arrows, key, story, spreadTimes } = outline;
@@ -89,6 +92,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
     ...demandForSteps(traceIndex, stepTimes, story, width - (column[0]?.width ?? 0)),
     ...demandForLaneText(traceIndex, options, story),
     ...demandForDrawings(trace, story),
+    ...demandForRace(race, getTime),
     ...column,
   ];
   const all = [...own, ...demandForArrows(trace, arrows, key, story)];
@@ -118,7 +122,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const isCrowded = isTight || !fitsBudget(traceIndex, front, CROWDED);
   const pairs = timeArrows(traceIndex, front, getTime).map(({ tracks }) => tracks);
   const links = [...new Map(pairs.map((tracks) => [tracks.join(), tracks])).values()];
-  return { ...selection, steps, isCrowded, links, demands, width, spreadTimes, final };
+  return { ...selection, steps, isCrowded, links, demands, width, spreadTimes, final, race };
 }
 
 /** Returns the messages that a step names, and those on which its event depends. */

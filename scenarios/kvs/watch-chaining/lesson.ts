@@ -188,6 +188,7 @@ export const lesson: Lesson = {
           '{request.key=lwj.7.watched}watched={value}',
           '{request.key=lwj.eventlog}log: {value}',
         ],
+        'kvs.namespace-primary-setroot': ['announce'],
         'wreck.state': ['job 7 changed in v{rootseq}', 'changed in v{rootseq}'],
       },
     },

@@ -21,6 +21,7 @@ import { WIDTH, type Figure } from '../plan.ts';
 import { getStorySteps, type Step } from '../steps.ts';
 import type { Frame } from './frames.ts';
 import { selectMessages, type FrameSubject } from './select-messages.ts';
+import { demandForRace, findRaceMargin } from '../race-margin.ts';
 
 export interface OpenFrame extends Omit<FigureSource, 'beats'> {
   readonly view: TimeView;
@@ -48,8 +49,11 @@ export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFram
     const ends = (run.trace.at(last) + MARGIN.after) as Instant; // A sum of whole microseconds.
     const trace = openTrace({ ...cutTrace(run.trace.data, last + 1), ends });
     const spans = computeSpans(trace);
-    const evidence = listEvidence(run).filter((event) => past < event && event <= last);
-    const subject = { ...frame, evidence, from, options: run.lesson?.picture ?? null };
+    const isNew = (event: number): boolean => past < event && event <= last;
+    // The frame of a race's second arrival reaches back to the first.
+    const race = [findRaceMargin(run)].find((one) => one && isNew(one.second));
+    const evidence = listEvidence(run).filter((event) => isNew(event) || event === race?.first);
+    const subject = { ...frame, evidence, race, from, options: run.lesson?.picture ?? null };
     const traceIndex = indexPrefix(trace, spans, getTraceIndex(run.trace, run.spans));
     const reading = evidence.find((event) => event === findReading(run.trace, run.verdicts));
     const figure = planFrame(traceIndex, subject, getStorySteps(run), reading);
@@ -65,12 +69,12 @@ export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFram
 
 function planFrame(
   traceIndex: TraceIndex,
-  subject: FrameSubject,
+  subject: FrameSubject & Pick<Figure, 'race'>,
   all: readonly Step[],
   reading?: number,
 ): Figure {
   const { trace } = traceIndex;
-  const { past, last, evidence, options } = subject;
+  const { past, last, evidence, race, options } = subject;
   const { from, key, front, faint } = selectMessages(traceIndex, subject);
   const spreadTimes = spreadInstants(trace, [...front, ...faint]);
   const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
@@ -105,6 +109,7 @@ function planFrame(
     ...timeArrows(traceIndex, faint, getTime).map((arrow): Demand => {
       return { from: arrow.from, until: arrow.until, width: FAINT_WIDTH, rank: 'message' };
     }),
+    ...demandForRace(race, getTime),
     ...demandForExchange(arrows, story),
     { from: window.from, until: story.from, width: MARGIN_WIDTH.before, rank: 'margin' },
     { from: story.until, until: window.until, width: after, rank: 'margin' },
@@ -123,6 +128,7 @@ function planFrame(
     width: hasCommands(trace) ? WIDTH.withLogs : WIDTH.plain,
     spreadTimes,
     final,
+    race,
   };
 }
 

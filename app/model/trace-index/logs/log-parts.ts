@@ -34,14 +34,16 @@ export function hasCommands(trace: Trace): boolean {
 
 const equalities = new WeakMap<Trace, boolean>();
 
-/** True if all logs end with the same entry, and no server has reported the loss of one. */
+/** True if all logs end with the same entry, and no leader has overwritten an entry. */
 export function hasEqualLogs(trace: Trace): boolean {
   return memoize(equalities, trace, () => {
     const ends = lastLogs(trace).map((fields) => {
       return `${getFirstIndex(fields) + fields.log.length} ${read(ENTRY, fields.log.at(-1)).term}`;
     });
-    const { type, types } = trace.data;
-    return new Set(ends).size === 1 && !type.includes(types.indexOf('truncated'));
+    // A server also reports a truncation whenever it restarts.
+    const isOverwrite = (_: number, event: number): boolean =>
+      trace.type(event) === 'truncated' && !('lastTerm' in getFields(trace.event(event).data));
+    return new Set(ends).size === 1 && !trace.data.kind.some(isOverwrite);
   });
 }
 

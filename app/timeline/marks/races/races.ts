@@ -6,19 +6,19 @@
  *     ─────◆──────◆──────◆──────◆───
  *                 └─────(b)─────┘
  */
-import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../../model/canvas/brush.ts';
 import {
   boxAround,
   diamond,
   distance,
   type Label,
   type Point,
-} from '../../model/canvas/geometry.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
-import type { Drawing, DiagramRace } from '../plot/drawing.ts';
-import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Plot } from '../plot/plot.ts';
-import type { Row } from '../plot/row-layout.ts';
+} from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import type { Drawing, DiagramRace } from '../../plot/drawing.ts';
+import type { LegendEntry } from '../../plot/legend-entry.ts';
+import type { Plot } from '../../plot/plot.ts';
+import type { Row } from '../../plot/row-layout.ts';
 
 export interface RaceMarks {
   readonly diamonds: readonly Point[];

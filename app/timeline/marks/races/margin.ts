@@ -1,0 +1,91 @@
+/**
+ * The margin of a race: a bracket from one arrival to the other, with the time between them.
+ *
+ *          24 ms too late
+ *          ┌────────────┐
+ *     ─────┴────────────┴─────
+ */
+import { formatMargin } from '../../../../sim-core/base/time.ts';
+import { drawLabel, strokePath, type Brush } from '../../../model/canvas/brush.ts';
+import type { Box, Label, Polyline } from '../../../model/canvas/geometry.ts';
+import { labelBox, textWidth } from '../../../model/canvas/label-placer.ts';
+import { toneColor, type Palette } from '../../../model/canvas/palette.ts';
+import { getFigure } from '../../../model/figure/figure.ts';
+import { findRaceMargin, type RaceMargin } from '../../../model/figure/race-margin.ts';
+import type { Tone } from '../../../model/text/tone.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import { listCrossingPaths } from '../clear-spots.ts';
+
+export interface MarginMark {
+  readonly path: Polyline;
+  readonly label: Label;
+  readonly tone: Tone;
+}
+
+export const margin = {
+  layOut(drawing: Drawing): MarginMark | null {
+    const { plot, placer, traceIndex } = drawing;
+    const race = getShownMargin(drawing);
+    const row = race && plot.rowOf(race.second);
+    if (!row) return null;
+    const left = plot.xOf(race.first);
+    const right = plot.xOf(race.second);
+    if (left < plot.area.left || right > plot.area.right) return null;
+    const gap = traceIndex.trace.at(race.second) - traceIndex.trace.at(race.first);
+    const text = `${formatMargin(gap)} ${race.kind}`;
+    const { y } = row;
+    const gaps = plot.rows.map((other) => Math.abs(other.y - y) || Infinity);
+    const height = Math.min(HEIGHT, 0.6 * Math.min(...gaps));
+    const best = findSpot(drawing, text, { left, right, top: y - height, bottom: y + height });
+    if (!best) return null;
+    const { level, label } = best;
+    placer.block({ left, right, top: level - 3, bottom: level + 3 });
+    const path = [
+      { x: left, y },
+      { x: left, y: level },
+      { x: right, y: level },
+      { x: right, y },
+    ];
+    return { path, label: placer.restore(label, 'value'), tone: race.tone };
+  },
+
+  paint(brush: Brush, scene: { readonly margin: MarginMark | null }, palette: Palette): void {
+    if (!scene.margin) return;
+    const { path, label, tone } = scene.margin;
+    const color = toneColor(tone, palette);
+    strokePath(brush, path, { color, width: 2 });
+    drawLabel(brush, label, { face: 'value', color, halo: palette.paper });
+  },
+};
+
+/** Distance from the lane to the bracket, which clears a step's disc, and on to the label. */
+const HEIGHT = 21;
+const LABEL_OFFSET = 12;
+const FONT_SIZE = 15;
+
+/** A live window has no figure. Explore draws its own brackets. */
+function getShownMargin(drawing: Drawing): RaceMargin | undefined {
+  const { traceIndex, plot, verdicts, showsSteps, races, furniture } = drawing;
+  if (plot.isLive) return findRaceMargin({ ...traceIndex, verdicts });
+  const isShown = showsSteps && races.length === 0 && furniture === 'whole';
+  return isShown ? getFigure(traceIndex.trace)?.race : undefined;
+}
+
+/** Returns the free spot, at the top or the bottom of the box, that the fewest arrows cross. */
+function findSpot(drawing: Drawing, text: string, { left, right, top, bottom }: Box) {
+  const reach = textWidth(text, 'value', FONT_SIZE) / 2;
+  const beyond = [(left + right) / 2, left + reach, right - reach].flatMap((x) => [
+    { x, y: top - LABEL_OFFSET, level: top },
+    { x, y: bottom + LABEL_OFFSET, level: bottom },
+  ]);
+  const beside = [right + reach + LABEL_OFFSET, left - reach - LABEL_OFFSET].flatMap((x) => {
+    return [top, bottom].map((y) => ({ x, y, level: y }));
+  });
+  const spots = [...beyond, ...beside].flatMap(({ x, y, level }) => {
+    const label: Label = { text, x, y, align: 'center', size: FONT_SIZE };
+    const box = labelBox(text, 'value', label);
+    const crossings = listCrossingPaths(drawing, box).length;
+    return drawing.placer.isFree(box) ? [{ label, level, crossings }] : [];
+  });
+  return spots.sort((a, b) => a.crossings - b.crossings)[0];
+}
