@@ -57,7 +57,7 @@ test('a click on a verdict brings its whole witness back into view', async ({ pa
 
 test('Show all removes the note about hidden messages', async ({ page }) => {
   await open(page, ELECTION);
-  const note = page.getByText(/^\d+ messages hidden/);
+  const note = page.getByText(/^\d+ messages folded/);
   const showAll = page.getByRole('button', { name: 'Show all', exact: true });
   await expect(note).toBeVisible();
   const drawn = await listTooltips(page);

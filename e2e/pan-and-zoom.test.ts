@@ -40,7 +40,7 @@ test('by mouse: zoom, drag, use the scrubber, and fit', async ({ page }) => {
 
 test('the legend jumps to the next mark of a kind, and reports hidden marks', async ({ page }) => {
   await open(page, RACE);
-  const hidden = page.getByText(/^\d+ messages hidden/);
+  const hidden = page.getByText(/^\d+ messages folded/);
   await expect(hidden).toBeVisible();
   await page.getByRole('button', { name: 'Show all', exact: true }).click();
   await expect(hidden).toBeHidden();

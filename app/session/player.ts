@@ -61,7 +61,7 @@ export interface Player {
   /** The open tab, or null for the run's default (`tabs.ts`). */
   readonly tab: Tab | null;
   /**
-   * True to include bookkeeping events in the table and in stepping, and to draw background traffic
+   * True to include bookkeeping events in the table and in stepping, and to draw folded messages
    * like other messages.
    */
   readonly all: boolean;

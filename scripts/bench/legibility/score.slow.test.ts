@@ -79,10 +79,13 @@ describe('clutter', () => {
     expect(check([...across, ...plant(upright(6)).map(label)])).toEqual(['6 struck texts']);
   });
 
-  test('the overview of Raft with equal timeouts fails', () => {
+  test('Raft with equal timeouts fails if nothing is folded', () => {
     const raft = sampleRun({ scenario: 'raft/election', variant: 'equal', seed: 1 });
-    const reasons = listReasons({ overview: layOutDiagram(raft, SIZE) }, 'clutter');
-    expect(reasons).toContainEqual(expect.stringMatching(/^\d{3} crossings$/));
+    const reasons = listReasons(
+      { overview: layOutDiagram(raft, SIZE, { showsAll: true }) },
+      'clutter',
+    );
+    expect(reasons).toContainEqual(expect.stringMatching(/^\d{3,} crossings$/));
   });
 });
 
@@ -102,6 +105,19 @@ describe('causes', () => {
   test('a faded cause is drawn', () => {
     const arrows = scene.arrows.map((one) => ({ ...one, isBackground: requests.includes(one) }));
     expect(listHiddenCauses(recordPainting(change({ arrows })))).toEqual([]);
+  });
+
+  test('a waiting bar stands for the cause at its end, unless bars are not accepted', () => {
+    const { until } = requests[0]!;
+    const [x, { y }] = [scene.plot.xOf(until), scene.plot.rowOf(until)!];
+    const addBar = (right: number): Diagram => {
+      const waits = [{ left: right - 40, right, top: y + 4, bottom: y + 8, until, label: null }];
+      return change({ arrows: hide(3).scene.arrows, waits });
+    };
+    expect(listReasons({ overview: addBar(x) }, 'causes')).toEqual([]);
+    expect(listReasons({ overview: addBar(x - 9) }, 'causes')).toEqual(['3 hidden causes']);
+    const strict = scoreFigure({ frames: [], overview: addBar(x), required }, false);
+    expect(strict.map(({ reason }) => reason)).toContain('3 hidden causes');
   });
 
   test('a cause before the window does not count', () => {

@@ -61,7 +61,7 @@ test('a screen counts once per rule, and one that does not open is illegible', (
   const scored: ScoredScreen[] = [
     { ...screen, failures: [crossings, { ...crossings, frame: 3 }] },
     { ...screen, isOverviewLegible: true },
-    { ...screen, kind: 'models' },
+    { ...screen, kind: 'models', isOverviewLegible: true, isOverviewLegibleWithoutBars: true },
     { ...screen, kind: 'explore', failures: [{ rule: 'opening', frame: null, reason: 'No run.' }] },
   ];
   expect(summarise(scored)).toMatchObject({
@@ -70,7 +70,8 @@ test('a screen counts once per rule, and one that does not open is illegible', (
     legible_explore: 0,
     failing_clutter: 1,
     failing_opening: 1,
-    overviews_legible: 0.25,
+    overviews_legible: 0.5,
+    overviews_legible_without_bars: 0.25,
   });
   expect(describeScreen(scored[0]!)).toContain('#/a\n  clutter, frame 2: 9 crossings\n');
 });

@@ -15,6 +15,7 @@ import { divideWidth, sharesAxis } from '../../compare/arrange-pair.ts';
 import { nameRun } from '../../compare/compare-text.ts';
 import { createImage, layOutLegend, layOutRun, toImage } from './image.ts';
 import type { RunImage, ImageOptions } from './image.ts';
+import { getHalfSelection } from '../../compare/select-pair.ts';
 
 /** Returns the image of the single run if there is no comparison. */
 export function createComparisonImage(
@@ -47,6 +48,7 @@ function layOutHalf(pair: RunPair, half: HalfName, state: Player, choice: ImageO
     hasAxis: half === 'lower' || !hasOneAxis,
     timeScale: sharedTimeScale(pair, half, state.axis),
     differs,
+    shown: getHalfSelection(pair, half),
     figure: findSharedView(pair, state.axis),
     parting: getPartingTime(pair, state.axis),
   });

@@ -111,7 +111,7 @@ it('names the lanes of threads', () => {
 
 it('counts the hidden messages', () => {
   const raft = sampleRun({ scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 930 });
-  expect(renderSvg(createImage(raft, ON_STORY, FIGURE), colors)).toMatch(/>\d+ messages hidden/);
+  expect(renderSvg(createImage(raft, ON_STORY, FIGURE), colors)).toMatch(/>\d+ messages folded/);
 });
 
 it('draws a comparison with one axis, one legend and one label where the outcomes part', () => {

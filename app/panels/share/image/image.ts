@@ -39,6 +39,7 @@ import type { TimeScale } from '../../../model/axis/axis.ts';
 import { EDGE, fitText, layOutText } from './image-text.ts';
 import { LINE, measure, write } from '../../../timeline/insets/text.ts';
 import { layOutCover, paintCover } from '../../../timeline/marks/cover.ts';
+import type { Selection } from '../../../model/figure/fold/overview.ts';
 
 export interface ImageOptions {
   /** The run's figure, the whole run, or the screen: an open step, or else the visible range. */
@@ -74,6 +75,7 @@ export interface ComparisonHalf extends PlotPairing {
   readonly logs: number;
   readonly timeScale: TimeScale;
   readonly differs: Uint8Array | null;
+  readonly shown: Selection;
   /** The view of both runs' figures. */
   readonly figure: TimeView | null;
 }
@@ -235,6 +237,7 @@ function layOutScene(
     ...DEFAULT_DISPLAY,
     ...highlights,
     differs: opened ? null : (half?.differs ?? null),
+    shown: opened ? null : (half?.shown ?? null),
     options,
     showsSteps: !questionScale,
     showsAll: state.all,

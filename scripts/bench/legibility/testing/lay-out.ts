@@ -39,8 +39,9 @@ export function layOutDiagram(
     gutter: computeGutter(trace, width),
     axis,
   } as const;
+  const { showsAll = false } = changes;
   const options = getDiagramSettings(run);
-  const display = { ...DEFAULT_DISPLAY, verdicts, options, showsSteps: true };
+  const display = { ...DEFAULT_DISPLAY, verdicts, options, showsSteps: true, showsAll };
   const scene = computeLayout(getTraceIndex(trace, spans), plot, display);
   return withScene({ trace, visible: { left: 0, right: width, top: 0, bottom: height } }, scene);
 }
