@@ -308,7 +308,7 @@ it('draws density profiles for too many events, and reports what it omitted', ()
   expect(crowded.profiles).toHaveLength(7);
   expect(crowded.arrows.length).toBeLessThanOrEqual(120);
   expect(crowded.leftOut).toMatch(
-    /^[\d,]+ messages folded: .*; .* density profiles; [\d,]+ messages and .* are not drawn: zoom in$/,
+    /^[\d,]+ messages folded: .* density profiles; [\d,]+ messages and .* are not drawn: zoom in$/,
   );
   const near = scene(traceIndex, { from: 100_000, until: 110_000 });
   expect(near.profiles).toEqual([]);

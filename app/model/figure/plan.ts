@@ -21,7 +21,7 @@ import { findFirstAttempts, findLastChanges } from './related.ts';
 import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
 import { fitsBudget, type Budget } from './fold/budget.ts';
-import { demandForSelection, listSpans } from './fold/demands.ts';
+import { demandForSelection, listSpans } from './selection-demands.ts';
 import { selectOverview, type Selection } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
 import { demandForRace, type RaceMargin } from './race-margin.ts';

@@ -15,7 +15,7 @@ import { stopAtSteps } from './steps.ts';
 import { overlaps } from '../../model/figure/fold/overview.ts';
 import { countRepeats, type Repeats } from '../../model/figure/fold/repeats.ts';
 import { isEditedByUser } from '../../model/figure/fold/rule.ts';
-import { describeFolded } from '../../model/figure/fold/summary.ts';
+import { describeFolded } from '../../model/figure/folded-line.ts';
 
 export interface ArrowMark extends ArrowPath {
   /** Index of the message, or -1 for a call between threads. */

@@ -1,4 +1,4 @@
-/** Waiting bars. Each stands for folded requests and replies, along the lane that waits for them. */
+/** Waiting bars. Each stands for folded requests and replies, along the lane that waits. */
 import { drawLabel, fillBox, type Brush } from '../../model/canvas/brush.ts';
 import { crossesBox, type Box, type Label } from '../../model/canvas/geometry.ts';
 import { findFirst, labelBox, LINE_HEIGHT, textWidth } from '../../model/canvas/label-placer.ts';

@@ -156,7 +156,7 @@ describe('coverage', () => {
 
   test('one label serves a broadcast', () => {
     const raft = sampleRun({ scenario: 'raft/election', variant: 'equal', seed: 1 });
-    const whole = layOutDiagram(raft, SIZE);
+    const whole = layOutDiagram(raft, SIZE, { showsAll: true });
     const [first, second] = whole.scene.arrows as readonly [ArrowMark, ArrowMark];
     const label = { text: 'RequestVote', x: 500, y: 100, align: 'center' } as const;
     const arrows = [

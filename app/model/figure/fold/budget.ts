@@ -1,7 +1,7 @@
 /** Budgets: how many arrows a reader takes in at a glance. */
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { countCrossings, countPasses } from '../frames/crossings.ts';
+import { countCrossings, countPasses } from './crossings.ts';
 
 export interface Budget {
   readonly arrows: number;

@@ -42,7 +42,7 @@ const BUDGETS = {
 const MAX_WITH_FAINT = 48;
 /** Maximum number of rounds to try. It bounds the cost of planning. */
 const MAX_TRIES = 60;
-/** If only this many messages of a drawn kind were folded, they would seem not to have been sent. */
+/** So few folded messages of a drawn kind would seem not to have been sent. */
 const MAX_LEFT_OVER = 4;
 
 const VISIBLE = NEWS.result | NEWS.value | NEWS.role;
@@ -170,7 +170,8 @@ function omitRepeats(
   const identify = (round: Round): string =>
     round
       .map(({ span, request, series }) => {
-        return `${request ? getDataNumber(trace.data, span.sent) : series[0]!.span.sent} ${span.fate}`;
+        const content = request ? getDataNumber(trace.data, span.sent) : series[0]!.span.sent;
+        return `${content} ${span.fate}`;
       })
       .join();
   const seen = new Set(rounds.filter((round) => round.some(isDrawn)).map(identify));
@@ -186,8 +187,8 @@ function hasVisibleEffect({ hasNews }: Folding, round: Round): boolean {
 }
 
 /**
- * Adds all rounds if they fit. Otherwise those with a visible effect come first, and then the causes
- * of drawn messages. The rest of one kind come all together, or not at all.
+ * Adds all rounds if they fit. Otherwise those with a visible effect come first, and then the
+ * causes of drawn messages. The rest of one kind come all together, or not at all.
  */
 function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[]): void {
   const listed = rounds.filter((round) => round.some(folding.isListed));

@@ -4,7 +4,7 @@ import { dropAt, sampleRun } from '../../../testing/sample-run.ts';
 import { buildIndex, buildTrace } from '../../../timeline/testing/build-trace.ts';
 import { countRepeats } from './repeats.ts';
 import { getFolding } from './rule.ts';
-import { describeFolded } from './summary.ts';
+import { describeFolded } from '../folded-line.ts';
 import { listFoldedWaits } from './waits.ts';
 
 const MINORITY = { scenario: 'raft/leader-in-the-minority', variant: 'keeps-on', seed: 1 };

@@ -1,13 +1,13 @@
 /** The room that a selection needs on the Story axis. A folded message needs none. */
-import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
-import type { Demand } from '../../axis/elastic.ts';
-import type { TimeView } from '../../axis/view.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { timeArrows } from '../arrows.ts';
-import { demandForArrows } from '../demands.ts';
-import { getExchanges } from './exchanges.ts';
-import type { Selection } from './overview.ts';
-import { listFoldedWaits } from './waits.ts';
+import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import type { Demand } from '../axis/elastic.ts';
+import type { TimeView } from '../axis/view.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
+import { timeArrows } from './arrows.ts';
+import { demandForArrows } from './demands.ts';
+import { getExchanges } from './fold/exchanges.ts';
+import type { Selection } from './fold/overview.ts';
+import { listFoldedWaits } from './fold/waits.ts';
 
 const WIDTH = { faint: 14, wait: 56 } as const;
 

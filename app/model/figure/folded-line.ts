@@ -1,8 +1,8 @@
 /** The line that says what is folded: "38 messages folded (2 lost): heartbeat, fetch". */
-import { countLarge } from '../../../../sim-core/base/format.ts';
-import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { getLabelsOfMessage } from '../message-labels.ts';
-import { getList, type Message } from './exchanges.ts';
+import { countLarge } from '../../../sim-core/base/format.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { getLabelsOfMessage } from './message-labels.ts';
+import { getList, type Message } from './fold/exchanges.ts';
 
 const MAX_NAMES = 3;
 /** Maximum number of different messages whose labels are compared. */
