@@ -20,11 +20,11 @@ import { findImpliedMessages, findKeyMessages, findOwnMessages } from './key-mes
 import { findFirstAttempts, findLastChanges } from './related.ts';
 import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
-import { fitsBudget, type Budget } from './fold/budget.ts';
 import { demandForSelection, listSpans } from './selection-demands.ts';
 import { selectOverview, type Selection } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
 import { demandForRace, type RaceMargin } from './race-margin.ts';
+import { countSpareArrows, isOverloaded } from './load.ts';
 
 export interface Figure extends StoryPlan, Selection {
   readonly steps: readonly Step[];
@@ -63,8 +63,6 @@ export interface FigureSubject {
 export const WIDTH = { plain: 980, withLogs: 780 } as const;
 /** A figure is crowded if its demands are met by less than this factor. */
 const CROWDED_EASE = 0.43;
-/** It is also crowded if its arrows in front exceed this. */
-const CROWDED: Budget = { arrows: 30, crossings: 8, passes: Infinity };
 /** Context is added only while the demands are met by this factor. */
 const CONTEXT_EASE = 1.25;
 /** Context may bring this many more client operations into the window. */
@@ -108,7 +106,8 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const until = Math.max(isStepwise ? 0 : padded.until, column[0]?.until ?? 0);
   const window = { ...padded, until };
   if (window.until <= window.from) return null;
-  const selection = selectOverview(traceIndex, options, { window, key });
+  const spare = countSpareArrows(traceIndex, options, window, steps.length);
+  const selection = selectOverview(traceIndex, options, { window, key, spare });
   const front = listSpans(traceIndex, selection.near);
   const outside = arrows.filter((arrow) => !isWithin(arrow, window));
   const demands: Demand[] = [
@@ -119,7 +118,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
     { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'text' },
   ];
   const isTight = !isStepwise && computeEase({ demands, window: story, width }) < CROWDED_EASE;
-  const isCrowded = isTight || !fitsBudget(traceIndex, front, CROWDED);
+  const isCrowded = isTight || isOverloaded(traceIndex, selection, spare);
   const pairs = timeArrows(traceIndex, front, getTime).map(({ tracks }) => tracks);
   const links = [...new Map(pairs.map((tracks) => [tracks.join(), tracks])).values()];
   return { ...selection, steps, isCrowded, links, demands, width, spreadTimes, final, race };

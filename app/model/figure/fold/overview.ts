@@ -32,14 +32,21 @@ export interface Selection {
   readonly faint: ReadonlySet<number>;
 }
 
+interface Subject extends Pick<Selection, 'window' | 'key'> {
+  /** The number of arrows for which the figure's other marks leave room. */
+  readonly spare?: number;
+}
+
 const BUDGETS = {
-  whole: { arrows: 20, crossings: 5, passes: 16 },
+  whole: { arrows: 22, crossings: 5, passes: 16 },
   begun: { arrows: 28, crossings: 6, passes: 40 },
-  others: { arrows: 18, crossings: 4, passes: 16 },
+  others: { arrows: 16, crossings: 4, passes: 16 },
 } as const satisfies Record<string, Budget>;
 
 /** No round is begun faintly once this many arrows are drawn. */
 const MAX_WITH_FAINT = 48;
+/** A figure has room for this many arrows, whatever else it shows. */
+const MIN_ARROWS = 10;
 /** Maximum number of rounds to try. It bounds the cost of planning. */
 const MAX_TRIES = 60;
 /** So few folded messages of a drawn kind would seem not to have been sent. */
@@ -51,7 +58,7 @@ const VISIBLE = NEWS.result | NEWS.value | NEWS.role;
 export function selectOverview(
   traceIndex: TraceIndex,
   options: DiagramOptions | null,
-  { window, key }: Pick<Selection, 'window' | 'key'>,
+  { window, key, spare = Infinity }: Subject,
   room = 1,
 ): Selection {
   const { trace } = traceIndex;
@@ -63,14 +70,13 @@ export function selectOverview(
   const rounds = groupRounds(trace, folding, inside, draft.front);
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);
-  // A leader has its votes, and a candidate its requests.
-  const isElection = (round: Round): boolean =>
-    round.some(({ span, cause, request, broadcast }) => {
-      if (request) return isBroadcast(request) && folding.hasNews(span.until, NEWS.role);
-      return !cause && broadcast.length > 1 && folding.hasNews(span.sent, NEWS.role);
-    });
-  for (const round of rounds.filter(isElection)) if (draft.hasRoom()) draft.complete(round);
-  addOthers(draft, folding, omitRepeats(trace, folding, rounds, draft.has));
+  for (const round of listElections(trace, folding, rounds))
+    if (draft.hasRoom()) draft.complete(round);
+  // A reply from before the window would be only the tip of an arrow.
+  const others = omitRepeats(trace, folding, rounds, draft.has).filter(
+    ([first]) => !first!.request || trace.at(first!.span.sent) >= window.from,
+  );
+  addOthers(draft, folding, others, spare);
   // A message must not come from nowhere, and a waiting bar can stand only for a reply.
   for (const round of rounds.toReversed()) {
     if (!draft.hasRoom()) break;
@@ -160,6 +166,22 @@ function groupRounds(
   return [...rounds.values()];
 }
 
+/** A leader has its votes, and a candidate the requests of its first try. */
+function listElections(trace: Trace, { hasNews }: Folding, rounds: readonly Round[]): Round[] {
+  const won = rounds.filter((round) =>
+    round.some(
+      ({ span, request }) => request && isBroadcast(request) && hasNews(span.until, NEWS.role),
+    ),
+  );
+  const firstTries = new Map<number, Round>();
+  for (const round of rounds.toReversed()) {
+    const first = round[0]!;
+    const stands = !first.cause && isBroadcast(first) && hasNews(first.span.sent, NEWS.role);
+    if (stands) firstTries.set(trace.lane(first.span.sent), round);
+  }
+  return [...won, ...firstTries.values()];
+}
+
 /** Returns the undrawn rounds, without those that repeat another and have no visible effect. */
 function omitRepeats(
   trace: Trace,
@@ -190,13 +212,17 @@ function hasVisibleEffect({ hasNews }: Folding, round: Round): boolean {
  * Adds all rounds if they fit. Otherwise those with a visible effect come first, and then the
  * causes of drawn messages. The rest of one kind come all together, or not at all.
  */
-function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[]): void {
+function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[], spare: number): void {
+  const limit = (budget: Budget, extra = 0): Budget => {
+    return { ...budget, arrows: Math.min(budget.arrows, Math.max(MIN_ARROWS, spare) + extra) };
+  };
+  const [whole, others] = [limit(BUDGETS.whole, MAX_LEFT_OVER), limit(BUDGETS.others)];
   const listed = rounds.filter((round) => round.some(folding.isListed));
   const telling = listed.filter((round) => !round.every(folding.isRoutine));
-  if (draft.add(telling.flat(), BUDGETS.whole)) return;
+  if (draft.add(telling.flat(), whole)) return;
   const wanted = listed.filter((round) => round.some(folding.matters));
   const tryEach = (some: readonly Round[]): void => {
-    for (const round of some.slice(0, MAX_TRIES)) draft.add(round, BUDGETS.others);
+    for (const round of some.slice(0, MAX_TRIES)) draft.add(round, others);
   };
   tryEach(wanted.filter((round) => hasVisibleEffect(folding, round)));
   const causes = new Set(draft.listCauses());
@@ -208,7 +234,7 @@ function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[]): vo
   const drawnKinds = new Set(Array.from(draft.front, ({ kind }) => kind));
   for (const rest of [...byKind.values()].sort(bySize)) {
     const isLeftOver = rest.length <= MAX_LEFT_OVER && drawnKinds.has(rest[0]!.kind);
-    draft.add(rest, isLeftOver ? BUDGETS.begun : BUDGETS.others);
+    draft.add(rest, isLeftOver ? whole : others);
   }
 }
 

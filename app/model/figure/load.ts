@@ -1,0 +1,53 @@
+/** A figure's load: how much a reader must take in, counted in arrows. */
+import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
+import type { TimeView } from '../axis/view.ts';
+import { getLaneValues } from '../trace-index/lane-values.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
+import { fitsBudget, type Budget } from './fold/budget.ts';
+import type { Selection } from './fold/overview.ts';
+import { listSpans } from './selection-demands.ts';
+
+const WEIGHT = {
+  step: 2,
+  column: 0.6,
+  lane: 2,
+  call: 1,
+  fault: 2,
+  value: 0.5,
+  faint: 0.5,
+} as const;
+
+/** Optional messages are added up to the first load. A figure above the second is crowded. */
+const LOAD = { full: 46, crowded: 57 } as const;
+
+/** More arrows in front than this are a crowd, however little else there is. */
+const MAX_FRONT: Budget = { arrows: 30, crossings: 8, passes: Infinity };
+
+/** Returns the number of arrows for which a figure's other marks leave room. It may be negative. */
+export function countSpareArrows(
+  traceIndex: TraceIndex,
+  options: DiagramOptions | null,
+  { from, until }: TimeView,
+  steps: number,
+): number {
+  const { trace, operations, outages, faults } = traceIndex;
+  const isInside = (one: TimeView): boolean => from <= one.from && one.from <= until;
+  const values = getLaneValues(traceIndex, options).stays.filter(({ strand }) => strand === null);
+  const load =
+    (trace.data.isStepwise ? WEIGHT.column : WEIGHT.step) * steps +
+    WEIGHT.lane * trace.nodes.length +
+    WEIGHT.call * operations.count(from, until) +
+    WEIGHT.fault * [...outages, ...faults].filter(isInside).length +
+    WEIGHT.value * values.filter(isInside).length;
+  return LOAD.full - load;
+}
+
+export function isOverloaded(
+  traceIndex: TraceIndex,
+  { near, faint }: Selection,
+  spare: number,
+): boolean {
+  const excess = near.size + WEIGHT.faint * faint.size - spare;
+  if (LOAD.full + excess > LOAD.crowded) return true;
+  return !fitsBudget(traceIndex, listSpans(traceIndex, near), MAX_FRONT);
+}
