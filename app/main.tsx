@@ -16,6 +16,7 @@ import { onLiveLink, onProtocolLink } from './session/visit.ts';
 import { startTitle } from './session/title.ts';
 import { IS_WATCHING } from './session/watching.ts';
 import { startTheme } from './ui/controls/theme.ts';
+import { onComparison } from './session/pair-view.ts';
 
 startStorage();
 startTheme();
@@ -28,6 +29,7 @@ onProtocolLink(async (link, visit) => {
   const { followProtocol } = await load(() => import('./session/protocol/follow-protocol.ts'))();
   if (!visit.aborted) await followProtocol(link, visit);
 });
+onComparison(load(() => import('./session/compare/comparison.ts')));
 onLiveLink(async (link, visit) => {
   const { followLive } = await load(() => import('./session/live/follow-live.ts'))();
   if (!visit.aborted) await followLive(link, visit);

@@ -11,7 +11,7 @@ import { withoutEdits, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { prefersReducedMotion } from '../ui/page/motion.ts';
 import { hasSpec, openRun, type OpenRun } from '../model/run/open-run.ts';
 import { arriveAfterChange, arriveAfterIntervention, showSequel, startOver } from './arrive.ts';
-import { nextComparedSpec } from './comparison.ts';
+import { nextComparedSpec } from './compared-spec.ts';
 import { current, type RunRequest } from './current.ts';
 import {
   pushEdit,

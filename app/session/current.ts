@@ -5,7 +5,7 @@ import type { ExploreFields, Link, LinkView } from '../../sim-core/spec/link.ts'
 import type { Replay } from '../../sim-core/spec/replay.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { reportPageError } from '../ui/failures/page-error.ts';
-import type { ComparedSpec } from './comparison.ts';
+import type { ComparedSpec } from './compared-spec.ts';
 import { NO_HISTORY, type EditHistory } from './undo/history.ts';
 import type { QuestionState } from '../model/run/question-state.ts';
 import type { OpenRun, OpenRecording } from '../model/run/open-run.ts';

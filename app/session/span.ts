@@ -3,8 +3,7 @@ import { useStore } from 'zustand';
 import { player } from './player.ts';
 import { current } from './current.ts';
 import type { OpenRun, OpenRecording } from '../model/run/open-run.ts';
-import { getRunPair } from './pair.ts';
-import { findSharedView, getMergedRun } from './shared-time-scale.ts';
+import { viewPair } from './pair-view.ts';
 import type { TimedRun } from '../model/axis/axis.ts';
 import type { TimeView } from '../model/axis/view.ts';
 import { findStoryView } from '../model/run/story-view.ts';
@@ -25,11 +24,10 @@ export function currentSpan(run: OpenRecording): TimedRun {
 /** Returns the view of the run's figure or, in a comparison, of both figures. */
 export function findFigureView(run: OpenRecording): TimeView | null {
   const state = player.getState();
-  const pair = getRunPair({ run, against: current.getState().against }, state);
-  return pair ? findSharedView(pair, state.axis) : findStoryView(run, state.axis);
+  const pair = viewPair(run, current.getState().against, state);
+  return pair ? pair.findView(state.axis) : findStoryView(run, state.axis);
 }
 
 function getSpan(run: OpenRecording, against: OpenRun | null, under: boolean): TimedRun {
-  const pair = getRunPair({ run, against }, { under });
-  return pair ? getMergedRun(pair) : run.trace;
+  return viewPair(run, against, { under })?.getSpan() ?? run.trace;
 }

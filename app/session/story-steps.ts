@@ -5,13 +5,11 @@ import { findFrame, findNeighbourStep } from '../model/figure/frames/frames.ts';
 import { openFrame } from '../model/figure/frames/open-frame.ts';
 import type { OpenRecording } from '../model/run/open-run.ts';
 import { findStoryView } from '../model/run/story-view.ts';
-import { findFrameOfStep, getPairedFrames } from './paired-frames.ts';
-import { getRunPair, type RunPair } from './pair.ts';
-import { findSharedView, getMergedRun } from './shared-time-scale.ts';
+import { viewPair, type PairView } from './pair-view.ts';
 import { current } from './current.ts';
 import { goTo, player, type Player, type PlayerChange } from './player.ts';
 
-const CLOSED = {
+export const NO_SELECTION = {
   selected: null,
   isInspecting: false,
   causes: [],
@@ -24,15 +22,15 @@ const CLOSED = {
 export function showStep(run: OpenRecording, step: number | null): PlayerChange {
   return (state) => {
     const pair = getSteppedPair(run);
-    if (pair) return showPairedFrame(pair, step && findFrameOfStep(pair, pair.looked, step))(state);
+    if (pair) return pair.showFrame(step && pair.findFrame(step))(state);
     const { axis } = state;
     const frame = step === null ? undefined : findFrame(run, step);
     if (!frame) {
       const view = findStoryView(run, axis);
-      return { ...CLOSED, step: null, stepped: null, view, at: getViewEnd(view, run.trace) };
+      return { ...NO_SELECTION, step: null, stepped: null, view, at: getViewEnd(view, run.trace) };
     }
     const { view } = openFrame(run, frame);
-    return { ...CLOSED, step, stepped: frame.last, view, at: run.trace.at(frame.last) };
+    return { ...NO_SELECTION, step, stepped: frame.last, view, at: run.trace.at(frame.last) };
   };
 }
 
@@ -40,25 +38,14 @@ export function showStep(run: OpenRecording, step: number | null): PlayerChange 
 export function getShownStep(run: OpenRecording, { step }: Player): number | null {
   const pair = getSteppedPair(run);
   if (!pair || step === null) return step;
-  return getPairedFrames(pair)[step - 1]?.parts[pair.looked].steps.at(-1)?.number ?? null;
-}
-
-/** Shows a comparison's frame, which is numbered from 1, or with null the overview. */
-export function showPairedFrame(pair: RunPair, step: number | null): PlayerChange {
-  return ({ axis }) => {
-    const frame = getPairedFrames(pair)[(step ?? 0) - 1];
-    const view = frame ? frame.view : findSharedView(pair, axis);
-    const at = frame ? frame.until : getViewEnd(view, getMergedRun(pair));
-    const stepped = frame?.parts[pair.looked].last ?? null;
-    return { ...CLOSED, step: frame ? step : null, stepped, view, viewThere: view, at };
-  };
+  return pair.listFrames()[step - 1]?.steps.at(-1)?.number ?? null;
 }
 
 /** Returns the comparison that the screen shows this run in. */
-function getSteppedPair(run: OpenRecording): RunPair | null {
+function getSteppedPair(run: OpenRecording): PairView | null {
   const session = current.getState();
   if (session.run !== run || session.asking) return null;
-  return getRunPair(session, player.getState());
+  return viewPair(run, session.against, player.getState());
 }
 
 /** Selects an event that the diagram shows, so a frame stays open. */
@@ -73,13 +60,13 @@ export function stepInStory(by: -1 | 1): void {
   const { step } = player.getState();
   const pair = getSteppedPair(run);
   if (!pair) return player.setState(showStep(run, findNeighbourStep(run, step, by)));
-  const fromOverview = by > 0 ? 1 : getPairedFrames(pair).length;
-  player.setState(showPairedFrame(pair, step === null ? fromOverview : Math.max(1, step + by)));
+  const fromOverview = by > 0 ? 1 : pair.listFrames().length;
+  player.setState(pair.showFrame(step === null ? fromOverview : Math.max(1, step + by)));
 }
 
 /** Goes to the first frame. */
 export function beginStory(): void {
   const { run } = current.getState();
   const pair = run && getSteppedPair(run);
-  if (run) player.setState(pair ? showPairedFrame(pair, 1) : showStep(run, 1));
+  if (run) player.setState(pair ? pair.showFrame(1) : showStep(run, 1));
 }

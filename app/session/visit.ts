@@ -26,7 +26,8 @@ import { arriveByLink } from './arrive.ts';
 import { arriveAtQuestion, arriveAtStep, readEntryAnswer, skipsQuestions } from './asking.ts';
 import { toPageProblem } from './page-problem.ts';
 import { present, readSlide } from './presenting.ts';
-import { loadComparedRun, toComparedSpec } from './comparison.ts';
+import { toComparedSpec } from './compared-spec.ts';
+import { updateComparison } from './pair-view.ts';
 import {
   requestCorrection,
   requestIntroduction,
@@ -382,7 +383,7 @@ function showLinkedRun({ whole, asking, notice }: LinkedRun, link: Link, place: 
   const replay = compareReplay(link, whole.fingerprint);
   current.setState({ comparedSpec: against ? toComparedSpec(against) : null });
   setRun(run, arrived, place, asking);
-  void loadComparedRun(isFree);
+  void updateComparison(isFree);
   current.setState({
     replay: replay.same === null ? null : replay,
     notices: [...(notice ? [notice] : []), ...notices, ...collectNotices(run)],
@@ -399,7 +400,7 @@ function showLinkedRun({ whole, asking, notice }: LinkedRun, link: Link, place: 
 
 export function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab'): void {
   setRun(run, arrived, place, null);
-  void loadComparedRun();
+  void updateComparison();
 }
 
 /** Updates the player first, so that the new run is not drawn with the old run's event numbers. */

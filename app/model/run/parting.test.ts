@@ -1,7 +1,7 @@
 /** Where the outcomes of two runs part. */
 import { expect, it } from 'vitest';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { getParting, getRunPair } from '../../session/pair.ts';
+import { getParting, getRunPair } from '../../session/compare/pair.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { describeTimedEvent } from '../text/sentences.ts';
 

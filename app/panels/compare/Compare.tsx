@@ -5,9 +5,9 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { stopComparing } from '../../session/comparison.ts';
-import { HALVES, type RunPair } from '../../session/pair.ts';
-import { getPairedFrames } from '../../session/paired-frames.ts';
+import { stopComparing } from '../../session/compare/comparison.ts';
+import { HALVES, type RunPair } from '../../session/compare/pair.ts';
+import { getPairedFrames } from '../../session/compare/paired-frames.ts';
 import { player } from '../../session/player.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { CloseIcon } from '../../ui/controls/icons.tsx';

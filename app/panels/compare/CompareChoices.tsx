@@ -6,12 +6,13 @@ import { ok, type Result } from '../../../sim-core/base/result.ts';
 import { isLiveId, isLiveSpec, listVariantBugs } from '../../../sim-core/lesson/live.ts';
 import { formatIntervention } from '../editing/offers/format-intervention.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
-import { compareWith, stopComparing, type ComparedSpec } from '../../session/comparison.ts';
+import { compareWith, stopComparing } from '../../session/compare/comparison.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { parseSeed, seedAfter } from '../../session/seeds.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { parseComparedLink } from './pasted.ts';
+import type { ComparedSpec } from '../../session/compared-spec.ts';
 import styles from './menu.module.css';
 import controls from '../../ui/style/controls.module.css';
 

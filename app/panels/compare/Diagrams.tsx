@@ -5,7 +5,7 @@ import { load } from '../../ui/page/loads.ts';
 import { PendingLoad } from '../../ui/page/PendingLoad.tsx';
 import { OverlayBoundary } from '../../ui/failures/Section.tsx';
 import { Diagram } from '../diagram/Diagram.tsx';
-import { stopComparing } from '../../session/comparison.ts';
+import { abandonComparison } from '../../session/pair-view.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 
@@ -15,7 +15,7 @@ export function Diagrams({ run }: { readonly run: OpenRun }) {
   const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
   if (!isComparing) return <Diagram run={run} />;
   return (
-    <OverlayBoundary instead={<Diagram run={run} />} onFail={stopComparing}>
+    <OverlayBoundary instead={<Diagram run={run} />} onFail={abandonComparison}>
       <Suspense
         fallback={
           <>

@@ -2,11 +2,11 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { player, unlinkScrolling } from '../../session/player.ts';
-import { goToDifference, stepDifference } from '../../session/comparison.ts';
+import { goToDifference, stepDifference } from '../../session/compare/comparison.ts';
 import type { Direction } from '../../model/axis/steps.ts';
 import { BackIcon, ForwardIcon } from '../../ui/controls/icons.tsx';
-import { countDifferences, listDifferences } from '../../session/pair.ts';
-import type { RunDifference, RunPair } from '../../session/pair.ts';
+import { countDifferences, listDifferences } from '../../session/compare/pair.ts';
+import type { RunDifference, RunPair } from '../../session/compare/pair.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { describeCounts } from './compare-text.ts';

@@ -5,15 +5,15 @@ import { count as counted } from '../../../sim-core/base/format.ts';
 import { Diagram, type ComparedDiagram } from '../diagram/Diagram.tsx';
 import { VerdictChip } from '../verdicts/VerdictChip.tsx';
 import { setView, setOtherView, player } from '../../session/player.ts';
-import { swapRuns } from '../../session/comparison.ts';
+import { swapRuns } from '../../session/compare/comparison.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import {
   findCounterpart,
   getPartingTime,
   type RunPair,
   type HalfName,
-} from '../../session/pair.ts';
-import { getMergedRun, sharedTimeScale } from '../../session/shared-time-scale.ts';
+} from '../../session/compare/pair.ts';
+import { getMergedRun, sharedTimeScale } from '../../session/compare/shared-time-scale.ts';
 import { describeEdits, describeRun } from './compare-text.ts';
 import { HEADER, type PairLayout } from './arrange-pair.ts';
 import type { OpenHalf } from './open-paired-frame.ts';

@@ -2,12 +2,12 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { HALVES, type RunPair } from '../../session/pair.ts';
+import { HALVES, type RunPair } from '../../session/compare/pair.ts';
 import {
   getPairedFrames,
   type PairedFrame,
   type PairedSentence,
-} from '../../session/paired-frames.ts';
+} from '../../session/compare/paired-frames.ts';
 import { player } from '../../session/player.ts';
 import { stepInStory } from '../../session/story-steps.ts';
 import type { StepperProps } from '../stepper/Stepper.tsx';

@@ -1,6 +1,6 @@
 /** A labelled line through one of two compared diagrams, where their outcomes part. */
-import { goToDifference } from '../../session/comparison.ts';
-import { getParting, type RunPair } from '../../session/pair.ts';
+import { goToDifference } from '../../session/compare/comparison.ts';
+import { getParting, type RunPair } from '../../session/compare/pair.ts';
 import { PARTING_LABEL } from '../../model/run/parting.ts';
 import type { Plot } from '../../timeline/plot/plot.ts';
 import styles from './compare.module.css';

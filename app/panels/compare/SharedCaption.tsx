@@ -1,7 +1,7 @@
 /** The caption of a comparison, with one legend for the marks of both diagrams. */
 import { useLayoutEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { HALVES, type HalfName } from '../../session/pair.ts';
+import { HALVES, type HalfName } from '../../session/compare/pair.ts';
 import { arrange, player } from '../../session/player.ts';
 import { showAllLanes } from '../../timeline/arranging.ts';
 import { Caption, HiddenNote } from '../../timeline/Caption.tsx';

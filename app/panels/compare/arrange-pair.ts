@@ -6,7 +6,7 @@
 import type { Axis } from '../../model/axis/axis.ts';
 import type { Arrangement } from '../../model/run/arrangement.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import { HALVES, type HalfName, type RunPair } from '../../session/pair.ts';
+import { HALVES, type HalfName, type RunPair } from '../../session/compare/pair.ts';
 import { logsWidth } from '../../timeline/logs/width.ts';
 import { computeGutter } from '../../timeline/plot/gutter.ts';
 import { measurePairedPlot, TICK_LABELS } from '../../timeline/plot/plot.ts';

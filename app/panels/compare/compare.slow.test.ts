@@ -11,9 +11,9 @@ import {
   HALVES,
   type HalfName,
   type RunPair,
-} from '../../session/pair.ts';
-import { getPairedFrames } from '../../session/paired-frames.ts';
-import { findSharedView, sharedTimeScale } from '../../session/shared-time-scale.ts';
+} from '../../session/compare/pair.ts';
+import { getPairedFrames } from '../../session/compare/paired-frames.ts';
+import { findSharedView, sharedTimeScale } from '../../session/compare/shared-time-scale.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { computeLayout } from '../../timeline/layout.ts';
 import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';

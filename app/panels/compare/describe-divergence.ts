@@ -9,12 +9,12 @@ import { SAME } from '../../model/run/comparison.ts';
 import { formatMarkLabel } from '../../model/text/claim-text.ts';
 import { wordEvent, describeEnd } from '../../model/text/sentences.ts';
 import { sortBySeverity, type Tone } from '../../model/text/tone.ts';
-import { HALVES, listDifferences, verdictRows } from '../../session/pair.ts';
-import type { HalfName, RunPair } from '../../session/pair.ts';
+import { HALVES, listDifferences, verdictRows } from '../../session/compare/pair.ts';
+import type { HalfName, RunPair } from '../../session/compare/pair.ts';
 import { nameRun } from './compare-text.ts';
 import { keepDifferingFields } from './differing-fields.ts';
 import { getActor } from '../../../sim-core/trace/words/facts.ts';
-import { findSharedWindow } from '../../session/shared-time-scale.ts';
+import { findSharedWindow } from '../../session/compare/shared-time-scale.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 
 export function describeDivergence(pair: RunPair): string {

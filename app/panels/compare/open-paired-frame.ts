@@ -8,9 +8,9 @@ import { getFigure, setFigure } from '../../model/figure/figure.ts';
 import { openFrame, type OpenFrame } from '../../model/figure/frames/open-frame.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { getTraceIndex, indexPrefix } from '../../model/trace-index/trace-index.ts';
-import type { HalfName, RunPair } from '../../session/pair.ts';
-import type { PairedFrame } from '../../session/paired-frames.ts';
-import { createHalfScale } from '../../session/shared-time-scale.ts';
+import type { HalfName, RunPair } from '../../session/compare/pair.ts';
+import type { PairedFrame } from '../../session/compare/paired-frames.ts';
+import { createHalfScale } from '../../session/compare/shared-time-scale.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 
 export interface OpenHalf {

@@ -5,7 +5,7 @@ import { ok, err, type Result } from '../../../sim-core/base/result.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
 import { resolveLink } from '../../../sim-core/lesson/resolve.ts';
 import { pickEnd, type RunSpec } from '../../../sim-core/spec/spec.ts';
-import { diffSpecs, type ComparedSpec } from '../../session/comparison.ts';
+import { diffSpecs, type ComparedSpec } from '../../session/compared-spec.ts';
 import { current } from '../../session/current.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
 

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { findSend } from '../../../sim-core/trace/words/messages.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import { findCounterpart, getRunPair } from '../../session/pair.ts';
+import { findCounterpart, getRunPair } from '../../session/compare/pair.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
 import { describeDivergence, listNamedEvents } from './describe-divergence.ts';
 import { getHalfSelection } from './select-pair.ts';

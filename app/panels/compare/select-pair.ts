@@ -8,8 +8,13 @@ import { selectOverview, toSends, type Selection } from '../../model/figure/fold
 import { findKeyMessages } from '../../model/figure/key-messages.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import { findCounterpart, getParting, type HalfName, type RunPair } from '../../session/pair.ts';
-import { findSharedWindow } from '../../session/shared-time-scale.ts';
+import {
+  findCounterpart,
+  getParting,
+  type HalfName,
+  type RunPair,
+} from '../../session/compare/pair.ts';
+import { findSharedWindow } from '../../session/compare/shared-time-scale.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { listNamedEvents } from './describe-divergence.ts';
 

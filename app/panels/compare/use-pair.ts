@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { current } from '../../session/current.ts';
-import { getRunPair, type RunPair } from '../../session/pair.ts';
+import { getRunPair, type RunPair } from '../../session/compare/pair.ts';
 import { player } from '../../session/player.ts';
 
 /** Returns null while the other run is computed. */

@@ -8,8 +8,7 @@ import {
   dismissProblem,
   type PageProblem,
 } from '../../session/current.ts';
-import { course, findMissedStep, hidesVerdicts } from '../../session/course.ts';
-import { notebook } from '../../session/notebook.ts';
+import { course, hidesVerdicts } from '../../session/course.ts';
 import { offline } from '../../session/offline/offline-state.ts';
 import { showsPreview } from '../../session/protocol/preview.ts';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
@@ -37,6 +36,7 @@ const CourseStrip = lazyComponent(
   async () => (await import('./CourseStrip.tsx')).CourseStrip,
   null,
 );
+const MissedStep = lazyComponent(async () => (await import('./MissedStep.tsx')).MissedStep, null);
 const UpdateNotice = lazyComponent(
   async () => (await import('./UpdateNotice.tsx')).UpdateNotice,
   null,
@@ -66,7 +66,7 @@ export function Banners() {
         </div>
       )}
       <ChangedRun />
-      <MissedStep />
+      {open && <MissedStep />}
       {notices.length > 0 && (
         <div role="status" className={styles['notice']}>
           <Notices notices={notices} />
@@ -109,23 +109,6 @@ function ChangedRun() {
         </a>
       )}
       <Dismiss onClick={() => current.setState({ replay: null })} />
-    </div>
-  );
-}
-
-/** Warns if the user is about to predict a different run from the one in the course's step. */
-function MissedStep() {
-  const spec = useStore(current, ({ asking, embed }) => (embed ? null : asking?.whole.spec));
-  const { open } = useStore(course);
-  const { answers } = useStore(notebook);
-  const href = spec && findMissedStep(spec, answers);
-  if (!open || !href) return null;
-  return (
-    <div role="status" className={styles['notice']}>
-      <p>{`“${open.title}” asks about another run, so an answer here does not count for it.`}</p>
-      <a className={controls['button']} href={href}>
-        Open the course’s run
-      </a>
     </div>
   );
 }

@@ -10,7 +10,7 @@ import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
-import { stopComparing } from '../../session/comparison.ts';
+import { stopComparing } from '../../session/compare/comparison.ts';
 import { listStopsAfter } from '../../session/course.ts';
 import { addNotices, current } from '../../session/current.ts';
 import { findLessonPosition, linkToCourseStep } from '../../session/next-lesson.ts';

@@ -14,7 +14,6 @@ import { getInset } from '../../timeline/insets/inset.ts';
 import { Magnified } from './Magnified.tsx';
 import { Footer } from './Footer.tsx';
 import { Header } from './header/Header.tsx';
-import { startKeys } from './keys/keys.ts';
 import { PANELS, panels, useIsPanelOpen, type Panels } from './keys/panels.ts';
 import { Busy } from './Busy.tsx';
 import { DiagramToolbar } from './DiagramToolbar.tsx';
@@ -49,7 +48,6 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
 
 function FullLab({ run }: { readonly run: OpenRecording }) {
   const narrow = useMedia(NARROW);
-  useEffect(() => startKeys(), []);
   const story = hasSpec(run) && (
     <Section name="The story" about={run}>
       <Story run={run} />
@@ -105,6 +103,9 @@ function Top({ run }: { readonly run: OpenRecording }) {
     <div className={styles['top']}>
       <Section name="The header" about={run}>
         {hasSpec(run) ? <Header run={run} /> : <RecordingHeader recording={run} />}
+      </Section>
+      <Section name="The keyboard shortcuts">
+        <Shortcuts />
       </Section>
       <Banners />
       <ChallengeBanner run={run} />
@@ -175,6 +176,7 @@ const RecordingHeader = lazyComponent(
   async () => (await import('./header/RecordingHeader.tsx')).RecordingHeader,
   null,
 );
+const Shortcuts = lazyComponent(async () => (await import('./keys/Shortcuts.tsx')).Shortcuts, null);
 const ImportBar = lazyComponent(
   async () => (await import('../../panels/importing/ImportBar.tsx')).ImportBar,
   null,

@@ -8,7 +8,7 @@ import { dropAt, sampleEditedRun, sampleRun } from '../../testing/sample-run.ts'
 import { buildRunPayload } from '../../worker/run-payload.ts';
 import { showSequel } from '../arrive.ts';
 import { intervene, openVariant, redoLast, undo, vary } from '../change-run.ts';
-import { compareWith, stopComparing } from '../comparison.ts';
+import { compareWith, stopComparing } from '../compare/comparison.ts';
 import { current } from '../current.ts';
 import { player, START } from '../player.ts';
 import { NO_HISTORY } from './history.ts';

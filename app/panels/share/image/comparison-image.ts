@@ -6,8 +6,8 @@ import {
   HALVES,
   type RunPair,
   type HalfName,
-} from '../../../session/pair.ts';
-import { findSharedView, sharedTimeScale } from '../../../session/shared-time-scale.ts';
+} from '../../../session/compare/pair.ts';
+import { findSharedView, sharedTimeScale } from '../../../session/compare/shared-time-scale.ts';
 import type { Player } from '../../../session/player.ts';
 import type { OpenRun, OpenRecording } from '../../../model/run/open-run.ts';
 import { mergeLegends } from '../../../timeline/legend.ts';

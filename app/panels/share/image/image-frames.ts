@@ -5,8 +5,8 @@ import { findFrame, type Frame } from '../../../model/figure/frames/frames.ts';
 import { openFrame, type OpenFrame } from '../../../model/figure/frames/open-frame.ts';
 import type { Step } from '../../../model/figure/steps.ts';
 import type { OpenRecording, OpenRun } from '../../../model/run/open-run.ts';
-import { getRunPair, HALVES } from '../../../session/pair.ts';
-import { getPairedFrames } from '../../../session/paired-frames.ts';
+import { getRunPair, HALVES } from '../../../session/compare/pair.ts';
+import { getPairedFrames } from '../../../session/compare/paired-frames.ts';
 import type { Player } from '../../../session/player.ts';
 import { openPairedFrame } from '../../compare/open-paired-frame.ts';
 

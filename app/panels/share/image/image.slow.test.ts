@@ -109,7 +109,7 @@ it('names the lanes of threads', () => {
   expect(svg.split(`>${threads[0]!.name}</text>`)).toHaveLength(2);
 });
 
-it('counts the hidden messages', () => {
+it('says what is folded', () => {
   const raft = sampleRun({ scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 930 });
   expect(renderSvg(createImage(raft, ON_STORY, FIGURE), colors)).toMatch(/>\d+ messages folded/);
 });

@@ -2,9 +2,11 @@
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { WIDTHS, type RunImage } from './image.ts';
 import { renderSvg } from './render.ts';
+import { onReset } from '../../../ui/page/state.ts';
 import styles from './print.module.css';
 
 let pages: HTMLElement | null = null;
+onReset(removePages);
 
 export function printImages(images: readonly RunImage[], colors: Palette): void {
   removePages();

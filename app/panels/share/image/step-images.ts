@@ -2,8 +2,8 @@
 import { getFrames, planFrames } from '../../../model/figure/frames/frames.ts';
 import { getStorySteps } from '../../../model/figure/steps.ts';
 import type { OpenRecording, OpenRun } from '../../../model/run/open-run.ts';
-import { getRunPair } from '../../../session/pair.ts';
-import { getPairedFrames } from '../../../session/paired-frames.ts';
+import { getRunPair } from '../../../session/compare/pair.ts';
+import { getPairedFrames } from '../../../session/compare/paired-frames.ts';
 import type { Player } from '../../../session/player.ts';
 import { createComparisonImage } from './comparison-image.ts';
 import { openImageFrames, openOwnFrame } from './image-frames.ts';

@@ -9,19 +9,20 @@ import { Breadcrumb } from '../../../ui/controls/Breadcrumb.tsx';
 import { themeTitle } from '../../../session/themes.ts';
 import { current } from '../../../session/current.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
-import { Share } from '../../../panels/share/Share.tsx';
 import { AfterDiagram } from '../../../ui/controls/AfterDiagram.tsx';
 import { ChangesChip } from './ChangesChip.tsx';
 import { listFeaturedVariants } from './featured-variants.ts';
 import { GoLiveLink } from './GoLiveLink.tsx';
 import { useIsPanelOpen } from '../keys/panels.ts';
-import { Help } from '../keys/Help.tsx';
-import { Settings } from './Settings.tsx';
 import { NARROW, PHONE, useMedia } from '../../../ui/page/use-media.ts';
-import { VariantSwitch } from './VariantSwitch.tsx';
 import { ShowBugButton } from '../../../panels/verdicts/ShowBugButton.tsx';
 import { getChipText, VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
+import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
 import styles from './header.module.css';
+
+const fetchControls = () => import('./HeaderControls.tsx');
+const RunControls = lazyComponent(async () => (await fetchControls()).RunControls, null);
+const HelpAndShare = lazyComponent(async () => (await fetchControls()).HelpAndShare, null);
 
 export function Header({ run }: { readonly run: OpenRun }) {
   const { lesson, spec } = run;
@@ -53,13 +54,7 @@ export function Header({ run }: { readonly run: OpenRun }) {
       <h1>{lesson.title}</h1>
       <div className={styles['turns']}>
         <AfterDiagram>
-          <VariantSwitch
-            key={lesson.id}
-            lesson={lesson}
-            variant={spec.variant}
-            form={hasButtons ? buttons : 'select'}
-          />
-          <Settings run={run} />
+          <RunControls run={run} form={hasButtons ? buttons : 'select'} />
         </AfterDiagram>
       </div>
       <div className={styles['came']}>
@@ -70,8 +65,7 @@ export function Header({ run }: { readonly run: OpenRun }) {
         {hasGoLive && <GoLiveLink spec={spec} />}
       </div>
       <AfterDiagram>
-        <Help />
-        <Share run={run} />
+        <HelpAndShare run={run} />
       </AfterDiagram>
     </header>
   );

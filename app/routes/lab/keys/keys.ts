@@ -1,7 +1,7 @@
 /**
  * Keyboard shortcuts. They are ignored in text fields and when the focused control uses the key.
  */
-import { stepDifference } from '../../../session/comparison.ts';
+import { stepDifference } from '../../../session/compare/comparison.ts';
 import { openInspectedActions, openInspectedMenu } from '../../../panels/editing/apply-edit.ts';
 import { editorStore, showCommands, typeAhead } from '../../../panels/editing/editor-state.ts';
 import { player, toggleCone } from '../../../session/player.ts';

@@ -6,16 +6,16 @@
  *     lower    ──1─────────2──3────────
  *     frames     1     2   3  4     5
  */
-import type { TimeView } from '../model/axis/view.ts';
-import { getFigure, listEvidence } from '../model/figure/figure.ts';
-import { findHandlerStart, getFrames, MAX_FRAMES } from '../model/figure/frames/frames.ts';
-import type { Frame } from '../model/figure/frames/frames.ts';
-import { openFrame } from '../model/figure/frames/open-frame.ts';
-import type { Step } from '../model/figure/steps.ts';
-import type { OpenRun } from '../model/run/open-run.ts';
-import { memoize } from '../ui/page/memoize.ts';
+import type { TimeView } from '../../model/axis/view.ts';
+import { getFigure, listEvidence } from '../../model/figure/figure.ts';
+import { findHandlerStart, getFrames, MAX_FRAMES } from '../../model/figure/frames/frames.ts';
+import type { Frame } from '../../model/figure/frames/frames.ts';
+import { openFrame } from '../../model/figure/frames/open-frame.ts';
+import type { Step } from '../../model/figure/steps.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import { HALVES, type HalfName, type RunPair } from './pair.ts';
-import { findDecidingStep, isCrowded } from '../model/run/opening-step.ts';
+import { findDecidingStep, isCrowded } from '../../model/run/opening-step.ts';
 
 export interface PairedFrame {
   /** Each run's part of the frame. It has no steps if the frame tells none of that run's. */

@@ -1,62 +1,27 @@
-/**
- * Run comparison. The compared run is stored as its differences from the active run, so that a new
- * seed or edit applies to both.
- */
-import { count } from '../../sim-core/base/format.ts';
-import { isExtended, withoutExtension } from '../../sim-core/lesson/edited-end.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
-import type { ComparedRun } from '../../sim-core/spec/link.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import type { TimedRun } from '../model/axis/axis.ts';
-import { getViewEnd, type TimeView } from '../model/axis/view.ts';
-import type { Direction } from '../model/axis/steps.ts';
-import { goTo, player, START, type PlayerChange } from './player.ts';
-import { requestRun, type PendingRequest } from './client.ts';
-import { applyCourseHiding } from './course.ts';
-import { addNotices, reportRunFailure, current, showProblem } from './current.ts';
-import { NO_HISTORY, type EditHistory } from './undo/history.ts';
-import { findStoryView, isStoryView } from '../model/run/story-view.ts';
+/** Run comparison. This module loads when a comparison is first needed (`pair-view.ts`). */
+import { count } from '../../../sim-core/base/format.ts';
+import { isExtended, withoutExtension } from '../../../sim-core/lesson/edited-end.ts';
+import type { RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import type { TimedRun } from '../../model/axis/axis.ts';
+import { getViewEnd, type TimeView } from '../../model/axis/view.ts';
+import type { Direction } from '../../model/axis/steps.ts';
+import { goTo, player, START, type Player, type PlayerChange } from '../player.ts';
+import { requestRun, type PendingRequest } from '../client.ts';
+import { applyCourseHiding } from '../course.ts';
+import { addNotices, reportRunFailure, current, showProblem } from '../current.ts';
+import { NO_HISTORY, type EditHistory } from '../undo/history.ts';
+import { findStoryView, isStoryView } from '../../model/run/story-view.ts';
 import { getRunPair, listDifferences, nextDifference } from './pair.ts';
 import type { HalfName, RunDifference, RunPair } from './pair.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
-import { findOpeningFrame, getPairedFrames } from './paired-frames.ts';
-import { showPairedFrame } from './story-steps.ts';
-import { openRun, type OpenRecording, type OpenRun, hasSpec } from '../model/run/open-run.ts';
+import { findFrameOfStep, findOpeningFrame, getPairedFrames } from './paired-frames.ts';
+import { NO_SELECTION } from '../story-steps.ts';
+import { diffSpecs, resolveComparedSpec, type ComparedSpec } from '../compared-spec.ts';
+import { installed, type PairView } from '../pair-view.ts';
+import { openRun, type OpenRecording, type OpenRun, hasSpec } from '../../model/run/open-run.ts';
 
-/** The fields in which the compared run differs from the active run. */
-export type ComparedSpec = Pick<ComparedRun, 'variant' | 'seed' | 'interventions'>;
-
-export function resolveComparedSpec(spec: RunSpec, compared: ComparedSpec): RunSpec {
-  return { ...spec, ...compared };
-}
-
-/**
- * Returns the fields in which `other` differs from `spec`. Always includes the variant, so that the
- * result is never empty.
- */
-export function diffSpecs(spec: RunSpec, other: RunSpec): ComparedSpec {
-  const { variant, seed, interventions } = other;
-  const sameEdits = JSON.stringify(interventions) === JSON.stringify(spec.interventions);
-  return {
-    variant,
-    ...(seed === spec.seed ? {} : { seed }),
-    ...(sameEdits ? {} : { interventions }),
-  };
-}
-
-/**
- * Returns the compared spec after the active run changes. If the new active run is the compared
- * run, the two runs swap.
- */
-export function nextComparedSpec(
-  spec: RunSpec,
-  compared: ComparedSpec,
-  previous: RunSpec,
-): ComparedSpec {
-  const other = resolveComparedSpec(spec, compared);
-  const isSame = other.variant === spec.variant && other.seed === spec.seed;
-  return isSame && compared.interventions === undefined ? diffSpecs(spec, previous) : compared;
-}
+installed.comparison = { loadComparedRun, stopComparing, viewPair };
 
 /** Resolves when the compared run has loaded or an error is shown. */
 export async function compareWith(compared: ComparedSpec): Promise<void> {
@@ -224,11 +189,30 @@ function swapViews({ verdicts }: OpenRun, selected: number | null): PlayerChange
   });
 }
 
-/** Extracts the compared run's spec from a link, without its view state. */
-export function toComparedSpec({ variant, seed, interventions }: ComparedRun): ComparedSpec {
-  return {
-    ...(variant === undefined ? {} : { variant }),
-    ...(seed === undefined ? {} : { seed }),
-    ...(interventions === undefined ? {} : { interventions }),
+function viewPair(
+  run: OpenRecording,
+  against: OpenRun | null,
+  state: Pick<Player, 'under'>,
+): PairView | null {
+  const pair = getRunPair({ run, against }, state);
+  return (
+    pair && {
+      getSpan: () => getMergedRun(pair),
+      findView: (axis) => findSharedView(pair, axis),
+      listFrames: () => getPairedFrames(pair).map(({ parts }) => parts[pair.looked]),
+      findFrame: (step) => findFrameOfStep(pair, pair.looked, step),
+      showFrame: (frame) => showPairedFrame(pair, frame),
+    }
+  );
+}
+
+/** Shows a comparison's frame, which is numbered from 1, or with null the overview. */
+function showPairedFrame(pair: RunPair, step: number | null): PlayerChange {
+  return ({ axis }) => {
+    const frame = getPairedFrames(pair)[(step ?? 0) - 1];
+    const view = frame ? frame.view : findSharedView(pair, axis);
+    const at = frame ? frame.until : getViewEnd(view, getMergedRun(pair));
+    const stepped = frame?.parts[pair.looked].last ?? null;
+    return { ...NO_SELECTION, step: frame ? step : null, stepped, view, viewThere: view, at };
   };
 }

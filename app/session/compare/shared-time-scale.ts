@@ -3,17 +3,17 @@
  * the same position in both diagrams. An interval is idle only if it is idle in both runs, and the
  * axis extends to the end of the longer run. Simultaneous counterparts count as one event.
  */
-import type { TraceData } from '../../sim-core/trace/columns.ts';
-import type { Trace } from '../../sim-core/trace/trace.ts';
-import { memoize } from '../ui/page/memoize.ts';
-import { before } from '../model/axis/intervals.ts';
-import { getTimeScale } from '../model/axis/time-scale.ts';
-import { setStoryPlan, type StoryPlan } from '../model/axis/story.ts';
-import type { TimeView } from '../model/axis/view.ts';
-import { getFigure } from '../model/figure/figure.ts';
-import { fitWindow } from '../model/run/story-view.ts';
+import type { TraceData } from '../../../sim-core/trace/columns.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { before } from '../../model/axis/intervals.ts';
+import { getTimeScale } from '../../model/axis/time-scale.ts';
+import { setStoryPlan, type StoryPlan } from '../../model/axis/story.ts';
+import type { TimeView } from '../../model/axis/view.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import { fitWindow } from '../../model/run/story-view.ts';
 import { getPartingTime, type RunPair, type HalfName } from './pair.ts';
-import type { Axis, TimeScale, TimedRun } from '../model/axis/axis.ts';
+import type { Axis, TimeScale, TimedRun } from '../../model/axis/axis.ts';
 
 /** The events of two runs, merged for the time axis. */
 export interface MergedRun extends TimedRun {

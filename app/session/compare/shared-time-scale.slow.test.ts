@@ -1,17 +1,17 @@
 /** Property tests of the shared time scale of two runs. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isSilent } from '../../sim-core/trace/event.ts';
-import { getFigure } from '../model/figure/figure.ts';
-import { getCalls } from '../model/trace-index/calls.ts';
-import { getTraceIndex } from '../model/trace-index/trace-index.ts';
-import { START } from './player.ts';
-import { SAME } from '../model/run/comparison.ts';
-import type { OpenRun } from '../model/run/open-run.ts';
-import { sampleRun } from '../testing/sample-run.ts';
+import { isSilent } from '../../../sim-core/trace/event.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import { getCalls } from '../../model/trace-index/calls.ts';
+import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
+import { START } from '../player.ts';
+import { SAME } from '../../model/run/comparison.ts';
+import type { OpenRun } from '../../model/run/open-run.ts';
+import { sampleRun } from '../../testing/sample-run.ts';
 import { getRunPair, type RunPair, type HalfName } from './pair.ts';
 import { getMergedRun, sharedTimeScale } from './shared-time-scale.ts';
-import { AXES, type Axis } from '../model/axis/axis.ts';
+import { AXES, type Axis } from '../../model/axis/axis.ts';
 
 const HALVES = ['upper', 'lower'] as const;
 

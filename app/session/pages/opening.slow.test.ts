@@ -1,25 +1,26 @@
 /** The step on which a link opens. The tests decide whether figures are crowded. */
 import { beforeEach, expect, it, vi } from 'vitest';
-import { SCENARIOS } from '../../scenarios/all.ts';
-import { getStorySteps } from '../model/figure/steps.ts';
-import { resetState } from '../ui/page/state.ts';
-import { buildRunPayload } from '../worker/run-payload.ts';
-import { buildAddressBarHash, buildHash } from './build-link.ts';
-import { current } from './current.ts';
-import { opening } from './opening.ts';
-import { player } from './player.ts';
-import { getShownStep, showStep } from './story-steps.ts';
-import { follow } from './visit.ts';
+import { SCENARIOS } from '../../../scenarios/all.ts';
+import { getStorySteps } from '../../model/figure/steps.ts';
+import { resetState } from '../../ui/page/state.ts';
+import { buildRunPayload } from '../../worker/run-payload.ts';
+import { buildAddressBarHash, buildHash } from '../build-link.ts';
+import '../compare/comparison.ts';
+import { current } from '../current.ts';
+import { opening } from '../opening.ts';
+import { player } from '../player.ts';
+import { getShownStep, showStep } from '../story-steps.ts';
+import { follow } from '../visit.ts';
 
 const figures = vi.hoisted(() => ({ isCrowded: true }));
 
-vi.mock('../model/figure/figure.ts', async (load) => {
+vi.mock('../../model/figure/figure.ts', async (load) => {
   const real = await load();
   const getFigure = (trace) => Object.assign(real.getFigure(trace), figures);
   return { ...real, getFigure };
 });
-vi.mock('../ui/page/motion.ts', () => ({ prefersReducedMotion: () => true }));
-vi.mock('./client.ts', () => {
+vi.mock('../../ui/page/motion.ts', () => ({ prefersReducedMotion: () => true }));
+vi.mock('../client.ts', () => {
   const respond = (response) => ({ answer: Promise.resolve(response), stop: () => undefined });
   return {
     requestRun: (spec, asks) => respond(buildRunPayload(SCENARIOS, spec, asks)),

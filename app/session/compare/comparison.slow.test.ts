@@ -1,21 +1,21 @@
 /** Loading, updating and cancelling the compared run, and its errors. */
 import { beforeEach, expect, it, vi } from 'vitest';
-import { ok, err, type Result } from '../../sim-core/base/result.ts';
-import type { RunPayload } from '../../sim-core/run/display-run.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { getFigure } from '../model/figure/figure.ts';
-import { findStoryView } from '../model/run/story-view.ts';
-import { player, START } from './player.ts';
-import { buildLink } from './build-link.ts';
-import { sampleRun, shownSample } from '../testing/sample-run.ts';
+import { ok, err, type Result } from '../../../sim-core/base/result.ts';
+import type { RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import { findStoryView } from '../../model/run/story-view.ts';
+import { player, START } from '../player.ts';
+import { buildLink } from '../build-link.ts';
+import { sampleRun, shownSample } from '../../testing/sample-run.ts';
 import { loadComparedRun, compareWith, stopComparing, swapRuns } from './comparison.ts';
-import { current } from './current.ts';
-import { NO_HISTORY } from './undo/history.ts';
-import { arriveByLink } from './arrive.ts';
+import { current } from '../current.ts';
+import { NO_HISTORY } from '../undo/history.ts';
+import { arriveByLink } from '../arrive.ts';
 import { getRunPair } from './pair.ts';
 import { getPairedFrames } from './paired-frames.ts';
-import { showStep, stepInStory } from './story-steps.ts';
-import { vary } from './change-run.ts';
+import { showStep, stepInStory } from '../story-steps.ts';
+import { vary } from '../change-run.ts';
 
 interface RunRequest {
   readonly spec: RunSpec;
@@ -25,7 +25,7 @@ interface RunRequest {
 
 const requests = vi.hoisted((): RunRequest[] => []);
 
-vi.mock('./client.ts', () => ({
+vi.mock('../client.ts', () => ({
   requestRun: (spec: RunSpec) => {
     const request: RunRequest = { spec, settle: () => undefined, stopped: false };
     const answer = new Promise((settle) => requests.push(Object.assign(request, { settle })));

@@ -2,17 +2,17 @@
  * Differences between two compared runs, and navigation from one difference to the next. Events are
  * paired by identity, not by time. An event still has its counterpart if a lost message delays it.
  */
-import type { Trace } from '../../sim-core/trace/trace.ts';
-import type { Player } from './player.ts';
-import { isShown, type Direction } from '../model/axis/steps.ts';
-import { ABSENT, compareRuns, SAME, type Comparison } from '../model/run/comparison.ts';
-import { formatClaimName } from '../model/text/claim-text.ts';
-import type { SessionState } from './current.ts';
-import { memoize } from '../ui/page/memoize.ts';
-import { type OpenRun, hasSpec } from '../model/run/open-run.ts';
-import type { Axis } from '../model/axis/axis.ts';
-import { findParting, findPartingTime, type Parting } from '../model/run/parting.ts';
-import type { DisplayVerdict } from '../model/text/tone.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { Player } from '../player.ts';
+import { isShown, type Direction } from '../../model/axis/steps.ts';
+import { ABSENT, compareRuns, SAME, type Comparison } from '../../model/run/comparison.ts';
+import { formatClaimName } from '../../model/text/claim-text.ts';
+import type { SessionState } from '../current.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { type OpenRun, hasSpec } from '../../model/run/open-run.ts';
+import type { Axis } from '../../model/axis/axis.ts';
+import { findParting, findPartingTime, type Parting } from '../../model/run/parting.ts';
+import type { DisplayVerdict } from '../../model/text/tone.ts';
 
 export const HALVES = ['upper', 'lower'] as const;
 export type HalfName = (typeof HALVES)[number];

@@ -1,17 +1,12 @@
 /** Compared runs: their differences, navigation and labels. */
 import { afterEach, describe, expect, it } from 'vitest';
-import { CATALOGUE } from '../../scenarios/catalogue.ts';
-import { player, START } from './player.ts';
-import {
-  goToDifference,
-  stepDifference,
-  diffSpecs,
-  resolveComparedSpec,
-  swapRuns,
-} from './comparison.ts';
-import { current } from './current.ts';
-import { SAMPLE, sampleRun } from '../testing/sample-run.ts';
-import { parseComparedLink } from '../panels/compare/pasted.ts';
+import { CATALOGUE } from '../../../scenarios/catalogue.ts';
+import { player, START } from '../player.ts';
+import { goToDifference, stepDifference, swapRuns } from './comparison.ts';
+import { diffSpecs, resolveComparedSpec } from '../compared-spec.ts';
+import { current } from '../current.ts';
+import { SAMPLE, sampleRun } from '../../testing/sample-run.ts';
+import { parseComparedLink } from '../../panels/compare/pasted.ts';
 import {
   countDifferences,
   listDifferences,
@@ -21,7 +16,7 @@ import {
   verdictRows,
   type RunPair,
 } from './pair.ts';
-import { describeCounts, describeRun } from '../panels/compare/compare-text.ts';
+import { describeCounts, describeRun } from '../../panels/compare/compare-text.ts';
 
 const PUT = sampleRun({ variant: 'both-put' });
 const SWAP = sampleRun({ variant: 'compare-and-swap' });
